@@ -1,17 +1,18 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
 import type { Story } from "../../src/pictures/space-time/layout.js";
+import { MAX_DRAWN_STEPS } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
 import { coloursOfColumns } from "../page/trace/actors.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 
-/** A longer walk is drawn in part: `PART` steps around the state that is shown. With 100, a step takes over 50 ms. */
-const [MAX_STEPS, PART] = [100, 48];
+/** Of a long walk, so many steps around the current state are drawn. */
+const PART = 48;
 
 /** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */
 export function useStory(session: Session, request: DiagramRequest, position: number): Story | undefined {
   const { spec, walk: whole, order, failure, stays, arbitrary } = request;
-  const size = whole.steps.length > MAX_STEPS ? PART : MAX_STEPS;
+  const size = whole.steps.length > MAX_DRAWN_STEPS ? PART : MAX_DRAWN_STEPS;
   const first = firstStateOf(whole.steps.length, position, size);
   const story = useSignal<Story | undefined>(undefined);
   useLayoutEffect(() => {

@@ -10,6 +10,9 @@ const VIEWS_OF_A_RUN: readonly View[] = ["Space-time", "Steps", "Table", "State 
 /** A host has its own editor, and runs proofs itself. */
 export const TABS: readonly Tab[] = isEmbedded ? VIEWS_OF_A_RUN : ["Spec", ...VIEWS_OF_A_RUN, "Proof"];
 
+/** A longer walk is drawn in part. With 100, a step takes over 50 ms. */
+export const MAX_DRAWN_STEPS = 100;
+
 export const isNarrow = matches("(max-width: 50rem)");
 /** True if there is room for three columns. */
 export const isWide = matches("(min-width: 100rem)");

@@ -93,6 +93,8 @@ describe.skipIf(chromium === undefined)("the page blames", () => {
 
   it("the step that fairness does not force", async () => {
     const page = await opened.open("#examples/07-bridge.steps");
+    await expectText(page, ".space-time .row.failure").toContain("weak fairness does not force it");
+    await page.getByRole("button", { name: "Steps", exact: true }).click();
     await expectText(page, ".why li:first-child").toMatch(/^Enter\(North\) .* weak fairness does not force it/);
   });
 

@@ -15,7 +15,7 @@ describe("the row of a step", () => {
   it("lists what a step without a sentence assigns", () => {
     const { causal, trace, model } = walker(philosophers)("P(1)", "P(1)");
     expect(causal.events.map(({ effects }) => effects)).toEqual([["fork[1] := 1 (was none)", "meals := 1"], undefined]);
-    expect(formatSpaceTimeSvg(trace, model)).toContain(">fork[1] := 1 (was none), meals := 1<");
+    expect(formatSpaceTimeSvg(trace, model)).toMatch(/fork\[1\]: none → 1;<.*meals: 0 → 1</);
   });
 
   it("omits messages and derived names, but no choice", () => {

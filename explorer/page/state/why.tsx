@@ -1,5 +1,5 @@
 import { truncate } from "../../../src/report/printable-text.js";
-import { hasDetails } from "../layout.js";
+import { activeTab, hasDetails, MAX_DRAWN_STEPS } from "../layout.js";
 import { isVisible } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
@@ -25,7 +25,9 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
   const ending = loop?.back
     ? `after state ${last}, the behaviour returns to state ${loop.start} and repeats`
     : `the behaviour stays in state ${last}`;
-  const reasons = [...outcome.reasons, ...(loop ? [`${ending} forever`] : [])];
+  // The last row of a whole diagram has these reasons.
+  const isDrawn = isBrief && activeTab.value === "Space-time" && last > 0 && last <= MAX_DRAWN_STEPS;
+  const reasons = loop && isDrawn ? [] : [...outcome.reasons, ...(loop ? [`${ending} forever`] : [])];
   const items = [...reasons.map((text) => ({ text, values: "" })), ...blocked];
   // No state shows why a loop is fair, so none of its reasons is left out.
   const listed = isBrief && loop === undefined ? items.slice(0, MAX_LISTED) : items;

@@ -2,13 +2,13 @@ import { present } from "../../base/present.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import { labelStep } from "../../report/messages/message-label.js";
-import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
+import { type Arrow, drawSpaceTime } from "../../report/messages/space-time-diagram.js";
 import { formatChoices, formatStep } from "../../report/step.js";
 import { accountsOf } from "../../report/steps/step-account.js";
 import { formatEffects } from "../../report/steps/step-phrases.js";
 import { inLanguage } from "../../report/values.js";
 import { withChoicesOnly } from "../step-effects.js";
-import { type ColumnFinder, columnFinder, withLabels } from "./participant-labels.js";
+import { columnFinder, withLabels } from "./participant-labels.js";
 import { findSharedAccesses } from "./shared-accesses.js";
 import { withVariables } from "./variable-order.js";
 import { listWaiting, type Waiting } from "./waits.js";
@@ -93,12 +93,7 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
 }
 
 /** Like `causality`, in the current language, with what a picture needs besides. Each of `drawn` gets a column. */
-export function orderSteps(
-  trace: Trace,
-  model: Outline,
-  options: CausalityOptions,
-  drawn?: readonly Waiting[],
-): { readonly causality: Causality; readonly findColumn: ColumnFinder; readonly diagram: SpaceTimeDiagram } {
+export function orderSteps(trace: Trace, model: Outline, options: CausalityOptions, drawn?: readonly Waiting[]) {
   const waiting = drawn ?? listWaiting(trace, model, {});
   const idle = drawn?.map(({ participant }) => participant);
   const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
@@ -148,6 +143,7 @@ export function orderSteps(
   const labelled = withLabels({ order, columns, events, arrows: messages }, trace, findColumn);
   const waitsIn = (column: number) => waiting?.filter(({ participant }) => findColumn(participant) === column) ?? [];
   const own = { ...labelled, ...(waiting && { waits: columns.map((_, at) => waitsIn(at).map(({ text }) => text)) }) };
-  if (order === "messages") return { causality: own, findColumn, diagram };
-  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, diagram };
+  const ordered: Causality =
+    order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
+  return { causality: ordered, findColumn, steps, accounts };
 }

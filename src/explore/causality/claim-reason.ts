@@ -86,7 +86,7 @@ export function formatPart(text: string, value: Datum, maxValue: number): string
 
 /** `P(1) at cs and P(2) at cs`, or `used = 3 and Limit = 2, so used <= Limit is false`. */
 export function formatReason(why: Explanation, trace: Trace, model: Outline): string {
-  const failings = listFailings(why).map((each) => formatFailing(each, trace).replaceAll("`", ""));
+  const failings = listFailings(why).map((each) => formatFailing(each, trace).replace(/`([^`]*)`/g, "“$1”"));
   if (failings.length > 0) return failings.slice(0, 2).join("; ");
   const { leaves, test } = selectParts(why, trace, model);
   const texts = leaves.map(({ text, value }) => formatPart(text, value, MAX_VALUE));

@@ -72,8 +72,10 @@ function labelsOf(story: Story, row: number): readonly Words[] {
     return columnLabels.flatMap((labels, column) =>
       labels.length === 0 ? [] : wordsOf(`${columns[column]}: ${labels.join(", ")}`, FACT, colourOf(story, column)),
     );
+  const mark = story.marks?.[row - 1] ?? "";
+  const isSaid = story.sentences[row - 1]?.toLowerCase().includes(mark);
   return [
-    wordsOf(story.marks?.[row - 1] ?? "", STRONG, "text"),
+    wordsOf(isSaid ? "" : mark, STRONG, "text"),
     wordsOf(event.labels?.join(", ") ?? "", STRONG, colourOf(story, event.column)),
   ];
 }
@@ -86,8 +88,8 @@ function wordFacts(shown: readonly Fact[], form: Form): readonly Words[] {
   return shown.map(({ kind, text, isOfClaim }, at) => {
     const clause = at < shown.length - 1 ? `${text};` : text;
     if (isOfClaim) return wordsOf(`◆\u00a0${clause}`, FACT, "bad");
-    if (kind === "race") return wordsOf(clause, STRONG, "race");
-    return wordsOf(clause, FACT, form === "wide" ? "muted" : "text");
+    if (kind === "race") return wordsOf(clause, FACT, "race");
+    return wordsOf(clause, FACT, form === "wide" || kind === "read" ? "muted" : "text");
   });
 }
 

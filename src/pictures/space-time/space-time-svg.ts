@@ -9,7 +9,6 @@ import { formatErrorReason, formatReason } from "../../explore/causality/claim-r
 import { listWaiting } from "../../explore/causality/waits.js";
 import { type Failure, formatFailure } from "../../explore/failure.js";
 import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
-import { accountsOf } from "../../report/steps/step-account.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import { arrowsOf, factsOf } from "./facts.js";
@@ -46,11 +45,10 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const { loop, omitted: first = 0 } = trace;
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
   const waiting = loop || options.violated === "deadlock" ? listWaiting(trace, model, options) : undefined;
-  const { causality: found, findColumn, diagram } = orderSteps(trace, model, options, waiting);
+  const { causality: found, findColumn, steps, accounts } = orderSteps(trace, model, options, waiting);
   const starved = why && findStarvedBand({ trace, causality: found, findColumn }, why, waiting);
   const changes = why && findClaimChanges(trace, model, why, causes);
-  const { steps } = diagram;
-  const [crashes, accounts] = [findCrashes(steps), accountsOf(trace, diagram)];
+  const crashes = findCrashes(steps);
   const told = found.events.map((event) => factsOf(event, present(accounts[event.state]), changes?.[event.state]));
   return {
     causality: {

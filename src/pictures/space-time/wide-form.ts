@@ -11,8 +11,10 @@ import { colourOf, FACT } from "./row-texts.js";
 
 /** The widths at which labels wrap, with what each gap between lanes gets beyond its need. The best come first. */
 const DIVISIONS = [200, 160, 124, 96, 68].flatMap((labels) => [70, 0].map((gap) => ({ labels, gap })));
-/** More labelled arrows are hard to follow. */
-const MAX_ARROWS = 16;
+/** More labelled arrows are hard to follow, and so are arrows if four labels cover others. */
+const [MAX_ARROWS, MAX_CLUTTER] = [16, 4 * COVER];
+/** Only so few arrows are untangled, which takes many placements. */
+const FEW_ARROWS = 6;
 /** Spare room heightens the rows up to this size. */
 const ROOMY_ROW = 84;
 /** Heights that are offered in turn to the row whose arrows gain most. They grow with rows above `EASY_ROW`. */
@@ -26,13 +28,14 @@ export function arrangeWide(story: Story, room: Room): Arrangement | undefined {
   let best: { readonly plan: Plan; readonly placement: Placement; readonly clutter: number } | undefined;
   for (const division of DIVISIONS) {
     const plan = planOf(story, room, division);
-    if (plan.width > room.width || stackWithin(plan, room, 0) === undefined) continue;
-    const placement = room.height === undefined ? stack(plan, room, 0) : spendHeight(plan, room);
+    const lowest = plan.width <= room.width ? stackWithin(plan, room, 0) : undefined;
+    if (lowest === undefined) continue;
+    const placement = room.height === undefined ? lowest : spendHeight(plan, room);
     const clutter = placement.clutter();
     if (best === undefined || clutter + COVER / 2 < best.clutter) best = { plan, placement, clutter };
-    if (clutter < COVER) break;
+    if (clutter < COVER || arrows.length > FEW_ARROWS) break;
   }
-  return best && arrange(story, best.plan, best.placement);
+  return best && best.clutter < MAX_CLUTTER ? arrange(story, best.plan, best.placement) : undefined;
 }
 
 function arrange(story: Story, plan: Plan, placement: Placement): Arrangement {
@@ -71,7 +74,7 @@ function arrange(story: Story, plan: Plan, placement: Placement): Arrangement {
 
 function spendHeight(plan: Plan, room: Room): Placement {
   const even = stretch(plan, room, []);
-  if (even.clutter() === 0) return even;
+  if (even.clutter() === 0 || plan.parts.links.length > FEW_ARROWS) return even;
   const uneven = untangle(plan, room);
   return uneven.clutter() + 1 < even.clutter() ? uneven : even;
 }

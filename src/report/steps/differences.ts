@@ -41,8 +41,8 @@ function splitByKeys(before: Datum, after: Datum): Difference[] | undefined {
     if (before.seq.length !== after.seq.length) return undefined;
     const parts = compareEntries(before, after);
     if (parts.length > 2 && isShifted(before.seq, after.seq)) return undefined;
-    const isNested = currentNotation().sequenceIsFunction && before.seq.some(isCompound);
-    if (isNested || (parts.length === 1 && before.seq.length > 1)) return parts;
+    const isArray = currentNotation().sequenceIsFunction && (parts.length === 1 || before.seq.some(isCompound));
+    if (isArray || (parts.length === 1 && before.seq.length > 1)) return parts;
     return isShort(before, after) ? undefined : parts;
   }
   const parts = compareEntries(before, after);

@@ -51,7 +51,7 @@ function randomStory(random: Random): Story {
 describe("the layout of a space-time diagram", () => {
   it("keeps texts whole, and arrows, labels and events apart, in random diagrams", () => {
     const forms = { wide: 0, narrow: 0 };
-    for (let seed = 1; seed <= 250; seed++) {
+    for (let seed = 1; seed <= 300; seed++) {
       const random = seeded(seed);
       const story = randomStory(random);
       const layout = layOut(story, { width: 300 + random(2000), height: random(2) === 0 ? random(1500) : undefined });

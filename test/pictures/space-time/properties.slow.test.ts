@@ -56,7 +56,8 @@ function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
     };
     expect(facts.filter((fact) => !visible.includes(fact) && !isDrawn(fact))).toEqual([]);
     const beside = squeeze(text + layout.events[event]?.text.lines.join(""));
-    for (const label of [...labels, story.marks?.[event] ?? ""]) expect(beside).toContain(squeeze(label));
+    for (const label of [...labels, story.marks?.[event] ?? ""])
+      expect(beside.toLowerCase()).toContain(squeeze(label).toLowerCase());
   }
 }
 
