@@ -77,7 +77,7 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", () => {
     await expectVerdict(page).toBe("Fails: Few.");
     await expectState(page).toContain("State 3");
     await expectText(page, ".values .scalars").toContain("TRUE");
-    await expectText(page, ".tab-panel").toContain("presses := 3");
+    await expectText(page, ".tab-panel").toContain("presses: 2 → 3");
     await showTab(page, "Steps");
     await expectText(page, ".cm-line.taken").toContain("Press == presses < Most");
 
