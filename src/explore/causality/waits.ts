@@ -10,6 +10,7 @@ import { describeAvoided, describeCause } from "../../report/loop-fairness.js";
 import { laneFinder } from "../../report/messages/space-time-diagram.js";
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
 import { sanitize, truncate } from "../../report/printable-text.js";
+import { isCompound } from "../../report/untyped-values.js";
 import { formatBrief, formatDatum } from "../../report/values.js";
 import { engineOf } from "../engine-of.js";
 import type { Failure } from "../failure.js";
@@ -92,12 +93,21 @@ function describeWait({ reason, text, process, ways: [way] }: Wait): string {
   const self = process?.self === undefined ? [] : [{ name: "self", value: process.self }];
   const names = [...bindings.toReversed(), ...parameters, ...self];
   const written = text.replace(/^when /, "");
-  const condition = truncate(withValues(written, names), MAX_TEXT);
   // A part of a definition can use the same name for another value.
   const isShadowed = ({ name, value }: NamedValue): boolean =>
     parts.some((part) => part.text === name && !isSameDatum(part.value, value));
   const outer = names.filter((each) => !isShadowed(each));
-  const named = parts.map((part) => ({ ...part, text: withValues(part.text, outer) }));
+  const filled = parts.map((part) => ({ ...part, text: withValues(part.text, outer) }));
+  // `free[1]` says more than `free[right(0)]`.
+  const keys = filled.filter(
+    (key) => !isCompound(key.value) && filled.some((part) => part.text.includes(`[${key.text}]`)),
+  );
+  const withKeys = (whole: string): string =>
+    keys.reduce((rest, key) => rest.replaceAll(`[${key.text}]`, () => `[${formatDatum(key.value)}]`), whole);
+  const condition = truncate(withKeys(withValues(written, names)), MAX_TEXT);
+  const named = filled
+    .filter((part) => !keys.includes(part) || condition.includes(part.text))
+    .map((part) => ({ ...part, text: withKeys(part.text) }));
   if (reason === "full") return `${named[0]?.text} is full`;
   const informative = named.filter((part) => part.text !== formatDatum(part.value));
   // The values of the operands show which test of the condition fails.

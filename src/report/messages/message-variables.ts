@@ -134,8 +134,11 @@ function isFilledByOthers({ changes, lanes }: MessageVariable, form: Form, moves
     // A step that only clears a set does not take its element.
     const chosen = [...step.arguments, ...[...step.bindings, ...(step.witnesses ?? [])].map((each) => each.value)];
     const isChosen = form === "seq" || chosen.some((each) => isSameDatum(each, removed?.message));
+    // A step without a participant can be that of the owner.
+    const mayBeOwn = ({ keys }: Change): boolean =>
+      keys.every(isOwn) || (form === "set" && step.kind === "action" && value === undefined);
     return {
-      isKeeping: added.length > 0 && added.every(({ keys }) => keys.every(isOwn)),
+      isKeeping: added.length > 0 && added.every(mayBeOwn),
       isTaking: isChosen && another === undefined && removed?.keys.some(isOwn),
     };
   });

@@ -84,7 +84,8 @@ export function formatDifference({ before, after }: Omit<Difference, "keys">, ro
   if (before === undefined || after === undefined)
     return [before, after].map((value) => (value === undefined ? "(absent)" : formatBrief(value, room))).join(" → ");
   const isWhole = isShort(before, after);
-  if (isEqual(before, after)) return isWhole ? formatPair(before, after, Infinity) : "unchanged";
+  if (isEqual(before, after))
+    return isWhole && !hasForm(after, "function") ? formatPair(before, after, Infinity) : "unchanged";
   if (hasForm(before, "set") && hasForm(after, "set") && (!isWhole || [...before.set, ...after.set].some(hasFields)))
     return formatSetDifference(before.set, after.set, room);
   if (hasForm(before, "seq") && hasForm(after, "seq") && !isWhole)

@@ -2,7 +2,7 @@ import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import type { CallEvent } from "../../engine/trace-step.js";
 import type { Arrow, DiagramStep, SpaceTimeDiagram } from "../messages/space-time-diagram.js";
-import { isEqual } from "../plain-data.js";
+import { hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { listChanges, type StateChange } from "../state-changes.js";
 import { findKeptCopies } from "../step.js";
@@ -98,9 +98,10 @@ function accountOf(trace: Trace, state: number, { step, actor, arrows }: Diagram
   });
   const messagesIn = ({ slot }: Place): readonly StepMessage[] =>
     slots.includes(slot) ? messages.filter(({ channel }) => channel === trace.variables[slot]?.name) : [];
-  // A message is an element of a collection, or a key of a bag.
+  // A message is an element of a collection, or a key of a bag. A set of numbers may be no mailbox after all.
   const isMessage = (change: StepChange): boolean =>
     messagesIn(change).some(({ isKept }) => !isKept) &&
+    ![change.before, change.after].some((value) => hasForm(value, "set") && typeof value.set[0] === "number") &&
     [change.before, change.after, ...change.keys].some((value) => value === undefined || isCompound(value));
   return {
     step,

@@ -132,3 +132,22 @@ it("shows what a failing step has read and assigned", () => {
   const start = present(stepper.initialStates()[0]);
   expect(rowsOf(stepper.trace(start, []), stepper.steps(start)[0]?.step)).toEqual(["m := 1; reads n = 1"]);
 });
+
+it("shows the messages that a guard of TLA+ counts", () => {
+  const body = `INSTANCE FiniteSets
+VARIABLES msgs, won
+Init == msgs = {} /\\ won = FALSE
+Vote(p) == msgs' = msgs \\cup {[type |-> "vote", src |-> p]} /\\ UNCHANGED won
+Win == LET votes == {m \\in msgs : m.src > 1} IN 2 * Cardinality(votes) > 3 /\\ won' = TRUE /\\ UNCHANGED msgs
+Next == Win \\/ \\E p \\in 1..3 : Vote(p)`;
+  const row = rowsOf(walkTla(body, "Vote(1)", "Vote(2)", "Vote(3)", "Win")).at(-1);
+  expect(row?.match(/from \d in msgs/g)).toEqual(["from 2 in msgs", "from 3 in msgs"]);
+});
+
+it("takes a set for no mailbox if its owner may have filled it", () => {
+  const { trace } = walker(`spec Snapshot
+var open: 1..2 -> set of 1..2 = [_: {}]
+action Start { open[1] := {2} }
+action Close(p in 1..2, q in open[p]) { open[p] := open[p] \\ {q} }`)("Start", "Close");
+  expect(rowsOf(trace)).toEqual(["open[1]: {} → {2}", "open[1]: {2} → {}"]);
+});

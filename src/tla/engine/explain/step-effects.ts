@@ -26,7 +26,7 @@ interface Use {
 
 /**
  * The machine must have the states of the step. The result omits the `pc` and `stack` of a process of PlusCal, and
- * reads of what the step overwrites. It lists reads of own variables only if there are no others.
+ * reads of what the step overwrites. It words reads of own variables only if there are no others.
  */
 export function effectsOf(
   machine: Machine,
@@ -65,7 +65,8 @@ export function effectsOf(
     const access = { kind, variable: name, keys, ...(isAssumed && { isAssumed }) };
     if (kind === "read") {
       const isAssigned = uses.some((other, index) => other.kind === "write" && index < at && isWithin(use, other));
-      if (isAssigned || (role === "local" && hasInput)) return [];
+      if (isAssigned) return [];
+      if (role === "local" && hasInput) return [[access]];
       const value = uses.some((other) => other.kind === "write" && other.path === path) ? undefined : brief(before);
       return [[access, value && `reads ${place} = ${value}`]];
     }

@@ -1,19 +1,26 @@
+import type { Datum } from "../../../engine/datum.js";
 import type { NamedValue } from "../../../engine/result.js";
 import type { Expr } from "../../core.js";
-import { Level } from "../../evaluate/index.js";
+import { childrenOf, Level } from "../../evaluate/index.js";
 import { attempt, namedValues } from "./parts.js";
 import { oneLine } from "./text.js";
 import type { Node } from "./walk.js";
 
 /** Definitions and conjunctions of a guard are followed down to this depth. */
 const MAX_DEPTH = 8;
-/** Cases of a `\A`, such as the members of a quorum. */
+/** Cases of a `\A` or elements of a set, such as the members of a quorum. */
 const MAX_CASES = 8;
 
-/** Returns the records that true guards have found in sets, by `\in` or `\E`. A diagram shows them as received. */
+/** Returns the records that true guards have found by `\in`, `\E` or a filter. A diagram shows them as received. */
 export function witnessesOf(guards: readonly Node[]): readonly NamedValue[] {
   const found = guards.flatMap((guard) => attempt(() => foundBy(guard, 0)) ?? []);
-  return found.filter(({ value }) => typeof value === "object" && value !== null && "record" in value);
+  return found.flatMap(({ name, value }) => recordsOf(value).map((record) => ({ name, value: record })));
+}
+
+function recordsOf(value: Datum): readonly Datum[] {
+  if (typeof value !== "object" || value === null) return [];
+  if ("set" in value) return value.set.slice(0, MAX_CASES).flatMap(recordsOf);
+  return "record" in value ? [value] : [];
 }
 
 function foundBy(guard: Node, depth: number): readonly NamedValue[] {
@@ -36,9 +43,25 @@ function foundBy(guard: Node, depth: number): readonly NamedValue[] {
     case "forall":
       return guard.cases(MAX_CASES).flatMap(({ node }) => within(node));
     case "binary":
-      if (expr.operator !== "in" || !isOfState(expr.right)) return [];
+      if (expr.operator !== "in" || !isOfState(expr.right)) return filteredIn(guard, 0);
       return namedValues(evaluator, [{ name: oneLine(evaluator, expr.right), value: guard.part(expr.left).value() }]);
     default:
-      return within(guard.inner());
+      return guard.inner() === undefined ? filteredIn(guard, 0) : within(guard.inner());
   }
+}
+
+/** Returns the values of the filters that a comparison counts, as in `Cardinality({m \in msgs : …}) >= 2`. */
+function filteredIn(node: Node, depth: number): readonly NamedValue[] {
+  if (depth > MAX_DEPTH || node.level === Level.constant) return [];
+  const { evaluator, term } = node;
+  const { expr } = term;
+  if (expr.kind === "filter") {
+    const { set } = expr.binder;
+    if (set === undefined || node.part(set).level !== Level.state) return [];
+    return namedValues(evaluator, [{ name: oneLine(evaluator, set), value: node.value() }]);
+  }
+  const inner = node.inner();
+  if (inner !== undefined) return filteredIn(inner, depth + 1);
+  const isStrict = expr.kind === "call" || (expr.kind === "binary" && expr.operator !== "implies");
+  return isStrict ? childrenOf(expr).flatMap((each) => filteredIn(node.part(each), depth + 1)) : [];
 }
