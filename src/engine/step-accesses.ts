@@ -20,7 +20,8 @@ export function recordAccesses(all: readonly WordedAccess[]): Pick<TraceStep, "e
   }
   for (const own of others.values()) {
     const [{ kind, variable }] = own;
-    accesses.push(...(own.length > MAX_PARTS ? [{ kind, variable, keys: [] }] : own));
+    const whole: StepAccess = { kind, variable, keys: [], ...(kind === "read" && { isAssumed: true }) };
+    accesses.push(...(own.length > MAX_PARTS ? [whole] : own));
   }
   return { ...(effects.length > 0 && { effects }), ...(accesses.length > 0 && { accesses }) };
 }

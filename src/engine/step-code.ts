@@ -10,8 +10,8 @@ export interface StepCode<S> {
   branches(state: S, like: TraceStep): readonly ExecutedBranch<S>[];
   /** `Engine.blocked` for some branches. `isWanted` gets the step up to the point at which it is blocked. */
   waits(state: S, isWanted: (step: TraceStep) => boolean): readonly Wait[];
-  /** Returns false if it has stopped early, after some thousand branches. */
-  eachBlocked(state: S, visit: (branch: BlockedBranch) => void): boolean;
+  /** Returns false if it has stopped early, after some thousand branches, or `maxWork` nodes of the interpreter. */
+  eachBlocked(state: S, visit: (branch: BlockedBranch) => void, maxWork?: number): boolean;
   /** Returns the parameters of the action of a step, in order, and the names that its code picks. */
   choices(step: TraceStep): { readonly parameters: readonly ChosenName[]; readonly picks: readonly ChosenName[] };
   /** False for a step of an action with too many possible arguments to name its steps by them. */

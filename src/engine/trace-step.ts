@@ -64,7 +64,7 @@ export interface StepAccess {
   readonly variable: string;
   /** The keys and positions that lead to a part of the variable. The name of a field is a `string`. */
   readonly keys: readonly Datum[];
-  /** Present if a formula names the variable, but is too large to find out what it reads. */
+  /** Present if the parts of the variable that the step reads are too many, or unknown. */
   readonly isAssumed?: true | undefined;
   /** The expression that a write copies: `got + 1`. */
   readonly source?: string | undefined;

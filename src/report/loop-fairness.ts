@@ -136,7 +136,7 @@ export function describeCause(actor: IdleActor, { back }: Pick<Loop, "back">, is
     case "interrupted":
       return `${enabled} but not in state ${state}, so weak fairness does not force ${it}`;
     case "unfair":
-      return `${enabled}, but no fairness covers ${isPlural ? "these steps" : "this step"}`;
+      return `${enabled}, but the spec has no fairness for ${isPlural ? "these steps" : "this step"}`;
     case "overtaken":
       return `${enabled}, but other steps satisfy the fairness of ${joinWords(groups.map(sanitize))}`;
     case "unforced":

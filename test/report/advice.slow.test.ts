@@ -183,6 +183,6 @@ it.each(["when x", "while not x { Tick }"])("names an enabled process without fa
     property L: eventually W at done`);
   const options = { style: plain, source: model.source, ...selectionOf(model, undefined) };
   expect(formatCheck(await run(model), options)).toMatch(
-    / {2}Reaper at r is enabled( throughout the loop)?, but no fairness covers this step\n/,
+    / {2}Reaper at r is enabled( throughout the loop)?, but the spec has no fairness for this step\n/,
   );
 });

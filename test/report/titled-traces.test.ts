@@ -148,7 +148,7 @@ Why: Claim is false of this behaviour
 Fair: these steps are blocked in state 1:
         On, line 4: when not on and not blown — on is true
       no enabled action or process is declared \`fair\`, so a behaviour may stop for ever in any state
-      Off and Blow are enabled, but no fairness covers these steps`);
+      Off and Blow are enabled, but the spec has no fairness for these steps`);
   });
 
   it("is reported when fairness cannot push it on", async () => {

@@ -2,9 +2,10 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
-import type { IdleActor, Loop, NamedValue, TraceStep, Wait } from "../../engine/result.js";
+import type { IdleActor, Loop, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
 import type { BlockedBranch } from "../../engine/step-code.js";
-import { type Cycle, LoopSurvey, type SurveyedActor } from "./loop-survey.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
+import { type Cycle, cycleOf, LoopSurvey, type SurveyedActor } from "./loop-survey.js";
 
 /*
  * Finds why processes and action instances take no step in a deadlock, or in the loop of a liveness failure. It needs
@@ -18,6 +19,17 @@ interface Candidate extends Omit<IdleActor, "waits"> {
   readonly actor: SurveyedActor;
 }
 
+/** Explains the loop of a trace, if it has one. Call it last, so that no time limit can strike before the verdict. */
+export function withIdleActors<S>(
+  trace: Trace,
+  engine: Engine<S>,
+  stateAt: (index: number) => S,
+  witnesses?: readonly NamedValue[],
+): Trace {
+  if (trace.loop === undefined) return trace;
+  return { ...trace, loop: { ...trace.loop, ...findIdleActors(engine, cycleOf(trace, stateAt), witnesses) } };
+}
+
 /**
  * Returns nothing if the states have too many branches to try them all.
  *
@@ -29,7 +41,13 @@ export function findIdleActors<S>(
   witnesses: readonly NamedValue[] = [],
 ): Pick<Loop, "idle" | "hasMoreIdle"> {
   const survey = new LoopSurvey(engine, cycle);
-  if (!survey.run()) return {};
+  try {
+    if (!survey.run()) return {};
+  } catch (error) {
+    // A condition of fairness can fail on a step that the search has not needed. The violation stands.
+    if (error instanceof EvaluationFault) return {};
+    throw error;
+  }
   const values = new Set(witnesses.map(({ value }) => JSON.stringify(value)));
   const rankOf = ({ actor, step }: Candidate): number => {
     const isWitness = [step.process?.self, ...step.arguments].some((value) => values.has(JSON.stringify(value)));

@@ -7,8 +7,8 @@ import type { BlockedBranch } from "../../engine/step-code.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { groupOf, operandsOf } from "../../liveness/formula-groups.js";
 
-/** Bounds the enabled and blocked branches of all states together. */
-const MAX_BRANCHES = 10_000;
+/** Bounds the enabled and blocked branches of all states together, and the nodes that one pass evaluates. */
+const [MAX_BRANCHES, MAX_WORK] = [10_000, 200_000];
 
 /** The states that a behaviour repeats for ever. */
 export interface Cycle<S> {
@@ -57,12 +57,13 @@ export class LoopSurvey<S> {
     readonly cycle: Cycle<S>,
   ) {}
 
-  /** Returns false if there are too many branches. */
+  /** Returns false if the branches are too many or too costly. */
   run(): boolean {
     const { engine, cycle } = this;
+    const maxWork = cycle.isDeadlock ? Infinity : MAX_WORK / cycle.states.length;
     for (const [offset, state] of cycle.states.entries()) {
       const visit = (branch: BlockedBranch): void => this.#addBlocked(branch, cycle.start + offset);
-      const isComplete = (engine.code ?? engine.actions)?.eachBlocked(state, visit);
+      const isComplete = (engine.code ?? engine.actions)?.eachBlocked(state, visit, maxWork);
       if (cycle.isDeadlock) return true;
       if (!isComplete) return false;
       const count = (): boolean => --this.#remaining > 0;

@@ -10,6 +10,7 @@ import type { StateGraph } from "../../liveness/state-graph.js";
 import { VisitedSet } from "../../search/visited-set.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import { unconfirmed } from "../outcome/confirm.js";
+import { withIdleActors } from "../outcome/idle-actors.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 import { confirmBehaviour, starvedBy } from "./confirm-lasso.js";
 import { MappedFairness } from "./mapped-fairness.js";
@@ -59,7 +60,7 @@ export function* checkAbstractFairness<S>(
     const how = strength === "weak" ? "weakly" : "strongly";
     const violation = `The mapped behaviour is not: a step of it ${possible}, and none is taken`;
     const reason = `${check.name} is ${how} fair to ${name}. ${violation}`;
-    return { status: "fails", trace, reason };
+    return { status: "fails", trace: withIdleActors(trace, engine, (at) => present(path[at]).state), reason };
   }
   return undefined;
 }

@@ -22,8 +22,7 @@ import type { Graph, StateGraph } from "../../liveness/state-graph.js";
 import { demandsProgress, isImmediate, isTautology } from "../../liveness/vacuity.js";
 import type { PathState } from "../../search/path.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
-import { findIdleActors } from "../outcome/idle-actors.js";
-import { cycleOf } from "../outcome/loop-survey.js";
+import { withIdleActors } from "../outcome/idle-actors.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { traceOf } from "../outcome/trace.js";
 import { assumedOn } from "./assumed-fairness.js";
@@ -66,13 +65,14 @@ export function* checkProperty<S>(
     );
     if (found !== undefined) {
       const { conjunct, lasso } = found;
-      const trace = yield* lassoTrace(lasso, engine, fairness, graph, conjunct.bindings);
+      const trace = yield* lassoTrace(lasso, engine, fairness, graph);
       if (graph.isCompiled) {
         yield* confirmBehaviour(lasso, graph, engine.system, semantics);
         yield* confirmViolation(lasso, graph, property, conjunct.formula);
       }
       const why = explainLasso(claim, conjunct, lasso, { model, semantics, graph }, property, table);
-      return { status: "fails", trace, why };
+      const stateAt = (at: number): S => graph.state(present(lasso.states[at]));
+      return { status: "fails", trace: withIdleActors(trace, engine, stateAt, conjunct.bindings), why };
     }
     const areImmediate = (all: readonly Formula[]): boolean =>
       all.every((formula) => isImmediate(formula, property.formulas, graph, table));
@@ -185,7 +185,6 @@ export function* lassoTrace<S>(
   engine: Engine<S>,
   fairness: NamedGroups,
   graph: StateGraph<S>,
-  witnesses: Conjunct["bindings"] = [],
 ): TimeSliced<Trace> {
   const path: PathState<S>[] = [];
   for (const [at, state] of lasso.states.entries()) {
@@ -204,14 +203,22 @@ export function* lassoTrace<S>(
   const idleWithoutFairness = groups.length === 0 ? [] : (engine.temporal().idleWithoutFairness?.(cycle) ?? []);
   const loop: Loop = {
     start: lasso.start,
-    back: back < 0 ? undefined : engine.describeStep(graph.state(last), graph.branchOf(last, back)),
+    back: back < 0 ? undefined : describeReturn(engine, cycle, graph.branchOf(last, back)),
     fairness: groups,
     ...(avoidedBranches.length > 0 && { avoidedBranches }),
     ...(idleWithoutFairness.length > 0 && { idleWithoutFairness }),
   };
-  const trace = { ...traceOf(engine, path), loop };
-  const repeated = cycleOf(trace, (at) => present(path[at]).state);
-  return { ...trace, loop: { ...loop, ...findIdleActors(engine, repeated, witnesses) } };
+  return { ...traceOf(engine, path), loop };
+}
+
+/** Under a `VIEW`, the step back can lead to a state that the trace lacks. Only its `effects` then have its values. */
+function describeReturn<S>(engine: Engine<S>, cycle: readonly S[], branch: number): TraceStep {
+  const [first, last] = [present(cycle[0]), present(cycle.at(-1))];
+  const step = engine.describeStep(last, branch);
+  const textOf = (state: S | undefined) => state && JSON.stringify(engine.values(state));
+  const isExact = engine.actions?.branches(last, step).some(({ next }) => textOf(next) === textOf(first)) ?? true;
+  const { accesses, ...worded } = step;
+  return isExact ? step : worded;
 }
 
 /**

@@ -57,9 +57,9 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
     const writes = accesses.filter(({ kind }) => kind === "write");
     const isChanged = (part: Place): boolean => !isEqual(valueAt(before, part), valueAt(after, part));
     const races = new Map<string, Race>();
-    for (const [read, part] of writes.flatMap((write) => takeStaleReads(lastReads[write.slot], write, isChanged))) {
+    for (const read of writes.flatMap((write) => takeStaleReads(lastReads[write.slot], write, isChanged))) {
       if (read.actor === actor) continue;
-      const element = namePlace(trace, step, { slot: part.slot, keys: part.keys.slice(0, 1) });
+      const element = namePlace(trace, step, { slot: read.slot, keys: read.keys.slice(0, 1) });
       const id = `${read.actor} ${element.place}`;
       if (read.state > (races.get(id)?.state ?? 0))
         races.set(id, { state: read.state, place: element.place, value: valueAt(before, element) ?? null });
@@ -80,9 +80,9 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
   });
 }
 
-/** Returns the reads that a write makes stale, each with the part that both use. A step races once for an element. */
+/** Returns the reads that a write makes stale. A step races once for an element. */
 function takeStaleReads(reads: LastReads | undefined, write: Place, isChanged: (part: Place) => boolean) {
-  const stale: (readonly [read: LastRead, part: Place])[] = [];
+  const stale: LastRead[] = [];
   if (reads === undefined) return stale;
   const groups = write.keys.length === 0 ? reads.values() : [reads.get(WHOLE), reads.get(identify(write.keys[0]))];
   for (const group of groups) {
@@ -91,7 +91,7 @@ function takeStaleReads(reads: LastReads | undefined, write: Place, isChanged: (
       const below = identify(write.keys[read.keys.length]);
       const part = below === WHOLE ? read : write;
       if (!isOverlapping(read, write) || read.replaced.has(below) || !isChanged(part)) continue;
-      stale.push([read, part]);
+      stale.push(read);
       if (read.keys.length === 0 && below !== WHOLE) read.replaced.add(below);
       else outdated.add(read.state);
     }

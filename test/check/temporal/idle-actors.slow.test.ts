@@ -44,6 +44,23 @@ describe("a liveness failure", () => {
     fair process Server { serve: receive _ from requests  send true to replies  goto serve }
     property Live: eventually Client at done`;
 
+  test("stands without these reasons if its steps are costly", async () => {
+    const { status, trace } = await failureOf(`var n: 0..1 = 0
+      action A(p in 1..200) { for i in 1..1000 { n := 1 - n } }  property Live: eventually n == 1`);
+    expect([status, present(trace?.loop).idle]).toEqual(["fails", undefined]);
+  });
+
+  test("has the real values of the step that closes its loop under a view", async () => {
+    const text = tla(`VARIABLES x, y  V == x  A == x' = 1 - x /\\ y' = y + 1  Live == <>(x = 7)
+      Spec == x = 0 /\\ y = 1 /\\ [][A]_<<x, y>> /\\ WF_<<x, y>>(A)`);
+    const model = present(
+      compileTla(text, { name: "M.tla", config: { ...config, text: `${config.text} VIEW V` } }).model,
+    );
+    const trace = present((await check(model)).claims.find(({ name }) => name === "Live")?.trace);
+    const facts = storyOf(trace, model, {}).facts?.at(-1);
+    expect(facts?.map((fact) => fact.text)).toEqual(["x := 0 (was 1)", "y := 3 (was 2)"]);
+  });
+
   test("names full mailboxes", async () => {
     expect(await explain(`${retry(1)} fairness strong: Server  fairness strong: Client.reply`)).toMatchInlineSnapshot(`
       "Fair: these steps are blocked in state 5:
@@ -85,9 +102,9 @@ describe("a liveness failure", () => {
     expect(await explain(text)).toMatchInlineSnapshot(`
       "Fair: these steps are blocked in state 4:
               P(0) at wait, line 2: when turn == i — i is 0, turn is 1
-            P(1) at away is enabled, but no fairness covers this step
+            P(1) at away is enabled, but the spec has no fairness for this step
       P(0) | waits at wait: needs turn == 0, but turn = 1
-      P(1) | at away is enabled, but no fairness covers this step"
+      P(1) | at away is enabled, but the spec has no fairness for this step"
     `);
   });
 
@@ -97,7 +114,7 @@ describe("a liveness failure", () => {
     expect(await explain(text)).toMatchInlineSnapshot(`
       "Fair: Flip takes steps in the loop
             P(1) at go is enabled throughout the loop, but fairness covers it only in some states
-            P(1) when turn == i (i = 1) is never continuously enabled (in state 0 it can take no step that changes anything), so weak fairness does not force it
+            P(1) when turn == i is never continuously enabled (in state 0 it can take no step that changes anything), so weak fairness does not force it
       P(1) | at go is enabled throughout the loop, but fairness covers it only in some states"
     `);
   });

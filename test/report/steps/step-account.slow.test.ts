@@ -151,3 +151,13 @@ action Start { open[1] := {2} }
 action Close(p in 1..2, q in open[p]) { open[p] := open[p] \\ {q} }`)("Start", "Close");
   expect(rowsOf(trace)).toEqual(["open[1]: {} → {2}", "open[1]: {2} → {}"]);
 });
+
+it.each([
+  ["len(a) == 40", ["1 a 2"]],
+  ["forall i in 1..36: a[i] == 0", []],
+])("names no element that `%s` has not read", (condition, races) => {
+  const { trace } = walker(`spec S var a: seq of 0..1 = [0 for i in 1..40]
+process P { look: when ${condition} }
+process Q { put: a[40] := 1 }`)("P", "Q");
+  expect(racesOf(trace)).toEqual(races);
+});

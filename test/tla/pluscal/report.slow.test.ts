@@ -62,7 +62,9 @@ describe.each([
 
   test("names processes and labels in fairness and findings", async () => {
     const found = await report(text, 'CONSTANT Bug = "none" PROPERTY Termination');
-    expect(found).toContain("Quick at q, P(1) at start and P(2) at start are enabled, but no fairness covers");
+    expect(found).toContain(
+      "Quick at q, P(1) at start and P(2) at start are enabled, but the spec has no fairness for",
+    );
     expect(found).toContain("`every process is done` never becomes true");
     expect(found).not.toContain("ProcSet");
     expect(found).toContain("Watch at look, line 22: await count = 2");

@@ -18,6 +18,7 @@ import { eachInitialBranch } from "../semantics/initial-states.js";
 import { elementsIn, iterate } from "../semantics/sets.js";
 import { InformativeParts } from "../semantics/subexpression-values.js";
 import { eachBranch, type SuccessorVisitor, transitionSources } from "../semantics/successors.js";
+import { interpretedWork } from "../semantics/work.js";
 import { decidingParts, withoutWhole } from "./predicate.js";
 import { bindingsIn, describeStep, type Instance } from "./step.js";
 
@@ -68,10 +69,11 @@ export function blockedIn(
 }
 
 /** See `StepCode.eachBlocked`. */
-export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => void): boolean {
+export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => void, maxWork = Infinity): boolean {
   const sources = transitionSources(frame.program.model);
   let remaining = MAX_COUNTED_BRANCHES;
-  const count = (): boolean => --remaining > 0;
+  const end = interpretedWork() + maxWork;
+  const count = (): boolean => --remaining > 0 && interpretedWork() <= end;
   eachBranch(frame.program.model, frame.startTrail(), {
     omitsCrashes: true,
     end: count,
@@ -92,7 +94,7 @@ export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => vo
       return count();
     },
   });
-  return remaining > 0;
+  return count();
 }
 
 function parametersOf(step: TraceStep, { actions, processes }: Model): readonly NamedValue[] {

@@ -28,7 +28,7 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
         executed: () => spansOf(branch.step, branch.executed),
       })),
     waits: (state, isWanted) => blockedIn(system.frame(state), isWanted),
-    eachBlocked: (state, visit) => eachBlockedIn(system.frame(state), visit),
+    eachBlocked: (state, visit, maxWork) => eachBlockedIn(system.frame(state), visit, maxWork),
     choices(step) {
       const action = actionOf(step, model);
       const process = model.processes.find(({ name }) => step.kind === "label" && name === step.name);

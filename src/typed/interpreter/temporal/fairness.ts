@@ -151,7 +151,7 @@ export class Actors implements Fairness {
       const members = group.map((step) => memberOf(step, frame));
       const steps = members.map((member) => this.#nameOf(member)).join(" or ");
       const about = condition && frame.summaryOf(condition).isStep ? "step" : "state";
-      const outcome = written ? valuesText(written, frame) : "";
+      const outcome = written && frame.summaryOf(written).isStep ? valuesText(written, group, frame) : "";
       const name = written === undefined ? steps : `${steps} when ${frame.text(written.span)}${outcome}`;
       const names = frame.boundOf(namesOfBinders(binders));
       declared.push({
@@ -202,9 +202,10 @@ function memberOf({ kind, index, arguments: values, part }: StepReference, frame
   };
 }
 
-/** Returns ` (t = 1)` for the bound names in a condition. */
-function valuesText(condition: Expr, frame: Frame): string {
-  const names = frame.describeNames(freeNamesIn(condition));
+/** Returns ` (t = 1)` for the names in a condition that the arguments of the steps do not show. */
+function valuesText(condition: Expr, group: readonly StepReference[], frame: Frame): string {
+  const shown = group.flatMap((step) => step.arguments.flatMap((each) => (each ? freeNamesIn(each) : [])));
+  const names = frame.describeNames(freeNamesIn(condition).filter((name) => !shown.includes(name)));
   return names.length === 0 ? "" : ` (${names.map(({ name, value }) => `${name} = ${datumText(value)}`).join(", ")})`;
 }
 
