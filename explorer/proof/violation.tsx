@@ -89,7 +89,7 @@ function summaryOf({ kind, name }: TableRow, { fault, why }: ProofVerdict, trace
 
 function listWhyFair(trace: Trace): readonly string[] {
   if (trace.loop === undefined) return [];
-  const { unforced, disabled, taken } = explainFairness(trace, trace.loop, []);
+  const { unforced, disabled, taken } = explainFairness(trace, trace.loop);
   return [...unforced, ...disabled, ...taken].map((reason) => `Fair: ${reason}`);
 }
 

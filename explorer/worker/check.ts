@@ -299,8 +299,7 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
     const failing = (why?.failing ?? []).map((each) => formatFailing(each, trace));
     const falsehood = [...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing];
     if (loop === undefined) return [...given, ...falsehood];
-    const values = (why?.bindings ?? []).map(({ value }) => formatDatum(value));
-    const { unforced, disabled, taken } = explainFairness(trace, loop, values);
+    const { unforced, disabled, taken } = explainFairness(trace, loop);
     const linesOf = (texts: readonly string[]) =>
       texts.flatMap((text) => text.replace(/:\n +(?=.*$)/, ": ").split(/\n +/));
     return [...given, ...linesOf(unforced), ...falsehood, ...linesOf(disabled), ...taken];

@@ -27,7 +27,7 @@ export function formatWhen(trace: Trace): string {
 /** Explains why fairness does not force the behaviour out of its loop, one sentence in each line. */
 export function formatFairnessLines(trace: Trace, style: Style): string[] {
   if (trace.loop === undefined) return [];
-  const { taken, disabled, unforced } = explainFairness(trace, trace.loop, []);
+  const { taken, disabled, unforced } = explainFairness(trace, trace.loop);
   const lines = [...taken, ...disabled, ...unforced].flatMap((reason) => reason.split("\n"));
   return lines.map((line, at) => `${at === 0 ? style.strong("Fair:") : "     "} ${line}`);
 }
@@ -39,59 +39,37 @@ interface FairnessReasons {
   readonly taken: readonly string[];
 }
 
-/**
- * A loop without `idle` is explained by its fair groups.
- * `witnesses`: the values for which the property is false. The steps with such an argument come first.
- */
-export function explainFairness(trace: Trace, loop: Loop, witnesses: readonly string[]): FairnessReasons {
-  const { fairness, back, start } = loop;
-  if (loop.idle !== undefined) return explainActors(trace, loop, loop.idle);
-  if (fairness.length === 0) return { unforced: [describeNoFairness(trace, loop)], disabled: [], taken: [] };
-  const where = back === undefined ? `in state ${start}` : "in the loop";
-  const taken = describeGroups(fairness, ({ treatment }) => treatment === "taken").map(
-    ({ text, isSingular }) => `${text} ${isSingular ? "takes" : "take"} steps in the loop`,
-  );
-  const disabled = describeGroups(fairness, ({ treatment }) => treatment === "never possible").map(
-    ({ text, isSingular }) =>
-      `${text} can take no step ${where} that changes anything, ` +
-      `so fairness does not force ${isSingular ? "it" : "them"}`,
-  );
-  const forms = witnesses.flatMap((value) => [`(${value})`, `(${value},`, `, ${value},`, `, ${value})`]);
-  const hasWitness = (text: string): boolean => forms.some((form) => text.includes(form));
-  const unforced = [
-    ...formatInterruptedLines(fairness, hasWitness),
-    ...formatInterruptedLines(fairness, (name) => !hasWitness(name)),
-    ...describeIdle(loop),
-    ...describeBranches(loop),
-    ...describeResting(trace, loop),
-  ];
-  unforced.sort((one, other) => Number(hasWitness(other)) - Number(hasWitness(one)));
-  return { unforced, disabled, taken };
-}
-
 /** Speaks of processes and actions. A fair group gets a sentence only if none of them accounts for it. */
-function explainActors(trace: Trace, loop: Loop, idle: readonly IdleActor[]): FairnessReasons {
-  const { fairness, back, start } = loop;
+export function explainFairness(trace: Trace, loop: Loop): FairnessReasons {
+  const { fairness, back, start, idle = [] } = loop;
   const explained = new Set(idle.flatMap(({ groups = [] }) => groups));
   const unblocked = idle.filter(({ cause }) => cause !== "blocked");
   const alike = groupBy(unblocked, (each) => describeCause(each, loop));
   const reasons = [...alike.values()].map((actors) => {
-    const names = shortenNames(actors.map(formatIdleActor), []);
-    return withWaits(`${joinWords(names)} ${describeCause(actors[0], loop, names.length > 1)}`, actors);
+    const names = actors.map(formatIdleActor);
+    return withWaits(`${joinNames(names)} ${describeCause(actors[0], loop, names.length > 1)}`, actors);
   });
   const blocked = idle.filter(({ cause }) => cause === "blocked");
-  const where = back === undefined ? `in state ${start}` : `throughout the loop, with the values of state ${start}`;
+  const where = back === undefined ? `in state ${start}` : "throughout the loop";
+  const values = back === undefined ? "" : `, with the values of state ${start}`;
   const steps = [...trace.states.slice(start + 1).map(({ step }) => step), back];
   const moving = steps.flatMap((step) => (step && step.kind !== "lose" ? formatProcess(asLabelStep(step)) : []));
+  // A huge loop lacks `idle`, and so does one from an earlier release.
+  const unfair = loop.idle || fairness.length === 0 ? [] : listUnfair(trace, loop);
+  const disabled = loop.idle ? [] : fairness.filter(({ treatment }) => treatment === "never possible");
   return {
     unforced: [
       ...(fairness.length === 0 ? [describeNoFairness(trace, loop)] : []),
       ...reasons,
-      ...formatInterruptedLines(fairness, (name) => !explained.has(name)),
+      ...describeInterrupted(
+        fairness.filter(({ name, treatment }) => treatment === "impossible" && !explained.has(name)),
+      ),
+      ...describeAll(unfair, "has no fairness of its own", "have no fairness of their own"),
       ...describeBranches(loop),
     ],
     disabled: [
-      ...(blocked.length === 0 ? [] : [withWaits(`these steps are blocked ${where}`, blocked)]),
+      ...(blocked.length === 0 ? [] : [withWaits(`these steps are blocked ${where}${values}`, blocked)]),
+      ...describeAll(namesOf(disabled), `can take no step that changes anything ${where}`),
       ...describeAll(listDone(trace), "is done", "are done"),
       ...(loop.hasMoreIdle ? ["further processes or actions take no step"] : []),
     ],
@@ -99,8 +77,8 @@ function explainActors(trace: Trace, loop: Loop, idle: readonly IdleActor[]): Fa
   };
 }
 
-function describeAll(names: readonly string[], singular: string, plural: string): string[] {
-  return names.length === 0 ? [] : [`${joinWords(shortenNames(names, []))} ${names.length === 1 ? singular : plural}`];
+function describeAll(names: readonly string[], singular: string, plural = singular): string[] {
+  return names.length === 0 ? [] : [`${joinNames(names)} ${names.length === 1 ? singular : plural}`];
 }
 
 /** Maximum number of conditions below one sentence. */
@@ -149,14 +127,6 @@ function describeNoFairness(trace: Trace, { back }: Loop): string {
   return `${processesOf(trace).length === 0 ? advice().noFairness : "nothing is fair"}, so a behaviour may ${may}`;
 }
 
-function describeIdle({ idleWithoutFairness = [] }: Loop): string[] {
-  const names = shortenNames(idleWithoutFairness.map(sanitize), []);
-  if (names.length === 0) return [];
-  return [
-    `${joinWords(names)} ${names.length === 1 ? "stays enabled, but has" : "stay enabled, but have"} no fairness`,
-  ];
-}
-
 export function processesOf({ variables }: Trace): readonly AlgorithmProcess[] {
   return variables.flatMap(({ processes }) => processes ?? []);
 }
@@ -180,8 +150,9 @@ function describeBranches(loop: Loop): string[] {
   return lines.length === 0 ? [] : [`fairness does not choose among the branches of a step:\n${lines.join("\n")}`];
 }
 
-/** Returns the processes of PlusCal that have no fairness, and take no step in the loop. */
-export function restingProcessesOf(trace: Trace, { fairness, start, back }: Loop): string[] {
+/** Returns the processes and actions that have no fairness, and take no step in the loop. */
+export function listUnfair(trace: Trace, { fairness, start, back, idleWithoutFairness }: Loop): string[] {
+  if (idleWithoutFairness !== undefined) return idleWithoutFairness.map(sanitize);
   const groups = fairness.map(({ name }) => sanitize(name).replace(/ outside .*/, ""));
   if (processesOf(trace).length < 2 || (back === undefined && groups.includes("Next"))) return [];
   const steps = [back, ...trace.states.slice(start + 1).map(({ step }) => step)];
@@ -191,75 +162,43 @@ export function restingProcessesOf(trace: Trace, { fairness, start, back }: Loop
     .filter((name) => !moving.includes(name) && !groups.includes(name));
 }
 
-function describeResting(trace: Trace, loop: Loop): string[] {
-  const names = shortenNames(restingProcessesOf(trace, loop), []);
-  return names.length === 0 ? [] : [`no fairness names ${joinWords(names, "or")}`];
-}
-
-/** Fairness groups in words. */
-interface GroupText {
-  readonly text: string;
-  readonly isSingular: boolean;
-}
-
-function describeGroups(
-  fairness: readonly LoopFairness[],
-  isIncluded: (group: LoopFairness) => boolean,
-): readonly GroupText[] {
-  const names = fairness.filter(isIncluded).map(({ name }) => sanitize(name));
-  const short = shortenNames(names, fairness);
-  return short.length === 0 ? [] : [{ text: joinWords(short), isSingular: short.length === 1 }];
+function namesOf(groups: readonly LoopFairness[]): string[] {
+  return groups.map(({ name }) => sanitize(name));
 }
 
 /** Maximum number of states for which the disabled groups get a line of their own. */
 const MAX_STATES = 3;
 
 /** Lists the weakly fair groups that are not continuously enabled, by the state in which they are disabled. */
-function formatInterruptedLines(fairness: readonly LoopFairness[], isIncluded: (name: string) => boolean): string[] {
-  const isInterrupted = ({ treatment, name }: LoopFairness): boolean => treatment === "impossible" && isIncluded(name);
-  const stateOf = ({ state }: LoopFairness): number => state ?? 0;
-  const states = [...new Set(fairness.filter(isInterrupted).map(stateOf))].sort((one, other) => one - other);
-  const first = states.length > MAX_STATES + 1 ? states.slice(0, MAX_STATES) : states;
-  const lines = first.flatMap((at) =>
-    describeGroups(fairness, (group) => isInterrupted(group) && stateOf(group) === at).map(({ text, isSingular }) => {
-      const never = `${text} ${isSingular ? "is" : "are"} never continuously enabled`;
-      const [they, them] = isSingular ? ["it", "it"] : ["they", "them"];
-      const disabled = `in state ${at} ${they} can take no step that changes anything`;
-      return `${never} (${disabled}), so weak fairness does not force ${them}`;
-    }),
-  );
-  const others = describeGroups(fairness, (group) => isInterrupted(group) && !first.includes(stateOf(group)));
-  return [
-    ...lines,
-    ...others.map(
-      ({ text, isSingular }) => `the same holds for ${text}, in ${isSingular ? "another state" : "other states"}`,
-    ),
-  ];
+function describeInterrupted(groups: readonly LoopFairness[]): string[] {
+  const sorted = groups.toSorted((one, other) => (one.state ?? 0) - (other.state ?? 0));
+  const byState = [...groupBy(sorted, ({ state = 0 }) => String(state))];
+  const others = byState.length > MAX_STATES + 1 ? byState.splice(MAX_STATES).flatMap(([, own]) => own) : [];
+  const lines = byState.map(([at, own]) => {
+    const [are, they, them] = own.length === 1 ? ["is", "it", "it"] : ["are", "they", "them"];
+    const never = `${joinNames(namesOf(own))} ${are} never continuously enabled`;
+    const disabled = `in state ${at} ${they} can take no step that changes anything`;
+    return `${never} (${disabled}), so weak fairness does not force ${them}`;
+  });
+  return others.length === 0 ? lines : [...lines, `the same holds for ${joinNames(namesOf(others))}, in other states`];
 }
 
 /** Maximum number of groups of one process or action that are listed in full. */
 const MAX_NAMED = 4;
-/** Sorts `P(2)` before `P(10)`. */
-/** Created on first use, because that takes 10 ms. */
+/** Sorts `P(2)` before `P(10)`. Created on first use, because that takes 10 ms. */
 let byNumbers: Intl.Collator | undefined;
 const MAX_LISTED = 12;
 
-/**
- * Shortens the names of many groups of one process or action. Returns `each Send(_, _)` for all of its groups,
- * and `Send(1, 2)`, `Send(1, 3)`, `7 more of Send` for some of them.
- */
-function shortenNames(names: readonly string[], all: readonly LoopFairness[]): string[] {
+/** Counts many names of one process or action: `Send(1, 2), Send(1, 3) and 7 more of Send`. */
+function joinNames(names: readonly string[]): string {
   const texts = [...groupBy(names, stemOf)].flatMap(([stem, unordered]) => {
     byNumbers ??= new Intl.Collator("en", { numeric: true });
     const members = unordered.toSorted(byNumbers.compare);
     if (members.length <= MAX_NAMED) return members;
-    const total = all.filter(({ name }) => stemOf(sanitize(name)) === stem).length;
-    if (total === members.length) return [`each ${formatPlaceholders(members[0] ?? "")}`];
     return [...members.slice(0, 2), `${members.length - 2} more of ${stem}`];
   });
-  return texts.length <= MAX_LISTED
-    ? texts
-    : [...texts.slice(0, MAX_LISTED - 1), `${texts.length - MAX_LISTED + 1} more`];
+  if (texts.length <= MAX_LISTED) return joinWords(texts);
+  return joinWords([...texts.slice(0, MAX_LISTED - 1), `${texts.length - MAX_LISTED + 1} more`]);
 }
 
 /** The name, the arguments and the optional part of `P(2).fire`. */
@@ -269,17 +208,4 @@ const INSTANCE = /^([A-Za-z]\w*)(\(.*\))((?<! when .*)(?:\.| at )\S+)?$/;
 function stemOf(name: string): string {
   if (name.includes(" or ") || name.includes("_)") || name.includes("_, ")) return name;
   return name.replace(INSTANCE, "$1$3");
-}
-
-/** Returns `Send(_, _)` for `Send(1, {1, 2})`, with the same number of arguments. */
-function formatPlaceholders(name: string): string {
-  const [, stem = name, list = "", part = ""] = INSTANCE.exec(name) ?? [];
-  let depth = 0;
-  let commas = 0;
-  for (const sign of list) {
-    if ("([{".includes(sign)) depth += 1;
-    else if (")]}".includes(sign)) depth -= 1;
-    else if (sign === "," && depth === 1) commas += 1;
-  }
-  return `${stem}(${"_, ".repeat(commas)}_)${part}`;
 }

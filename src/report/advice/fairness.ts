@@ -1,5 +1,5 @@
 import type { Loop, Trace } from "../../engine/result.js";
-import { processesOf, restingProcessesOf, unfairBranchesOf } from "../loop-fairness.js";
+import { listUnfair, processesOf, unfairBranchesOf } from "../loop-fairness.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import type { Suggestion } from "./suggestion.js";
@@ -14,8 +14,7 @@ export function adviseOnFairness(trace: Trace, loop: Loop): readonly Suggestion[
 }
 
 function adviseOnSteps(trace: Trace, loop: Loop): string[] {
-  const resting = [...(loop.idleWithoutFairness ?? []), ...restingProcessesOf(trace, loop)];
-  if (loop.fairness.length > 0 && resting.length === 0) return [];
+  if (loop.fairness.length > 0 && listUnfair(trace, loop).length === 0) return [];
   return [
     `${describeWeakFairness(trace)} ${ONLY_IF} to run it while it stays enabled.`,
     "Users and faults get no fairness.",
