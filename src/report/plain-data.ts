@@ -31,3 +31,15 @@ export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): Read
   }
   return groups;
 }
+
+/** Returns the difference of two bags. */
+export function without<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
+  const counts = new Map<string, number>();
+  for (const text of others.map((each) => JSON.stringify(each))) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return items.filter((item) => {
+    const text = JSON.stringify(item);
+    const count = counts.get(text) ?? 0;
+    counts.set(text, count - 1);
+    return count <= 0;
+  });
+}

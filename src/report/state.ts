@@ -6,8 +6,9 @@ import { formatPlace, formatProcess, isInRecursion, type Position, positionsIn }
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { isSparseMap, withSameKeys } from "./sparse-maps.js";
+import { formatSelector } from "./steps/differences.js";
 import { entriesOf, isCompound } from "./untyped-values.js";
-import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
+import { currentNotation, formatDatum, formatKey } from "./values.js";
 
 /*
  * A state in the terms of the language: `P(1), P(2) at Li0`, `P(1).unchecked = {2}`, `road[John] = [Plan(1)]`, `k = 1`.
@@ -197,8 +198,7 @@ function formatLongTlaLines(name: string, value: Datum, old: Datum): StateLine[]
   const before = new Map(entriesOf(old).map(([key, each]) => [formatKey(key), each]));
   const entries = entriesOf(value).map(([key, each]) => ({ key, each, was: before.get(formatKey(key)) ?? null }));
   if (entries.some(({ each }) => isCompound(each)) || hasForm(value, "record")) {
-    const pathOf = (key: Datum) => name + (hasForm(key, "string") ? formatField(key.string) : `[${formatKey(key)}]`);
-    return entries.flatMap(({ key, each, was }) => formatValueLines(pathOf(key), each, was));
+    return entries.flatMap(({ key, each, was }) => formatValueLines(name + formatSelector(key), each, was));
   }
   if (!hasForm(value, "function")) return undefined;
   const lines = entries.map(({ key, each, was }) => ({

@@ -123,20 +123,14 @@ export function findKeptCopies(trace: Trace, before: readonly Datum[], after: re
 
 /** Returns one line for each message, without the copies that stay in a mailbox. */
 export function formatMessages(step: TraceStep): string[] {
-  return step.kind === "lose" ? [] : step.messages.map(formatMessageLine);
+  if (step.kind === "lose") return [];
+  return step.messages.map(({ kind, message, channel, key }) =>
+    formatTransfer(kind, formatDatum(message), formatMailbox(channel, key)),
+  );
 }
 
-function formatMessageLine(event: MessageEvent): string {
-  const box = formatMailbox(event.channel, event.key);
-  const message = formatDatum(event.message);
-  switch (event.kind) {
-    case "send":
-      return `sends ${message} to ${box}`;
-    case "receive":
-      return `receives ${message} from ${box}`;
-    case "lose":
-      return `loses ${message} from ${box}`;
-  }
+export function formatTransfer(kind: MessageEvent["kind"], message: string, mailbox: string): string {
+  return `${kind}s ${message} ${kind === "send" ? "to" : "from"} ${mailbox}`;
 }
 
 /** True if the lines about messages show every change of a mailbox. */

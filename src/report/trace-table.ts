@@ -1,7 +1,7 @@
 import type { Datum } from "../engine/datum.js";
 import type { Shown, TraceStep } from "../engine/result.js";
 import { pluralize } from "./phrases.js";
-import { hasForm, isEqual } from "./plain-data.js";
+import { hasForm, isEqual, without } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import type { Figure } from "./titled-traces.js";
 import { type Column, type ColumnGroup, OUT_OF_SCOPE } from "./trace-columns.js";
@@ -132,16 +132,4 @@ function listChanges(before: Datum, after: Datum): string[] {
     ...without(keysOf(before.function), keysOf(after.function)).map((key) => `− [${formatKey(key)}]`),
     ...without(after.function, before.function).map(([key, value]) => `[${formatKey(key)}]: ${brief(value)}`),
   ];
-}
-
-/** Returns the difference of two bags. */
-function without<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
-  const counts = new Map<string, number>();
-  for (const text of others.map((each) => JSON.stringify(each))) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return items.filter((item) => {
-    const text = JSON.stringify(item);
-    const count = counts.get(text) ?? 0;
-    counts.set(text, count - 1);
-    return count <= 0;
-  });
 }

@@ -13,7 +13,7 @@ import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
 import { formatStateChanges } from "./state-changes.js";
-import { formatCalls, formatChoices, formatStep, KEEPS_COPY } from "./step.js";
+import { formatCalls, formatChoices, formatStep, formatTransfer, KEEPS_COPY } from "./step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount, type StepChange } from "./steps/step-account.js";
 import { joinReads, splitEffects } from "./steps/step-effects.js";
 import { formatRaces, messagePhrasesOf } from "./steps/step-phrases.js";
@@ -278,7 +278,7 @@ function formatMessageRows({ lanes, options }: TraceContext, index: number, acco
   if (account.step.kind === "lose") return [];
   const inMailboxes = account.messages.map(({ kind, message, mailbox, hasCopy, isKept }, at) => {
     const end = (hasCopy || isKept ? KEEPS_COPY : "") + (lanes?.formatSent(index, at) ?? "");
-    return { kind, text: `${kind}s ${message} ${kind === "send" ? "to" : "from"} ${mailbox}${end}`, arrows: [at] };
+    return { kind, text: formatTransfer(kind, message, mailbox) + end, arrows: [at] };
   });
   const phrases = lanes && !options.full ? messagePhrasesOf(account, (sent) => `, sent in step ${sent}`) : inMailboxes;
   return phrases.map(({ kind, text, arrows }) => ({

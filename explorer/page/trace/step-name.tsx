@@ -2,7 +2,7 @@ import type { TraceStep } from "everystep";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import { formatBriefStep } from "../../../src/report/messages/message-label.js";
 import { sanitize } from "../../../src/report/printable-text.js";
-import { formatActor, formatLabels, formatMergedChoices, formatStep } from "../../../src/report/step.js";
+import { formatActor, formatChoices, formatLabels, formatMergedChoices, formatStep } from "../../../src/report/step.js";
 
 /** A step that was taken: the sentence of the spec first, then its name in the colour of its participant. */
 export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep; readonly hasChoices: boolean }) {
@@ -27,4 +27,10 @@ export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep
       {sanitize(step.says)} <span class="step-name">{name}</span>
     </>
   );
+}
+
+/** Names a step for a list under its process or action: `ask → give`, `Send(1, 2) with n = 3`. */
+export function nameUnderActor(taken: TraceStep): string {
+  const step = asLabelStep(taken);
+  return (step.kind === "label" ? formatLabels(step) : formatBriefStep(step, true)) + formatChoices(step);
 }

@@ -5,7 +5,7 @@ import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
 import type { ExecutedBranch } from "../../engine/step-code.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
-import { entriesOf } from "../../report/untyped-values.js";
+import { valueAt } from "../../report/steps/places.js";
 import { currentNotation, formatArguments, formatDatum, formatKey } from "../../report/values.js";
 import { engineOf, valuesOf } from "../engine-of.js";
 
@@ -90,7 +90,7 @@ function accessesOf(
   return [...branch.accesses(), ...messages, ...label];
 }
 
-export function describeAccess(
+function describeAccess(
   { kind, slot, key }: SlotAccess,
   before: readonly Datum[],
   after: readonly Datum[],
@@ -99,9 +99,7 @@ export function describeAccess(
   const valueIn = (values: readonly Datum[]): Datum => {
     const whole = values[slot] ?? null;
     const isFunction = hasForm(whole, "function") || currentNotation().sequenceIsFunction;
-    if (key === undefined || !isFunction) return whole;
-    const isKey = (each: Datum): boolean => (typeof key === "object" ? isSameDatum(each, key) : each === key);
-    return entriesOf(whole).find(([each]) => isKey(each))?.[1] ?? null;
+    return key === undefined || !isFunction ? whole : (valueAt(values, { slot, keys: [key] }) ?? null);
   };
   const path = formatPath(variables[slot], key);
   const isLabel = variables[slot]?.role === "pc";

@@ -1,6 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import { writeElements } from "../../engine/datum-text.js";
-import { hasForm, isEqual } from "../plain-data.js";
+import { hasForm, isEqual, without } from "../plain-data.js";
 import { widthOf } from "../printable-text.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { entriesOf, isCompound } from "../untyped-values.js";
@@ -111,10 +111,6 @@ function hasFields(element: Datum): boolean {
 
 /** `+ Prepared(2), − Abort` */
 function formatSetDifference(before: readonly Datum[], after: readonly Datum[], room: number): string {
-  const without = (all: readonly Datum[], others: readonly Datum[]): Datum[] => {
-    const texts = new Set(others.map(formatDatum));
-    return all.filter((element) => !texts.has(formatDatum(element)));
-  };
   const [added, removed] = [without(after, before), without(before, after)];
   const isReplaced = added.length === 1 && removed.length === 1 && !isShort(...added, ...removed);
   const replacement = isReplaced ? formatReplacement(removed[0] ?? null, added[0] ?? null, room) : undefined;
