@@ -2,13 +2,16 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { cached } from "../../src/base/cached.js";
 import { present } from "../../src/base/present.js";
+import { Source } from "../../src/base/source.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Trace, TraceState } from "../../src/engine/result.js";
 import { engineOf, plainState } from "../../src/explore/engine-of.js";
 import { check, createStepper } from "../../src/index.js";
+import { compileTree, createTreeCompiler } from "../../src/steps/compile.js";
+import { type Parsed, parse } from "../../src/steps/syntax/parse.js";
 import { compileTla } from "../../src/tla/index.js";
 import { root } from "./command.js";
-import { compileSpec, specsIn, textOf } from "./models.js";
+import { readerFor, specsIn, textOf } from "./models.js";
 import { oneOf, seeded } from "./mutations.js";
 import { successorsOf } from "./spec.js";
 
@@ -50,6 +53,21 @@ export function tracesOf(file: string): Promise<readonly SpecTrace[]> {
   });
 }
 
+const trees = new Map<string, Parsed>();
+
+function treeOf(file: string) {
+  return present(cached(trees, file, () => parse(new Source(file, textOf(file)))).spec);
+}
+
+/** Compiles a model with more declarations, and parses only these. */
+export function compileWith(file: string, { chosen }: Outline, added: string) {
+  const [tree, text] = [treeOf(file), textOf(file)];
+  const more = present(parse(new Source(file, `${"spec Added".padEnd(text.length)}\n${added}`)).spec).declarations;
+  const declarations = [...tree.declarations, ...more];
+  const options = { read: readerFor(file), model: chosen?.name };
+  return compileTree({ ...tree, declarations }, new Source(file, `${text}\n${added}`), options).model;
+}
+
 function modulesIn(folder: string): string[] {
   const files = readdirSync(join(root, folder)).map((name) => `${folder}/${name}`);
   return files.filter((file) => file.endsWith(".tla") && existsSync(join(root, configOf(file))));
@@ -65,17 +83,18 @@ function chooseModel(file: string) {
     const config = { name: configOf(file), text: textOf(configOf(file)) };
     return { model: present(compileTla(textOf(file), { name: basename(file), config }).model), claims: undefined };
   }
-  const plain = compileSpec(file);
+  const compile = createTreeCompiler(treeOf(file), new Source(file, textOf(file)), readerFor(file));
+  const plain = compile({});
   if (file.startsWith(UNFAMILIAR)) return { model: present(plain.model), claims: undefined };
   for (const name of /\b(fails|deadlock)\b/.test(textOf(file)) ? plain.models : []) {
-    const model = present(compileSpec(file, name).model);
+    const model = present(compile({ model: name }).model);
     const claims = present(model.chosen).expectations.flatMap((each) => {
       if (each.kind !== "fails") return each.kind === "deadlock" ? "deadlock" : [];
       return model.claims.some((claim) => claim.name === each.claim && claim.kind === "reachable") ? [] : each.claim;
     });
     if (claims.length > 0) return { model, claims };
   }
-  return { model: present(compileSpec(file, plain.models[0]).model), claims: [] };
+  return { model: present(compile({ model: plain.models[0] }).model), claims: [] };
 }
 
 function walkRandomly(model: Outline): Trace {

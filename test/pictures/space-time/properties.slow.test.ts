@@ -1,14 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
+import type { Outline } from "../../../src/engine/outline.js";
 import type { Trace, TraceState } from "../../../src/engine/result.js";
 import { engineOf, plainState } from "../../../src/explore/engine-of.js";
-import { compile, createStepper } from "../../../src/index.js";
+import { createStepper } from "../../../src/index.js";
 import { type Layout, layOut, type Story } from "../../../src/pictures/space-time/layout.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
-import { readerFor, textOf } from "../../support/models.js";
 import { successorsOf } from "../../support/spec.js";
-import { type SpecTrace, TRACED_SPECS, tracesOf } from "../../support/spec-traces.js";
+import { compileWith, TRACED_SPECS, tracesOf } from "../../support/spec-traces.js";
 import { findFlaws, squeeze, textOfRow } from "./inspect-layout.js";
+import "../../report/messages/lane-properties.js";
 
 /* What the diagram of any trace shows, on a phone, in the explorer at 1280 × 720, and on a large screen. */
 
@@ -72,15 +73,12 @@ function listRaces({ causality }: Story): readonly string[] {
 const STRANGER = "\nchannel gossip_ of bool max 1\nprocess Stranger_ { tell: send true to gossip_ }\n";
 
 /** Takes the steps of a trace in a spec that has one more process, and then lets that send its message. */
-function withStranger(file: string, { model: original, trace }: SpecTrace): Story {
-  const options = { name: file, read: readerFor(file), model: original.chosen?.name };
-  const model = present(compile(textOf(file) + STRANGER, options).model);
+function withStranger(trace: Trace, model: Outline): Story {
   const [engine, stepper] = [engineOf(model), createStepper(model)];
   const slots = engine.variables.map(({ name }) => trace.variables.findIndex((each) => each.name === name));
+  const initial = present(stepper.initialStates(1)[0]);
   const extend = ({ values }: TraceState) =>
-    present(stepper.initialStates(1)[0]).values.map((first, slot) =>
-      slots[slot] === -1 ? first : (values[present(slots[slot])] ?? null),
-    );
+    initial.values.map((first, slot) => (slots[slot] === -1 ? first : (values[present(slots[slot])] ?? null)));
   let state = engine.stateOf(extend(present(trace.states[0])));
   const states: TraceState[] = [{ ...plainState(engine, state), step: undefined }];
   const identify = ({ step }: Pick<TraceState, "step">) => [
@@ -94,7 +92,7 @@ function withStranger(file: string, { model: original, trace }: SpecTrace): Stor
     const successors = successorsOf(engine, state);
     const branch = successors.findLastIndex(({ state: next }, at) => {
       if (wanted === undefined) return engine.describeStep(state, at).name === "Stranger_";
-      if (next === undefined || !isSame(plainState(engine, next).values, values)) return false;
+      if (next === undefined || !isSame(engine.values(next), values)) return false;
       return isSame(identify({ step: engine.describeStep(state, at) }), identify(wanted));
     });
     const step = engine.describeStep(state, branch);
@@ -120,11 +118,12 @@ describe.each(TRACED_SPECS)("the diagrams of %s", (file) => {
 
   if (file.endsWith(".steps"))
     it("keep their races beside the message of an unrelated process", async () => {
-      for (const traced of await tracesOf(file)) {
-        const races = listRaces(storyOf({ ...traced.trace, loop: undefined }, traced.model, {}));
-        expect(races.length === 0 ? [] : listRaces(withStranger(file, traced))).toEqual(
-          expect.arrayContaining([...races]),
-        );
+      let extended: Outline | undefined;
+      for (const { trace, model } of await tracesOf(file)) {
+        const races = listRaces(storyOf({ ...trace, loop: undefined }, model, {}));
+        if (races.length === 0) continue;
+        extended ??= present(compileWith(file, model, STRANGER));
+        expect(listRaces(withStranger(trace, extended))).toEqual(expect.arrayContaining([...races]));
       }
     });
 });

@@ -16,6 +16,8 @@ import { readerFor, textOf } from "../../support/models.js";
 import { successorsOf } from "../../support/spec.js";
 import { type SpecTrace, TRACED_SPECS, tracesOf } from "../../support/spec-traces.js";
 
+/* test/pictures/space-time/properties.slow.test.ts runs these tests, so that the traces are made only once. */
+
 const LANGUAGE = textOf("grammar/everystep.ohm") + textOf("src/steps/names/builtin-names.ts");
 const RESERVED = new Set(LANGUAGE.match(/(?<=")\w+(?=")|(?<=^ +)\w+(?=: )/gm));
 
@@ -32,8 +34,25 @@ function compileChanged(file: string, { chosen }: Outline, change: (text: string
   return compile(change(textOf(file)), { name: file, read, model: chosen && change(chosen.name) });
 }
 
+const branchLists = new Map<SpecTrace, ReturnType<typeof listBranches>>();
+
+/** Returns for each step its index among the branches out of its state, and their number. */
+function listBranches({ model, trace }: SpecTrace) {
+  const engine = engineOf(model);
+  return trace.states.slice(1).map(({ values, step }, at) => {
+    const state = engine.stateOf(present(trace.states[at]).values);
+    const all = successorsOf(engine, state);
+    const same = all.flatMap((next, index) => (next.state && isEqual(engine.values(next.state), values) ? index : []));
+    const branch = same.find(
+      (index) => same.length === 1 || isSameStep(engine.describeStep(state, index), present(step)),
+    );
+    return { branch: present(branch), total: all.length };
+  });
+}
+
 /** Takes the branches of a trace in another model. Undefined if a state has other branches there. */
-function follow({ model, trace }: SpecTrace, other: Outline): Trace | undefined {
+function follow(traced: SpecTrace, other: Outline): Trace | undefined {
+  const { model, trace } = traced;
   const [engine, twin] = [engineOf(model), engineOf(other)];
   let count = 0;
   const isOther = (state: unknown) => ++count > 0 && !isEqual(engine.values(state), trace.states[0]?.values);
@@ -41,18 +60,11 @@ function follow({ model, trace }: SpecTrace, other: Outline): Trace | undefined 
   const start = createStepper(other).initialStates(count)[count - 1];
   if (start === undefined) return undefined;
   const states: TraceState[] = [{ ...start, step: undefined }];
-  for (const [at, { values, step }] of trace.states.slice(1).entries()) {
-    const own = engine.stateOf(present(trace.states[at]).values);
-    const state = twin.stateOf(present(states[at]).values);
-    const [expected, found] = [successorsOf(engine, own), successorsOf(twin, state)];
-    const branch = expected.findIndex(
-      (next, index) =>
-        next.state &&
-        isEqual(engine.values(next.state), values) &&
-        isSameStep(engine.describeStep(own, index), present(step)),
-    );
+  for (const { branch, total } of cached(branchLists, traced, listBranches)) {
+    const state = twin.stateOf(present(states.at(-1)).values);
+    const found = successorsOf(twin, state);
     const next = found[branch]?.state;
-    if (next === undefined || found.length !== expected.length) return undefined;
+    if (next === undefined || found.length !== total) return undefined;
     states.push({ values: twin.values(next), shows: [], step: twin.describeStep(state, branch) });
   }
   return { variables: twin.variables, states };
@@ -123,5 +135,5 @@ it("keeps each step in its lane if a range of identifiers moves from 1..2 to 11.
     }
   }
   expect([...moved]).toEqual(expect.arrayContaining(["Payments.OrderId", "Payments.ServerId"]));
-  expect(moved.size).toBeGreaterThan(20);
+  expect(moved.size).toBeGreaterThan(21);
 }, 120_000);
