@@ -131,7 +131,7 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
     const { flaws, rows } = await diagram.evaluate(inspectDiagram);
     expect(flaws).toEqual([]);
     expect(rows[16]).toContain("◆chosen(blue)istrue");
-    expect(rows[18]).toMatch(/promised\[\d\]:2→0/);
+    expect(rows[18]).toContain("promised[a1]:2→0");
     expect(rows.join()).toContain("receivesAccept(bal:1,val:red)");
   });
 

@@ -45,7 +45,7 @@ describe.skipIf(chromium === undefined)("the trace as a table", () => {
 type Kind = Ask | Vote
 var msgs: set of {mtype: Kind, mterm: 0..1, msource: 1..2, mdest: 1..2} = {}
 var won: 1..2 -> bool = [s in 1..2: false]
-action Stand(term in {1}, s in {2}) { msgs := {{mtype: Ask, mterm: term, msource: s, mdest: 1}} }
+action Stand(s in 1..2, term in {1}) { when s == 2  msgs := {{mtype: Ask, mterm: term, msource: s, mdest: 1}} }
 action HandleAsk(m in msgs) { when m.mtype == Ask  msgs := {{mtype: Vote, mterm: 1, msource: 1, mdest: 2}} }
 action Count(m in msgs) { when m.mtype == Vote  won[m.mdest] := true }
 invariant Open: not won[2]`);

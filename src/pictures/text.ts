@@ -75,10 +75,8 @@ export interface Flow<Each extends Run> {
 
 /** Between two runs on a line, besides a space. */
 export const RUN_GAP = 4;
-/** A run up to this width moves to the next line as a whole. */
-const SHORT_RUN = 300;
 
-/** Breaks paragraphs into lines of at most this width. */
+/** Breaks paragraphs into lines of at most this width. A run that does not fit ends its line, unless that is short. */
 export function flow<Each extends Run>(paragraphs: readonly (readonly Each[])[], width: number): Flow<Each> {
   const lines: { readonly runs: Each[]; height: number }[] = [];
   let widest = 0;
@@ -86,7 +84,10 @@ export function flow<Each extends Run>(paragraphs: readonly (readonly Each[])[],
     let used = Number.POSITIVE_INFINITY;
     for (const run of paragraph.filter(({ text }) => text.trim() !== "")) {
       const [text, { font }] = [sanitize(run.text), run];
-      const words = measure(text, font) <= Math.min(width, SHORT_RUN) ? [text] : wordsOf(text, font, width, width);
+      const length = measure(text, font);
+      const fits = used + measure(" ", font) + RUN_GAP + length <= width;
+      if (!fits && used > width / 3) used = Number.POSITIVE_INFINITY;
+      const words = fits || (used > width && length <= width) ? [text] : wordsOf(text, font, width, width);
       for (const [at, word] of words.entries()) {
         const [line, own] = [lines.at(-1), measure(word, font)];
         used += measure(" ", font) + (at === 0 ? RUN_GAP : 0) + own;

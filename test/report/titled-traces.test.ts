@@ -190,12 +190,13 @@ Fair: these steps are blocked in state 1:
         .map((line) => line.trim()),
     ).toEqual([
       "sequenceDiagram",
-      "participant p1 as system",
+      "participant p1 as On",
+      "participant p2 as Off",
       "loop infinitely often",
       "Note over p1: 1. On — reads blown = false, on:<br/>false → true",
-      "Note over p1: Off — on: true → false",
+      "Note over p2: Off — on: true → false",
       "end",
-      "Note over p1: Claim fails",
+      "Note over p1,p2: Claim fails",
       "",
     ]);
   });

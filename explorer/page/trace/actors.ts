@@ -6,6 +6,7 @@ import { formatDatum } from "../../../src/report/values.js";
 import { PALETTE } from "../../palette.js";
 import type { Walk } from "../../types.js";
 import type { View } from "../../worker/describe-state.js";
+import { MAX_DRAWN_STEPS } from "../layout.js";
 
 type Steps = Pick<Walk, "start" | "steps">;
 type Names = Pick<View, "actors" | "processes" | "steps" | "variables">;
@@ -45,11 +46,10 @@ export function coloursOfColumns({ columns, events }: Causality, walk: Steps, vi
 }
 
 const finders = new WeakMap<Steps["steps"], (step: TraceStep) => string>();
-/** Later steps of a walk get their lanes without regard to the other steps. */
-const MAX_DRAWN_STEPS = 100;
 
 function listParticipants(walk: Steps, view: Names) {
   const nameOf = cached(finders, walk.steps, () => {
+    // Further steps get their lanes without regard to the others.
     const later = walk.steps.slice(0, MAX_DRAWN_STEPS).flatMap(({ step, state }) => (state ? { ...state, step } : []));
     return laneFinder({ variables: view.variables, states: [{ ...walk.start, step: undefined }, ...later] });
   });

@@ -3,7 +3,7 @@ import type { Span } from "../../base/source.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
 import type { Outline } from "../../engine/outline.js";
-import type { Explanation, Finding, Loop, LoopFairness, Trace } from "../../engine/result.js";
+import type { Explanation, Finding, Loop, LoopFairness, Trace, TraceStep } from "../../engine/result.js";
 import {
   type Conjunct,
   type Fairness,

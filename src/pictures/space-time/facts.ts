@@ -23,7 +23,8 @@ export function factsOf({ labels = [] }: CausalEvent, account: StepAccount, clai
       isOfClaim: claim.some(({ part }) => phrase.places?.includes(part)),
     }),
   );
-  const unnamed = claim.filter(({ part }) => !phrases.some(({ places }) => places?.includes(part)));
+  const named = [...phrases.flatMap(({ places = [] }) => places), ...account.messages.map(({ channel }) => channel)];
+  const unnamed = claim.filter(({ part }) => !named.includes(part));
   return { facts, parts: unnamed.map(({ text }) => text) };
 }
 

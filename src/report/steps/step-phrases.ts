@@ -50,7 +50,7 @@ export function rowPhrasesOf(account: StepAccount): readonly Phrase[] {
   return phrasesOf(account).filter((phrase) => !account.sentence || isBesideSentence(phrase));
 }
 
-export function isBesideSentence({ kind }: Phrase): boolean {
+function isBesideSentence({ kind }: Phrase): boolean {
   return kind !== "read" && kind !== "local" && kind !== "call";
 }
 
@@ -175,17 +175,12 @@ export function messagePhrasesOf(
 export function formatEnds(equal: readonly [StepMessage, ...StepMessage[]]): string {
   const [first] = equal;
   const { kind, from, mailbox, channel, isInVariable } = first;
-  const ends = kind === "send" ? equal.map(receiverOf) : [isNamed(from) ? from : mailbox];
+  const ends = kind === "send" ? equal.map(receiverOf) : [from !== SYSTEM ? from : mailbox];
   const variable = isInVariable && !ends.includes(mailbox) ? ` in ${sanitize(channel)}` : "";
-  const target = kind === "lose" && first.isAddressed && isNamed(first.to) ? ` to ${first.to}` : "";
+  const target = kind === "lose" && first.isAddressed && first.to !== SYSTEM ? ` to ${first.to}` : "";
   return `${kind === "send" ? "to" : "from"} ${joinWords(ends)}${target}${variable}`;
 }
 
 function receiverOf({ to, mailbox, isAddressed }: Arrow): string {
-  return isAddressed && isNamed(to) ? to : mailbox;
-}
-
-/** False also for a group of actions, which would read like several participants: `Expire, Grant`. */
-function isNamed(participant: string): boolean {
-  return participant !== SYSTEM && !/^[^(]*, /.test(participant);
+  return isAddressed && to !== SYSTEM ? to : mailbox;
 }

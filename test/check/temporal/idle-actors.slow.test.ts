@@ -177,8 +177,8 @@ Live == <>(3 \\in s)`);
               C(1), line 5: when On — On is false
             no enabled action or process is declared \`fair\`, so a behaviour may stop for ever in any state
       i(1) | C(1) waits: needs On, but On = false
-      i(2) | A(2, 1) waits: needs isAbove(1, 2), but i = 1, j = 2, f[i] > f[j] is false, f[i] = 1, f[j] = 2
-      i(2) | B(2) waits: needs isFlat, but i = 1, f[i] == 2 is false, f[i] = 1"
+      i(2) | A(2, 1) waits: needs isAbove(1, 2), but i = 1, f[1] > f[2] is false, f[1] = 1, f[2] = 2
+      i(2) | B(2) waits: needs isFlat, but i = 1, f[1] == 2 is false, f[1] = 1"
     `);
     const module = tla(`VARIABLE f
 Above(i, j) == f[i] > f[j]

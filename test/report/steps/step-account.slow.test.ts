@@ -94,7 +94,7 @@ process Writer {
     ["when jobs[1].ttl == 0", ["2 jobs[1] 3"]],
     ["when jobs[1].tries == 0", ["2 jobs[1] 4"]],
     ["when jobs[1].ttl == jobs[1].tries", ["2 jobs[1] 3"]],
-    ["let all = jobs  when all[1] == all[2]", ["2 jobs[1] 3"]],
+    ["let all = jobs  when all[1] == all[2]", ["2 jobs 3"]],
     ["when jobs[1].owner == jobs[2].ttl", []],
     ["when jobs[1].ttl < 2  jobs[1].ttl := 1", []],
   ])("begins at the last read of a part that changes: %s", (read, races) => {
