@@ -11,7 +11,9 @@ describe("help", () => {
     const { status, stdout } = everystep(["--help"]);
     expect(status).toBe(0);
     for (const command of commands) expect(stdout).toMatch(new RegExp(`^  ${command} `, "m"));
-    expect(stdout).toMatch(/reach\.\n\nStart:\n {2}new .*\n {2}check .*TLA\+.*\n {2}explore .*\n {2}test .*\n\n/);
+    expect(stdout).toMatch(
+      /reach\.\n\nStart:\n {2}new .*\n {2}check .*TLA\+.*\n {2}explore .*\n {2}test .*\n {2}mutate .*\n\n/,
+    );
     expect(stdout).toContain("docs/tutorial/README.md");
     expect(stdout).toContain("\nExamples:\n");
     expect(stdout).toContain("Exit status: 0 ");

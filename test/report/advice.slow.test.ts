@@ -100,7 +100,7 @@ describe("a deadlock of a .steps spec", () => {
       process Client { ask: send true to asks  wait: receive _ from replies  goto wait }
       process Server { idle: receive _ from asks  reply: send true to replies  on crash { goto done } }`),
     );
-    expect(text).toMatch(/^No step is left.* Server crashed\. If work remains.* after a crash of Server, so/);
+    expect(text).toMatch(/^No step is left.* Server crashed\. If work remains.* after a crash of Server\. Add/);
   });
 
   it("stays visible after the repair of a harmless one", async () => {

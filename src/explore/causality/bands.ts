@@ -142,7 +142,7 @@ function faultOf(scene: Scene, column: number, causes: readonly Cause[], lines: 
   if (from === undefined) return undefined;
   const plain = causes.filter((cause) => isScalar(cause) || cause.shows.some((line) => lines.includes(line)));
   const changes = plain.length > 0 ? [] : (scene.changes?.[from] ?? []);
-  const parts = changes.map(({ text }) => text).filter(({ length }) => length <= MAX_VALUE);
+  const parts = changes.flatMap(({ text }) => text ?? []).filter(({ length }) => length <= MAX_VALUE);
   if (parts.length > 0) return { column, from, to: undefined, labels: parts.slice(0, MAX_LABELS), isFault: true };
   const labels = (plain.length > 0 ? plain : causes).flatMap((cause) => {
     const own = cause.shows.filter((line) => lines.includes(line));

@@ -3,6 +3,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { Explanation, Trace } from "../../engine/result.js";
 import { isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
+import { isShort } from "../../report/steps/differences.js";
 import { isCompound } from "../../report/untyped-values.js";
 import { engineOf } from "../engine-of.js";
 import type { Cause } from "./claim-causes.js";
@@ -13,7 +14,7 @@ import { formatPart, listFailings, selectParts } from "./claim-reason.js";
  * its quantifiers in place of their names. If no part can be followed, the variables that cause the failure stand in.
  */
 
-const [MAX_PARTS, MAX_VALUE] = [5, 24];
+const [MAX_PARTS, MAX_VALUE] = [5, 60];
 /** Only this many of the last states are evaluated, and only the last changes of each part are kept. */
 const [MAX_STATES, MAX_CHANGES] = [101, 4];
 
@@ -26,8 +27,8 @@ interface Course {
 export interface ClaimChange {
   /** `chosen(red)`, `charges` */
   readonly part: string;
-  /** `chosen(red) is true`, `charges = 2` */
-  readonly text: string;
+  /** `chosen(red) is true`, `charges = 2`. Undefined for a long value, of which a cut text would not show the change. */
+  readonly text: string | undefined;
 }
 
 /** Returns for each state the parts that have a new value in it. */
@@ -53,8 +54,10 @@ export function findClaimChanges(
     isCompound(history.at(-1) ?? null) && parts.some((other) => other.text !== text && other.text.includes(text));
   const changes = trace.states.map((): ClaimChange[] => []);
   for (const course of parts.length > 0 ? parts.filter((part) => !isOperand(part)) : cells.slice(0, MAX_PARTS))
-    for (const at of changesOf(course))
-      changes[at]?.push({ part: course.text, text: formatPart(course.text, course.history[at] ?? null, MAX_VALUE) });
+    for (const at of changesOf(course)) {
+      const [part, value] = [course.text, course.history[at] ?? null];
+      changes[at]?.push({ part, text: isShort(value) ? formatPart(part, value, MAX_VALUE) : undefined });
+    }
   return changes;
 }
 

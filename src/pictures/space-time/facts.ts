@@ -25,7 +25,7 @@ export function factsOf({ labels = [] }: CausalEvent, account: StepAccount, clai
   );
   const named = [...phrases.flatMap(({ places = [] }) => places), ...account.messages.map(({ channel }) => channel)];
   const unnamed = claim.filter(({ part }) => !named.includes(part));
-  return { facts, parts: unnamed.map(({ text }) => text) };
+  return { facts, parts: unnamed.flatMap(({ text }) => text ?? []) };
 }
 
 /** False for a message in a variable, because the label of its arrow does not name the variable. */

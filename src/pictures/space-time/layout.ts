@@ -141,6 +141,9 @@ export function layOut(story: Story, room: Room, widest: Form = "wide"): Layout 
   const height = rows.at(-1)?.bottom ?? 0;
   const boxes = events.map(({ box }) => ({ top: box.y - box.height / 2, bottom: box.y + box.height / 2 }));
   const breaks = headers.map((_, column) => findBreaks(story, column, boxes));
+  // A narrow lane has no box to say what a band means. Only a `show` says it in the row.
+  const hasLabels = arrangement.form === "wide" || story.causality.columnLabels !== undefined;
+  const bands = story.bands?.filter(({ isFault }) => isFault || hasLabels) ?? [];
   return {
     ...arrangement,
     height,
@@ -150,7 +153,7 @@ export function layOut(story: Story, room: Room, widest: Form = "wide"): Layout 
       colour: colourOf(story, column),
       isHighlighted: column === story.highlighted,
     })),
-    bands: (story.bands ?? []).flatMap(({ column, from, to = -1, isFault }) => {
+    bands: bands.flatMap(({ column, from, to = -1, isFault }) => {
       const whole = { top: from === 0 && !isFault ? 0 : (rows[from]?.y ?? 0), bottom: rows[to]?.y ?? height };
       const look = { x: headers[column]?.x ?? 0, colour: colourOf(story, column), isFault };
       return withoutGaps(whole, breaks[column] ?? []).map((piece) => ({ ...piece, ...look }));

@@ -87,7 +87,8 @@ function abridge(texts: readonly string[]): readonly string[] {
 }
 
 function formatReads({ reads, changes }: StepAccount): string[] {
-  const short = reads.filter((read) => isShort(read.value) && !changes.some((change) => isWithin(read, change)));
+  const shown = changes.filter(({ isIdle }) => !isIdle);
+  const short = reads.filter((read) => isShort(read.value) && !shown.some((change) => isWithin(read, change)));
   const all = short.filter((read) => !short.some((outer) => isWithin(read, outer) && !isWithin(outer, read)));
   // Each variable gets its turn. Its last read decides a quantifier that ends early.
   const ranked = [...groupBy(all, ({ slot }) => String(slot)).values()]

@@ -192,7 +192,7 @@ Live == <>(f[1] = 0)`);
       "Fair: these steps are blocked in state 0:
               B(2), line 7: Flat — i is 1, f[i] = 2 is FALSE, f[i] is 1
               A(2, 1), line 6: Above(j, i) — f[j] > f[i] is FALSE, f[j] is 1, f[i] is 2, j is 1, i is 2
-      2 | B(2) waits: needs Flat, but i = 1, f[i] = 2 is FALSE, f[i] = 1
+      2 | B(2) waits: needs Flat, but f[1] = 2 is FALSE, f[1] = 1
       2 | A(2, 1) waits: needs Above(1, 2), but f[1] > f[2] is FALSE, f[1] = 1, f[2] = 2"
     `);
   });

@@ -5,15 +5,13 @@ import type { Outline } from "../../../src/engine/outline.js";
 import { compile } from "../../../src/index.js";
 import { layOut } from "../../../src/pictures/space-time/layout.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
-import { plain } from "../../../src/report/style.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
-import { formatTraceLines } from "../../../src/report/trace.js";
 import { compileTla } from "../../../src/tla/index.js";
 import { textOfRow } from "./inspect-layout.js";
 
 async function draw({ model }: { readonly model: Outline | undefined }) {
   const { trace } = present(figureOf(await check(present(model), { engine: "reference" })));
-  return { trace, story: storyOf(trace, present(model), {}) };
+  return { story: storyOf(trace, present(model), {}) };
 }
 
 const serverWith = (body: string) =>
@@ -37,18 +35,19 @@ invariant Busy: not Server at done`);
 
 describe("the row of a step", () => {
   it.each([
-    ["result := ok  applied[1] := {1}", "applied[1] := {1}"],
-    ["applied[1] := {}  applied[2] := {1}", "applied[2] := {1}"],
-    ["grid[1][2] := false  grid[2][1] := true", "grid[2][1] := true"],
-    ["node.term := 0  node.vote := 1", "node.vote := 1"],
-    ["result := ok  log[2] := 1  byKey[{a: 1}] := true", "log[2] := 1; byKey[{a: 1}] := true"],
-    ["result := refused  result := ok  node.term := 1", "node.term := 1"],
-    ["result := last  node.term := 1", "result := last (ok, unchanged); node.term := 1"],
-    ["result := last", "result := last (ok)"],
-    ["result := ok", "result := ok (unchanged)"],
-  ])("shows the real change of `%s`", async (body, effects) => {
-    const { trace } = await draw(serverWith(body));
-    expect(formatTraceLines(trace, { style: plain }).join("\n")).toContain(`  ${effects}`);
+    ["result := ok  applied[1] := {1}", "applied[1]: {} → {1}"],
+    ["applied[1] := {}  applied[2] := {1}", "applied[2]: {} → {1}; applied[1]: {} → {}"],
+    ["grid[1][2] := false  grid[2][1] := true", "grid[2][1]: false → true; grid[1][2]: false → false"],
+    ["node.term := 0  node.vote := 1", "node.vote: 0 → 1; node.term: 0 → 0"],
+    ["result := ok  log[2] := 1  byKey[{a: 1}] := true", "byKey[{a: 1}]: false → true; log[2]: 0 → 1"],
+    ["result := refused  result := ok  node.term := 1", "node.term: 0 → 1"],
+    ["result := last  node.term := 1", "reads last = ok; node.term: 0 → 1; result: ok → ok"],
+    ["result := last", "reads last = ok; result: ok → ok"],
+    ["result := ok", ""],
+  ])("shows the real change of `%s` first", async (body, changes) => {
+    const { story } = await draw(serverWith(body));
+    const facts = present(story.facts?.[1]).filter(({ kind }) => kind !== "receive");
+    expect(facts.map(({ text }) => text).join("; ")).toBe(changes);
   });
 
   it("does so in a procedure, and in PlusCal", async () => {

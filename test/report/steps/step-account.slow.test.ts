@@ -161,3 +161,9 @@ process P { look: when ${condition} }
 process Q { put: a[40] := 1 }`)("P", "Q");
   expect(racesOf(trace)).toEqual(races);
 });
+
+it("shows a local that decides a branch, but not one that is only a key", () => {
+  const { trace } = walker(`spec S var f: 1..2 -> bool = [_: false]
+process P { var top: 0..1 = 0  var k: 1..2 = 2  pop: if top < 1 { f[k] := true } }`)("P");
+  expect(rowsOf(trace)).toEqual(["reads top = 0; f[2]: false → true"]);
+});

@@ -43,10 +43,17 @@ interface Effect<Use = Read | Assignment> {
 /** Returns the `accesses` of a step, and its `effects` if `hasTexts` is true. */
 export function describeEffects(frame: Frame, running: RunningProcess | undefined, hasTexts: boolean) {
   const names = new PlaceNames(frame.program.model, running);
-  const { reads, writes } = selectUses(frame.accesses?.uses() ?? [], names, parametersIn(frame));
+  const uses = frame.accesses?.uses() ?? [];
+  const { reads, writes } = selectUses(uses, names, parametersIn(frame));
   const all: Effect[] = [...reads.values(), ...writes.values()].sort((one, other) => one.at - other.at);
   const texts = hasTexts ? formatEffects(frame, reads, writes, names) : undefined;
-  const kept = all.filter((effect) => texts?.has(effect) || !names.isOwn(effect.use));
+  // A local that an assignment reads shows in its result. Any other can have decided what the step does.
+  const isAssigning = new Uint8Array(uses.length);
+  for (const [at, use] of uses.entries())
+    if (use.kind === "write") isAssigning.fill(1, Math.max(0, at - use.reads), at + 1);
+  const kept = all.filter(
+    (effect) => texts?.has(effect) || !names.isOwn(effect.use) || (hasTexts && !isAssigning[effect.at]),
+  );
   return recordAccesses(
     kept.map((effect) => {
       const { text, ...form } = texts?.get(effect) ?? {};
