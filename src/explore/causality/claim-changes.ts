@@ -27,7 +27,7 @@ interface Course {
 export interface ClaimChange {
   /** `chosen(red)`, `charges` */
   readonly part: string;
-  /** `chosen(red) is true`, `charges = 2`. Undefined for a long value, of which a cut text would not show the change. */
+  /** `chosen(red) is true`, `charges = 2`. Undefined for a long value, as a cut text could hide the change. */
   readonly text: string | undefined;
 }
 

@@ -112,6 +112,8 @@ test("a step is reported with its arguments, what it named, its messages, and wh
       { name: "m", value: plan },
     ],
     messages: [{ kind: "send", channel: "c", key: 2, message: plan }],
+    lane: { name: "P", value: 2 },
+    accesses: [{ kind: "write", variable: "x", keys: [] }],
   });
   expect(stepAt(9)).toEqual({
     kind: "label",
