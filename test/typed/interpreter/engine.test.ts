@@ -125,6 +125,7 @@ test("a step is reported with its arguments, what it named, its messages, and wh
     doc: "Takes letters.",
     bindings: [{ name: "y", value: 7 }],
     messages: [],
+    accesses: ["read", "write"].map((kind) => ({ kind, variable: "x", keys: [] })),
   });
   expect(stepAt(10)).toMatchObject({ kind: "label", name: "Q", arguments: [], from: "only", to: "done" });
 });
