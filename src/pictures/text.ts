@@ -88,15 +88,19 @@ export function flow<Each extends Run>(paragraphs: readonly (readonly Each[])[],
       const fits = used + measure(" ", font) + RUN_GAP + length <= width;
       if (!fits && used > width / 3) used = Number.POSITIVE_INFINITY;
       const words = fits || (used > width && length <= width) ? [text] : wordsOf(text, font, width, width);
+      // A first run of several lines has them to itself, and fills them evenly.
+      const isAlone = run === paragraph[0] && length > width;
+      const end = isAlone ? Math.min(width, wrapEvenly([text], font, width).width) : width;
       for (const [at, word] of words.entries()) {
         const [line, own] = [lines.at(-1), measure(word, font)];
         used += measure(" ", font) + (at === 0 ? RUN_GAP : 0) + own;
-        if (line === undefined || used > width) {
+        if (line === undefined || used > end) {
           lines.push({ runs: [{ ...run, text: word }], height: font.lineHeight });
           used = own;
         } else line.runs.push({ ...run, text: at === 0 ? word : `${line.runs.pop()?.text} ${word}` });
         widest = Math.max(widest, used);
       }
+      if (isAlone) used = Number.POSITIVE_INFINITY;
     }
   }
   return { lines, width: Math.ceil(widest), height: lines.reduce((sum, { height }) => sum + height, 0) };
