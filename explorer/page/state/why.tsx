@@ -25,9 +25,10 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
   const ending = loop?.back
     ? `after state ${last}, the behaviour returns to state ${loop.start} and repeats`
     : `the behaviour stays in state ${last}`;
-  // The last row of a whole diagram has these reasons.
+  // The last row of a whole diagram has these reasons, unless they are those of a refinement.
   const isDrawn = isBrief && activeTab.value === "Space-time" && last > 0 && last <= MAX_DRAWN_STEPS;
-  const reasons = loop?.idle && isDrawn ? [] : [...outcome.reasons, ...(loop ? [`${ending} forever`] : [])];
+  const reasons =
+    loop?.idle && outcome.failure?.why && isDrawn ? [] : [...outcome.reasons, ...(loop ? [`${ending} forever`] : [])];
   const items = [...reasons.map((text) => ({ text, values: "" })), ...blocked];
   // No state shows why a loop is fair, so none of its reasons is left out.
   const listed = isBrief && loop === undefined ? items.slice(0, MAX_LISTED) : items;

@@ -30,7 +30,7 @@ export interface Waiting {
 
 /**
  * Returns undefined unless the trace ends in a deadlock, or has a loop and a `failure`. Each participant gets a clause
- * before any gets a second one.
+ * before any gets a second one, and enabled steps come before blocked ones.
  */
 export function listWaiting(trace: Trace, model: Outline, failure: Failure): readonly Waiting[] | undefined {
   const { loop, states } = trace;
@@ -43,10 +43,11 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
   const turns = [...groupBy(relevant, ({ step }) => participantOf(step))].flatMap(([participant, own]) => {
     const byAction = groupBy(own, ({ step, cause }) => `${step.name} ${cause}`);
     return [...byAction.values()].map(([actor], turn) => {
-      return { step: actor.step, participant, text: describeActor(actor, participant, trace), turn };
+      const rank = actor.cause === "blocked" ? turn + 0.5 : turn;
+      return { step: actor.step, participant, text: describeActor(actor, participant, trace), rank };
     });
   });
-  const clauses = turns.sort((one, other) => one.turn - other.turn);
+  const clauses = turns.sort((one, other) => one.rank - other.rank);
   const avoided = (loop?.back && engine.temporal().avoidedBranches?.(cycle.states)) ?? [];
   const branches = avoided.flatMap((branch) => {
     const step = cycle.steps.find((each) => branch.name.startsWith(`${formatProcess(each)}.`));
@@ -98,9 +99,10 @@ function describeWait({ reason, text, process, ways: [way] }: Wait): string {
     parts.some((part) => part.text === name && !isSameDatum(part.value, value));
   const outer = names.filter((each) => !isShadowed(each));
   const filled = parts.map((part) => ({ ...part, text: withValues(part.text, outer) }));
-  // `free[1]` says more than `free[right(0)]`.
+  // `free[1]` says more than `free[right(0)]`. A name without arguments may be bound by a quantifier.
+  const isClosed = (key: Part): boolean => !/[\p{L}_][\p{L}\d_]*(?![\p{L}\d_(])/u.test(key.text);
   const keys = filled.filter(
-    (key) => !isCompound(key.value) && filled.some((part) => part.text.includes(`[${key.text}]`)),
+    (key) => isClosed(key) && !isCompound(key.value) && filled.some((part) => part.text.includes(`[${key.text}]`)),
   );
   const withKeys = (whole: string): string =>
     keys.reduce((rest, key) => rest.replaceAll(`[${key.text}]`, () => `[${formatDatum(key.value)}]`), whole);

@@ -61,6 +61,16 @@ describe("a liveness failure", () => {
     expect(facts?.map((fact) => fact.text)).toEqual(["x := 0 (was 1)", "y := 3 (was 2)"]);
   });
 
+  test("draws an enabled step before many blocked ones, and the value of a key without a bound name", async () => {
+    const lines = await explain(`var a: 0..1 -> 0..1 = [_: 1]  def other(i: int) = 1 - i
+      fair process P(i in 1..5) { p: when forall j in 0..1: a[j] == 0 }
+      fair process Q(i in 1..5) { q: when a[other(0)] == 0 }
+      action Go { a := [_: 0] }  property Live: eventually a[0] == 0`);
+    expect(lines).toContain("Go | is enabled, but the spec has no fairness");
+    expect(lines).toContain("P(1) | waits at p: needs forall j in 0..1: a[j] == 0");
+    expect(lines).toContain("Q(1) | waits at q: needs a[1] == 0, but a[1] = 1");
+  });
+
   test("names full mailboxes", async () => {
     expect(await explain(`${retry(1)} fairness strong: Server  fairness strong: Client.reply`)).toMatchInlineSnapshot(`
       "Fair: these steps are blocked in state 5:
@@ -177,8 +187,8 @@ Live == <>(3 \\in s)`);
               C(1), line 5: when On — On is false
             no enabled action or process is declared \`fair\`, so a behaviour may stop for ever in any state
       i(1) | C(1) waits: needs On, but On = false
-      i(2) | A(2, 1) waits: needs isAbove(1, 2), but i = 1, f[1] > f[2] is false, f[1] = 1, f[2] = 2
-      i(2) | B(2) waits: needs isFlat, but i = 1, f[1] == 2 is false, f[1] = 1"
+      i(2) | A(2, 1) waits: needs isAbove(1, 2), but i = 1, j = 2, f[i] > f[j] is false, f[i] = 1, f[j] = 2
+      i(2) | B(2) waits: needs isFlat, but i = 1, f[i] == 2 is false, f[i] = 1"
     `);
     const module = tla(`VARIABLE f
 Above(i, j) == f[i] > f[j]
@@ -192,7 +202,7 @@ Live == <>(f[1] = 0)`);
       "Fair: these steps are blocked in state 0:
               B(2), line 7: Flat — i is 1, f[i] = 2 is FALSE, f[i] is 1
               A(2, 1), line 6: Above(j, i) — f[j] > f[i] is FALSE, f[j] is 1, f[i] is 2, j is 1, i is 2
-      2 | B(2) waits: needs Flat, but f[1] = 2 is FALSE, f[1] = 1
+      2 | B(2) waits: needs Flat, but i = 1, f[i] = 2 is FALSE, f[i] = 1
       2 | A(2, 1) waits: needs Above(1, 2), but f[1] > f[2] is FALSE, f[1] = 1, f[2] = 2"
     `);
   });

@@ -133,15 +133,20 @@ it("shows what a failing step has read and assigned", () => {
   expect(rowsOf(stepper.trace(start, []), stepper.steps(start)[0]?.step)).toEqual(["m := 1; reads n = 1"]);
 });
 
-it("shows the messages that a guard of TLA+ counts", () => {
+it.each([
+  ["2 * Cardinality(votes) > 3", ["from 2 in msgs", "from 3 in msgs"]],
+  ["2 <= Cardinality(votes)", ["from 2 in msgs", "from 3 in msgs"]],
+  ["Cardinality(votes) =< 3", null],
+  ["3 >= Cardinality(votes)", null],
+])("shows the messages that `%s` needs in TLA+", (guard, senders) => {
   const body = `INSTANCE FiniteSets
 VARIABLES msgs, won
 Init == msgs = {} /\\ won = FALSE
 Vote(p) == msgs' = msgs \\cup {[type |-> "vote", src |-> p]} /\\ UNCHANGED won
-Win == LET votes == {m \\in msgs : m.src > 1} IN 2 * Cardinality(votes) > 3 /\\ won' = TRUE /\\ UNCHANGED msgs
+Win == LET votes == {m \\in msgs : m.src > 1} IN ${guard} /\\ won' = TRUE /\\ UNCHANGED msgs
 Next == Win \\/ \\E p \\in 1..3 : Vote(p)`;
   const row = rowsOf(walkTla(body, "Vote(1)", "Vote(2)", "Vote(3)", "Win")).at(-1);
-  expect(row?.match(/from \d in msgs/g)).toEqual(["from 2 in msgs", "from 3 in msgs"]);
+  expect(row?.match(/from \d in msgs/g)).toEqual(senders);
 });
 
 it("takes a set for no mailbox if its owner may have filled it", () => {

@@ -1,7 +1,7 @@
 import type { Datum } from "../../../engine/datum.js";
 import type { NamedValue } from "../../../engine/result.js";
 import type { Expr } from "../../core.js";
-import { childrenOf, Level } from "../../evaluate/index.js";
+import { Level } from "../../evaluate/index.js";
 import { attempt, namedValues } from "./parts.js";
 import { oneLine } from "./text.js";
 import type { Node } from "./walk.js";
@@ -57,11 +57,25 @@ function filteredIn(node: Node, depth: number): readonly NamedValue[] {
   const { expr } = term;
   if (expr.kind === "filter") {
     const { set } = expr.binder;
-    if (set === undefined || node.part(set).level !== Level.state) return [];
+    if (set === undefined || !isStored(node.part(set))) return [];
     return namedValues(evaluator, [{ name: oneLine(evaluator, set), value: node.value() }]);
   }
   const inner = node.inner();
   if (inner !== undefined) return filteredIn(inner, depth + 1);
-  const isStrict = expr.kind === "call" || (expr.kind === "binary" && expr.operator !== "implies");
-  return isStrict ? childrenOf(expr).flatMap((each) => filteredIn(node.part(each), depth + 1)) : [];
+  return countedOperandsOf(expr).flatMap((each) => filteredIn(node.part(each), depth + 1));
+}
+
+/** Omits the smaller side of a comparison: a step does not receive the messages whose number it limits. */
+function countedOperandsOf(expr: Expr): readonly Expr[] {
+  if (expr.kind === "binary") return expr.operator === "implies" ? [] : [expr.left, expr.right];
+  if (expr.kind !== "call") return [];
+  if (["<", "<="].includes(expr.target.name)) return expr.args.slice(1);
+  return [">", ">="].includes(expr.target.name) ? expr.args.slice(0, 1) : expr.args;
+}
+
+/** True for a variable or a part of one. Another set can be too large to list. */
+function isStored(set: Node): boolean {
+  const { expr } = set.term;
+  if (expr.kind === "apply") return isStored(set.part(expr.function));
+  return expr.kind === "call" && expr.target.kind === "variable";
 }
