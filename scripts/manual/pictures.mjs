@@ -8,7 +8,8 @@ import { fileURLToPath } from "node:url";
 import { filesOf, picturesOf } from "./blocks.mjs";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
-const all = readdirSync(join(root, "docs"), { recursive: true }).map((name) => join(root, "docs", name));
+const manual = readdirSync(join(root, "docs"), { recursive: true }).map((name) => join(root, "docs", name));
+const all = [join(root, "README.md"), ...manual];
 const pages = process.argv.length > 2 ? process.argv.slice(2) : all.filter((path) => path.endsWith(".md"));
 const env = { ...process.env, EVERYSTEP: join(root, "dist/cli/main.js") };
 

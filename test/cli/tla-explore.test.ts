@@ -35,7 +35,7 @@ describe("TLA+ in the commands that explore", () => {
   it("draws a space-time diagram", () => {
     expect(run("check", "--format", "svg")).toMatchObject({
       status: 1,
-      stdout: expect.stringContaining("lit := TRUE"),
+      stdout: expect.stringContaining("lit: FALSE → TRUE"),
     });
   });
 

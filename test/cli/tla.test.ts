@@ -50,7 +50,7 @@ describe("a TLA+ module", () => {
   it("is checked with the configuration of its name, and prints to standard error", () => {
     const { status, stdout, stderr } = command("check Count.cfg");
     expect([status, stderr]).toEqual([1, '<<"N is", 3>>\n']);
-    expect(stdout).toContain("x.moved := TRUE");
+    expect(stdout).toContain("x.moved: FALSE → TRUE");
     expect(stdout).toContain("Small fails after 3 steps");
   });
 
