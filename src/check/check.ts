@@ -78,6 +78,8 @@ export interface Progress {
   readonly seconds: number;
   /** True while the initial states are being listed. */
   readonly isAmongInitial?: boolean | undefined;
+  /** A phrase such as "checking liveness", while something other than the search runs. Its wording may change. */
+  readonly activity?: string | undefined;
   /** The number of workers of a cluster. */
   readonly workers?: number | undefined;
 }

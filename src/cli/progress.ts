@@ -73,6 +73,7 @@ export class ProgressLine extends ThrottledLine {
 
 /** `12,345 states, 41,000 a second, queue 1,234, depth 17` */
 function formatProgress(now: Progress, rate: number): string {
+  if (now.activity !== undefined) return `${pluralize(now.states, "state")}, ${now.activity}`;
   const speed = `${groupDigits(Math.round(rate))} a second`;
   if (now.isAmongInitial) return `finding the initial states, ${groupDigits(now.states)} so far, ${speed}`;
   const rest = `queue ${groupDigits(now.queue)}, depth ${groupDigits(now.depth)}`;

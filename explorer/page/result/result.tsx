@@ -84,7 +84,8 @@ function Running({ run }: { readonly run: Extract<Session["run"]["value"], { kin
       <strong role="status">Checking …</strong>
       {progress && (
         <p class="basis">
-          {pluralize(progress.states, "state")}, depth {progress.depth}, {formatDuration(progress.seconds)}
+          {pluralize(progress.states, "state")}, {progress.activity ?? `depth ${progress.depth}`},{" "}
+          {formatDuration(progress.seconds)}
         </p>
       )}
     </div>
