@@ -1,14 +1,10 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
-import { present } from "../../base/present.js";
+import { type Diagnostic, error, type Note } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { lineOf, patternText } from "../syntax/print/expressions.js";
-import { namesIn } from "../syntax/visit.js";
-import type { Type } from "../typing/typed-spec.js";
-import { type Body, declareText, joinChanges, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
+import { labelBefore, withFix } from "./fixes.js";
 import { ATOMIC_STEPS, pathNote } from "./steps.js";
-import { assignmentsText, binderText, storedNames, withNewNames } from "./stored-names.js";
+import { binderText } from "./stored-names.js";
 import { unlessOrdered } from "./types.js";
 
 /* A `for` with labels, calls or an early exit. */
@@ -46,38 +42,31 @@ export function gotoIntoLoop({ label }: ast.StatementNode<"goto">, loop: For): D
   });
 }
 
-export function stepsInSymmetricFor(loop: For, type: string, changes: readonly string[]): Diagnostic {
-  const message = `this \`for\` takes steps in order, but the values of \`${type}\` have no order`;
-  return error("E0314", headOf(loop), message, { hint: `take them in every order: ${joinChanges(changes)}` });
+export function waitSelectsElement(loop: For, { kind, span }: { kind: string; span: Span }): Diagnostic {
+  const message = `this \`for\` takes symmetric values in every order, but would pass over one whose \`${kind}\` waits`;
+  return withLabelInBlock(loop, message, [{ message: "this runs in the step that chooses the element", span }]);
 }
 
-/** Returns the changes that make a `while` with `pick` of a `for`. `type`: that of the binder's set. */
-export function pickingChanges(
-  binder: ast.Binder,
-  type: Type | undefined,
-  body: Body,
-  writer: RepairWriter,
-): readonly string[] {
-  const pattern = present(binder.patterns[0]);
-  const symbols = namesIn(pattern).flatMap((name) => writer.resolved.symbolOf.get(name) ?? []);
-  const names = storedNames(
-    symbols.filter((symbol) => symbol.kind === "binding"),
-    writer,
-  );
-  const [todo, label] = [writer.newName("todo"), writer.newName("each")];
-  const isName = pattern.kind === "name" && names.length === 1;
-  const renamed = withNewNames(patternText(pattern), names);
-  const element = isName ? renamed : writer.newName("element");
-  const condition = binder.condition === undefined ? "true" : withNewNames(lineOf(binder.condition), names);
-  const set = isName && !binder.condition ? lineOf(binder.set) : `{${renamed} in ${lineOf(binder.set)}: ${condition}}`;
-  const take = isName ? assignmentsText(names) : `let ${renamed} = ${element}  ${assignmentsText(names)}`;
-  const pick = `pick ${element} in ${todo} { ${take}  ${todo} := ${todo} \\ {${element}} }`;
-  const locals = names.map(({ symbol, variable }) => writer.localText(variable, writer.typed.bindingType.get(symbol)));
-  return [
-    declareText([writer.localText(todo, type), ...locals], body),
-    replaceText(`for ${binderText(binder)} { … }`, `${todo} := ${set}  ${label}: while ${todo} != {} { ${pick}  … }`),
-    ...renameTexts(new Map(names.map(({ symbol, variable }) => [symbol.name, variable]))),
-  ];
+const FORCED_ORDER = "this `for` takes symmetric values in every order, but fairness would rule out some orders";
+
+/** `isInLoop`: true if the process is at the label during an iteration. */
+export function restartMayStutter(loop: For, { span }: ast.Name, isInLoop: boolean): Diagnostic {
+  const notes = [{ message: "this step can start the loop and stutter, so fairness forces another element", span }];
+  if (!isInLoop) return withLabelInBlock(loop, FORCED_ORDER, notes);
+  const hint = "start the loop in a step of its own: put a label before the `for`";
+  return withFix(error("E0314", headOf(loop), FORCED_ORDER, { notes, hint }), labelBefore(loop, "again"));
+}
+
+export function fairnessSelectsElement(loop: For, span: Span, isElementRead: boolean): Diagnostic {
+  const notes = [{ message: "whether this counts a step can depend on the element that the step chooses", span }];
+  if (!isElementRead) return withLabelInBlock(loop, FORCED_ORDER, notes);
+  const hint = "in that condition, read the loop's name and `enabled` only before the step, without `'`";
+  return error("E0314", headOf(loop), FORCED_ORDER, { notes, hint });
+}
+
+function withLabelInBlock(loop: For, message: string, notes: readonly Note[]): Diagnostic {
+  const hint = "choose the element in an earlier step: put a label at the start of the loop's block";
+  return withFix(error("E0314", headOf(loop), message, { notes, hint }), labelBefore(loop.body.statements[0], "each"));
 }
 
 export function earlyExitOfSymmetricFor({ kind, span }: ast.Statement, binder: ast.Binder, type: string): Diagnostic {

@@ -45,7 +45,7 @@ export interface StoredName {
   readonly variable: string;
 }
 
-export function storedNames(symbols: readonly BindingSymbol[], writer: RepairWriter): readonly StoredName[] {
+function storedNames(symbols: readonly BindingSymbol[], writer: RepairWriter): readonly StoredName[] {
   return symbols.map((symbol) => ({
     symbol,
     bound: writer.newName("new", symbol.name),
@@ -53,12 +53,12 @@ export function storedNames(symbols: readonly BindingSymbol[], writer: RepairWri
   }));
 }
 
-export function withNewNames(text: string, names: readonly StoredName[]): string {
+function withNewNames(text: string, names: readonly StoredName[]): string {
   const renamed = (word: string): string => names.find(({ symbol }) => symbol.name === word)?.bound ?? word;
   return text.replace(/(?<![^.]\.|[\p{L}\d_])[\p{L}\d_]+:?/gu, renamed);
 }
 
-export function assignmentsText(names: readonly StoredName[]): string {
+function assignmentsText(names: readonly StoredName[]): string {
   return names.map(({ variable, bound }) => `${variable} := ${bound}`).join("  ");
 }
 

@@ -149,8 +149,8 @@ function isBound({ actions, processes }: Model, guard: Expr): boolean {
   });
 }
 
-function isBlocking({ kind }: Statement): boolean {
-  return kind === "when" || kind === "receive" || kind === "pick";
+function isBlocking(statement: Statement): boolean {
+  return statement.kind === "pick" ? !statement.isOfLoop : statement.kind === "when" || statement.kind === "receive";
 }
 
 function isBlockable(block: Block): boolean {

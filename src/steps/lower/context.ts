@@ -21,6 +21,7 @@ import { ArmNumbers } from "./arms.js";
 import { ConstantError, evaluateBound } from "./bounds.js";
 import type { Cell } from "./calls/cells.js";
 import type { Copy, Layout } from "./calls/copies.js";
+import type { LoopChoice } from "./calls/loop-choices.js";
 import type { Evaluator } from "./interpreted-bounds.js";
 import type { GuestCode } from "./places.js";
 import type { SymbolicConstants } from "./symbolic-constants.js";
@@ -94,6 +95,7 @@ export class Context {
   /** The result of each call at its latest `return`. */
   readonly results = new Map<ast.Node, ir.Expr>();
   readonly guestCode: GuestCode[] = [];
+  readonly loopChoices: LoopChoice[] = [];
   /** The slots of the cells that an `on crash` reads while they are in use. */
   readonly cellsReadAtCrash = new Set<number>();
   /** The claim being lowered. Its implications and quantifiers get sites. */

@@ -45,8 +45,9 @@ export function lowerEndOfBlock(place: Place, context: Context): ir.Block {
     const label = ownLabel(outer);
     return label === undefined ? lowerFrom(outer, place, context) : lowerGoto(label.text, label.span, place, context);
   }
-  const advance = statement.kind === "for" ? lowerAdvance(statement, place, context) : [];
-  return [...advance, ...lowerAfter(outer, place, context)];
+  if (statement.kind !== "for") return lowerAfter(outer, place, context);
+  const finished = [...place.finished, { loop: statement, copy: present(context.copy) }];
+  return [...lowerAdvance(statement, place, context), ...lowerAfter(outer, { ...place, finished }, context)];
 }
 
 /** Leaves the statement at a position. */

@@ -18,6 +18,7 @@ import { lowerBlock } from "./statements.js";
  *
  * A sequence has `head` and `tail` instead. A loop over a range whose end cannot change only counts its name up.
  * Any other set that cannot change is not stored either: its elements above the name are pending.
+ * Symmetric values have no `min`, so their loop picks any pending element: see calls/loop-choices.ts.
  * `place.outer` is the position of the loop. Each iteration reaches a label, so only the test falls through.
  */
 
@@ -27,25 +28,37 @@ type For = ast.StatementNode<"for">;
 interface Iteration {
   readonly condition: ir.Expr;
   readonly take: ir.Block;
+  /** Binds the element for `take`, if any pending one can be next. */
+  readonly choice?: ir.Binder | undefined;
 }
 
 export function lowerFirstIteration(loop: For, place: Place, context: Context): ir.Block {
   const range = countedRange(loop, present(context.copy), context);
   const values = range === undefined ? selectedValues(present(loop.binders[0]), context) : undefined;
-  const { condition, take } = values
+  const iteration = values
     ? takeFirst(values, loop, context)
     : count(lowerValue(present(range).low, context), present(range).high, loop, context);
-  const then = [...take, ...lowerBlock(loop.body, 0, place, context)];
+  const then = lowerIteration(iteration, loop, place, context);
   if (context.copy?.layout.enteredLoops.has(loop)) return then;
-  return [{ kind: "if", span: loop.span, condition, then, else: [] }];
+  return [{ kind: "if", span: loop.span, condition: iteration.condition, then, else: [] }];
 }
 
 export function lowerAdvance(loop: For, outer: Place, context: Context): ir.Block {
   const place = noteGuest(loop, "advance", outer, context);
-  const { condition, take } = nextIteration(loop, context);
-  place.guest?.previous?.lowered.push(...take);
-  const then = [...take, ...lowerBlock(loop.body, 0, place, context)];
-  return [{ kind: "if", span: loop.span, condition, then, else: [] }];
+  const iteration = nextIteration(loop, context);
+  place.guest?.previous?.lowered.push(...iteration.take);
+  const then = lowerIteration(iteration, loop, { ...place, mayStutterAt: undefined }, context);
+  return [{ kind: "if", span: loop.span, condition: iteration.condition, then, else: [] }];
+}
+
+function lowerIteration({ take, choice }: Iteration, loop: For, place: Place, context: Context): ir.Block {
+  const rest = [...take, ...lowerBlock(loop.body, 0, place, context)];
+  if (choice === undefined) return rest;
+  const copy = present(context.copy);
+  // No element was pending before such a step, and a choice among several leaves some pending.
+  const hasFinished = place.finished.some((each) => each.loop === loop && each.copy === copy);
+  context.loopChoices.push({ loop, copy, rest, mayStutterAt: hasFinished ? undefined : place.mayStutterAt });
+  return [{ kind: "pick", span: present(loop.binders[0]).span, binders: [choice], body: rest, isOfLoop: true }];
 }
 
 function nextIteration(loop: For, context: Context): Iteration {
@@ -101,14 +114,16 @@ function takeFirst(values: ir.Expr, loop: For, context: Context): Iteration {
       : { kind: "difference", type, span, left: values, right: { kind: "set", type, span, elements: [first] } };
   const names = namesIn(pattern).filter((name) => cells.has(name));
   const fill = (name: ast.Node, value: ir.Expr) => fillCell(lookUp(name, cells), value, context);
+  const element: ir.Pattern = { kind: "binding", binding };
+  const choice = context.typed.unorderedLoops.has(loop) ? { patterns: [element], set: values } : undefined;
   const take = [
-    ...namingBlock({ pattern: { kind: "binding", binding }, value: firstOf(values, context) }),
+    ...(choice ? [] : namingBlock({ pattern: element, value: firstOf(values, context) })),
     ...(cells.has(loop) ? [fill(loop, rest)] : []),
     ...namingBlock({ pattern: lowerPattern(pattern, context), value: first }),
     ...names.map((name) => fill(name, readBinding(context.bindingOf(name), span))),
   ];
   const empty: ir.Expr = { kind: type.kind, type, span, elements: [] };
-  return { condition: { kind: "equal", type: BOOL, span, negated: true, left: values, right: empty }, take };
+  return { condition: { kind: "equal", type: BOOL, span, negated: true, left: values, right: empty }, take, choice };
 }
 
 function firstOf(values: ir.Expr, context: Context): ir.Expr {

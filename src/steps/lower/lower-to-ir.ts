@@ -9,6 +9,7 @@ import { declarationsOf } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { initialiseCells } from "./calls/cells.js";
+import { checkLoopChoices } from "./calls/loop-choices.js";
 import { checkGuestCode } from "./calls/private-code.js";
 import { findStandIns } from "./calls/stand-ins.js";
 import { Context, lookUp } from "./context.js";
@@ -172,6 +173,8 @@ function lowerSpec(
   });
   const initialisations = [...model.initialisations, ...initialiseCells(context)].toSorted((a, b) => a.slot - b.slot);
   const joined = checkGuestCode(model, context);
+  // The labels that guest code needs may also repair the loops.
+  if (context.diagnostics.length === 0) context.diagnostics.push(...checkLoopChoices(model, context));
   const lanes = declared.length > 0 && { lanes: declareLanes(model, context.typed.resolved) };
   return { ...model, ...lanes, tree: { ...model.tree, joined }, initialisations, bindings: context.bindingCount };
 }

@@ -1,7 +1,7 @@
 import type * as ir from "../../typed/ir/ir.js";
 import type { Call, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import type { Position } from "./calls/copies.js";
+import type { CopiedLabel, Copy, Position } from "./calls/copies.js";
 import type { Context } from "./context.js";
 import type { Target } from "./var-parameters.js";
 
@@ -11,6 +11,10 @@ export interface Place {
   readonly outer: Position | undefined;
   /** The name of the step, for messages. */
   readonly step: string;
+  /** The label of the step. Absent once a `for` has taken its next element, which changes the state. */
+  readonly mayStutterAt?: CopiedLabel | undefined;
+  /** The `for` loops with labels whose last iteration has ended in this step. */
+  readonly finished: readonly { readonly loop: ast.Statement; readonly copy: Copy }[];
   /** The surrounding `for` loops that run within the step, the innermost last. */
   readonly loops: readonly InnerLoop[];
   /** Blanks the temporaries that are in scope. It runs before each `goto`. */
@@ -40,7 +44,7 @@ export interface GuestCode {
 }
 
 export function startOfStep(step: string): Place {
-  return { outer: undefined, step, loops: [], cleanUp: [], guest: undefined };
+  return { outer: undefined, step, finished: [], loops: [], cleanUp: [], guest: undefined };
 }
 
 /** Records a statement if it is guest code. Returns the place for it and for all that follows. */

@@ -42,7 +42,8 @@ export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, co
 function lowerLabel(label: CopiedLabel, context: Context): ir.Label {
   const { name, statement, copy, position } = label;
   const written = `${copy.routine.name}.${statement.name.text}`;
-  const step = lowerFrom({ ...position, index: position.index + 1 }, startOfStep(written), context);
+  const start = { ...startOfStep(written), mayStutterAt: label };
+  const step = lowerFrom({ ...position, index: position.index + 1 }, start, context);
   const { dropsDeadCode, labels, process } = copy.layout;
   const parameters = process.parameter === undefined ? [] : [context.binding(process.parameter)];
   // Dead code that compiles has to stay: the reductions read it, so the states in a checkpoint depend on it.

@@ -33,6 +33,7 @@ export class Inference {
   readonly typeOf = new Map<ast.Expr, Type>();
   readonly expectedType = new Map<ast.Expr, Type>();
   readonly patternType = new Map<ast.Pattern, Type>();
+  readonly unorderedLoops = new Set<ast.Statement>();
   readonly bindingType = new Map<BindingSymbol, Type>();
   readonly declaredType = new Map<ast.ConstDeclaration | ast.VarDeclaration, Type>();
   readonly channelType = new Map<ChannelSymbol, { readonly key: Type | undefined; readonly message: Type }>();

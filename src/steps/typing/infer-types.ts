@@ -99,6 +99,7 @@ function toTypedSpec(t: Inference): TypedSpec {
     hasOtherOrderInDisplay: t.hasOtherOrderInDisplay,
     typeOf: substituteAll(t.typeOf),
     expectedType: new Map([...t.expectedType].map(([e, type]) => [e, t.types.substitute(type, (unknown) => unknown)])),
+    unorderedLoops: t.unorderedLoops,
     patternType: new Map(
       [...substituteAll(t.patternType)].map(([pattern, type]) => [
         pattern,

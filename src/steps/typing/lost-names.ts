@@ -10,7 +10,7 @@ import type { Inference } from "./context.js";
 
 const writers = new WeakMap<Inference, RepairWriter>();
 
-export function repairWriterOf(t: Inference): RepairWriter {
+function repairWriterOf(t: Inference): RepairWriter {
   return cached(writers, t, () => new RepairWriter(t, t.describe));
 }
 

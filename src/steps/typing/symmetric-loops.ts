@@ -1,5 +1,4 @@
-import { earlyExitOfSymmetricFor, pickingChanges, stepsInSymmetricFor } from "../errors/loops.js";
-import { bodyAround } from "../errors/repairs.js";
+import { earlyExitOfSymmetricFor } from "../errors/loops.js";
 import { sharedInSymmetricFor } from "../errors/types.js";
 import { type AnySymbol, varArgumentsOf } from "../names/symbols.js";
 import { hasSteps, jumpsOf } from "../processes/paths.js";
@@ -7,26 +6,21 @@ import type * as ast from "../syntax/ast.js";
 import { allExpressions, keysOf, rootOf, statementExpressions, statementsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
 import { symmetricOrderOf } from "./infinite-types.js";
-import { repairWriterOf } from "./lost-names.js";
 
 type For = ast.StatementNode<"for">;
 
 /**
  * Reports E0314 for a `for` over symmetric values whose text accesses a written variable without the loop variable.
  * No verdict rests on this diagnostic: typed/symmetry/loop-order.ts alone decides whether the order of a loop matters.
+ * A loop with labels or calls takes every order, and is only recorded.
  */
 export function checkSymmetricFor(t: Inference, loop: For): void {
   for (const binder of loop.binders) {
     const symmetric = symmetricOrderOf(t, binder.set);
     if (symmetric === undefined) continue;
     const exit = jumpsOf(loop.body.statements).find(({ kind }) => kind !== "continue");
-    if (hasSteps(loop, t.resolved)) {
-      const body = bodyAround(loop, t.resolved);
-      // Elsewhere, its labels and calls are errors.
-      if (body === undefined) return;
-      const changes = pickingChanges(binder, t.typeOf.get(binder.set), body, repairWriterOf(t));
-      t.report(stepsInSymmetricFor(loop, symmetric, changes));
-    } else if (exit !== undefined) t.report(earlyExitOfSymmetricFor(exit, binder, symmetric));
+    if (hasSteps(loop, t.resolved)) t.unorderedLoops.add(loop);
+    else if (exit !== undefined) t.report(earlyExitOfSymmetricFor(exit, binder, symmetric));
     else for (const pattern of binder.patterns) checkPaths(t, loop, pattern, symmetric);
   }
 }

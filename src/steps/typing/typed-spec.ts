@@ -39,6 +39,8 @@ export interface TypedSpec {
   readonly expectedType: ReadonlyMap<ast.Expr, Type>;
   /** The type of the value that a pattern destructures, without its `?`. That of `== e` keeps it. */
   readonly patternType: ReadonlyMap<ast.Pattern, Type>;
+  /** Each `for` with steps over a set of symmetric values. A loop over values of a generic type is ascending. */
+  readonly unorderedLoops: ReadonlySet<ast.Statement>;
   readonly bindingType: ReadonlyMap<BindingSymbol, Type>;
   readonly declaredType: ReadonlyMap<ast.ConstDeclaration | ast.VarDeclaration, Type>;
   readonly channelType: ReadonlyMap<ChannelSymbol, { readonly key: Type | undefined; readonly message: Type }>;

@@ -416,8 +416,11 @@ export interface StatementOf {
     readonly names?: readonly (NamedBranch | undefined)[];
     readonly hasCrash?: true;
   };
-  /** One branch for each choice of all binders. Later statements of the surrounding block follow each branch. */
-  pick: { readonly binders: readonly Binder[]; readonly body: Block };
+  /**
+   * One branch for each choice of all binders. Later statements of the surrounding block follow each branch.
+   * `isOfLoop`: it chooses the next element of a `for` with labels, from a set that is not empty.
+   */
+  pick: { readonly binders: readonly Binder[]; readonly body: Block; readonly isOfLoop?: true };
   for: { readonly binders: readonly Binder[]; readonly body: Block };
   match: Forking & {
     readonly subject: Expr;

@@ -35,7 +35,7 @@ function mayChooseToStay(body: Block, label: number | undefined): boolean {
   let mayStay = label === undefined;
   eachStatement(withoutCrash(body), {
     statement: (each) => {
-      hasChoice ||= each.kind === "either" || each.kind === "pick";
+      hasChoice ||= each.kind === "either" || (each.kind === "pick" && !each.isOfLoop);
       mayStay ||= each.kind === "goto" && each.label === label;
     },
   });

@@ -114,7 +114,7 @@ function hasStableSet(loop: For, copy: Copy, context: Context): boolean {
   const { patterns, set, condition } = present(loop.binders[0]);
   const type = context.typeOf(set);
   const isOfScalars = type.kind === "set" && ["int", "range", "variants"].includes(type.of.kind);
-  if (!isOfScalars || !copy.cells.has(present(patterns[0]))) return false;
+  if (!isOfScalars || context.typed.unorderedLoops.has(loop) || !copy.cells.has(present(patterns[0]))) return false;
   return isStable(set, copy, context) && (condition === undefined || isStable(condition, copy, context));
 }
 

@@ -120,6 +120,8 @@ function findSurvivors(process: ir.Process, model: ir.Model): Pick<Privacy, "dur
 /** Does not look into the blocks of the statement. */
 function offencesOf(statement: ir.Statement, privacy: Privacy, model: ir.Model): readonly Offence[] {
   const { kind, span } = statement;
+  // The assignment of the pending elements reads the same set.
+  if (kind === "pick" && statement.isOfLoop) return [];
   if (kind === "when" || kind === "pick" || kind === "receive") return [{ kind: "blocks", name: kind, span }];
   if (kind === "assign" && statement.implicit === "blank") return [];
   const { parameter, locals } = privacy.process;
