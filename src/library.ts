@@ -26,6 +26,7 @@ const GRAPH: Known<GraphOptions> = { ...ENGINE, by: "both", maxNodes: "both" };
 const SIMULATE: Known<SimulateOptions> = {
   ...ENGINE,
   seed: "both",
+  mix: "both",
   runs: "both",
   steps: "both",
   claims: "both",

@@ -25,6 +25,8 @@ export type { SimulationProgress };
 export interface SimulateOptions {
   /** Determines all choices; the lowest 32 bits count. Default 1. */
   readonly seed?: number | undefined;
+  /** True to mix uniform runs with weighted ones, which reach rare states. Default false. */
+  readonly mix?: boolean | undefined;
   /** Number of runs. Default 100. With `seconds`, the default is to go on until a run has a violation. */
   readonly runs?: number | undefined;
   /** Maximum number of steps in each run. Default 100. */
@@ -64,7 +66,7 @@ type OnRefused = (cause: Pick<Unsupported, "construct" | "span">) => void;
 const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
 
 /**
- * Simulates random runs of a model, each up to its first violation. The runs depend on the seed alone.
+ * Simulates random runs of a model, each up to its first violation. The runs depend only on `seed` and `mix`.
  *
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
@@ -120,6 +122,7 @@ export async function simulateWith<S>(
     onInterpreted,
     seed,
     length: steps,
+    isMixed: options.mix,
     runs,
     helpers,
     picksActionFirst: options.picksActionFirst,
@@ -150,6 +153,7 @@ export async function simulateWith<S>(
     ...headOf(engine),
     ...(model.pluscal && { pluscal: model.pluscal }),
     seed,
+    ...(options.mix && { mix: true }),
     runs: simulation.runs,
     steps: simulation.steps,
     endings: simulation.endings,

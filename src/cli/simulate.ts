@@ -19,6 +19,7 @@ import { styleFor, writeError, writeOut } from "./terminal.js";
 export interface SimulateCommand extends SpecOptions, TraceDisplay, ColumnOptions {
   /** Undefined means a different seed for each run. */
   readonly seed: number | undefined;
+  readonly mix: boolean | undefined;
   readonly runs: number | undefined;
   readonly steps: number;
   readonly claim: readonly string[] | undefined;
@@ -38,13 +39,14 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const { runs, steps, engine, claim: claims, time: seconds, format } = command;
   checkResources(engine, command);
   const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
+  const mix = command.mix ?? command.seed === undefined;
   limitAssumptions(path, seconds);
   const { model } = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);
   if (model === undefined || !acceptColumns(model, command)) return status.wrong;
   refuseUnknownClaims(model, claims ?? []);
   const interrupt = new Interrupt();
   const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
-  const options = { seed, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
+  const options = { seed, mix, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
   send({ kind: "begun", seconds, isResumed: false });
   const described = format === "json" ? "all" : "report";
   const result = await simulate(model, { ...options, described, onSlowdown }).catch((error) => {

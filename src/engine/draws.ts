@@ -1,3 +1,5 @@
+import type { BranchOrigin } from "./branch-origin.js";
+
 /*
  * A walk needs one successor, so an engine with `Draws` leaves branches out. Those that remain depend only on the state
  * and a `Draw`. They are the same in both engines, and are numbered from 0.
@@ -57,6 +59,8 @@ export class Draws implements Draw {
   action = ALL_ACTIONS;
   /** The engine adds each successor that it finds. */
   successors = 0;
+  /** An interpreter sets it before it visits a successor. */
+  readonly origin: Omit<BranchOrigin, "transition"> = { actor: 0, alternative: 0 };
   /** The choices that were cut in this round. */
   cuts = 0;
   /** True if a choice has ended at a successor in this round, so another seed may give other successors. */
@@ -130,7 +134,7 @@ export class Draws implements Draw {
   open(size: number, isBlocked = false): void {
     const outer = this.#open.at(-1);
     const maxTries = (outer === undefined ? this.#triesOfWalk() : 1) * ROUND_FACTOR ** this.round;
-    const key = mix(outer?.key ?? this.#keyAt(this.position), -1);
+    const key = mix(outer?.key ?? keyAt(this.seed, this.position), -1);
     this.#isUsed = true;
     this.#open.push({ size, successors: this.successors, maxTries, isBlocked, key, tries: 0, swept: 0, left: -1 });
   }
@@ -191,7 +195,7 @@ export class Draws implements Draw {
     const at = this.#shuffled;
     if (at >= count) return -1;
     while (order.length < count) order.push(order.length);
-    const other = at + ((mix(this.#keyAt(this.position), at) >>> 1) % (count - at));
+    const other = at + ((mix(keyAt(this.seed, this.position), at) >>> 1) % (count - at));
     const action = order[other] as number;
     order[other] = order[at] as number;
     this.#swaps[this.#shuffled++] = other;
@@ -211,17 +215,18 @@ export class Draws implements Draw {
    * enables. The steps before the walk bound that cost.
    */
   #triesOfWalk(): number {
-    const fraction = ((mix(this.#keyAt(this.start), -4) >>> 0) + 1) / 2 ** 32;
+    const fraction = ((mix(keyAt(this.seed, this.start), -4) >>> 0) + 1) / 2 ** 32;
     return Math.min(MIN_TRIES / fraction, MIN_TRIES + this.start);
-  }
-
-  #keyAt(position: number): number {
-    return mix(mix(this.seed, position / 2 ** 32), position);
   }
 }
 
+/** Returns 32 random bits for a position in the sequence of a seed. */
+export function keyAt(seed: number, position: number): number {
+  return mix(mix(seed, position / 2 ** 32), position);
+}
+
 /** Hashes the lowest 32 bits of two numbers, with the finaliser of MurmurHash3. */
-function mix(key: number, salt: number): number {
+export function mix(key: number, salt: number): number {
   let bits = key ^ Math.imul((salt | 0) + 8, 0x9e3779b9);
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);

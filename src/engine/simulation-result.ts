@@ -17,6 +17,8 @@ export interface SimulationResult {
   readonly model: string | undefined;
   readonly constants: readonly NamedValue[];
   readonly seed: Count;
+  /** True if some runs were weighted. Omitted if all were uniform. */
+  readonly mix?: boolean | undefined;
   readonly runs: Count;
   /** Steps taken in all runs. */
   readonly steps: Count;

@@ -67,7 +67,7 @@ export function formatVerdict(result: SimulationResult, style: Style): string[] 
     ...(result.stopped === undefined ? [] : [stop[result.stopped]]),
     `${pluralize(result.runs, "run")} of ${pluralize(result.steps, "step")} in all` +
       `${ends === "" ? "" : ` (${ends})`}; ` +
-      `repeat it with --seed ${result.seed}${runs}.`,
+      `repeat it with --seed ${result.seed}${result.mix ? " --mix" : ""}${runs}.`,
   ];
 }
 

@@ -50,6 +50,8 @@ export interface HostFunctions {
   readonly evaluate?: Callee | undefined;
   /** Defined in a walk. */
   readonly draws?: DrawFunctions | undefined;
+  /** Defined in a walk: the address of the `BranchOrigin` of the emitted branch, without its transition. */
+  readonly origin?: number | undefined;
   /** Undefined if every branch is to be emitted. */
   readonly sleepSets?: SleepSetCells | undefined;
 }

@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import { type Nodes, noNodes } from "../../engine/abi/stored-layout.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
+import { ORIGIN_BYTES } from "../../engine/branch-origin.js";
 import { createMemory, Instance } from "../../search/runtime/instance.js";
 import { STORED_BRANCHES, walkCode } from "../../search/walk/walk-code.js";
 import { compileModel } from "../../typed/compiler/compile.js";
@@ -87,7 +88,7 @@ function compiled(program: Program): () => Branches {
       }
       return branch - first;
     };
-    const transitionOf = (branch: number): number => views.get(plan.transitions + 4 * placeOf(branch));
+    const transitionOf = (branch: number): number => views.get(plan.origins + ORIGIN_BYTES * placeOf(branch));
     const take = (branch: number): Reached => {
       const words = read(plan.successors + placeOf(branch) * plan.state, plan.state / 4);
       const decode = (): State => new State(unpackValues(words, layout, code.layout, program, nodes));

@@ -2,6 +2,7 @@ import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import type { HostEvaluator } from "../../engine/abi/hosted.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
+import { type BranchOrigin, ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
 import { type Drawing, Draws } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
 import { FlatState } from "../runtime/flat-state.js";
@@ -23,6 +24,7 @@ export class CompiledWalker implements Walker {
   readonly #memory: Memory;
   #loaded: Loaded;
   #hasState = false;
+  readonly #origin: BranchOrigin = { transition: 0, actor: 0, alternative: 0 };
   /** The first branch whose successor is stored. */
   #firstStored = 0;
   /** The violations of step invariants by the branches of the current state. */
@@ -57,6 +59,15 @@ export class CompiledWalker implements Walker {
   expand(): number {
     if (this.code.hasHeap || this.code.hosted !== undefined) this.#maintainHeap();
     return this.#expandFrom(0);
+  }
+
+  originOf(branch: number): BranchOrigin {
+    const address = this.code.plan.origins + this.#placeOf(branch) * ORIGIN_BYTES;
+    const { views } = this.#loaded.instance;
+    this.#origin.transition = views.get(address + originCells.transition) | 0;
+    this.#origin.actor = views.get(address + originCells.actor) | 0;
+    this.#origin.alternative = views.get(address + originCells.alternative) | 0;
+    return this.#origin;
   }
 
   check(branch: number): boolean {
@@ -142,8 +153,13 @@ export class CompiledWalker implements Walker {
 
   #addressOf(branch: number): number {
     const { successors, state } = this.code.plan;
+    return successors + this.#placeOf(branch) * state;
+  }
+
+  /** Returns the position of a branch among the stored ones. */
+  #placeOf(branch: number): number {
     if (branch < this.#firstStored || branch >= this.#firstStored + STORED_BRANCHES) this.#expandFrom(branch);
-    return successors + (branch - this.#firstStored) * state;
+    return branch - this.#firstStored;
   }
 
   /** Returns the number of branches, and stores the successors from `first` on. */

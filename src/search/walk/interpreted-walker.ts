@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { type Draw, Draws, withDraw } from "../../engine/draws.js";
 import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../path.js";
@@ -18,7 +19,7 @@ export class InterpretedWalker<S> implements Walker {
   readonly #system: TransitionSystem<S>;
   readonly #keptStates: number;
   #path: WalkState<S>[] = [];
-  #successors: PathState<S>[] = [];
+  #successors: (PathState<S> & BranchOrigin)[] = [];
 
   constructor(system: TransitionSystem<S>, keptStates = 1) {
     this.#system = system;
@@ -63,7 +64,10 @@ export class InterpretedWalker<S> implements Walker {
     const last = this.#path.at(-1);
     this.#successors = [];
     let branch = 0;
-    const add = (state: S): boolean => this.#successors.push({ state, branch: branch++ }) > 0;
+    const add = (state: S, transition = -1): boolean => {
+      const { actor, alternative } = this.draws.origin;
+      return this.#successors.push({ state, branch: branch++, transition, actor, alternative }) > 0;
+    };
     const fault = (found: Fault, transition = 0): boolean => {
       this.verdicts.fault(found, last ? { kind: "step", transition, branch } : { kind: "init" }, last && "last");
       branch += 1;
@@ -74,6 +78,10 @@ export class InterpretedWalker<S> implements Walker {
       else this.#system.successors(last.state, { step: add, fault });
     });
     return this.#successors.length;
+  }
+
+  originOf(branch: number): BranchOrigin {
+    return present(this.#successors[branch]);
   }
 
   check(branch: number): boolean {

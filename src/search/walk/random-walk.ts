@@ -1,11 +1,12 @@
-import { ALL_ACTIONS, ANY_ACTION, type Draws, MAX_LISTED } from "../../engine/draws.js";
+import { ALL_ACTIONS, ANY_ACTION, type Draws, keyAt, MAX_LISTED } from "../../engine/draws.js";
+import { type Branches, mixed, type Policy, uniform } from "./policies.js";
 
 /** The reasons why a random walk ends. If no step is enabled, that is `done` or `deadlock`. */
 export const endings = ["length", "deadlock", "done", "constraint", "violation"] as const;
 export type Ending = (typeof endings)[number];
 
 /** The current state of a walk in one of the engines. */
-export interface Walker {
+export interface Walker extends Branches {
   /** The violations and errors since `restart`. Equal texts mean the same claim, or an error at the same location. */
   readonly violations: readonly string[];
   /** Selects the branches of `expand`. */
@@ -21,6 +22,8 @@ export interface Walker {
   readonly hasCrashes?: boolean | undefined;
   /** Checks a state without a successor, or any state if there are crashes. */
   checkDeadlock(): Ending;
+  /** Returns the iterations of loops since the last call, if they are counted. */
+  takeIterations?(): number;
   /** See `TransitionSystem.save`. */
   save?(): (() => void) | undefined;
   /** True if the spec has asked for no further walk. */
@@ -31,12 +34,18 @@ export interface WalkSettings {
   readonly seed: number;
   /** The most steps in a walk. */
   readonly length: number;
+  /** A walk also ends after this much `Walk.work`. */
+  readonly maxWalkWork?: number | undefined;
+  /** True to weight the branches in some walks. Otherwise all walks are uniform. */
+  readonly isMixed?: boolean | undefined;
   /**
    * True to step as TLC does: try the actions in random order, check all their successors, and stop at the first action
    * with some inside the constraints. Only for TLA+.
    */
   readonly picksActionFirst?: boolean | undefined;
 }
+
+const ITERATIONS_PER_BRANCH = 256;
 
 /** Like `Walker.expand`, but returns 0 only after an error, or if no value of a wide set leads to a successor. */
 export function expandUntilCertain(walker: Walker): number {
@@ -49,7 +58,7 @@ export function expandUntilCertain(walker: Walker): number {
 }
 
 /**
- * Takes random steps from a random initial state. Each branch that `Draws` leaves has the same probability. The walk
+ * Takes random steps from a random initial state. A policy chooses among the branches of `Draws`. The walk
  * ends with a step that violates a step invariant. It also ends at a state that violates an invariant, has a branch
  * that ends in an error, is outside a constraint, or has no enabled step. Claims are checked before constraints.
  */
@@ -59,19 +68,26 @@ export class Walk {
   readonly start: number;
   /** Random numbers drawn so far: one for each state. */
   draws = 0;
+  /** Its states and their branches. Many iterations of loops count as one more. */
+  work = 0;
   ending: Ending | undefined;
   /** Undoes the effects of the spec since its start. */
   readonly rewind: (() => void) | undefined;
   readonly #length: number;
+  readonly #maxWork: number;
   readonly #seed: number;
   readonly #random: Random;
+  readonly #policy: Policy;
   readonly #picksActionFirst: boolean;
 
-  constructor(walker: Walker, { seed, length, picksActionFirst = false }: WalkSettings, start: number) {
+  constructor(walker: Walker, settings: WalkSettings, start: number) {
+    const { seed, length, maxWalkWork = Infinity, isMixed, picksActionFirst = false } = settings;
     this.walker = walker;
     this.start = start;
     this.#length = Math.max(0, length);
+    this.#maxWork = maxWalkWork;
     this.#random = new Random(seed, start);
+    this.#policy = isMixed ? mixed(this.#random, keyAt(seed, start)) : uniform(this.#random);
     this.rewind = walker.save?.();
     this.#picksActionFirst = picksActionFirst;
     this.#seed = seed;
@@ -96,13 +112,14 @@ export class Walk {
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
     const branches = expandUntilCertain(walker);
+    this.work += 1 + branches + (walker.takeIterations?.() ?? 0) / ITERATIONS_PER_BRANCH;
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();
     const ending = this.draws > 0 && walker.hasCrashes ? walker.checkDeadlock() : "done";
     if (ending !== "done") return ending;
-    if (this.draws > this.#length) return "length";
+    if (this.draws > this.#length || (this.draws > 0 && this.work > this.#maxWork)) return "length";
     if (isByAction) return this.#stepByAction(branches);
-    const branch = this.#random.below(branches);
+    const branch = this.draws === 0 ? this.#random.below(branches) : this.#policy(branches, walker);
     const isInside = walker.check(branch);
     return this.#move(branch) ?? (isInside ? undefined : "constraint");
   }

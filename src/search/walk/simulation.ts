@@ -109,12 +109,12 @@ export class Simulation {
 
   /** Starts the threads and a round of ranges when it is time. Returns undefined while this worker is alone. */
   #assignRanges(): WalksAhead | undefined {
-    const { helpers, seed, length, picksActionFirst, runs } = this.#settings;
+    const { helpers, seed, length, isMixed, picksActionFirst, runs } = this.#settings;
     const position = this.#position;
     if (this.#ahead !== undefined && (this.#ahead.isBusy || position < this.#ahead.end)) return this.#ahead;
     if (helpers === undefined || this.#compiled === undefined || this.last === undefined) return undefined;
     if (position < DRAWS_ALONE || runs - this.runs < 2) return undefined;
-    this.#ahead ??= new WalksAhead(helpers, this.#compiled.code, { seed, length, picksActionFirst });
+    this.#ahead ??= new WalksAhead(helpers, this.#compiled.code, { seed, length, isMixed, picksActionFirst });
     if (!this.#ahead.team.isReady) return undefined;
     const walks = Math.min(Math.min(ROUND_SHARE * this.runs, runs - this.runs) / (helpers.count + 1), LOGGED_WALKS / 2);
     const size = this.last.draws * Math.ceil((walks * position) / this.runs / this.last.draws);

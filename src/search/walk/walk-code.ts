@@ -1,6 +1,7 @@
 import type { CompiledModel, EmitTarget, EmittedFunctions, HostFunctions } from "../../engine/abi/abi.js";
 import { importEvaluate } from "../../engine/abi/hosted.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
+import { ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
 import type { Code } from "../../wasm/function-builder.js";
 import { Module } from "../../wasm/module-builder.js";
 import { CELLS_END } from "../runtime/barrier.js";
@@ -23,8 +24,9 @@ export interface WalkPlan {
   /** The addresses of the current state, and of the stored successors. */
   readonly current: number;
   readonly successors: number;
-  /** The address of a word for each stored successor, with its transition. */
-  readonly transitions: number;
+  /** The addresses of the `BranchOrigin` of the current branch, and of those of the stored successors. */
+  readonly origin: number;
+  readonly origins: number;
 }
 
 export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes"> {
@@ -57,7 +59,8 @@ export function walkCode(model: CompiledModel, isDrawing = true, isCounting = fa
     iterations: CELLS_END + 8,
     current,
     successors: current + state,
-    transitions: current + (1 + STORED_BRANCHES) * state,
+    origin: CELLS_END + 12,
+    origins: current + (1 + STORED_BRANCHES) * state,
   };
   const module = new Module();
   if (isCounting)
@@ -77,8 +80,8 @@ export function walkCode(model: CompiledModel, isDrawing = true, isCounting = fa
     : undefined;
   const emit = module.function(signature);
   writeEmit(emit.code, model.words, plan);
-  const host: HostFunctions = { emit, fault, verdict, evaluate, draws };
-  const target: EmitTarget = { module, host, base: plan.transitions + 4 * STORED_BRANCHES };
+  const host: HostFunctions = { emit, fault, verdict, evaluate, draws, origin: plan.origin };
+  const target: EmitTarget = { module, host, base: plan.origins + ORIGIN_BYTES * STORED_BRANCHES };
   const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted }: EmittedFunctions =
     model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
@@ -97,7 +100,11 @@ function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): v
   code.i32(0).memory("i32.load", plan.branches).tee(branch);
   code.i32(0).memory("i32.load", plan.firstStored).op("i32.sub").tee(at).i32(STORED_BRANCHES).op("i32.lt_u");
   code.if("none", () => {
-    code.get(at).elementAddress(4, plan.transitions).get(transition).memory("i32.store", 0);
+    code.i32(plan.origin).get(transition).memory("i32.store", originCells.transition);
+    for (const cell of Object.values(originCells)) {
+      code.get(at).elementAddress(ORIGIN_BYTES, plan.origins);
+      code.i32(plan.origin).memory("i32.load", cell).memory("i32.store", cell);
+    }
     code.get(at).elementAddress(plan.state, plan.successors).set(at);
     copyWords(code, at, state, plan.words64);
   });

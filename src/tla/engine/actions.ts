@@ -1,4 +1,6 @@
+import { cached } from "../../base/cached.js";
 import { cover, type Span } from "../../base/source.js";
+import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { MAX_LISTED } from "../../engine/draws.js";
 import type { Transition } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
@@ -32,6 +34,8 @@ export interface NamedAction {
   readonly disjuncts?: readonly { readonly fork: Expr; readonly index: number; readonly name: string }[] | undefined;
   /** True if an `\E` around it ranges over a wide set: see engine/draws.ts. */
   readonly isOfWideSet?: boolean | undefined;
+  /** The value of the outermost `\E`, which is usually a process. */
+  readonly member?: Binding["value"] | undefined;
   /** The names of the instances around it: `Buffer!`. */
   readonly prefix: string;
   /** The definitions that were entered, outermost first. */
@@ -41,6 +45,7 @@ export interface NamedAction {
 export interface ActionInstance extends NamedAction {
   /** Index into `Machine.transitions`. */
   readonly transition: number;
+  readonly origin: Omit<BranchOrigin, "transition">;
 }
 
 /** Each instance has code of its own, so an `\E` that would exceed this number stays whole. */
@@ -65,13 +70,16 @@ export function splitNext(
   if (next !== undefined) split({ ...next, doc: undefined, arguments: [], bindings: [], prefix: "", path: [] }, 1, 0);
   const transitions: Transition[] = [];
   const numbers = new Map<string, number>();
+  const actors = new Map<NamedAction["member"], number>();
   const instances = found.map((action) => {
     const owner = action.path.length > 1 ? action : named({ ...action, term: withoutExists(action.term) });
     const [{ name }, span] = [owner, wholeSpan(owner, evaluator)];
     const key = `${name} ${span.start}`;
     const transition = numbers.get(key) ?? transitions.push({ kind: "action", name, span }) - 1;
     numbers.set(key, transition);
-    return { ...action, transition };
+    const actor = cached(actors, action.member, () => actors.size);
+    const alternative = (action.choices ?? []).reduce((sum, index) => sum + index, 0);
+    return { ...action, transition, origin: { actor, alternative } };
   });
   return { transitions, instances };
 }
@@ -113,6 +121,7 @@ function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): r
     return cases.map((each) => ({
       ...action,
       isOfWideSet,
+      member: action.member ?? each.bindings[0]?.value,
       term: each.term,
       bindings: [...bindings, ...each.bindings],
     }));
@@ -150,6 +159,7 @@ export function named(action: NamedAction): NamedAction {
     outer: action,
     disjuncts: action.disjuncts,
     isOfWideSet: action.isOfWideSet,
+    member: action.member,
     doc,
     arguments: values,
     bindings: [],

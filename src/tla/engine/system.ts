@@ -106,7 +106,8 @@ export class TlaSystem implements TransitionSystem<State> {
     if (this.constraints === 0) this.#probe(state);
     const machine = this.#machine;
     const { now, next, effects } = machine;
-    const visit = ({ next: target, fault, transition }: Ending): boolean => {
+    const visit = ({ next: target, fault, transition, instance }: Ending): boolean => {
+      if (this.draws) Object.assign(this.draws.origin, machine.instances[instance]?.origin);
       const wrong = target === undefined ? fault : this.#countPossible?.(target);
       return wrong === undefined ? visitor.step(present(target), transition) : visitor.fault(wrong, transition);
     };

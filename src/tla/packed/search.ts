@@ -1,3 +1,5 @@
+import { present } from "../../base/present.js";
+import type { HostFunctions } from "../../engine/abi/abi.js";
 import {
   COST_ROW_BYTES,
   type CompiledModel,
@@ -9,6 +11,7 @@ import {
   TRUE,
 } from "../../engine/abi/abi.js";
 import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
+import { originCells } from "../../engine/branch-origin.js";
 import { checksumOf } from "../../search/storage/checksum.js";
 import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
@@ -32,7 +35,8 @@ export interface SearchedParts {
   readonly isProfiled: boolean;
 }
 
-type Addresses = Pick<EmittedFunctions, "tried" | "arms" | "undecided" | "excluded" | "moved" | "profile">;
+type Addresses = Pick<EmittedFunctions, "tried" | "arms" | "undecided" | "excluded" | "moved" | "profile"> &
+  Pick<HostFunctions, "origin">;
 
 /** Greater than any state number. */
 const NO_STATE = 0xffffffff;
@@ -83,6 +87,7 @@ function writeSearch(target: EmitTarget, packed: PackedSpec, parts: SearchedPart
     excluded: initialized(new Uint8Array(Uint32Array.from(counts).buffer)),
     moved: isReduced ? stubs.allocate(transitions) : undefined,
     profile: host.now && rows,
+    origin: host.origin,
     arms: { address: stubs.allocate(4 * parts.armWords), words: parts.armWords },
   };
   return {
@@ -115,7 +120,7 @@ export function searchProgram(host: Host, parameters: SearchedParts & Addresses)
 
 function expansion(host: Host, parameters: SearchedParts & Addresses): Operation {
   const { machine, views } = host;
-  const { transitions, invariants, stepInvariants, tried, moved, profile } = parameters;
+  const { transitions, invariants, stepInvariants, tried, moved, profile, origin } = parameters;
   const { now, next } = machine;
   const undecided = parameters.undecided + invariants.length;
   const claims = stepInvariants
@@ -130,7 +135,8 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
     if (moved === undefined || views.bytes[moved + transition] !== 0) return;
     for (let at = 0; at < now.length; at++) if (now[at] !== next[at]) views.bytes[moved + transition] = 1;
   };
-  const visitor = host.visitor(claims.length > 0 || moved !== undefined ? onStep : undefined);
+  const onSearchedStep = claims.length > 0 || moved !== undefined ? onStep : undefined;
+  const visitor = host.visitor(origin === undefined ? onSearchedStep : withOrigin(onStep, origin, host));
   const run = profile === undefined ? () => machine.successors(visitor) : profiled(host, visitor, profile);
   const shareArms = armSharing(host, parameters);
   let isFirst = true;
@@ -152,6 +158,16 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
     } else run();
     shareArms();
     return 0;
+  };
+}
+
+function withOrigin(onStep: (transition: number) => void, address: number, { machine, views }: Host): typeof onStep {
+  const origins = machine.instances.map(({ origin }) => origin);
+  return (transition) => {
+    const { actor, alternative } = present(origins[machine.instance]);
+    views.put(address + originCells.actor, actor);
+    views.put(address + originCells.alternative, alternative);
+    onStep(transition);
   };
 }
 

@@ -1,6 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { withSpan } from "../../../engine/abi/unsupported.js";
+import { FAILURE } from "../../../engine/branch-origin.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Block, Expr, Statement, StatementNode } from "../../ir/ir.js";
 import { blocksOf } from "../../ir/visit.js";
@@ -17,6 +18,7 @@ import { element, fill, itemIn, newPlace, type Place, pushBuilt, read, unwrap, w
 import { replaceInNode, type SequenceView, viewOf } from "../values/sequences.js";
 import { copyValue, writeValue } from "../values/sparse-maps.js";
 import { enterArm } from "./arms.js";
+import { addToOrigin } from "./branch-origins.js";
 import { type Branch, endBranch, onCopy, whileEntered, writeAlternative } from "./branches.js";
 import { receive, send } from "./channels.js";
 import { drawnFrom } from "./drawn-choices.js";
@@ -167,7 +169,10 @@ function writeBranching(statement: Statement, f: FunctionContext, branch: Branch
           if (statement.hasCrash && index > 0) branch.actors?.setOther(f);
           onCopy(f, () => writeStatements(body, f, inner, after));
         };
+        const alternative = branch.transition === undefined ? 0 : index * (statement.hasCrash ? FAILURE : 1);
+        addToOrigin("alternative", alternative, f);
         whileEntered(statement.names?.[index], f, branch, () => writeAlternative(f, branch, write));
+        addToOrigin("alternative", -alternative, f);
       }
       return;
     case "pick":

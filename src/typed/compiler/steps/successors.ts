@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import type { EmittedFunctions } from "../../../engine/abi/abi.js";
+import { actorOfMember, FAILURE } from "../../../engine/branch-origin.js";
 import type { Callee, Label, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import { withoutCrash } from "../../ir/crashes.js";
@@ -15,6 +16,7 @@ import { pushConstant } from "../values/constants.js";
 import { read } from "../values/places.js";
 import type { Actors } from "./actor-numbers.js";
 import { deferArms } from "./arms.js";
+import { addToOrigin, setOrigin } from "./branch-origins.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { ifDistinct, mailboxAt, removeMessage } from "./channels.js";
 import { cacheableMembers } from "./footprint-masks.js";
@@ -194,7 +196,10 @@ export function writeAction(
     const before = wanted.slice(0, at).filter((each) => each !== undefined).length;
     return type && { type, local: present(defined.code.parameters[before]) };
   });
+  const isEmitting = stepContext.tried !== undefined;
+  if (isEmitting) setOrigin(0, 0, f);
   const visit = (branch: Branch, chosen: readonly Choice[]): void => {
+    if (isEmitting && chosen.length > 0) addToOrigin("actor", 1, f);
     countTried(transition, stepContext, f);
     stepContext.actors?.setAction(index, chosen, f);
     deferArms(body, branch.arms, f);
@@ -225,6 +230,7 @@ function membersOfProcess(stepper: number, index: number, transition: number, st
   return members.map((member, number) => (f, sleepSets) => {
     f.frame = frames.at(0);
     stepContext.actors?.setMember(index, f);
+    setOrigin(actorOfMember(index, number), 0, f);
     const entry = sleepSets?.entryOf(stepper, number);
     const stop = (): unknown => f.code.op("return");
     callCurrentLabel(member, index, present(functions[number]), shared !== undefined, f, stop, entry);
@@ -346,6 +352,7 @@ export function writeLosses(channel: Channel, transition: number, stepContext: S
   const f = createContext(stepContext, defined);
   const { code } = f;
   stepContext.actors?.setOther(f);
+  setOrigin(0, FAILURE, f);
   const { type } = context.slot(channel.slot);
   const branch = branchOf(transition, stepContext, undefined);
   const loseFrom = (index: Local | undefined): void => {

@@ -1,6 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isInside } from "../../../base/source.js";
+import { FAILURE } from "../../../engine/branch-origin.js";
 import { componentsOf, type Type } from "../../../engine/types.js";
 import type { Access, Block, Expr, Statement, StatementNode, Variable } from "../../ir/ir.js";
 import { blocksOf } from "../../ir/visit.js";
@@ -181,7 +182,10 @@ function* branchesOf(
     const events: StepEvent[] = names === undefined || hasCrash ? [] : [{ kind: "either", names, index }];
     if (branch) events.push({ kind: hasCrash ? "crash" : "branch", branch });
     const chosen = frame.record(...events);
+    const alternative = index * (hasCrash ? FAILURE : 1);
+    if (visitor.draws) visitor.draws.origin.alternative += alternative;
     yield { frame: chosen, run: () => runArm(statement, index, chosen, visitor, continuation) };
+    if (visitor.draws) visitor.draws.origin.alternative -= alternative;
   }
 }
 

@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { actorOfMember, FAILURE } from "../../../engine/branch-origin.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../../engine/transition-system.js";
 import { withoutCrash } from "../../ir/crashes.js";
 import type { Block, ExprNode, ExprOf, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
@@ -33,6 +34,7 @@ function eachActionBranch(
   return exploreBranches(frame, visitor, () =>
     alternativesOf(choicesAt(points, true), point, frame, visitor, (values) => {
       visitor.tried?.();
+      if (visitor.draws && values.length > 0) visitor.draws.origin.actor += 1;
       const start = frame.record(...values.map((value) => ({ kind: "argument" as const, value })));
       return { frame: start, run: () => runBlock(body, start, visitor, visitor.end) };
     }),
@@ -50,7 +52,7 @@ function eachProcessBranch(
 ): boolean {
   const process = present(frame.program.model.processes[index]);
   const labels = present(frame.program.labels[index]);
-  return present(frame.program.members[index]).every((instance) => {
+  return present(frame.program.members[index]).every((instance, member) => {
     const [only] = required;
     if (instance !== undefined && only !== undefined && !same(instance, only)) return true;
     const label = currentLabel(frame, process.pc, instance);
@@ -59,6 +61,7 @@ function eachProcessBranch(
     if (instance !== undefined && process.parameter !== undefined) frame.bind(process.parameter, instance);
     const start = instance === undefined ? frame.record() : frame.record({ kind: "argument", value: instance });
     visitor.tried?.();
+    if (visitor.draws) visitor.draws.origin.actor = actorOfMember(index, member);
     const { body } = present(process.labels[label]);
     return exploreBranches(start, visitor, () =>
       runBlock(visitor.omitsCrashes ? withoutCrash(body) : body, start, visitor, visitor.end),
@@ -220,6 +223,7 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
       continue;
     }
     const base = first;
+    if (draws) Object.assign(draws.origin, { actor: 0, alternative: stepper.kind === "lose" ? FAILURE : 0 });
     const visitorAt = (label: number, running: RunningProcess | undefined): BranchVisitor => ({
       running,
       arms: visitor.arms,

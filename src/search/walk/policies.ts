@@ -1,0 +1,67 @@
+import type { BranchOrigin } from "../../engine/branch-origin.js";
+import { mix } from "../../engine/draws.js";
+import type { Random } from "./random-walk.js";
+import { STORED_BRANCHES } from "./walk-code.js";
+
+/** The branches of the current state of a walk. */
+export interface Branches {
+  /** The result is valid until the next call. */
+  originOf(branch: number): Readonly<BranchOrigin>;
+}
+
+/** Chooses one of `count` branches. A policy serves one walk. */
+export type Policy = (count: number, branches: Branches) => number;
+
+export function uniform(random: Random): Policy {
+  return (count) => random.below(count);
+}
+
+const SLOW_SHARE = 1 / 4;
+const SLOW_WEIGHT = 1 / 64;
+/** Crashes are usually bounded, and with the weight 1 a walk spends them all at its start. */
+const FAILURE_WEIGHT = 1 / 32;
+const STEPS_PER_PHASE = 24;
+
+/** The sums of the weights up to each branch. */
+const sums = new Float64Array(STORED_BRANCHES);
+
+/**
+ * Slows some steps, some actors, and some actors at one step (Groce and others, "Swarm testing", ISSTA 2012). So buffers
+ * fill, and a process sleeps through the work of others. Half of the walks change their weights now and then, which
+ * wakes such a process. A state with very many branches has a uniform choice.
+ *
+ * @param firstKey determines the weights
+ */
+export function weighted(random: Random, firstKey: number): Policy {
+  const hasPhases = (firstKey & 1) === 1;
+  let key = firstKey;
+  let steps = 0;
+  return (count, branches) => {
+    if (hasPhases && ++steps % STEPS_PER_PHASE === 0) key = mix(key, 0);
+    if (count === 1 || count > sums.length) return random.below(count);
+    let sum = 0;
+    for (let branch = 0; branch < count; branch++) {
+      sum += weightOf(branches.originOf(branch), key);
+      sums[branch] = sum;
+    }
+    const target = (sum * random.below(2 ** 30)) / 2 ** 30;
+    let branch = 0;
+    while ((sums[branch] as number) <= target) branch++;
+    return branch;
+  };
+}
+
+function weightOf({ transition, actor, alternative }: BranchOrigin, key: number): number {
+  const ofStep = mix(key, transition);
+  const weight = factorOf(ofStep, alternative) * factorOf(~key, actor) * factorOf(~ofStep, actor);
+  return alternative < 0 ? FAILURE_WEIGHT * weight : weight;
+}
+
+function factorOf(key: number, part: number): number {
+  return mix(key, part) >>> 0 < SLOW_SHARE * 2 ** 32 ? SLOW_WEIGHT : 1;
+}
+
+/** No policy is best for every bug, so half of the keys give a uniform walk. */
+export function mixed(random: Random, key: number): Policy {
+  return key < 0 ? uniform(random) : weighted(random, key);
+}
