@@ -157,6 +157,8 @@ export interface InternalOptions extends CheckOptions {
   readonly onArms?: ((arms: ArmSet) => void) | undefined;
   /** Called before each search of a variant, with the result to report if that search never returns. */
   readonly onProvisional?: ((result: CheckResult) => void) | undefined;
+  /** True if the check may be terminated at any time. Its last progress then gives the counts of the result. */
+  readonly isSupervised?: boolean | undefined;
   /** Called as soon as the check loses speed, workers or the disk. */
   readonly onSlowdown?: ((note: CheckNote, model: Outline) => void) | undefined;
   /** Frees the memory of a discarded search, before the next one starts. */

@@ -27,7 +27,7 @@ export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S
   const { options, engine, selected, progress, stop, search, engineUsed, searchResult, temporalOutcomes } = check;
   const inductiveOptions = { ...options, isCompiled: engineUsed.name === "generated", stop };
   const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
-    progress.report(search.counters, 0),
+    progress.report(search.counters, { queue: 0, activity: "checking an inductive step" }),
   );
   const end = outcomes.cut ?? search.counters.end;
   const failure = outcomes.failure ?? search.counters.failure;
@@ -36,6 +36,7 @@ export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S
     ? { kind: "memory", limit: check.memory.limit }
     : cutOf(end, options, { states: search.counters.states, failure });
   options.onMemoryLimit?.(undefined);
+  if (end !== "stopped") progress.announce(search.counters, "preparing the report");
   if (cut === undefined) options.onDecided?.(violatedInSearch(engine, searchResult));
   return { ...check, outcomes, cut };
 }
@@ -47,7 +48,11 @@ const MEMORY_FOR_CHOICES = 1.1;
 export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> {
   const { make, model, options, claims, engine, clock, stop, search, engineUsed, searchResult } = check;
   const memory = new MemoryWatch(options, options.memory && MEMORY_FOR_CHOICES * options.memory);
-  const stopChoices = (): boolean => stop() || memory.isFull();
+  const stopChoices = (): boolean => {
+    const activity = "finding the point of no return";
+    if (check.progress.isDue(search.counters)) check.progress.report(search.counters, { activity });
+    return stop() || memory.isFull();
+  };
   const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stopChoices) : NO_CHOICES;
   const claimsDecided = clock.elapsed();
   const result = buildResult(engine, searchResult, {

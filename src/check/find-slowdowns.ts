@@ -1,7 +1,9 @@
+import { present } from "../base/present.js";
 import type { Span } from "../base/source.js";
-import type { Refused } from "../engine/engine.js";
-import { NO_PLACE, type Slowdown } from "../engine/note.js";
+import type { Engine, Refused } from "../engine/engine.js";
+import { NO_PLACE, type Slowdown, WIDE_STEP } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
+import type { WideStep } from "../engine/search-counters.js";
 import type { InternalOptions, StartedSearch } from "./check.js";
 import type { PreparedCheck } from "./prepare.js";
 import type { SearchPlan } from "./run-search.js";
@@ -32,6 +34,22 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
 export function reportDismissal({ wantedWorkers = 1, onSlowdown }: InternalOptions, model: Outline): void {
   const message = "the states need the memory of the threads, so one worker goes on alone";
   if (wantedWorkers > 1) onSlowdown?.({ kind: "search slowed", name: "workers", message, span: NO_PLACE }, model);
+}
+
+/** Describes a wide step. `activity` is defined while its branches are being taken. */
+export function describeWideStep<S>(
+  { transition, branches, isComplete }: WideStep,
+  { system }: Engine<S>,
+): Slowdown & { readonly activity: string | undefined } {
+  const { name, span } = present(system.transitions[transition]);
+  const count = branches.toLocaleString("en-US");
+  const cause = `${name} has ${isComplete ? "" : "at least "}${count} branches in one state`;
+  return {
+    name: WIDE_STEP,
+    message: `${cause}. Its choices multiply: see "Steps with many branches" in the manual`,
+    span,
+    activity: isComplete ? undefined : `taking the branches of ${name}, ${count} so far`,
+  };
 }
 
 export function interpreterFor({ construct, span }: Refused, model: Outline): Slowdown {

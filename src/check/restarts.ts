@@ -1,4 +1,5 @@
 import { Unsupported } from "../engine/abi/unsupported.js";
+import { SearchCounters } from "../engine/search-counters.js";
 import { runBoundedSearch } from "./bounded-search.js";
 import type { StartSearch } from "./check.js";
 import { isCompiledEngineRequired, startReferenceFor } from "./choose-engine.js";
@@ -56,6 +57,7 @@ function restart<S>(plan: SearchPlan<S>, change: Partial<SearchPlan<S>>): Search
 async function exploreUntilValid<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<ExploredCheck<S>> {
   let attempt = await exploreOnce(check, plan);
   while ("next" in attempt) {
+    check.progress.announce(new SearchCounters(), "starting the search again");
     await check.options.reclaimMemory?.();
     attempt = await exploreOnce(check, attempt.next);
   }
@@ -88,12 +90,13 @@ async function searchAndDecide<S>(check: PreparedCheck<S>, plan: SearchPlan<S>):
 }
 
 /** Returns the plan of the next search; undefined if the results of this one are valid. */
-function restartAfterSearch<S>({ options, plan, search }: SearchedCheck<S>): SearchPlan<S> | undefined {
+function restartAfterSearch<S>({ options, plan, search, progress }: SearchedCheck<S>): SearchPlan<S> | undefined {
   if (search.counters.isStackExhausted && !isCompiledEngineRequired(options))
     return restart(plan, {
       startSearch: startReferenceFor(new Unsupported("a `for` with this many choices", undefined)),
     });
   if (search.counters.hasWrongMemo) return restart(plan, { isUnmemoised: true });
+  if (plan.reduction.isReduced) progress.announce(search.counters, "testing the symmetry");
   const reduction = plan.reduction.retryAfter(search) ?? plan.reduction.verify(search);
   return reduction === undefined ? undefined : restart(plan, { reduction });
 }

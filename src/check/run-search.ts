@@ -4,11 +4,12 @@ import { inTimeSlices } from "../engine/time-slices.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint } from "../search/packed/checkpoint.js";
 import type { Search, StartedSearch, StartSearch } from "./check.js";
-import { reportLosses } from "./find-slowdowns.js";
+import { describeWideStep, reportLosses } from "./find-slowdowns.js";
 import { loweringBudget } from "./lowered/budget.js";
 import { CANNOT_RESUME, MovingSearch, type Run } from "./lowered/move.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import type { PreparedCheck } from "./prepare.js";
+import { SearchProgress, temporalActivityOf } from "./progress.js";
 import type { Reduction } from "./symmetry-reduction.js";
 import { checkTemporalClaims } from "./temporal/check-temporal.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
@@ -48,25 +49,25 @@ export interface ExploredCheck<S> extends SearchedCheck<S> {
 
 /** Runs one search to its end. Reports progress, and saves snapshots when they are due. */
 export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<SearchedCheck<S>> {
-  const { options, initialStates, clock, progress, stop } = check;
-  const started = start(check, plan);
+  const { options, initialStates, clock, stop } = check;
+  const progress = new SearchProgress(check);
+  const started = start(check, plan, progress);
   reportLosses(check, plan, started);
-  const first = runOf(check, started);
+  const first = runOf(check, started, progress);
   const obstacle = started.lowerable && obstacleToLowering(check, plan);
-  const moving = obstacle === undefined ? movingSearch(check, plan, first, started) : undefined;
+  const moving = obstacle === undefined ? movingSearch(check, plan, first, started, progress) : undefined;
   if (moving === undefined && isLowered(plan.from)) options.onRestart?.(CANNOT_RESUME);
   const leader = (): SearchRun<S> => moving?.leader ?? first;
-  const report = (workers?: number): void => {
-    const { counters } = leader().search;
-    progress.report(counters, counters.unexplored, workers);
-    check.slowdowns.onProgress(counters);
-  };
+  progress.follow(() => {
+    const { search, early } = leader();
+    return { search, early, isLowering: moving?.isLeaderWaiting === true };
+  });
   const begun = clock.elapsed();
   if (!options.continue) initialStates.endIfWrong(first.search, stop);
-  await first.search.follow?.(report);
+  await first.search.follow?.(progress.report);
   try {
     await inTimeSlices(moving ?? first, () => {
-      report();
+      progress.report();
       if (options.keeper?.due()) saveSnapshot(check, leader().search);
     });
   } catch (error) {
@@ -74,6 +75,8 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
     throw error;
   }
   const { search, engineUsed, early } = leader();
+  const { wideStep } = search.counters;
+  if (wideStep !== undefined) check.slowdowns.add(describeWideStep(wideStep, check.engine));
   check.slowdowns.onProgress(search.counters);
   const prepared = begun + (moving?.overhead ?? 0);
   return { ...check, plan, search, engineUsed, early, prepared, notLowered: obstacle ?? moving?.notLowered };
@@ -81,14 +84,23 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
 
 type SearchRun<S> = Run<S> & Pick<SearchedCheck<S>, "search" | "engineUsed" | "early">;
 
-function runOf<S>(check: PreparedCheck<S>, { search, engine: engineUsed }: StartedSearch<S>): SearchRun<S> {
+function runOf<S>(
+  check: PreparedCheck<S>,
+  { search, engine: engineUsed }: StartedSearch<S>,
+  progress: SearchProgress<S>,
+): SearchRun<S> {
   const { options, engine, toRefute, stop } = check;
   const { pausable } = search;
   const early =
     options.continue || options.isTemporalAtEnd || pausable === undefined || toRefute.length === 0
       ? undefined
       : new EarlyRefutation(engine, pausable, toRefute, stop);
-  const advance = (pieces: number): boolean => (early ?? search).advance(pieces);
+  const advance = (pieces: number): boolean => {
+    const wasExamining = early?.isExamining;
+    const hasMore = (early ?? search).advance(pieces);
+    if (early?.isExamining && !wasExamining) progress.announce();
+    return hasMore;
+  };
   return { search, engineUsed, early, advance, abandon: () => search.abandon?.() };
 }
 
@@ -110,6 +122,7 @@ function movingSearch<S>(
   plan: SearchPlan<S>,
   first: SearchRun<S>,
   { lowerable }: StartedSearch<S>,
+  progress: SearchProgress<S>,
 ): MovingSearch<S, SearchRun<S>> | undefined {
   if (lowerable === undefined) return undefined;
   const { model, options, stop } = check;
@@ -121,16 +134,17 @@ function movingSearch<S>(
     onRestart,
     collectGarbage,
     onSlowdown: check.slowdowns.announce,
+    onLowering: () => progress.announce("compiling the spec to lowered code"),
     growth: lowerable.growth,
     lowering: lowerable.lowering,
-    start: (lowered, from) => runOf(check, lowerable.start(lowered, { from, stop })),
+    start: (lowered, from) => runOf(check, lowerable.start(lowered, { from, stop: progress.stop }), progress),
     freeMemory: () => memory - (resident?.() ?? 0),
     stop,
   });
 }
 
-function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): StartedSearch<S> {
-  const { options, selected, claims, progress, stop } = check;
+function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, progress: SearchProgress<S>): StartedSearch<S> {
+  const { options, selected, claims } = check;
   const { startSearch, reduction, limits, isUnmemoised, from } = plan;
   // Undefined while `startSearch` runs, which may call `stop`.
   let search: Search<S> | undefined;
@@ -146,10 +160,8 @@ function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): StartedSearch<S
       isDecidedByLevel: reduction.isDecidedByLevel,
       symmetryNote: reduction.symmetryNote,
       from: reduction.isRestarted || isLowered(from) ? undefined : from,
-      stop: () => {
-        if (search !== undefined && search.follow === undefined) progress.reportInitial(search.counters);
-        return stop() || isDiscarded() || hasTooManySteps();
-      },
+      stop: () => progress.stop() || isDiscarded() || hasTooManySteps(),
+      onActivity: progress.announce,
     },
     claims,
     reduction.isReduced,
@@ -158,9 +170,11 @@ function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): StartedSearch<S
   return started;
 }
 
-export function saveSnapshot<S>({ options, clock }: PreparedCheck<S>, search: Search<S>): void {
+export function saveSnapshot<S>({ options, clock, progress }: PreparedCheck<S>, search: Search<S>): void {
   const snapshot = search.snapshot?.();
-  if (snapshot !== undefined) options.keeper?.keep(snapshot, clock.totalSeconds());
+  if (snapshot === undefined || options.keeper === undefined) return;
+  progress.announce(search.counters, "saving a checkpoint");
+  options.keeper.keep(snapshot, clock.totalSeconds());
 }
 
 /** Decides the temporal claims. Requires a search whose results are valid. */
@@ -168,12 +182,14 @@ export async function decideTemporalClaims<S>(check: SearchedCheck<S>): Promise<
   const { options, engine, selected, initialStates, clock, progress, stop, plan, search, early } = check;
   const searched = clock.elapsed() - (early?.seconds ?? 0);
   const searchResult = plan.reduction.resultFor(search);
+  const activity = temporalActivityOf(check.model, selected);
+  if (activity !== undefined) progress.announce(search.counters, activity);
   const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, {
     stop,
     early,
     initialStates,
     maxLookMs: options.maxLookMs,
-    progress: (queue) => progress.report(searchResult.counters, queue),
+    progress: (queue) => progress.report(searchResult.counters, { queue, activity }),
   });
   return { ...check, searchResult, temporalOutcomes, searched };
 }

@@ -45,13 +45,15 @@ export async function answerAll(
     await options.reclaimMemory?.();
     const spent = totalSeconds() - (options.from?.seconds ?? 0);
     const { states, steps, depth } = result.counts;
+    const activity = "checking a variant of the spec";
     const found = await check(variant, {
       ...optionsAfter(result, options),
       // An error of the model itself would end the search too early.
       ...(result.faults.length === 0 && own),
       claims,
       seconds: options.seconds && Math.max(0, options.seconds - spent),
-      onProgress: ({ queue }) => options.onProgress?.({ states, steps, depth, queue, seconds: totalSeconds() }),
+      onProgress: ({ queue }) =>
+        options.onProgress?.({ states, steps, depth, queue, activity, seconds: totalSeconds() }),
     });
     if (found.cut && found.counts.steps > maxStepsAfter(result)) return cutAtSteps(found, maxStepsAfter(result));
     return found.cut?.kind === "time" ? { ...found, cut: { kind: "time", seconds: options.seconds ?? 0 } } : found;

@@ -13,7 +13,8 @@ export class ThrottledLine {
 
   /** True if the next update is due. `seconds`: the time since the start. */
   isDue(seconds: number): boolean {
-    return seconds - (this.#shown ?? 0) >= (process.stderr.isTTY ? 0.2 : 2);
+    // The second check of a PlusCal file counts from 0 again.
+    return Math.abs(seconds - (this.#shown ?? 0)) >= (process.stderr.isTTY ? 0.2 : 2);
   }
 
   write(text: string, seconds: number, hasTime: boolean): void {
@@ -27,8 +28,8 @@ export class ThrottledLine {
 }
 
 /** Shows the current phase of a command if it takes longer than a moment. */
-export function showPhase(text: string): void {
-  send({ kind: "line", line: { text, seconds: 0 }, isImmediate: false });
+export function showPhase(text: string, seconds = 0): void {
+  send({ kind: "line", line: { text, seconds }, isImmediate: false });
 }
 
 export function onSlowdown(note: CheckNote, { source }: Outline): void {
@@ -56,29 +57,56 @@ export class SlowdownLines {
 }
 
 export class ProgressLine extends ThrottledLine {
-  #before: Progress | undefined;
-  #rate = 0;
+  readonly #rate = new SearchRate();
+  /** What the last report was about. */
+  #phase: string | undefined;
 
   show(progress: Progress): void {
-    if (!this.isDue(progress.seconds)) return;
-    const { states = 0, seconds = 0 } = this.#before ?? {};
+    const { seconds, activity, isAmongInitial } = progress;
+    const phase = activity ?? (isAmongInitial ? "initial" : "search");
+    this.#rate.add(progress);
+    if (this.isDue(seconds)) this.write(formatProgress(progress, this.#rate.take()), seconds, true);
+    // This may be the last report for a long time.
+    else if (phase !== this.#phase) showPhase(formatProgress(progress, undefined), seconds);
+    this.#phase = phase;
+  }
+}
+
+/** Measures the speed of a search, without the time of other activities. */
+export class SearchRate {
+  #before: Progress | undefined;
+  #gained = { states: 0, steps: 0, seconds: 0 };
+  #text: string | undefined;
+
+  add(now: Progress): void {
+    const before = this.#before;
+    this.#before = now;
+    if (before === undefined || before.activity !== undefined) return;
+    const isRestarted = now.states < before.states || now.steps < before.steps || now.seconds < before.seconds;
+    if (isRestarted) return;
+    for (const key of ["states", "steps", "seconds"] as const) this.#gained[key] += now[key] - before[key];
+  }
+
+  /** Formats the new states a second since the last call, or else the steps. Undefined if there are hardly any. */
+  take(): string | undefined {
+    const { states, steps, seconds } = this.#gained;
     // The counts of a cluster change only at the end of a level.
-    if (progress.workers === undefined || progress.states > states) {
-      this.#rate = (progress.states - states) / Math.max(0.001, progress.seconds - seconds);
-      this.#before = progress;
-    }
-    this.write(formatProgress(progress, this.#rate), progress.seconds, true);
+    if (seconds === 0 || (this.#before?.workers !== undefined && states === 0)) return this.#text;
+    this.#gained = { states: 0, steps: 0, seconds: 0 };
+    if (states >= seconds) this.#text = `${groupDigits(Math.round(states / seconds))} a second`;
+    else this.#text = steps >= seconds ? `${pluralize(Math.round(steps / seconds), "step")} a second` : undefined;
+    return this.#text;
   }
 }
 
 /** `12,345 states, 41,000 a second, queue 1,234, depth 17` */
-function formatProgress(now: Progress, rate: number): string {
+function formatProgress(now: Progress, rate: string | undefined): string {
   if (now.activity !== undefined) return `${pluralize(now.states, "state")}, ${now.activity}`;
-  const speed = `${groupDigits(Math.round(rate))} a second`;
-  if (now.isAmongInitial) return `finding the initial states, ${groupDigits(now.states)} so far, ${speed}`;
+  const speed = rate === undefined ? "" : `, ${rate}`;
+  if (now.isAmongInitial) return `finding the initial states, ${groupDigits(now.states)} so far${speed}`;
   const rest = `queue ${groupDigits(now.queue)}, depth ${groupDigits(now.depth)}`;
   const workers = now.workers === undefined ? "" : `, ${pluralize(now.workers, "worker")}`;
-  return `${pluralize(now.states, "state")}, ${speed}, ${rest}${workers}`;
+  return `${pluralize(now.states, "state")}${speed}, ${rest}${workers}`;
 }
 
 /** Shows the number of type-correct states before an inductive step begins, and then its progress. */

@@ -34,6 +34,9 @@ export interface Slowdown extends Pick<UnplacedNote, "name" | "message"> {
   readonly mayVary?: boolean;
 }
 
+/** The name of the slowdown for a `WideStep`. */
+export const WIDE_STEP = "branches";
+
 export function withNotes<R extends { readonly notes?: readonly CheckNote[] | undefined }>(
   result: R,
   notes: readonly CheckNote[],

@@ -4,6 +4,14 @@ export type End = "exhausted" | "violation" | "max-states" | "max-depth" | "stop
 /** The `failure` of a search that the spec itself has stopped. */
 export const EXIT_REQUESTED = "exit requested";
 
+/** A transition with very many branches in one state. */
+export interface WideStep {
+  readonly transition: number;
+  readonly branches: number;
+  /** False if that state is not completely expanded. */
+  readonly isComplete: boolean;
+}
+
 /** Counters of a search. Wherever a search ends, they do not depend on the engine. */
 export class SearchCounters {
   /** Distinct states that satisfy all constraints, and those that do not (`outside`). */
@@ -29,6 +37,8 @@ export class SearchCounters {
   isStackExhausted = false;
   /** True if a memoised result has differed from a plain evaluation. Then no result of the search counts. */
   hasWrongMemo = false;
+  /** See search/branch-counter.ts. */
+  wideStep: WideStep | undefined;
   #hasPassedInitialStates = false;
 
   /** States that satisfy all constraints and are not completely expanded. */

@@ -1,4 +1,5 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
+import { WIDE_STEP } from "../engine/note.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { type Caveat, caveatsOf, describeUndecided } from "./advice/crashes.js";
@@ -51,7 +52,9 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const isViewInVerdict = result.status === "holds" && result.cut === undefined;
     const mayRestOnView = result.exact || [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
     const isViewShown = full || strict || (mayRestOnView && !isViewInVerdict);
-    const notes = listShownNotes(result, full).filter(({ kind }) => full || kind !== "search slowed");
+    const notes = listShownNotes(result, full).filter(
+      ({ kind, name }) => full || kind !== "search slowed" || name === WIDE_STEP,
+    );
     const isFolded = result.language === "tla" && !full && !strict;
     const findings = (isFolded ? foldRepeats(result.findings, "step never taken", "never taken") : result.findings)
       .filter(({ kind }) => kind !== "view assumed" || isViewShown)

@@ -1,5 +1,6 @@
 import { EXIT_REQUESTED, SearchCounters } from "../engine/search-counters.js";
 import type { Fault, StepVisitor, TransitionSystem } from "../engine/transition-system.js";
+import { BranchCounter } from "./branch-counter.js";
 import { type PathState, pathTo } from "./path.js";
 import { Verdicts } from "./verdicts.js";
 import { NOWHERE, VisitedSet } from "./visited-set.js";
@@ -36,6 +37,8 @@ export interface BreadthOptions {
   readonly isDecidedByLevel?: boolean | undefined;
   /** Called regularly, also while a state is expanded. True ends the search. */
   readonly stop?: (() => boolean) | undefined;
+  /** Called with a `Progress.activity` before work that finds no states, and without one after the initial states. */
+  readonly onActivity?: ((activity?: string) => void) | undefined;
 }
 
 const SUCCESSORS_BETWEEN_STOP_CHECKS = 32;
@@ -133,6 +136,7 @@ export class BreadthFirst<S> {
     this.counters.enterFirstLevel();
     this.#levelEnd = this.store.size;
     if (this.#atDepthLimit()) this.counters.end ??= "max-depth";
+    if (this.counters.end === undefined) this.#options.onActivity?.();
   }
 
   #takeOldest(): number | undefined {
@@ -181,6 +185,7 @@ export class BreadthFirst<S> {
     const expansion = this.#expansion.of(id, state);
     this.system.successors(state, expansion);
     if (this.counters.end !== undefined) return;
+    expansion.counter.endState();
     if (expansion.branches === 0 || this.system.hasCrashes) this.verdicts.checkDeadlock(state, id);
     this.counters.expanded += 1;
     this.#endIfFailed();
@@ -204,9 +209,11 @@ class Expansion<S> implements StepVisitor<S> {
   #state: S | undefined;
   /** Number of branches so far, errors included. */
   branches = 0;
+  readonly counter: BranchCounter;
 
   constructor(search: BreadthFirst<S>) {
     this.#search = search;
+    this.counter = new BranchCounter(search.system.transitions.length, search.counters);
   }
 
   of(from: number, state: S): this {
@@ -219,6 +226,7 @@ class Expansion<S> implements StepVisitor<S> {
   step(next: S, transition: number, successor?: S): boolean {
     const search = this.#search;
     search.counters.steps += 1;
+    this.counter.add(transition);
     search.taken[transition] = (search.taken[transition] ?? 0) + 1;
     const to = search.addStep(this.#state as S, successor ?? next, next, this.#from, this.branches++);
     const isChange =

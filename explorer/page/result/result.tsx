@@ -84,7 +84,8 @@ function Running({ run }: { readonly run: Extract<Session["run"]["value"], { kin
       <strong role="status">Checking …</strong>
       {progress && (
         <p class="basis">
-          {pluralize(progress.states, "state")}, {progress.activity ?? `depth ${progress.depth}`},{" "}
+          {pluralize(progress.states, "state")},{" "}
+          {progress.activity ?? (progress.isAmongInitial ? "finding the initial states" : `depth ${progress.depth}`)},{" "}
           {formatDuration(progress.seconds)}
         </p>
       )}

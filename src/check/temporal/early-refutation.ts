@@ -67,6 +67,10 @@ export class EarlyRefutation<S> implements Work {
     search.pauseAt(this.#nextPause);
   }
 
+  get isExamining(): boolean {
+    return this.#examination !== undefined;
+  }
+
   advance(pieces: number): boolean {
     const search = this.#search;
     if (this.#examination === undefined) {

@@ -46,7 +46,8 @@ export async function checkSupervised(
     send({ kind: "provisional", result, seconds });
   };
   const onMemoryLimit = (limit: number | undefined): void => send({ kind: "limit", limit });
-  const supervised: InternalOptions = { onSlowdown, ...options, onProgress, onDecided, onProvisional, onMemoryLimit };
+  const listeners = { onProgress, onDecided, onProvisional, onMemoryLimit };
+  const supervised: InternalOptions = { onSlowdown, ...options, ...listeners, isSupervised: true };
   return check(model, supervised, resources).finally(() => {
     slowdowns.advanceTo(clock.elapsed());
     onMemoryLimit(undefined);

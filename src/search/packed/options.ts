@@ -11,6 +11,8 @@ export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly maxDepth?: number | undefined;
   /** Called after every batch. Returns true to end the search. */
   readonly stop?: (() => boolean) | undefined;
+  /** See `BreadthOptions`. */
+  readonly onActivity?: ((activity?: string) => void) | undefined;
   /** The number of workers, 1 by default. */
   readonly workers?: number | undefined;
   /** Starts the other workers. Without it, this thread works alone. */

@@ -1,6 +1,7 @@
 import { STEP_INVARIANT } from "../../engine/abi/abi.js";
 import { LATE, type SlowPathAccess } from "../../engine/abi/hosted.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
+import { BranchCounter } from "../branch-counter.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
 import type { Shard } from "../visited/shard.js";
@@ -11,7 +12,7 @@ import { ParkedRecords } from "./parked-records.js";
 import type { SearchListener } from "./search-listener.js";
 import type { StepLog } from "./step-log.js";
 import type { ValueBudget } from "./value-budget.js";
-import { cell, own, SLEEP_SET_BITS } from "./worker/memory-map.js";
+import { cell, own, SLEEP_SET_BITS, STAGE_BYTES } from "./worker/memory-map.js";
 import type { Workers } from "./workers.js";
 
 /** What the parts of a packed search share. */
@@ -28,6 +29,8 @@ export interface SearchContext {
   readonly maxStates: number;
   /** Returns true to end the search. */
   readonly stop: () => boolean;
+  /** See `BreadthOptions`. */
+  readonly onActivity: ((activity: string) => void) | undefined;
   /** Called when a batch enters a further level, with the range of its states. */
   readonly onLevel: (first: number, end: number) => void;
   /** Returns the bytes of new values with which the search could not go on. */
@@ -40,6 +43,8 @@ export interface SearchContext {
 export const HOSTED_PIECE = 1 << 12;
 /** The memory is checked more often, since the values of one branch can be large. */
 const MEASURED_PIECE = 1 << 7;
+/** The fast path observes no stop, so hosted code leaves it at this many branches, or at twice the most so far. */
+const HOSTED_BRANCHES = 1 << 16;
 
 /**
  * Searches a batch in this thread alone, one state and one branch after another, and reports every event. A batch takes
@@ -48,6 +53,8 @@ const MEASURED_PIECE = 1 << 7;
  */
 export class SlowPath implements SlowPathAccess {
   readonly #context: SearchContext;
+  readonly #branches: BranchCounter;
+  #hostedLimit = HOSTED_BRANCHES;
   /** If false, a verdict only stops the batch. */
   #isListening = false;
   #isEndedByListener = false;
@@ -56,6 +63,16 @@ export class SlowPath implements SlowPathAccess {
 
   constructor(context: SearchContext) {
     this.#context = context;
+    this.#branches = new BranchCounter(context.workers.plan.transitions, context.counters);
+    this.#limitFastPath();
+  }
+
+  /** Makes a state take this path if its branches have to be counted, or if no batch has room for them. */
+  #limitFastPath(): void {
+    const { plan, worker } = this.#context.workers;
+    const staged = Math.ceil(STAGE_BYTES / plan.record);
+    const limit = Math.min(this.#branches.threshold - staged, plan.positions);
+    worker.views.put(cell.branchLimit, plan.isHosted ? Math.min(limit, this.#hostedLimit) : limit);
   }
 
   get isLate(): boolean {
@@ -116,6 +133,9 @@ export class SlowPath implements SlowPathAccess {
       const branches = this.#search(first + at, at, state, () => worker.call.expand(state));
       if (counters.end !== undefined) break;
       counters.expanded += 1;
+      this.#branches.endState();
+      this.#hostedLimit = Math.max(this.#hostedLimit, 2 * branches);
+      this.#limitFastPath();
       const truth = branches === 0 || worker.hasCrashes ? worker.call.mayTerminate(state) : 1;
       if (truth !== 1 && listener.onDeadlock(first + at, truth)) counters.end = "violation";
     }
@@ -206,13 +226,14 @@ export class SlowPath implements SlowPathAccess {
   #searchRecord(number: number, record: number): void {
     const { workers, counters, listener } = this.#context;
     const { words } = workers.worker.views;
-    const [branch, at] = this.#halvesOfKey(record);
-    if (at < 0) {
+    const [branch, high] = this.#halvesOfKey(record);
+    if (high < 0) {
       const [location = 0, transition = 0] = words.subarray(record >>> 2, (record >>> 2) + 2);
       if (listener.onError(number, branch, transition, location)) counters.end = "violation";
       return;
     }
     counters.steps += 1;
+    this.#branches.add(high - 1);
     if (this.#addIfNew(record)) this.#accept(record, number, branch);
   }
 

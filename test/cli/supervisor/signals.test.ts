@@ -87,7 +87,10 @@ describe("the first signal", () => {
     const runs = Object.entries(busy).map(async ([what, spec]) => {
       const child = start(["check", "a.steps", "--format", "json", "--progress"], folderWith({ "a.steps": spec }));
       const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
-      await shows(stderr, "finding the initial states, ");
+      await shows(
+        stderr,
+        what === "taking the steps of one state" ? "branches of A, " : "finding the initial states, ",
+      );
       child.kill("SIGINT");
       const [status] = await once(child, "close");
       expect([what, status]).toEqual([what, 3]);
@@ -172,8 +175,7 @@ it("a terminal that closes ends a search with a checkpoint and status 3", async 
 });
 
 /*
- * Where a check can be when a signal comes. Each spec makes its phase long, and standard error shows when it has begun:
- * after the search, the number of states stands still.
+ * Where a check can be when a signal comes. Each spec makes its phase long, and standard error shows when it has begun.
  */
 const phases = {
   "the search": { spec: long, begun: / states, / },
@@ -184,7 +186,7 @@ fair action Up { when x < 600000  x := x + 1 }
 fair action Back { when x == 600000  x := 0 }
 property P: eventually x > 600000
 `,
-    begun: /600,001 states, 0 a second, /,
+    begun: /600,001 states, checking liveness, /,
   },
   "the explanation of a violation": {
     // The interpreter replays the last step, and takes far longer than compiled code to go through the pairs.

@@ -32,7 +32,7 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   "search/packed/found-states": { ROWS_AT_ONCE: 16 },
   "search/packed/initial-search": { PIECE: 4 },
   "search/packed/narrow-levels": { MAX_NARROW: 8, MAX_STEPS: 32 },
-  "search/packed/slow-path": { HOSTED_PIECE: 8, MEASURED_PIECE: 4 },
+  "search/packed/slow-path": { HOSTED_PIECE: 8, MEASURED_PIECE: 4, HOSTED_BRANCHES: 2 },
   "search/packed/step-log": { WINDOW: 16 },
   "search/packed/worker/worker-code": { CHECKED_BITS: 2 },
   "search/packed/workers": { MIN_SHARED_TIME: 0, MIN_LINKING_WORKERS: 2 },

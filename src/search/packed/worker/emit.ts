@@ -12,7 +12,7 @@ import {
   partOf,
   storeWords,
 } from "../../visited/hash.js";
-import { type Area, own, type Plan, SLEEP_SET_BITS, STAGE_BYTES } from "./memory-map.js";
+import { type Area, cell, own, type Plan, SLEEP_SET_BITS, STAGE_BYTES } from "./memory-map.js";
 
 /*
  * The functions that compiled code calls: `emit` if a branch ends in a state, `fault` if it ends in an error. They are
@@ -82,7 +82,13 @@ function writeEmit({ code }: HostFunction, callees: Record<"inOrder" | "route", 
     .get(write)
     .i32(area.stage + STAGE_BYTES)
     .op("i32.ge_u");
-  code.if("none", () => code.call(callees.route).op("return"));
+  code.if("none", () => {
+    if (plan.hasBranchLimit) {
+      code.get(branch).i32(0).memory("i32.load", cell.branchLimit).op("i32.ge_u");
+      code.if("none", () => returnFull(code, area));
+    }
+    code.call(callees.route).op("return");
+  });
   code.i32(0);
 }
 
@@ -179,6 +185,10 @@ function writeEmitInOrder({ code }: HostFunction, plan: Plan, area: Area): void 
   countBranch(code, { load, transition }, plan, area);
   storeWords(code, write, load, plan.words64);
   code.get(write).get(key).memory("i64.store", plan.state);
+  if (plan.hasBranchLimit) {
+    code.get(write).get(transition).i32(1).op("i32.add");
+    code.memory("i32.store", plan.state + 4);
+  }
   code.i32(0);
 }
 

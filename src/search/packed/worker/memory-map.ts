@@ -46,6 +46,8 @@ export const cell = {
   parts: 500,
   /** If not 0, the end of the heap or of the store at which the workers stop: see ceiling.ts. */
   ceiling: 492,
+  /** The fast path gives up a state at this branch index, or up to one stage later. */
+  branchLimit: 488,
 } as const;
 
 /** Addresses in a worker's area, relative to its start. */
@@ -118,6 +120,8 @@ export interface PlanOptions {
   readonly isHosted?: boolean | undefined;
   /** True if the workers observe `cell.ceiling`. */
   readonly hasCeiling?: boolean | undefined;
+  /** True if they observe `cell.branchLimit`, and a key of the slow path has the transition plus 1 as its high half. */
+  readonly hasBranchLimit?: boolean | undefined;
   readonly workers: number;
   readonly shards: number;
   readonly sizes?: Sizes | undefined;
