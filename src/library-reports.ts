@@ -5,15 +5,9 @@ import type { Outline } from "./engine/outline.js";
 import type { CheckResult, Trace } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { formatFigure } from "./pictures/figures.js";
-import { describeGrowth } from "./report/advice/after-check.js";
+import { adviseOnSize } from "./report/advice/large-search.js";
 import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
-import {
-  formatForTool,
-  formatResult,
-  formatSimulationResult,
-  selectionOf,
-  suggestReduction,
-} from "./report/formats/format-result.js";
+import { formatForTool, formatResult, formatSimulationResult, selectionOf } from "./report/formats/format-result.js";
 import {
   type FigureFormat,
   type FormatOfKind,
@@ -113,8 +107,8 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
     const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims) });
     if (report === undefined) throw new RangeError("the result has no trace");
     if (format !== "text" || model === undefined) return report;
-    const notes = [describeGrowth(result, model), suggestReduction(result, model)];
-    return report + notes.map((note) => (note === undefined ? "" : `${note}\n`)).join("");
+    const notes = adviseOnSize(result, model);
+    return report + notes.map((note) => `${note}\n`).join("");
   });
 }
 

@@ -25,6 +25,8 @@ interface Size {
 
 /** How often a measure must have exceeded all earlier ones. Bounded numbers do that a few times by chance. */
 const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
+/** With fewer records, a note is early. Guards often allow three of a kind, and a sum includes bounded fields. */
+const EVIDENT_RECORDS: Size = { elements: 5, number: 5, sum: 25, characters: 5 };
 const UNITS = { elements: "elements", number: "in magnitude", sum: "in sum", characters: "characters" };
 /** The elements that are measured in all. */
 const MAX_WORK = 500_000;
@@ -39,19 +41,22 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
   const unbounded = languageOf(engine.model).unbounded?.(engine.model) ?? [];
   if (unbounded.length === 0 || counts.depth <= MIN_RECORDS.elements) return [];
   const { states, isComplete } = measureSample(engine, search);
-  return unbounded.flatMap(({ name, span }): CheckNote[] => {
+  return unbounded.flatMap(({ name, span }) => {
     const slot = engine.variables.findIndex((each) => each.name === name);
-    for (const measure of ["elements", "number", "sum", "characters"] as const) {
+    const notes = (["elements", "number", "sum", "characters"] as const).flatMap((measure): CheckNote[] => {
       const series = states.map((sizes) => present(sizes[slot])[measure]);
       const [first = 0, most] = [series[0], Math.max(...series)];
-      if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) continue;
-      if (counts.depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) continue;
+      if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) return [];
+      if (counts.depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) return [];
       const growth = `from ${first} to at least ${most} ${UNITS[measure]}`;
+      const note = { kind: "variable grows", name, span } as const;
+      if (result.language !== "tla" && !isGrowing(series, EVIDENT_RECORDS[measure]))
+        return [{ ...note, message: `${name} grows so far, ${growth}, as it may in a finite model`, isEarly: true }];
       const advice = "a constraint ends the search, but assumes that the real system stays inside";
       const message = `${name} grows so far, ${growth}, which may be a bug; ${advice}`;
-      return [{ kind: "variable grows", name, message, span }];
-    }
-    return [];
+      return [{ ...note, message }];
+    });
+    return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);
   });
 }
 

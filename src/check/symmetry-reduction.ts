@@ -154,7 +154,7 @@ export interface ReductionOptions {
 export const DISABLED = "because it was disabled";
 
 /** Returns the reason not to reduce the search, as a clause. */
-function whyUnreduced<S>(
+export function whyUnreduced<S>(
   engine: Engine<S>,
   selected: readonly number[],
   wanted: ReductionOptions,

@@ -19,6 +19,8 @@ export interface UnplacedNote {
   readonly message: string;
   /** For a predicate that is not checked, the line of a configuration that checks it. */
   readonly entry?: string | undefined;
+  /** True if a variable of a `.steps` spec has grown only a few times, as it does in a finite model too. */
+  readonly isEarly?: boolean | undefined;
   /** Present if `name` is a claim that tests less than it seems to. `kind` is then `branch never taken`. */
   readonly weakness?: "idle part" | "unchanged variables" | undefined;
 }

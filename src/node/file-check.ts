@@ -2,8 +2,7 @@ import { present } from "../base/present.js";
 import { type Checked, checkBothVersions, withVerdicts } from "../check/both-versions.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult } from "../index.js";
-import { describeGrowth } from "../report/advice/after-check.js";
-import { suggestReduction } from "../report/formats/format-result.js";
+import { adviseOnSize } from "../report/advice/large-search.js";
 import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
 import { CallError, checkpointMissing } from "./errors.js";
 import { reclaimMemory } from "./heap-watch.js";
@@ -120,11 +119,7 @@ export class FileCheck {
 
   /** Returns the lines that follow the report of a search that was long or ended at a limit. */
   explainCut(result: CheckResult, model: Outline): string {
-    const notes = [
-      explainDefaultLimit(result, this.settings),
-      describeGrowth(result, model),
-      suggestReduction(result, model),
-    ];
+    const notes = [explainDefaultLimit(result, this.settings), ...adviseOnSize(result, model, this.settings.symmetry)];
     return notes.map((note) => (note === undefined ? "" : `${note}\n`)).join("");
   }
 

@@ -21,8 +21,9 @@ function isShallow(result: CheckResult | SimulationResult): boolean {
 
 /** A brief report omits the guesses that are mostly wrong: further claims beside the chosen ones, and early growth. */
 export function listShownNotes(result: CheckResult | SimulationResult, isFull = false): readonly CheckNote[] {
-  const isUnlikely = ({ kind }: CheckNote): boolean =>
-    (kind === "predicate not checked" && checksClaim(result)) || (kind === "variable grows" && isShallow(result));
+  const isUnlikely = ({ kind, isEarly }: CheckNote): boolean =>
+    (kind === "predicate not checked" && checksClaim(result)) ||
+    (kind === "variable grows" && (isEarly || isShallow(result)));
   return (result.notes ?? []).filter((note) => isFull || !isUnlikely(note));
 }
 

@@ -134,12 +134,12 @@ export interface Examined {
   readonly typed: ReturnType<typeof inferTypes>;
 }
 
-function examine({ spec, source }: Chosen, read: CompileOptions["read"]): Examined {
+export function examine({ spec, source }: Chosen, read: CompileOptions["read"]): Examined {
   const resolved = resolveNames(spec, read, source);
   return { spec, resolved, typed: inferTypes(resolved.resolved) };
 }
 
-function compileChosen(
+export function compileChosen(
   chosen: Chosen,
   { resolved, typed }: Examined,
   models: readonly string[],

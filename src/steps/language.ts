@@ -25,6 +25,7 @@ import { compileGrouping, labelsIn } from "./grouping.js";
 import type { Model } from "./model.js";
 import { partialOrders } from "./partial-order/partial-order.js";
 import { resetDeadLocals } from "./reduce/reset-locals.js";
+import { findSymmetricTypes } from "./symmetric-types/symmetric-types.js";
 
 const replayPrograms = new WeakMap<Model, Program>();
 
@@ -40,6 +41,7 @@ export const steps: Language<Model> = {
   compileInduction: (model, choices: ExprChoices) => compileInduction(programOf(model), choices),
   reduce: resetDeadLocals,
   partialOrders,
+  symmetricTypes: findSymmetricTypes,
   crashVariant,
   stutterVariant,
   joinedCode: ({ tree }) => tree.joined ?? [],

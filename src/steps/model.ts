@@ -1,6 +1,7 @@
 import type { JoinedCode } from "../base/joined-code.js";
 import { isInside, type Span } from "../base/source.js";
 import type * as ir from "../typed/ir/ir.js";
+import type { ModelChoice } from "./choose-model.js";
 import type { ResolvedSpec } from "./names/symbols.js";
 import type * as ast from "./syntax/ast.js";
 
@@ -30,6 +31,14 @@ export interface Model extends ir.Model {
 export function withTree(model: ir.Model): Model {
   if (!("tree" in model)) throw new Error("internal error: a model without a syntax tree");
   return model as Model;
+}
+
+/** Returns the name of the model and the additional constants with which a spec was compiled. */
+export function choiceOf({ source, tree, chosen }: Model): ModelChoice {
+  const constants = (tree.chosen?.constants ?? [])
+    .filter(({ name }) => name.span.start > source.text.length)
+    .map(({ name }) => [name.text, source.fileAt(name.span.start).source.text.slice(name.text.length + 1)]);
+  return { model: chosen?.name || undefined, constants: Object.fromEntries(constants) };
 }
 
 /** Lets a model stop in every state. Its `done when` stays, so that findings and reductions see the same text. */

@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
-import { describeGrowth, listAdvice } from "../../src/report/advice/after-check.js";
+import { listAdvice } from "../../src/report/advice/after-check.js";
+import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
@@ -46,7 +47,7 @@ async function run({ name, text, config }: Spec, maxStates = 5000) {
   const report = formatCheck(result, { style: plain, source: model.source, ...selectionOf(model, undefined) });
   return {
     status: result.status,
-    report: `${report} ${describeGrowth(result, model) ?? ""}`.replace(/\s+/g, " "),
+    report: `${report} ${adviseOnSize(result, model).join(" ")}`.replace(/\s+/g, " "),
     button: listAdvice(result, model).find(({ repair }) => repair),
   };
 }
@@ -151,7 +152,9 @@ describe("advice that can hide the bug names its assumption", () => {
   });
 
   it("a constraint, which the verdict names too", async () => {
-    expect((await run(specOf("window.steps"), 3)).report).toContain("assumes that the real system stays inside");
+    expect((await run(specOf("window.steps", [/invariant.*/, ""]), 100)).report).toContain(
+      "assumes that the real system stays inside",
+    );
     const { report } = await run(specOf("window.steps", append("constraint Few: len(wire) <= 3")));
     expect(report).toContain("Holds within Few");
   });
@@ -175,8 +178,8 @@ describe("no advice offers the edit that only removes the failure", () => {
   });
 
   it("a `max` for a mailbox that grows", async () => {
-    const { report } = await run(specOf("reorder.steps"), 3);
-    expect(report).toContain("updates has no declared bound");
+    const { report } = await run(specOf("reorder.steps", [/invariant.*/, ""]), 100);
+    expect(report).toContain("updates grows so far");
     expect(report).not.toContain("`max`");
   });
 });

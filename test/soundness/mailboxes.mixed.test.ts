@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { type CheckOptions, type CheckResult, check, formatReport } from "../../src/index.js";
-import { suggestReduction } from "../../src/report/formats/format-result.js";
+import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { isQuickRun } from "../support/quick-run.js";
 import { modelOf } from "../support/spec.js";
 import { randomRing } from "./random-mailboxes.js";
@@ -168,9 +168,9 @@ test("no claim holds if the check is interrupted before the proviso is known", a
 test("a search that is cut off suggests the rule, unless that is switched off", async () => {
   const model = modelOf(`${HEAD}${SENDER}  ${SPOILER}`);
   const result = await check(model, { maxStates: 2, engine: "reference" });
-  expect(suggestReduction(result, model)).toContain("share only `c`");
+  expect(adviseOnSize(result, model).join()).toContain("share only `c`");
   vi.stubEnv("EVERYSTEP_OFF", "mailboxes");
-  expect(suggestReduction(result, model)).toBeUndefined();
+  expect(adviseOnSize(result, model).join()).not.toContain("--reduce");
 });
 
 const SPECS = Number(process.env.SPECS ?? 20);

@@ -1,12 +1,12 @@
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
-import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
+import { listShownNotes } from "../unchecked-claims.js";
 import { adviseOnCrashes, caveatsOf } from "./crashes.js";
 import { adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import { adviseOnFairness } from "./fairness.js";
+import { adviseOnSize } from "./large-search.js";
 import type { Suggestion } from "./suggestion.js";
 
 /* What to change in a spec after a check. The terminal prints each part in its place, and the page shows them all. */
@@ -18,12 +18,14 @@ export interface AdviceOptions {
 }
 
 export function listAdvice(result: CheckResult, outline: Outline): readonly Suggestion[] {
-  const growing = (result.notes ?? []).flatMap(({ kind, message }) => (kind === "variable grows" ? `${message}.` : []));
+  const growing = listShownNotes(result).flatMap(({ kind, message }) =>
+    kind === "variable grows" ? `${message}.` : [],
+  );
   const all = [
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...result.claims.flatMap((claim) => adviseOnClaim(claim, { outline, source: outline.source })),
     ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
-    ...[...growing, describeGrowth(result, outline)].flatMap((text) => (text === undefined ? [] : { text })),
+    ...[...growing, ...adviseOnSize(result, outline)].map((text) => ({ text })),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];
 }
@@ -56,18 +58,4 @@ export function adviseOnModel({ claims }: CheckResult, { chosen, source }: Outli
       repair: { label: "Update the model", span, text: written },
     };
   });
-}
-
-/** Names the variables and channels that may grow for ever and that no constraint reads, if the search hit a limit. */
-export function describeGrowth({ cut, exact, language, notes }: CheckResult, model: Outline): string | undefined {
-  if (cut === undefined || exact || cut.kind === "max-depth") return undefined;
-  if (language === "tla" || notes?.some(({ kind }) => kind === "variable grows")) return undefined;
-  const names = (languageOf(model).unbounded?.(model) ?? []).map(({ name }) => sanitize(name));
-  if (names.length === 0) return undefined;
-  const verb = names.length === 1 ? "has" : "have";
-  return (
-    `${joinWords(names)} ${verb} no declared bound. If such a value grows for ever, which may be a bug, ` +
-    "the search never ends. A line like `constraint Small: n <= 3` ends it, " +
-    "but assumes that the real system stays inside."
-  );
 }

@@ -1,11 +1,8 @@
 import type { Source } from "../../base/source.js";
-import { partialOrdersOf } from "../../check/reduce/partial-order.js";
-import { reduceModel } from "../../check/reduce/reduce.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import { formatProfile, type TimedProfile } from "../profile.js";
-import { formatReductionHint } from "../reduction.js";
 import { formatSimulation } from "../simulation.js";
 import { formatCheck, type ReportOptions } from "../text.js";
 import { listTraces, type TitledTrace } from "../titled-traces.js";
@@ -82,17 +79,4 @@ export function expectedToFail({ chosen }: Outline): ReadonlySet<string> {
     return expected.kind === "fails" ? [expected.claim] : [];
   });
   return new Set(names);
-}
-
-const STATES_OF_LONG_SEARCH = 1_000_000;
-
-/** Suggests `--reduce` after a search that was long or cut off, if it would change the model. */
-export function suggestReduction(result: CheckResult, model: Outline): string | undefined {
-  const isLong = result.cut !== undefined || result.counts.states > STATES_OF_LONG_SEARCH;
-  if (!isLong || result.reduction !== undefined || result.claims.some(({ induction }) => induction)) return undefined;
-  const checked = new Set(result.claims.flatMap(({ name, status }) => (status === "not selected" ? [] : name)));
-  const claims = model.claims.map(({ name }) => name).filter((name) => checked.has(name));
-  const options = { reduce: true, claims, maxDepth: result.cut?.kind === "max-depth" ? result.cut.limit : undefined };
-  const { reduction } = partialOrdersOf(model, options)[0] ?? reduceModel(model, options).model;
-  return reduction && formatReductionHint(reduction);
 }

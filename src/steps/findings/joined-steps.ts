@@ -9,7 +9,7 @@ import type { Claim, Expr, Label } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { compileTree } from "../compile.js";
-import { type Model, withDeadlockAllowed } from "../model.js";
+import { choiceOf, type Model, withDeadlockAllowed } from "../model.js";
 import type { Spec } from "../syntax/ast.js";
 import { parse } from "../syntax/parse.js";
 import { statementsOf } from "./ending.js";
@@ -74,7 +74,8 @@ function isLiveness({ kind, predicate }: Claim, { definitions }: Model): boolean
 }
 
 /** The edits may be in any file of the model. Returns undefined if the result has errors. */
-function compileWith(edits: readonly CrashEdit[], { source, tree, chosen }: Model): Model | undefined {
+function compileWith(edits: readonly CrashEdit[], model: Model): Model | undefined {
+  const { source, tree } = model;
   const editedFileAt = (start: number): string => {
     const own = edits.filter(({ span }) => source.fileAt(span.start).start === start);
     const local = own.map(({ span, text }) => ({ span: source.locate(span).span, text }));
@@ -84,14 +85,7 @@ function compileWith(edits: readonly CrashEdit[], { source, tree, chosen }: Mode
     const imported = source.others.find(({ path }) => path === file.path);
     return imported === undefined ? file : { ...file, text: editedFileAt(imported.start) };
   });
-  const constants = (tree.chosen?.constants ?? [])
-    .filter(({ name }) => name.span.start > source.text.length)
-    .map(({ name }) => [name.text, source.fileAt(name.span.start).source.text.slice(name.text.length + 1)]);
-  const options = {
-    read: storedReader(files),
-    model: chosen?.name || undefined,
-    constants: Object.fromEntries(constants),
-  };
+  const options = { read: storedReader(files), ...choiceOf(model) };
   const file = new Source(source.name, editedFileAt(0));
   const { spec } = parse(file);
   // An abstract spec with the same labels lacks the new ones.

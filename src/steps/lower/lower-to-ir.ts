@@ -99,7 +99,10 @@ export function boundErrors(typed: TypedSpec, chosen: ast.ModelDeclaration | und
   return context.diagnostics;
 }
 
-function valuesOf(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): Map<ast.ConstDeclaration, ast.Expr> {
+export function valuesOf(
+  typed: TypedSpec,
+  chosen: ast.ModelDeclaration | undefined,
+): Map<ast.ConstDeclaration, ast.Expr> {
   const values = new Map<ast.ConstDeclaration, ast.Expr>();
   for (const { name, value } of chosen?.constants ?? []) {
     const symbol = typed.resolved.globals.get(name.text);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/check/check.js";
-import { describeGrowth } from "../../../src/report/advice/after-check.js";
+import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { compile } from "../../../src/steps/compile.js";
 import { agree } from "../../support/compiled.js";
 import { actionSpec, claimSpec, graph, refusal, run } from "../../support/meaning.js";
@@ -115,8 +115,10 @@ var y: int = 0
 def both = x + y
 action Up { either { x := x + 1 } or { y := y + 1 } }
 constraint Few: ${constraint} < 100`);
-    return describeGrowth(await check(model, { maxStates: 10 }), model);
+    return listAdvice(await check(model, { maxStates: 1000 }), model)
+      .map(({ text }) => text)
+      .join();
   };
-  expect(await advice("both")).toBeUndefined();
-  expect(await advice("x")).toMatch(/^y has no declared bound/);
+  expect(await advice("both")).not.toContain("grows");
+  expect(await advice("x")).toMatch(/^y grows so far/);
 });

@@ -3,7 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
-import { suggestReduction } from "../../../src/report/formats/format-result.js";
+import { adviseOnSize } from "../../../src/report/advice/large-search.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { checkForced } from "../../check/lowered/both.js";
 import { isQuickRun } from "../../support/quick-run.js";
@@ -54,7 +54,7 @@ test("a dead local is reset, but a trace has its real values", async () => {
   expect(reduced.counts).toEqual(byHand.counts);
   expect(reduced.counts.states).toBeLessThan(full.counts.states);
   expect(JSON.stringify(reduced.claims[1]?.trace?.states.at(-1)?.values.at(-1))).toContain("[1,1]");
-  expect(suggestReduction(await check(model, { maxStates: 2 }), model)).toContain("`t` keeps a value");
+  expect(adviseOnSize(await check(model, { maxStates: 2 }), model).join()).toContain("`t` keeps a value");
 });
 
 test.each([

@@ -1,0 +1,136 @@
+import type { Line } from "../../base/sources/locate.js";
+import { partialOrdersOf } from "../../check/reduce/partial-order.js";
+import { reduceModel } from "../../check/reduce/reduce.js";
+import { graphClaims, selectClaims } from "../../check/select-claims.js";
+import { whyUnreduced } from "../../check/symmetry-reduction.js";
+import type { Outline } from "../../engine/outline.js";
+import type { ReductionUsed } from "../../engine/reduction.js";
+import type { CheckResult } from "../../engine/result.js";
+import type { SymmetricType, SymmetryProposal } from "../../engine/symmetric-types.js";
+import { languageOf } from "../../languages.js";
+import { joinWords } from "../phrases.js";
+import { sanitize } from "../printable-text.js";
+import { formatReductionHint } from "../reduction.js";
+import { listShownNotes } from "../unchecked-claims.js";
+
+const STATES_OF_LONG_SEARCH = 1_000_000;
+const MAX_QUOTED_LENGTH = 100;
+const MAX_NAMED_CLAIMS = 10;
+
+const SIMULATE = '`everystep simulate` looks for bugs at any size. See "Large models" in the manual.';
+const AFTER_INTERRUPT =
+  "If `--time` or `--max-states` ends the search, the report names types that can be `symmetric`.";
+
+/** Returns the lines that lead from a long or unfinished search to a verdict. */
+export function adviseOnSize(result: CheckResult, model: Outline, mayUseSymmetry = true): readonly string[] {
+  const { cut, counts, status } = result;
+  const isLarge = cut === undefined ? counts.states > STATES_OF_LONG_SEARCH : isCutBySize(result);
+  if (!isLarge || status === "fails") return [];
+  const checked = new Set(result.claims.flatMap((each) => (each.status === "not selected" ? [] : each.name)));
+  const claims = model.claims.map(({ name }) => name).filter((name) => checked.has(name));
+  const reduction = findReduction(result, model, claims);
+  // Symmetry turns off the reduction of mailboxes, which can save far more. So that one gets the first try.
+  const keepsMailboxes = (reduction ?? (cut ? undefined : result.reduction))?.channels !== undefined;
+  return [
+    ...(mayUseSymmetry && !keepsMailboxes ? adviseOnSymmetry(result, model, claims) : []),
+    ...(reduction ? [formatReductionHint(reduction)] : []),
+    ...(cut ? [...adviseOnClaims(result, model, claims), ...adviseOnBounds(result, model), SIMULATE] : []),
+  ];
+}
+
+function isCutBySize({ cut }: CheckResult): boolean {
+  if (cut?.kind === "interrupted") return !cut.isBySpec;
+  return cut?.kind === "memory" ? cut.reason === undefined : cut?.kind !== "cluster";
+}
+
+/** Returns what `--reduce` would do, if it is off. */
+function findReduction(result: CheckResult, model: Outline, claims: readonly string[]): ReductionUsed | undefined {
+  if (result.reduction !== undefined || result.claims.some(({ induction }) => induction)) return undefined;
+  const options = { reduce: true, claims, maxDepth: result.cut?.kind === "max-depth" ? result.cut.limit : undefined };
+  return (partialOrdersOf(model, options)[0] ?? reduceModel(model, options).model).reduction;
+}
+
+function adviseOnClaims({ exact }: CheckResult, model: Outline, claims: readonly string[]): readonly string[] {
+  const temporal = new Set(graphClaims(model, selectClaims(model, claims)).map((claim) => model.claims[claim]?.name));
+  const others = [...new Set(claims)].filter((name) => !temporal.has(name));
+  if (exact || temporal.size === 0 || others.length === 0) return [];
+  const flags = others.slice(0, MAX_NAMED_CLAIMS).map((name) => `--claim ${sanitize(name)}`);
+  const rest = others.length > flags.length ? ", and so on" : "";
+  return [`Temporal claims cost more, so check the others first: \`${flags.join(" ")}\`${rest}.`];
+}
+
+/** A variable without a declared bound is mostly bounded by its guards, so none is named without evidence. */
+function adviseOnBounds(result: CheckResult, model: Outline): readonly string[] {
+  if (result.exact || listShownNotes(result).some(({ kind }) => kind === "variable grows")) return [];
+  if (result.language === "tla" || !languageOf(model).unbounded?.(model).length) return [];
+  return ["If even the smallest constants do not finish, look for a counter or mailbox that grows for ever."];
+}
+
+function adviseOnSymmetry(result: CheckResult, model: Outline, claims: readonly string[]): readonly string[] {
+  const language = languageOf(model);
+  if (language.symmetricTypes === undefined || result.symmetry?.unreduced !== undefined) return [];
+  if (result.cut?.kind === "interrupted") return result.symmetry ? [] : [AFTER_INTERRUPT];
+  const types = language.symmetricTypes(model, {
+    claims,
+    whyUnreduced: (trial) => {
+      const selected = selectClaims(trial, claims);
+      const engine = language.engine(trial, []);
+      const symmetry = engine.symmetry(selected);
+      return symmetry ? whyUnreduced(engine, selected, {}, symmetry) : "because it has one value";
+    },
+  });
+  const lines = [...new Set(types.map((each) => sanitize(describeType(each))))];
+  if (result.reduction?.channels === undefined || !types.some(({ kind }) => kind === "proposal")) return lines;
+  return [...lines, "But with symmetry, `--reduce` tries the steps on mailboxes in every order. That may cost more."];
+}
+
+function describeType(type: SymmetricType): string {
+  const subject = `\`${type.subject}\``;
+  switch (type.kind) {
+    case "proposal":
+      return `${subject} can be symmetric, which saves states: ${describeEdits(type)}.${describeCaveats(type)}`;
+    case "unreduced":
+      return `As a symmetric type, ${subject} would save no states, ${type.reason}.`;
+    case "blocked": {
+      const { text, isSilent } = type.obstacle;
+      const quoted = text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
+      const line = `${formatLines([type.obstacle])}${isSilent ? ", whose meaning could change" : ""}`;
+      const assumption = "Change that only if the real system treats all these values alike.";
+      return `${subject} cannot be symmetric because of ${line}: \`${quoted}\`. ${assumption}`;
+    }
+  }
+}
+
+function describeEdits({ name, declaration, replaced, values, repeats }: SymmetryProposal): string {
+  const places = replaced.map((each) =>
+    each.lastLine === each.line ? formatLines([each]) : `lines ${each.line} to ${each.lastLine}${ofFile(each.file)}`,
+  );
+  const declare = places.length === 0 ? `add \`${declaration}\`` : `write \`${declaration}\` in ${joinWords(places)}`;
+  if (repeats.length === 0) return declare;
+  return `${declare}, and replace \`${values}\` by \`${name}\` in ${formatLines(repeats)}`;
+}
+
+function describeCaveats({ replaced, loops, incidental }: SymmetryProposal): string {
+  const sentences = [
+    loops.length > 0 &&
+      ` The \`for\` in ${formatLines(loops)} then runs in every order. ` +
+        "That adds behaviours, so verdicts can change if the design relies on ascending order.",
+    incidental.length > 0 && ` Also change or remove ${formatLines(incidental)}, which this check does not need.`,
+    replaced.some(({ file }) => file !== undefined) && " Other specs that use these files were not tried.",
+  ];
+  return sentences.filter(Boolean).join("");
+}
+
+/** `lines 3 and 7 and line 2 of ids.steps` */
+function formatLines(lines: readonly Line[]): string {
+  const groups = [...new Set(lines.map(({ file }) => file))].map((file) => {
+    const own = new Set(lines.flatMap((each) => (each.file === file ? each.line : [])));
+    const numbers = [...own].sort((one, other) => one - other).map(String);
+    return `${own.size === 1 ? "line" : "lines"} ${joinWords(numbers)}${ofFile(file)}`;
+  });
+  return joinWords(groups);
+}
+
+function ofFile(file: string | undefined): string {
+  return file === undefined ? "" : ` of ${file}`;
+}
