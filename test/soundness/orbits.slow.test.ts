@@ -48,6 +48,17 @@ it.each([
   expect(haveSameRepresentatives(modelOf(spec + MANY_PERMUTATIONS))).toBe(true);
 });
 
+it.each([
+  "var x: A -> {up: bool, by: B?} = any  var y: set of A = any",
+  "var x: A -> {up: bool, next: A} = any",
+  "var x: A -> {by: B, up: bool} = any",
+  "var x: A -> {votes: set of 1..3, by: B} = any",
+  "var y: B -> A = any  var x: A -> {up: bool, by: B} = any",
+])("the first field of a record breaks ties as the interpreter does: %s", (text) => {
+  const model = modelOf(`spec S type A = symmetric 3 type B = symmetric 2 ${text} done when true`);
+  expect(haveSameRepresentatives(model)).toBe(true);
+});
+
 it("an error is reported although the real state has another one than its representative", async () => {
   const spec = `type A = symmetric 2  var me: A? = none
     action Choose(a in A) { when me == none  me := a }

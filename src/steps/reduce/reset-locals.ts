@@ -17,12 +17,23 @@ import { assignsWhole, findLive, findObserved, readsOf, repeatWhileGrowing, type
 export function resetDeadLocals(model: Model, selected: readonly number[]): Model | undefined {
   if (isSwitchedOff("dead-locals")) return undefined;
   const observed = findObserved(model, selected);
-  const rewriters = model.processes.map((process) => new ProcessRewriter(process, model, observed));
+  const isAboutStates = selected.every((at) => ["invariant", "reachable"].includes(present(model.claims[at]).kind));
+  // Such claims cannot tell whether a step stutters. Other specs keep the counts that models and checkpoints store.
+  const uses = isAboutStates && hasLoopChoice(model) ? "reads" : "all";
+  const rewriters = model.processes.map(
+    (process) => new ProcessRewriter(process, model, observed, findLive(process, model, uses)),
+  );
   const processes = rewriters.map((each) => each.rewrite());
   const locals = model.variables.flatMap((variable, slot) =>
     rewriters.some(({ reset }) => reset.has(slot)) ? writtenLocal(variable) : [],
   );
   return locals.length === 0 ? undefined : { ...model, processes, reduction: { original: model, locals } };
+}
+
+function hasLoopChoice({ processes }: Model): boolean {
+  const isIn = (block: Block): boolean =>
+    block.some((each) => (each.kind === "pick" && each.isOfLoop) || blocksOf(each).some(isIn));
+  return processes.some(({ labels }) => labels.some(({ body }) => isIn(body)));
 }
 
 /** A hidden variable counts as the parameter or the loop name to which it belongs. */
@@ -40,9 +51,9 @@ class ProcessRewriter {
   /** For each label, the locals that may differ from their blanks. This only avoids needless resets. */
   readonly #filled: readonly Set<number>[];
 
-  constructor(process: Process, model: Model, observed: Slots) {
+  constructor(process: Process, model: Model, observed: Slots, live: readonly Slots[]) {
     this.#process = process;
-    this.#live = findLive(process, model);
+    this.#live = live;
     this.#filled = process.labels.map(() => new Set());
     for (const { slot, initial, span } of model.initialisations) {
       if (!process.locals.includes(slot) || observed.has(slot)) continue;

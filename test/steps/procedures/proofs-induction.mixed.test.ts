@@ -30,6 +30,12 @@ describe.each([
      invariant T: latest != none => seen[latest]  invariant F: latest == none`,
   ],
   [
+    "a loop over symmetric values has an element, which can be any",
+    `var me: Node = any  var seen: set of Node = {}  var latest: Node? = none
+     process P { idle: for n in Node { a: seen := seen union {n}  latest := n } }
+     invariant T: latest != none => latest in seen  invariant F: seen != {me}`,
+  ],
+  [
     "an optional local can be none during the call",
     `var isLost: bool = false
      procedure f(n: Node) { var m: Node? = n  a: for k in 1..2 { if k == 2 { m := none } }  b: isLost := m == none }

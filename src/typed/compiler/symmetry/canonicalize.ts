@@ -12,13 +12,15 @@ import {
   sketchType,
 } from "../../symmetry/orbits.js";
 import { elementsOf, unwrapped } from "../../values/bounded-types.js";
+import { sizeOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
+import { symmetricIn } from "../../values/permute.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import { isInterned } from "../layout/value-encoding.js";
+import { isInterned, partsOf } from "../layout/value-encoding.js";
 import { comparePlaces } from "../values/compare.js";
 import { popNode, pushLength } from "../values/heap-nodes.js";
-import { element, ifPresent, inMemory, type Place, read, readHead, write } from "../values/places.js";
+import { element, ifPresent, inMemory, type Place, part, read, readHead, write } from "../values/places.js";
 import { toRank } from "../values/rank.js";
 import { writeLabelling } from "./labelling.js";
 import { ValuePermuter } from "./permute-values.js";
@@ -52,7 +54,8 @@ export function defineRepresentative(
     }));
     const { undetermined, slots } = symmetry;
     const determined = slots.filter((slot) => !undetermined.includes(slot));
-    const permuteUndetermined = permuteVariables(undetermined, permuter);
+    const permuteEach = undetermined.map((slot) => permuteIfMoved(slot, orderings, permuter));
+    const permuteUndetermined = callEach(permuteEach, context);
     const permuteDetermined = permuteVariables(determined, permuter);
     const computePermutation = writePermutation(orderings, permuter);
     const { code } = f;
@@ -60,6 +63,8 @@ export function defineRepresentative(
     code.i32(0).set(flags);
     orderings.forEach((ordering, index) => {
       storeMarks(state, ordering, present(symmetry.marks[index]), f);
+      // Another order could give the same state, and `chosen` has to be that of the interpreter.
+      if (chosen === undefined && !needsLabelling(symmetry)) breakTies(state, ordering, undetermined[0], f);
       code.get(flags);
       callForType(ordering, defineSortMembers(context), f);
       code.op("i32.or").set(flags);
@@ -94,9 +99,8 @@ export function defineRepresentative(
         code.repeat((last) => {
           writeNextOrder(orderings, f);
           code.op("i32.eqz").brIf(last);
-          code.call(computePermutation).get(state).get(candidate).call(permuteUndetermined);
-          pushComparison(undetermined, candidate, best, f);
-          code.i32(0).op("i32.lt_s");
+          code.call(computePermutation).get(state).get(candidate).get(best);
+          code.call(permuteIfLess(undetermined, permuteEach, context));
           code.if("none", () => {
             code.get(best).set(previous).get(candidate).set(best).get(previous).set(candidate);
             storeOrders(orderings, chosen, f);
@@ -180,6 +184,66 @@ export function permuteVariables(slots: readonly number[], permuter: ValuePermut
   return defined;
 }
 
+/** Like `permuteVariables`, but the function only copies a variable whose members all keep their places. */
+function permuteIfMoved(slot: number, orderings: readonly Ordering[], permuter: ValuePermuter): DefinedFunction {
+  const { context } = permuter;
+  const permute = permuteVariables([slot], permuter);
+  const defined = context.function(["i32", "i32"], []);
+  const { code } = defined;
+  const [from, into] = code.parameters;
+  const f = new FunctionContext(context, code, undefined);
+  const names = symmetricIn(present(context.model.variables[slot]).type);
+  code.block("none", (moved) => {
+    for (const { type, to } of orderings.filter(({ type }) => names.has(type.name))) {
+      for (let member = 1; member < type.size; member++) {
+        code.i32(0).memory("i32.load", to + 4 * member);
+        code.i32(member).op("i32.ne").brIf(moved);
+      }
+    }
+    read(placeIn(from, slot, context), f);
+    write(placeIn(into, slot, context), f);
+    code.op("return");
+  });
+  code.get(from).get(into).call(permute);
+  return defined;
+}
+
+function callEach(permutes: readonly DefinedFunction[], context: ModuleContext): DefinedFunction {
+  const defined = context.function(["i32", "i32"], []);
+  const [from, into] = defined.code.parameters;
+  for (const permute of permutes) defined.code.get(from).get(into).call(permute);
+  return defined;
+}
+
+/**
+ * Returns `(state, candidate, best) → isLess`, which permutes the variables of a state into `candidate`. It stops at the
+ * first one that makes it greater than `best`.
+ */
+function permuteIfLess(
+  slots: readonly number[],
+  permutes: readonly DefinedFunction[],
+  context: ModuleContext,
+): DefinedFunction {
+  const defined = context.function(["i32", "i32", "i32"], ["i32"]);
+  const { code } = defined;
+  const [state, candidate, best] = code.parameters;
+  const f = new FunctionContext(context, code, undefined);
+  const order = f.local("i32");
+  code.i32(0).set(order);
+  code.block("none", (greater) => {
+    for (const [at, slot] of slots.entries()) {
+      code.get(state).get(candidate).call(present(permutes[at]));
+      code.get(order).op("i32.eqz");
+      code.if("none", () => {
+        comparePlaces(placeIn(candidate, slot, context), placeIn(best, slot, context), f);
+        code.tee(order).i32(0).op("i32.gt_s").brIf(greater);
+      });
+    }
+  });
+  code.get(order).i32(0).op("i32.lt_s");
+  return defined;
+}
+
 /** Returns a function that computes the permutation that sorts the members. */
 function writePermutation(orderings: readonly Ordering[], permuter: ValuePermuter): DefinedFunction {
   const { context } = permuter;
@@ -207,6 +271,34 @@ function storeMarks(state: Local, ordering: Ordering, marks: readonly Mark[], f:
         code.op("i64.add");
       }
       code.memory("i64.store", ordering.marks + 8 * member);
+    });
+  }
+}
+
+/**
+ * Appends `jobs[j].status` to the marks of each j, if `jobs` is the variable that is compared first and `status` its
+ * first field. The least state has tied members in that order anyway: if the records do not contain the key's type,
+ * exchanging two keys only exchanges their records. So the representative stays, and fewer orders are tried.
+ */
+function breakTies(
+  state: Local,
+  { type: members, marks }: Ordering,
+  slot: number | undefined,
+  f: FunctionContext,
+): void {
+  if (slot === undefined || present(f.context.model.variables[slot]).role.kind !== "variable") return;
+  const place = placeIn(state, slot, f.context);
+  const { type } = place;
+  if (type.kind !== "function" || type.key.kind !== "symmetric" || type.key.name !== members.name) return;
+  if (isInterned(type) || type.value.kind !== "record" || symmetricIn(type.value).has(members.name)) return;
+  const [field] = partsOf(type.value);
+  if (field === undefined || !isExact(field.type)) return;
+  for (let member = 0; member < members.size; member++) {
+    const address = marks + 8 * member;
+    f.scoped(() => {
+      f.code.i32(0).i32(0).memory("i64.load", address).i64(sizeOf(field.type)).op("i64.mul");
+      pushSketch(part(element(place, member, f), field), field.type, f);
+      f.code.op("i64.extend_i32_u", "i64.add").memory("i64.store", address);
     });
   }
 }

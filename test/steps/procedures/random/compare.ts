@@ -4,7 +4,7 @@ import { seeded } from "../../../support/mutations.js";
 import { randomClaims } from "./claims.js";
 import { randomProgram } from "./generator.js";
 import { Interpreter } from "./interpreter.js";
-import { type Program, programText } from "./program.js";
+import { type Program, programText, type Statement, statementsIn } from "./program.js";
 import { type Graph, search } from "./search.js";
 
 const MAX_STATES = 500;
@@ -17,15 +17,30 @@ export interface Sample {
   readonly distances: Readonly<Record<string, number | undefined>>;
 }
 
+function statementsOf({ routines }: Program): readonly Statement[] {
+  return routines.flatMap(({ body, crash = [] }) => statementsIn([...body, ...crash]));
+}
+
+function isUnordered(statement: Statement | undefined): boolean {
+  return statement?.kind === "for" && statement.binder.isUnordered === true;
+}
+
 /** Draws programs until one calls a procedure, and has neither too few states nor too many. */
-export function sampleOf(seed: number, readsAtCrash = false, change = (program: Program) => program): Sample {
+export function sampleOf(
+  seed: number,
+  readsAtCrash = false,
+  change = (program: Program) => program,
+  loopsOverId = false,
+): Sample {
   const random = seeded(seed);
   for (;;) {
-    const program = change(randomProgram(random, readsAtCrash));
+    const program = change(randomProgram(random, readsAtCrash, loopsOverId));
+    if (loopsOverId && !statementsOf(program).some(isUnordered)) continue;
     const interpreter = new Interpreter(program);
     const graph = search(interpreter, MAX_STATES);
     const hasCalled = [...interpreter.executed].some(({ routine }) => routine.kind === "procedure");
     if (graph === undefined || graph.nodes.length < 12 || !hasCalled) continue;
+    if (loopsOverId && ![...interpreter.executed].some(({ statement }) => isUnordered(statement))) continue;
     const claims = randomClaims(random, interpreter, graph);
     const text = programText(program) + claims.map((claim) => `${claim.text}\n`).join("");
     return {
@@ -42,12 +57,17 @@ export async function compare(sample: Sample, isThorough: boolean): Promise<"acc
   const { text, interpreter, graph, distances } = sample;
   const { mayOffend, isSymmetric, readsAtCrash } = interpreter.program;
   const { model, diagnostics } = compile(text);
-  const errors = diagnostics.filter(({ severity, code }) => severity === "error" && !(mayOffend && code === "E0519"));
+  const statements = statementsOf(interpreter.program);
+  const isWait = (message: string) => statements.some(({ kind }) => message.endsWith(`whose \`${kind}\` waits`));
+  const errors = diagnostics.filter(
+    ({ severity, code, message }) => severity === "error" && !(mayOffend && code === "E0519") && !isWait(message),
+  );
   deepStrictEqual(
     errors.map(({ code, message }) => `${code} ${message}`),
     [],
   );
   if (model === undefined) return "refused";
+  deepStrictEqual({ hasBlockedElement: interpreter.hasBlockedElement }, { hasBlockedElement: false });
   // A crash that reads the stack sees the pauses themselves.
   if (!readsAtCrash) compareWithPauses(sample);
 

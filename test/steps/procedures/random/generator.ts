@@ -12,12 +12,14 @@ import {
   UNTYPED,
   type Values,
 } from "./program.js";
-import { binder, comparison, constant, equal, overV, place, plusG, successor, sum } from "./terms.js";
+import { binder, comparison, constant, equal, overId, overV, place, plusG, successor, sum } from "./terms.js";
 
 /* Draws programs that keep all rules of the language. Some break one: code in a step of another body must be private. */
 
 interface Name {
   readonly name: string;
+  /** For `m`, the name of a loop over `Id` in place of `i`. */
+  readonly key?: string;
   readonly isAssignable?: boolean;
   readonly isTemporary?: boolean;
   readonly isShared?: boolean;
@@ -49,6 +51,7 @@ interface Plan {
   readonly hasErrors: boolean;
   readonly hasChannel: boolean;
   readonly hasCrash: boolean;
+  readonly loopsOverId: boolean;
   /** The member whose calls and loops `on crash` reads. */
   readonly readAtCrash: "P(i)" | "P(1)" | undefined;
   /** True if the action reads locals of `P(1)`. */
@@ -57,12 +60,13 @@ interface Plan {
   hasOffended: boolean;
 }
 
-export function randomProgram(random: Random, readsAtCrash = false): Program {
-  const members = random(3) === 0 ? 2 : 1;
-  const isSymmetric = members === 2 && random(3) > 0;
+export function randomProgram(random: Random, readsAtCrash = false, loopsOverId = false): Program {
+  const members = random(3) === 0 || loopsOverId ? 2 : 1;
+  const isSymmetric = loopsOverId || (members === 2 && random(3) > 0);
   const plan: Plan = {
     random,
     routines: [],
+    loopsOverId,
     hasErrors: random(4) === 0,
     hasChannel: random(4) === 0,
     hasCrash: random(3) === 0 || readsAtCrash,
@@ -222,8 +226,8 @@ class Writer {
   /** Prefers the latest names. */
   private place(flow: Flow, names: readonly Name[], mayMiss = false): Place | undefined {
     if (names.length === 0) return undefined;
-    const { name } = oneOf(this.random, this.oneIn(2) ? names.slice(-2) : names);
-    if (name === "m") return place(name, place("i"));
+    const { name, key: id = "i" } = oneOf(this.random, this.oneIn(2) ? names.slice(-2) : names);
+    if (name === "m") return place(name, place(id));
     if (name !== "a" && name !== "b") return place(name);
     const key = this.atom(flow);
     // A stored key is checked at the call, and any other where it is used. A global is certain to be stored.
@@ -376,14 +380,18 @@ class Writer {
     const name = `j${flow.fors.length}`;
     // Only a name with a single declared type can be read from outside.
     const isReadable = this.plan.readAtCrash !== undefined && !isWithinStep;
-    const elements = isReadable ? overV(name) : binder(this.random, name, () => this.atom(flow), true);
+    const isOverId = this.plan.loopsOverId && !isWithinStep && !this.oneIn(4);
+    const key = `id${flow.fors.length}`;
+    const ordered = () => (isReadable ? overV(name) : binder(this.random, name, () => this.atom(flow), true));
+    const omitted = isOverId && !flow.isGuest && this.oneIn(3) ? this.atom(flow) : undefined;
+    const elements = isOverId ? overId(this.random, key, omitted) : ordered();
     const loop: Loop = { acceptsGuests: isWithinStep || this.oneIn(2), breaks: [] };
     if (!isWithinStep) {
       endTemporaries(flow);
       flow.isGuest ||= loop.acceptsGuests;
       this.mayTakeNoStep ||= flow.callNeedsLabel;
     }
-    const names = [...flow.names, { name }];
+    const names = [...flow.names, isOverId ? { name: "m", key, isAssignable: true, isShared: true } : { name }];
     const inner = { ...flow, names, isWithinStep, loop, fors: [...flow.fors, loop], roundNeedsLabel: !isWithinStep };
     const labels = this.labels.size;
     const body = this.loopBody(inner);

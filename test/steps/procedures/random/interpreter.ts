@@ -87,6 +87,8 @@ export class Interpreter {
   private readonly positions: Position[] = [];
   private readonly starts = new Map<Block, number>();
   readonly executed = new Set<Position>();
+  /** True if a loop has chosen an element with which its step was not enabled. */
+  hasBlockedElement = false;
   private work = 0;
 
   /** `pausesAtCalls`: each entry into a procedure and each return ends a step, as a label does. */
@@ -318,7 +320,19 @@ class Branch {
     return this.runFrom(previous?.statement?.kind === "label" ? previous.id : id);
   }
 
-  private iterate({ id }: Position, body: Block | undefined, elements: readonly Values[]): readonly Outcome[] {
+  private iterate(
+    { id, statement }: Position,
+    body: Block | undefined,
+    elements: readonly Values[],
+  ): readonly Outcome[] {
+    if (statement?.kind === "for" && statement.binder.isUnordered && elements.length > 0) {
+      const outcomes = elements.map((first) => {
+        this.frame.loops[id] = [first, ...elements.filter((each) => each !== first)];
+        return this.enter(body);
+      });
+      this.code.hasBlockedElement ||= outcomes.some(({ length }) => length === 0);
+      return outcomes.flat();
+    }
     this.frame.loops[id] = elements;
     return this.runFrom(elements.length > 0 ? this.code.startOf(body) : id + 1);
   }

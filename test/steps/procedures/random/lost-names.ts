@@ -9,7 +9,7 @@ export function lostNames(member: string, { name, body, blanks }: Body): readonl
   const own = Object.keys(blanks).map((local) => place(`${member}.${prefix}${local}`));
   const others = statementsIn(body).flatMap((s) => {
     if (s.kind === "call" && s.callee.kind === "procedure") return lostNames(member, s.callee);
-    if (s.kind !== "for" || !statementsIn([s]).some(takesStep)) return [];
+    if (s.kind !== "for" || s.binder.isUnordered || !statementsIn([s]).some(takesStep)) return [];
     return place(`${member}.${prefix}${s.binder.text.split(" ")[0]}`);
   });
   return [...own, ...others];

@@ -14,6 +14,12 @@ export interface Place extends Term {
 }
 
 export type Values = Record<string, number>;
+
+export interface Binder extends Term<Values[]> {
+  /** True for a set of symmetric values. Their bindings tell all elements apart. */
+  readonly isUnordered?: boolean;
+}
+
 export type Block = readonly Statement[];
 
 /** The statement that takes a value, or the result of a call. */
@@ -33,7 +39,7 @@ export type Statement =
   | { readonly kind: "if" | "while"; readonly condition: Term<boolean>; readonly blocks: readonly Block[] }
   | { readonly kind: "either"; readonly blocks: readonly Block[] }
   | { readonly kind: "match"; readonly term: Term; readonly name: string; readonly blocks: readonly Block[] }
-  | { readonly kind: "pick" | "for"; readonly binder: Term<Values[]>; readonly blocks: readonly Block[] };
+  | { readonly kind: "pick" | "for"; readonly binder: Binder; readonly blocks: readonly Block[] };
 
 export interface Parameter {
   readonly name: string;
@@ -82,6 +88,7 @@ export function programText({ members, isSymmetric, routines }: Program): string
   return `spec Random
 type V = 0..2
 type Id = ${isSymmetric ? "symmetric " : "1.."}${members}
+${isSymmetric ? "type Tag = Of(id: Id) | Nobody" : ""}
 var g: V = 0
 var h: V = 1
 var a: V -> V = [k in V: k]

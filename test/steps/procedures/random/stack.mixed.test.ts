@@ -100,6 +100,14 @@ describe("a random spec means what an interpreter with a stack makes of it", () 
   });
 
   if (!isQuickRun)
+    it("with loops over symmetric values", { timeout: COUNT * 4000 }, async () => {
+      const outcomes: string[] = [];
+      for (let seed = FIRST; seed < FIRST + COUNT / 20; seed++)
+        outcomes.push(await compareSeed(seed, sampleOf(seed, seed % 5 === 0, undefined, true), seed % 2 === 0));
+      expect(outcomes.filter((each) => each === "accepted").length).toBeGreaterThan(outcomes.length / 2);
+    });
+
+  if (!isQuickRun)
     it("with `while true` around each process", { timeout: COUNT * 4000 }, async () => {
       for (let seed = FIRST; seed < FIRST + COUNT / 10; seed++)
         await compareSeed(seed, sampleOf(seed, false, withLeadingLoops), seed % 4 === 0);

@@ -1,5 +1,5 @@
 import { oneOf, type Random } from "../../../support/mutations.js";
-import type { Place, Read, Term, Values } from "./program.js";
+import type { Binder, Place, Read, Term, Values } from "./program.js";
 
 /* Random expressions. Each has its text and its meaning. */
 
@@ -38,6 +38,23 @@ export function comparison(random: Random, a: Term, b: Term): Term<boolean> {
 
 export function overV(name: string): Term<Values[]> {
   return { text: `${name} in V`, value: () => [0, 1, 2].map((n) => ({ [name]: n })) };
+}
+
+/** Returns a binder that gives the name values of the symmetric type `Id`. Only a filter reads the state. */
+export function overId(random: Random, name: string, omitted: Term | undefined): Binder {
+  const [text, copies] = oneOf<[string, number[]]>(random, [
+    [`${name} in Id`, [0]],
+    [`(${name}, 1) in {(e, n) for e in Id, n in V}`, [0]],
+    [`(${name}, ${name}n) in {(e, n) for e in Id, n in 0..1}`, [0, 1]],
+    [`Of(${name}) in Tag`, [0]],
+    [`{ id: ${name} } in {{ id: e } for e in Id}`, [0]],
+  ]);
+  const ids = (read: Read) => [1, 2].filter((id) => read("m", id) !== omitted?.value(read));
+  return {
+    text: omitted ? `${text} when m[${name}] != ${omitted.text}` : text,
+    value: (read) => ids(read).flatMap((id) => copies.map((n) => ({ [name]: id, [`${name}n`]: n }))),
+    isUnordered: true,
+  };
 }
 
 /** Returns `name in S when p`, or a pattern in place of the name. Its value lists the bindings in order. */
