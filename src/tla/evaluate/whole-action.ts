@@ -1,6 +1,6 @@
 import { isStackOverflow } from "../../base/limits.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import type { Branches, Site } from "../memo/index.js";
+import { type Branches, type Site, TooManyBranches } from "../memo/index.js";
 import type { Step } from "./context.js";
 
 /** The parts of an action whose successors are kept. */
@@ -38,8 +38,9 @@ export class WholeAction {
     try {
       return kept.branches.runWhole(kept.site, this.#code, this.#count);
     } catch (error) {
-      if (!(error instanceof EvaluationFault || isStackOverflow(error))) throw error;
-      // The plain code finds the error at its place among the successors.
+      if (!(error instanceof EvaluationFault || error instanceof TooManyBranches || isStackOverflow(error)))
+        throw error;
+      // The plain code collects nothing, and finds an error at its place among the successors.
       return this.#plain();
     }
   }

@@ -21,6 +21,10 @@ const MAX_LOOP = 256;
 const MIN_IDLE_SIZE = 3;
 const MAX_IDLE_SITES = 128;
 const MAX_BRANCH_WORDS = 1 << 12;
+const MAX_COLLECTED_WORDS = 1 << 20;
+
+/** Ends a recording, during which the search sees no successor and cannot stop. */
+export class TooManyBranches extends Error {}
 
 type Step = () => boolean;
 
@@ -71,6 +75,7 @@ export class Branches {
   }
 
   #withRoom(words: number): Int32Array {
+    if (this.#length > MAX_COLLECTED_WORDS) throw new TooManyBranches();
     if (this.#length + words > this.#collected.length) {
       const larger = new Int32Array(2 * (this.#length + words));
       larger.set(this.#collected);

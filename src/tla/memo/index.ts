@@ -1,4 +1,4 @@
-export { Branches } from "./branches.js";
+export { Branches, TooManyBranches } from "./branches.js";
 export { DisabledActions } from "./disabled.js";
 export { Memo } from "./memo.js";
 export { Keys, NATIVE_OPERATIONS, NO_CHANGE, noPatch, Operation, type Patch, Patches } from "./patches.js";
