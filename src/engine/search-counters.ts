@@ -37,7 +37,7 @@ export class SearchCounters {
   isStackExhausted = false;
   /** True if a memoised result has differed from a plain evaluation. Then no result of the search counts. */
   hasWrongMemo = false;
-  /** See search/branch-counter.ts. */
+  /** See branch-counter.ts. */
   wideStep: WideStep | undefined;
   #hasPassedInitialStates = false;
 

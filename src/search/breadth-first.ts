@@ -1,6 +1,6 @@
+import { BranchCounter } from "../engine/branch-counter.js";
 import { EXIT_REQUESTED, SearchCounters } from "../engine/search-counters.js";
 import type { Fault, StepVisitor, TransitionSystem } from "../engine/transition-system.js";
-import { BranchCounter } from "./branch-counter.js";
 import { type PathState, pathTo } from "./path.js";
 import { Verdicts } from "./verdicts.js";
 import { NOWHERE, VisitedSet } from "./visited-set.js";

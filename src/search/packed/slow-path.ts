@@ -1,7 +1,7 @@
 import { STEP_INVARIANT } from "../../engine/abi/abi.js";
 import { LATE, type SlowPathAccess } from "../../engine/abi/hosted.js";
+import { BranchCounter } from "../../engine/branch-counter.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
-import { BranchCounter } from "../branch-counter.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
 import type { Shard } from "../visited/shard.js";

@@ -68,7 +68,7 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   "tla/lower/initial": { MAX_IMAGES: 2 },
   "tla/lower/shapes/sample": { QUIET_WORK: 400, MIN_WORK: 100 },
   "tla/lower/values/items": { MANY_CASES: 4, MAX_PAIRED: 2 },
-  "tla/memo/branches": { MAX_COLLECTED_WORDS: 32, MAX_LOOP: 4, MAX_BRANCH_WORDS: 64 },
+  "tla/memo/branches": { MAX_COLLECTED_WORDS: 80, MAX_LOOP: 4, MAX_BRANCH_WORDS: 64 },
   "tla/memo/disabled": { FIRST_BITS: 1, MAX_WORDS: 32 },
   "tla/memo/edges": { FIRST_BITS: 2, MAX_BITS: 5 },
   "tla/memo/idle-elements": { BITS: 1 },

@@ -1,4 +1,4 @@
-import type { SearchCounters } from "../engine/search-counters.js";
+import type { SearchCounters } from "./search-counters.js";
 
 /** A transition with this many branches in one state is wide. */
 const WIDE_BRANCHES = 1_000_000;
