@@ -9,7 +9,7 @@ import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
 import type { Ending } from "./ending.js";
 import type { Engine, Query } from "./engine.js";
 import type { CheckNote } from "./note.js";
-import type { Outline } from "./outline.js";
+import type { LabelOutline, Outline } from "./outline.js";
 import type { ClaimResult, Finding, LanguageName, Trace, TraceStep, Wait } from "./result.js";
 import type { SymmetricType, SymmetryGoal } from "./symmetric-types.js";
 import type { InductionChoices, RefinedSpec, ViewPart } from "./temporal.js";
@@ -59,6 +59,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   partialOrders?(model: M, selected: readonly number[], hasSymmetry: boolean): readonly M[];
   /** Finds the types that can be declared symmetric. It compiles the spec several times. */
   symmetricTypes?(model: M, goal: SymmetryGoal): readonly SymmetricType[];
+  /** Returns the labels whose steps do nothing, and that can be removed without hiding a failure. */
+  emptySteps?(model: M): readonly LabelOutline[];
   /** For a model with crashes, returns one in which the claims with such a caveat fail; undefined if none can. */
   crashVariant?(model: M, kind: CrashCaveatKind): CrashVariant | undefined;
   /** Returns undefined if the `arms` of a search show that no step with fairness has a stuttering branch to choose. */

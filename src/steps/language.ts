@@ -15,6 +15,7 @@ import { magnitudeOf } from "../typed/values/domain.js";
 import { crashVariant } from "./crashes/variants.js";
 import { engineOf, interpret } from "./engine.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
+import { findEmptySteps } from "./findings/empty-steps.js";
 import { endingOf } from "./findings/ending.js";
 import { frozenReads } from "./findings/frozen-variables.js";
 import { labelVariant } from "./findings/joined-steps.js";
@@ -42,6 +43,7 @@ export const steps: Language<Model> = {
   reduce: resetDeadLocals,
   partialOrders,
   symmetricTypes: findSymmetricTypes,
+  emptySteps: findEmptySteps,
   crashVariant,
   stutterVariant,
   joinedCode: ({ tree }) => tree.joined ?? [],

@@ -165,3 +165,27 @@ it("a variable is not blamed for growing a few times", async () => {
     expect(JSON.stringify(listAdvice(result, model)).includes("log grows")).toBe(isBlamed);
   }
 });
+
+describe("the label of an empty step", () => {
+  const LOOP = `var n: 0..N = 0  invariant One: n <= 1  property Free: always eventually n == 0
+fair process P(p in 1..N) { start: while true { test: when n == 0  enter: n += 1  leave: n -= 1 } }`;
+
+  it("can go, and the bug stays", async () => {
+    expect((await adviceFor(spec(LOOP))).join()).toContain("line 4 does nothing, but adds states: remove `start:`.");
+    const [before, after] = [await outcomeOf(spec(LOOP)), await outcomeOf(spec(LOOP.replace("start:", "")))];
+    expect(before.verdicts[1]).toBe("fails");
+    expect(after.verdicts).toEqual(before.verdicts);
+    expect(after.states).toBeLessThan(before.states);
+  });
+
+  it.each([
+    ["n <= 1", "n > 0 or P(1) at start"],
+    ["n <= 1", "n > 0 or P(1) not at test"],
+    ["n <= 1", "n <= 1  reachable R: not enabled P(1)"],
+    ["n <= 1", "n <= 1  fairness strong: P(1) when n > 0"],
+    ["n -= 1", "n -= 1  goto start"],
+    ["when n == 0", "either { continue } or { skip }"],
+  ])("stays if %s becomes %s", async (old, text) => {
+    expect((await adviceFor(spec(LOOP.replace(old, text)))).join()).not.toContain("remove `start:`");
+  });
+});

@@ -1,4 +1,4 @@
-import type { Line } from "../../base/sources/locate.js";
+import { type Line, lineAt } from "../../base/sources/locate.js";
 import { partialOrdersOf } from "../../check/reduce/partial-order.js";
 import { reduceModel } from "../../check/reduce/reduce.js";
 import { graphClaims, selectClaims } from "../../check/select-claims.js";
@@ -33,6 +33,7 @@ export function adviseOnSize(result: CheckResult, model: Outline, mayUseSymmetry
   const keepsMailboxes = (reduction ?? (cut ? undefined : result.reduction))?.channels !== undefined;
   return [
     ...(mayUseSymmetry && !keepsMailboxes ? adviseOnSymmetry(result, model, claims) : []),
+    ...adviseOnLabels(model),
     ...(reduction ? [formatReductionHint(reduction)] : []),
     ...(cut ? [...adviseOnClaims(result, model, claims), ...adviseOnBounds(result, model), SIMULATE] : []),
   ];
@@ -48,6 +49,13 @@ function findReduction(result: CheckResult, model: Outline, claims: readonly str
   if (result.reduction !== undefined || result.claims.some(({ induction }) => induction)) return undefined;
   const options = { reduce: true, claims, maxDepth: result.cut?.kind === "max-depth" ? result.cut.limit : undefined };
   return (partialOrdersOf(model, options)[0] ?? reduceModel(model, options).model).reduction;
+}
+
+function adviseOnLabels(model: Outline): readonly string[] {
+  return (languageOf(model).emptySteps?.(model) ?? []).map(({ name, span }) => {
+    const line = formatLines([lineAt(model.source, span.start)]);
+    return sanitize(`The step in ${line} does nothing, but adds states: remove \`${name}:\`.`);
+  });
 }
 
 function adviseOnClaims({ exact }: CheckResult, model: Outline, claims: readonly string[]): readonly string[] {

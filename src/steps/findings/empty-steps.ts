@@ -1,0 +1,44 @@
+import { withoutCrash } from "../../typed/ir/crashes.js";
+import type { Label } from "../../typed/ir/ir.js";
+import { eachStatement } from "../../typed/ir/visit.js";
+import type { Model } from "../model.js";
+import { isEndless } from "../processes/paths.js";
+import type * as ast from "../syntax/ast.js";
+import { declarationStatements, declarationsOf, expressionsIn } from "../syntax/visit.js";
+
+/**
+ * Finds each `start` of a process that begins `start: while true { next: … }`, if nothing can observe its step. A state
+ * at `start` then has the predicates of the one at `next`, which is its only successor within the process.
+ */
+export function findEmptySteps({ tree, processes, fairness }: Model): readonly Label[] {
+  const { declarations } = tree.spec;
+  const expressions = declarations.flatMap(expressionsIn);
+  const isAboutSteps = ({ kind }: ast.Expr): boolean => kind === "prime" || kind === "enabled" || kind === "taken";
+  if (expressions.some(isAboutSteps) || declarations.some(({ kind }) => kind === "refines" || kind === "progress"))
+    return [];
+  const tested = expressions.flatMap((each) => (each.kind === "at" ? each.labels : []));
+  const narrated = declarationsOf(declarations, "narration").flatMap(({ steps }) => steps.map(({ label }) => label));
+  return declarationsOf(declarations, "process").flatMap((process, at) => {
+    const [start, next] = processes[at]?.labels ?? [];
+    if (start === undefined || next === undefined || !startsWithEmptyStep(process)) return [];
+    const targets = declarationStatements(process).flatMap((each) => (each.kind === "goto" ? each.label : []));
+    const isNamed = [...tested, ...narrated, ...targets].some((name) => name?.text === start.name);
+    const isInFairness = fairness.some(({ group }) =>
+      group.some((each) => each.kind === "process" && each.index === at),
+    );
+    return isNamed || isInFairness || tested.some(({ text }) => text === next.name) || mayRestart(next) ? [] : start;
+  });
+}
+
+function startsWithEmptyStep({ body }: ast.ProcessDeclaration): boolean {
+  const [label, loop] = body.statements.filter(({ kind }) => kind !== "crash");
+  if (label?.kind !== "label" || label.says !== undefined) return false;
+  return loop?.kind === "while" && isEndless(loop) && loop.body.statements[0]?.kind === "label";
+}
+
+/** Without `start`, such a step could stutter, and fairness would force another branch. */
+function mayRestart({ body }: Label): boolean {
+  const targets: number[] = [];
+  eachStatement(withoutCrash(body), { statement: (each) => each.kind === "goto" && targets.push(each.label) });
+  return targets.includes(0);
+}
