@@ -7,7 +7,7 @@ import type * as ast from "../syntax/ast.js";
 import { declarationStatements, declarationsOf, expressionsIn } from "../syntax/visit.js";
 
 /**
- * Finds each `start` of a process that begins `start: while true { next: … }`, if nothing can observe its step. A state
+ * Finds `start` in each process that begins `start: while true { next: … }`, if nothing can observe its step. A state
  * at `start` then has the predicates of the one at `next`, which is its only successor within the process.
  */
 export function findEmptySteps({ tree, processes, fairness }: Model): readonly Label[] {
