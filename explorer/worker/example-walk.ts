@@ -1,5 +1,7 @@
 import type { StepperState, StepperStep } from "everystep";
+import { uniform } from "../../src/search/walk/policies.js";
 import { Random } from "../../src/search/walk/random-walk.js";
+import { walkFrom } from "../../src/search/walk/take-steps.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 
@@ -13,24 +15,21 @@ const MAX_BRANCHES = 3000;
 export async function exampleWalk(spec: SpecInput): Promise<Walk | undefined> {
   const stepper = await stepperOf(spec);
   const starts = stepper.initialStates(RUNS);
-  const random = new Random(1);
+  const policy = uniform(new Random(1));
   let branches = 0;
-  const walkFrom = (start: StepperState): Walk => {
-    const steps: StepperStep[] = [];
+  const runFrom = (start: StepperState): Walk => {
     const seen = new Set<string>();
-    for (let state: StepperState | undefined = start; state && steps.length < MAX_STEPS && branches < MAX_BRANCHES; ) {
+    const stepsAfter = ({ state }: Pick<StepperStep, "state">): StepperStep[] => {
+      if (state === undefined || branches >= MAX_BRANCHES) return [];
       seen.add(JSON.stringify(state.values));
-      const all: readonly StepperStep[] = stepper.steps(state);
+      const all = stepper.steps(state);
       branches += all.length;
-      const open = all.filter((each) => each.state && !each.breaks[0] && !seen.has(JSON.stringify(each.state.values)));
-      const step = open.length === 0 ? undefined : open[random.below(open.length)];
-      if (step !== undefined) steps.push(step);
-      state = step?.state;
-    }
-    return { start, steps };
+      return all.filter((each) => each.state && !each.breaks[0] && !seen.has(JSON.stringify(each.state.values)));
+    };
+    return { start, steps: [...walkFrom({ state: start }, stepsAfter, policy, MAX_STEPS)] };
   };
   const walks = Array.from({ length: RUNS }, (_, run) => starts[run % starts.length]).flatMap((start) =>
-    start === undefined ? [] : walkFrom(start),
+    start === undefined ? [] : runFrom(start),
   );
   return walks.filter(({ steps }) => steps.length > 0).sort((one, other) => varietyOf(other) - varietyOf(one))[0];
 }

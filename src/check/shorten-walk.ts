@@ -1,33 +1,34 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
-import { ALL_ACTIONS, type Draw, withDraw } from "../engine/draws.js";
+import { ALL_ACTIONS, type Draw, PLAIN_DRAW, withDraw } from "../engine/draws.js";
 import type { Engine } from "../engine/engine.js";
+import type { TraceStep } from "../engine/result.js";
 import type { Signal, TimeSliced } from "../engine/time-slices.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
-import { InterpretedWalker, type WalkState } from "../search/walk/interpreted-walker.js";
+import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { expandUntilCertain } from "../search/walk/random-walk.js";
-
-/*
- * Shortens a failing walk by delta debugging (Zeller and Hildebrandt, 2002). A trial leaves some steps out, and takes
- * the others where they are enabled. It counts only if the walker finds the same violations.
- */
+import { type Trial, trialsOf } from "../search/walk/shorten.js";
 
 /** The work is counted in branches, so that a seed always gives the same trace. The clock is for very costly steps. */
 const MAX_BRANCHES = 100_000;
 const MAX_MS = 10_000;
 const MAX_STEPS = 10_000;
+const LOOKUPS_PER_BRANCH = 16;
+const MAX_OTHER_CHOICES = 4;
 
-/** A step, in terms that also apply to other states. */
-interface Move {
+/** A step to `next`, in terms that also apply to other states. */
+interface Move<S> {
+  readonly step: TraceStep;
   /** The action or process with its arguments. */
-  readonly call: string;
+  readonly actor: string;
   readonly choices: string;
+  /** Its position among the moves of its state that have the same actor and choices. */
+  readonly rank: number;
   /** It tries the same values of a wide set in any state. */
   readonly draw: Draw;
+  /** Undefined after an error. */
+  readonly next: S | undefined;
 }
-
-/** A move, and its position among those of its state that have the same call and choices. */
-type RankedMove = Move & { readonly rank: number };
 
 /** Returns a walker at the end of a walk that has the same violations, and is no longer. */
 export function* shortenWalk<S>(
@@ -37,128 +38,185 @@ export function* shortenWalk<S>(
 ): TimeSliced<InterpretedWalker<S>> {
   if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
   const trials = new Trials(engine, walker, signal);
-  yield* trials.removeLoops();
-  for (let before = Infinity; trials.moves.length < before; ) {
-    before = trials.moves.length;
-    for (const call of new Set(trials.moves.map((move) => move.call)))
-      if (trials.hasBudget) yield* trials.attempt(trials.moves.filter((move) => move.call !== call));
-    for (let size = trials.moves.length >> 1; size > 0; size >>= 1)
-      for (let at = 0; at < trials.moves.length && trials.hasBudget; )
-        if (!(yield* trials.attempt([...trials.moves.slice(0, at), ...trials.moves.slice(at + size)]))) at += size;
+  if (!(yield* trials.removeLoops())) return walker;
+  for (const trial of trials.list()) {
+    if (!trials.hasBudget) break;
+    yield* trials.attempt(trial);
+    yield undefined;
   }
-  return trials.best;
+  return trials.moves.length < walker.path.length - 1 ? yield* trials.replay() : walker;
 }
 
 class Trials<S> {
-  best: InterpretedWalker<S>;
-  /** The steps of `best`. */
-  moves: readonly RankedMove[] = [];
+  moves: readonly Move<S>[] = [];
   readonly #engine: Engine<S>;
-  readonly #first: WalkState<S>;
+  readonly #found: InterpretedWalker<S>;
   readonly #states: VisitedSet<S>;
-  readonly #enabled = new Map<string, readonly Move[]>();
+  readonly #enabled = new Map<string, readonly Move<S>[]>();
   readonly #deadline = performance.now() + MAX_MS;
   readonly #signal: Signal | undefined;
   #branches = 0;
+  /** The draw in the last state, on which an error may depend. */
+  #lastDraw: Draw;
 
   constructor(engine: Engine<S>, walker: InterpretedWalker<S>, signal: Signal | undefined) {
     this.#signal = signal;
-    this.best = walker;
+    this.#found = walker;
+    this.#lastDraw = walker.draws.last;
     this.#engine = engine;
-    this.#first = present(walker.path[0]);
-    this.#states = new VisitedSet({
-      hash: (state) => engine.system.hash(state),
-      // States with the same `VIEW` count as equal, but may have other branches.
-      equals: (one, other) => JSON.stringify(engine.values(one)) === JSON.stringify(engine.values(other)),
-    });
+    // For `engine.system`, states with the same `VIEW` are equal, but they may have other branches.
+    this.#states = new VisitedSet(engine.calls());
   }
 
   get hasBudget(): boolean {
     return this.#branches < MAX_BRANCHES && performance.now() < this.#deadline && !this.#signal?.aborted;
   }
 
-  *removeLoops(): TimeSliced<void> {
-    const { path } = this.best;
+  /** Returns false if the budget does not suffice. */
+  *removeLoops(): TimeSliced<boolean> {
+    const { path } = this.#found;
     const numbers = path.slice(0, -1).map(({ state }) => this.#numberOf(state));
     const lastVisits = new Map(numbers.map((number, at) => [number, at]));
-    const moves: RankedMove[] = [];
-    for (let at = 0; at < numbers.length && this.hasBudget; at++) {
+    const moves: Move<S>[] = [];
+    for (let at = 0; at < numbers.length; at++) {
+      if (!this.hasBudget) return false;
       at = present(lastVisits.get(present(numbers[at])));
       const { branch, draw } = present(path[at + 1]);
-      moves.push(ranked(this.#movesIn(present(path[at]).state, draw), branch));
+      moves.push(present(this.#movesIn(present(path[at]).state, draw)[branch]));
       yield undefined;
     }
     this.moves = moves;
-    if (moves.length < numbers.length) yield* this.attempt(moves);
-  }
-
-  /** Keeps the walk with these steps if it fails in the same way. */
-  *attempt(moves: readonly RankedMove[]): TimeSliced<boolean> {
-    const walker = new InterpretedWalker(this.#engine.system, MAX_STEPS);
-    const taken: RankedMove[] = [];
-    let isOpen = this.hasBudget && walker.enter(this.#first);
-    let expanded: Draw | undefined;
-    for (const move of moves) {
-      if (!isOpen || !this.hasBudget || walker.violations.length > 0) break;
-      if (expanded !== move.draw) this.#expand(walker, move.draw);
-      expanded = move.draw;
-      if (walker.violations.length > 0) break;
-      const enabled = this.#movesIn(walker.state, move.draw);
-      const branch = closestTo(move, enabled);
-      if (branch === undefined) continue;
-      taken.push(ranked(enabled, branch));
-      isOpen = walker.check(branch);
-      walker.move(branch);
-      expanded = undefined;
-      yield undefined;
-    }
-    if (isOpen && walker.violations.length === 0) this.#checkEnd(walker);
-    if (walker.violations.join() !== this.best.violations.join()) return false;
-    [this.best, this.moves] = [walker, taken];
     return true;
   }
 
-  #expand(walker: InterpretedWalker<S>, draw: Draw): void {
-    walker.draws.set(draw);
-    this.#branches += walker.expand() + 1;
+  /** Repeats the cheap trials while they succeed, and then tries the others. */
+  *list(): Generator<Trial<Move<S>>> {
+    for (let before = Infinity; this.moves.length < before; ) {
+      before = this.moves.length;
+      yield* trialsOf(this, false);
+      if (this.moves.length < before) continue;
+      yield* trialsOf(this);
+      for (let at = 0; at < this.moves.length; at++) yield* this.#finerTrials(at);
+    }
   }
 
-  /** Looks for the deadlock, or the error in a step, with which the best walk ends. */
+  /** Leaves out the moves of a process until it is back at its label. Or lets it make another choice. */
+  #finerTrials(kept: number): Trial<Move<S>>[] {
+    const move = present(this.moves[kept]);
+    const rest = this.moves.slice(kept + 1);
+    const end = rest.findIndex(({ actor, step }) => actor === move.actor && labelOf(step) === labelOf(move.step));
+    const withoutRound = end < 0 ? [] : [rest.filter(({ actor }, at) => at >= end || actor !== move.actor)];
+    const others = this.#movesLike(move, this.#stateAfter(kept)).filter(
+      ({ choices, rank }) => choices !== move.choices || rank !== move.rank,
+    );
+    const changed = others.slice(0, MAX_OTHER_CHOICES).map((other) => [other, ...rest]);
+    return [...withoutRound, ...changed].map((moves) => ({ kept, rest: moves }));
+  }
+
+  *attempt({ kept, rest }: Trial<Move<S>>): TimeSliced<void> {
+    if (kept >= this.moves.length) return;
+    const walker = new InterpretedWalker(this.#engine.system);
+    const taken = this.moves.slice(0, kept);
+    let isOpen = walker.enter({ state: this.#stateAfter(kept), branch: 0, draw: PLAIN_DRAW });
+    let expanded: Draw | undefined;
+    for (const wanted of rest) {
+      if (!isOpen || !this.hasBudget || walker.violations.length > 0) break;
+      if (expanded !== wanted.draw) this.#checkSteps(walker, wanted.draw);
+      expanded = wanted.draw;
+      if (walker.violations.length > 0) break;
+      const move = closestTo(wanted, this.#movesLike(wanted, walker.state));
+      if (move?.next === undefined) continue;
+      taken.push(move);
+      this.#branches += 1;
+      isOpen = walker.enter({ state: move.next, branch: 0, draw: move.draw });
+      expanded = undefined;
+      yield undefined;
+    }
+    if (taken.length >= this.moves.length || !this.#failsAlike(walker, isOpen)) return;
+    this.moves = taken;
+    this.#lastDraw = walker.draws.last;
+  }
+
+  /** Makes all moves from the initial state, and finds their numbers among the branches, which a trial leaves at 0. */
+  *replay(): TimeSliced<InterpretedWalker<S>> {
+    const walker = new InterpretedWalker(this.#engine.system, MAX_STEPS);
+    let isOpen = walker.enter(present(this.#found.path[0]));
+    for (const wanted of this.moves) {
+      this.#checkSteps(walker, wanted.draw);
+      const enabled = this.#movesIn(walker.state, wanted.draw);
+      const move = closestTo(wanted, enabled);
+      if (!isOpen || walker.violations.length > 0 || move?.next === undefined) return this.#found;
+      isOpen = walker.enter({ state: move.next, branch: enabled.indexOf(move), draw: move.draw });
+      yield undefined;
+    }
+    return this.#failsAlike(walker, isOpen) ? walker : this.#found;
+  }
+
+  #failsAlike(walker: InterpretedWalker<S>, isOpen: boolean): boolean {
+    if (isOpen && walker.violations.length === 0) this.#checkEnd(walker);
+    return walker.violations.join() === this.#found.violations.join();
+  }
+
+  /** Expands the state if the walk ends with an error in a step. Its report also needs the draw of that expansion. */
+  #checkSteps(walker: InterpretedWalker<S>, draw: Draw): void {
+    if (this.#found.verdicts.faults.every(({ during }) => !("branch" in during))) return;
+    walker.draws.set(draw);
+    this.#branches += walker.expand();
+  }
+
+  /** Looks for the deadlock, or the error in a step, with which the walk ends. */
   #checkEnd(walker: InterpretedWalker<S>): void {
-    const { verdicts, draws } = this.best;
+    const { verdicts } = this.#found;
     if (verdicts.deadlock === undefined && verdicts.faults.every(({ during }) => during.kind !== "end")) {
-      this.#expand(walker, draws.last);
+      this.#checkSteps(walker, this.#lastDraw);
       return;
     }
-    walker.draws.set({ ...draws.last, round: 0, action: ALL_ACTIONS });
+    walker.draws.set({ ...this.#lastDraw, round: 0, action: ALL_ACTIONS });
     const branches = expandUntilCertain(walker);
     this.#branches += branches + 1;
     if ((branches === 0 || walker.hasCrashes) && walker.violations.length === 0) walker.checkDeadlock();
+  }
+
+  #stateAfter(count: number): S {
+    return this.moves[count - 1]?.next ?? present(this.#found.path[0]).state;
   }
 
   #numberOf(state: S): number {
     return this.#states.add(state, NOWHERE, 0);
   }
 
-  #movesIn(state: S, draw: Draw): readonly Move[] {
-    return cached(this.#enabled, `${this.#numberOf(state)} ${draw.position}`, () =>
-      withDraw(this.#engine.system, draw, () => this.#engine.branches(state, true)).map(({ step }) => ({
-        draw,
-        call: JSON.stringify([step.process?.name ?? step.name, step.arguments]),
-        choices: JSON.stringify([step.name, step.to, step.bindings, step.messages]),
-      })),
-    );
+  /** Lists the moves of one actor. Only that actor runs, unless a draw may leave out its arguments. */
+  #movesLike(like: Move<S>, state: S): readonly Move<S>[] {
+    const only = this.#engine.code !== undefined && like.draw === PLAIN_DRAW ? like : undefined;
+    const moves = cached(this.#enabled, `${this.#numberOf(state)} ${like.draw.position} ${only?.actor}`, () => {
+      const listed = this.#movesIn(state, like.draw, only);
+      this.#branches += Math.max(1, listed.length);
+      return listed;
+    });
+    this.#branches += 1 / LOOKUPS_PER_BRANCH;
+    return moves.filter(({ actor }) => actor === like.actor);
+  }
+
+  #movesIn(state: S, draw: Draw, only?: Move<S>): readonly Move<S>[] {
+    const engine = this.#engine;
+    const describe = () => (only && engine.code?.branches(state, only.step)) ?? engine.branches(state, true);
+    const counts = new Map<string, number>();
+    return withDraw(engine.system, draw, describe).map(({ step, next }) => {
+      const actor = JSON.stringify([step.process?.name ?? step.name, step.arguments]);
+      const choices = JSON.stringify([step.name, step.to, step.bindings, step.messages]);
+      const rank = counts.get(actor + choices) ?? 0;
+      counts.set(actor + choices, rank + 1);
+      return { step, actor, choices, rank, draw, next };
+    });
   }
 }
 
-function ranked(enabled: readonly Move[], branch: number): RankedMove {
-  const move = present(enabled[branch]);
-  const same = enabled.slice(0, branch).filter(({ call, choices }) => call === move.call && choices === move.choices);
-  return { ...move, rank: same.length };
+function labelOf({ name, from }: TraceStep): string {
+  return from ?? name;
 }
 
-function closestTo({ call, choices, rank }: RankedMove, enabled: readonly Move[]): number | undefined {
-  const ofCall = [...enabled.keys()].filter((branch) => enabled[branch]?.call === call);
-  const same = ofCall.filter((branch) => enabled[branch]?.choices === choices);
-  return same[rank] ?? same.at(-1) ?? ofCall[0];
+function closestTo<S>({ actor, choices, rank }: Move<S>, enabled: readonly Move<S>[]): Move<S> | undefined {
+  const own = enabled.filter((move) => move.actor === actor);
+  const same = own.filter((move) => move.choices === choices);
+  return same[rank] ?? same.at(-1) ?? own[0];
 }

@@ -2,7 +2,9 @@ import { initialStates } from "../check/point-of-no-return.js";
 import type { Outline } from "../engine/outline.js";
 import type { TransitionSystem } from "../engine/transition-system.js";
 import { isInConstraints } from "../search/traversal.js";
+import { uniform } from "../search/walk/policies.js";
 import { Random } from "../search/walk/random-walk.js";
+import { walkFrom } from "../search/walk/take-steps.js";
 import { engineOf, plainState } from "./engine-of.js";
 import type { StepperState } from "./stepper.js";
 
@@ -17,19 +19,20 @@ export function* sampleStates(model: Outline): Generator<StepperState> {
   const engine = engineOf(model);
   const starts = initialStates(engine.system, MAX_STATES);
   const random = new Random(1);
-  const pick = <Item>(items: readonly Item[]): Item | undefined => items[random.below(items.length)];
   let [states, successors, characters] = [0, 0, 0];
   const isDone = (): boolean => states >= MAX_STATES || successors >= MAX_SUCCESSORS || characters >= MAX_CHARACTERS;
+  const expand = (state: unknown): readonly unknown[] => {
+    if (state === undefined) return starts;
+    const groups = successorsOf(engine.system, state, () => ++successors < MAX_SUCCESSORS);
+    // Choosing the transition first keeps an action with many instances from taking all steps.
+    return groups.length === 0 || isDone() ? [] : (groups[random.below(groups.length)] ?? []);
+  };
   while (starts.length > 0 && !isDone()) {
-    let state = pick(starts);
-    for (let depth = 0; state !== undefined && depth < MAX_DEPTH && !isDone(); depth++) {
+    for (const state of walkFrom(undefined, expand, uniform(random), MAX_DEPTH)) {
       const plain = plainState(engine, state);
       yield plain;
       states += 1;
       characters += JSON.stringify(plain).length;
-      const groups = successorsOf(engine.system, state, () => ++successors < MAX_SUCCESSORS);
-      // Choosing the transition first keeps an action with many instances from taking all steps.
-      state = groups.length === 0 ? undefined : pick(pick(groups) ?? []);
     }
   }
 }

@@ -36,6 +36,32 @@ test.each([
   expect(traces.map((trace) => trace?.split(" ").sort().join(" "))).toEqual(["Hum Warm Warm Warm Warm"]);
 });
 
+test("a process makes another choice if that saves steps", async () => {
+  const { model } = compile(`spec Detour
+    var left: int = 0
+    var isHome: bool = false
+    process P {
+      plan: pick distance in 0..4 { left := distance }
+      go: while left > 0 { left := left - 1 }
+      arrive: isHome := true
+    }
+    invariant Away: not isHome`);
+  const { shortened } = await simulate(present(model), { runs: 1, seed: 2 });
+  expect(shortened?.claims[0]?.trace?.states.flatMap(({ step }) => step?.from ?? [])).toEqual(["plan", "go", "arrive"]);
+});
+
+test("an error in a step invariant keeps the value that was drawn", async () => {
+  const { model } = compile(`spec Wide
+    var x: int = 0
+    var noise: int = 0
+    action Hum(i in 1..20) { noise := noise + i }
+    action Draw { pick v in 1..100000 { x := v } }
+    step invariant Divides: x' < 500 or 1 div (x' - x') == 0`);
+  const { faults, shortened } = await simulate(present(model), { runs: 1, steps: 1000 });
+  const drawn = faults[0]?.trace.states.at(-1)?.values[0];
+  expect(shortened?.faults[0]?.trace.states.map(({ values }) => values[0])).toEqual([0, drawn]);
+});
+
 test("a trace of TLA+ is shortened too", async () => {
   const text = String.raw`---- MODULE Oven ----
 EXTENDS Naturals

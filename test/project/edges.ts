@@ -231,6 +231,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "tla/engine",
       "tla/temporal",
     ],
+    files: ["src/search/walk/policies.js", "src/search/walk/take-steps.js"],
   },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
   tla: {

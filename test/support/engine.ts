@@ -180,9 +180,15 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
         system.successors(node, { step: (next) => add(next), fault: (fault) => add(undefined, fault) });
         return all;
       },
-      calls: () => {
-        throw new Error("a drawn graph has no calls");
-      },
+      calls: () => ({
+        signatures: [],
+        definitions: [],
+        branches: () => [],
+        waits: () => [],
+        value: (state) => state,
+        hash: (state) => system.hash(state),
+        equals: (one, other) => one === other,
+      }),
       query: () => ({ diagnostics: [] }),
       whyNoInitialState: () => [],
       temporal: () => drawnBehaviours(system, model, nodes),

@@ -1,6 +1,8 @@
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { lockstep, type Policy, staying } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
+import { takeSteps } from "../../search/walk/take-steps.js";
 import { walkCode } from "../../search/walk/walk-code.js";
 import { compileModel } from "../../typed/compiler/compile.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
@@ -28,12 +30,6 @@ const MAX_ITERATIONS = { sample: 1e8, walk: 2e9 };
 /** The part of the branches that a walk prefers for a while, so that some processes get ahead of the others. */
 const WINDOW = 1 / 8;
 
-/** Returns one of `count` branches, after `taken` earlier choices. */
-type Policy = (count: number, taken: number) => number;
-
-/** Chance hardly ever lets all of many processes take the same step. */
-const IN_LOCKSTEP: readonly Policy[] = [() => 0, (count) => count - 1, (count, taken) => taken % count];
-
 /** Returns the keys of which an explorer chooses only a few. A violation may need a step of each such process. */
 export function membersOf(model: Model): number[] {
   const members = keyRangesOf(model.variables, true).flatMap((type) =>
@@ -56,7 +52,9 @@ export function* walkCompiled(explorer: Explorer, sample?: number): Generator<vo
   const cost = probe(runner, goals.open, LONGEST_WALK, explorer.deadline.renewed(PROBE_SECONDS));
   if (initial.isTooLarge || cost === undefined) return;
   const random = new Random(3);
-  const planned = [...IN_LOCKSTEP];
+  const planned = lockstep();
+  // The place that chooses the initial state must not also choose the first process.
+  const randomPolicy = (): Policy => staying(random, 4 ** random.below(3), WINDOW, 1);
   for (let count = 1; ; ) {
     const { open } = goals;
     const walker = walkerOf(model, open);
@@ -66,7 +64,7 @@ export function* walkCompiled(explorer: Explorer, sample?: number): Generator<vo
       const policy = planned.shift();
       const length = policy ? LONGEST_WALK / 2 : Math.min(SHORTEST_WALK * (count & -count), LONGEST_WALK);
       const limit = MAX_ITERATIONS[sample === undefined ? "walk" : "sample"];
-      const { branches, iterations } = walk(walker, length, limit, policy ?? randomPolicy(random), cost);
+      const { branches, iterations } = walk(walker, length, limit, policy ?? randomPolicy(), cost);
       if (sample !== undefined || iterations > limit) spend("compiledIteration", iterations);
       if (policy === undefined) count += 1;
       if (walker.violations.length > 0) replay(branches, statesOf(initial), explorer);
@@ -86,33 +84,26 @@ function walkerOf(model: Model, claims: readonly number[]): CompiledWalker | und
   }
 }
 
-function randomPolicy(random: Random): Policy {
-  const fraction = (): number => random.below(2 ** 30) / 2 ** 30;
-  const patience = 4 ** random.below(3);
-  let place = fraction();
-  return (count, taken) => {
-    if (taken === 1 || random.below(patience) === 0) place = fraction();
-    return Math.floor(((place + WINDOW * fraction()) % 1) * count);
-  };
-}
-
 /** Returns the branches taken, up to the first violation. The first one chooses the initial state. */
 function walk(walker: CompiledWalker, length: number, maxIterations: number, choose: Policy, { nodes }: StateCost) {
   const branches: number[] = [];
   let iterations = 0;
+  const expand = (): number => {
+    if (iterations > maxIterations || walker.violations.length > 0) return 0;
+    spend("compiledNode", nodes);
+    const count = walker.expand();
+    spend("compiledStep", 1 + count / 8);
+    return walker.violations.length > 0 ? 0 : count;
+  };
+  const move = (branch: number): void => {
+    walker.check(branch);
+    walker.move(branch);
+    branches.push(branch);
+    iterations += walker.takeIterations();
+  };
   walker.restart();
   try {
-    while (branches.length < length && iterations <= maxIterations && walker.violations.length === 0) {
-      spend("compiledNode", nodes);
-      const count = walker.expand();
-      spend("compiledStep", 1 + count / 8);
-      if (count === 0 || walker.violations.length > 0) break;
-      const branch = choose(count, branches.length);
-      walker.check(branch);
-      walker.move(branch);
-      branches.push(branch);
-      iterations += walker.takeIterations();
-    }
+    takeSteps({ expand, move }, choose, length);
   } catch (error) {
     spend("compilation");
     walker.recoverFrom(error);

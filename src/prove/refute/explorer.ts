@@ -1,3 +1,5 @@
+import { first } from "../../search/walk/policies.js";
+import { walkFrom } from "../../search/walk/take-steps.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import { eachNumber, thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
 import { type Actor, Runner, statesOf } from "../concrete/runner.js";
@@ -133,13 +135,10 @@ export class Explorer {
    * @param passed the numbers of `near` at which that is not done again
    */
   run(start: Visit, length: number, step: (from: Visit) => Visit | undefined, passed: Set<number>): Visit | undefined {
-    let [last, cost, unchecked] = [start, 1, 0];
-    for (let taken = 0; taken < length && !this.isStopped; taken++) {
-      const visit = step(last);
-      if (visit === undefined) {
-        if (taken > STATES_AT_THRESHOLD / 10) this.lookAround(last);
-        return undefined;
-      }
+    if (this.isStopped) return start;
+    let [last, taken, cost, unchecked] = [start, 0, 1, 0];
+    const successorsOf = (from: Visit): Visit[] => [step(from)].filter((visit) => visit !== undefined);
+    for (const visit of walkFrom(start, successorsOf, first, length)) {
       if (++unchecked >= cost) unchecked = 0;
       if (unchecked === 0) this.check(visit);
       if (taken % 16 === 0) cost = costOf(visit);
@@ -147,8 +146,11 @@ export class Explorer {
       if (cost > 1) spend("interpretedNode", (NUMBERS_OF_SMALL_STATE * Math.sqrt(cost)) / NUMBERS_PER_NODE);
       if (this.#passesThreshold(last.state, visit.state, passed)) this.lookAround(last);
       last = visit;
+      if (++taken < length && this.isStopped) return last;
     }
-    return last;
+    if (taken >= length) return last;
+    if (taken > STATES_AT_THRESHOLD / 10) this.lookAround(last);
+    return undefined;
   }
 
   #passesThreshold(before: State, state: State, passed: Set<number>): boolean {

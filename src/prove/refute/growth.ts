@@ -1,6 +1,8 @@
 import { List } from "immutable";
 import { present } from "../../base/present.js";
+import { uniform } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
+import { walkFrom } from "../../search/walk/take-steps.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import type { Model } from "../../typed/ir/ir.js";
 import { FunctionValue, Product, type Value } from "../../typed/values/value.js";
@@ -17,18 +19,18 @@ export function outgrows(room: number, model: Model): boolean {
 
 /** Returns the greatest length of a sequence on a walk that prefers long ones. It ends beyond `room`. */
 export function longestReached(room: number, model: Model, slots = [...model.variables.keys()]): number {
-  const [runner, random] = [new Runner(model, []), new Random(1)];
+  const runner = new Runner(model, []);
   const lengthIn = ({ values }: State) => Math.max(...slots.map((slot) => longestIn(present(values[slot]))));
-  let state: State | undefined;
-  let reached = 0;
-  for (let step = 0; step < MAX_STEPS && reached <= room; step++) {
+  const longestAfter = (state: State | undefined): State[] => {
     const actors = state === undefined ? [undefined] : runner.actors;
     const successors = actors.flatMap((actor) => statesOf(runner.expand(state, actor, MAX_BRANCHES)));
-    if (successors.length === 0) break;
     const longest = Math.max(...successors.map(lengthIn));
-    reached = Math.max(reached, longest);
-    const best = successors.filter((each) => lengthIn(each) === longest);
-    state = best[random.below(best.length)];
+    return successors.filter((each) => lengthIn(each) === longest);
+  };
+  let reached = 0;
+  for (const state of walkFrom(undefined, longestAfter, uniform(new Random(1)), MAX_STEPS)) {
+    reached = Math.max(reached, lengthIn(state));
+    if (reached > room) break;
   }
   return reached;
 }

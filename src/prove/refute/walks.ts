@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { race } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
 import { eachNumber } from "../concrete/large-numbers.js";
 import type { Actor } from "../concrete/runner.js";
@@ -73,12 +74,11 @@ function biasedSteps(explorer: Explorer, random: Random): Step {
     weight: present(WEIGHTS[random.below(WEIGHTS.length)]),
     /** The position of the branch that the actor always takes, if it has one. */
     habit: [undefined, undefined, 0, 0.999, fraction()][random.below(5)],
-    delay: 0,
   });
-  const biases = explorer.runner.actors.map(biasOf);
+  let biases = explorer.runner.actors.map(biasOf);
   return (from) => {
-    for (const bias of biases) bias.delay = -Math.log(fraction()) / bias.weight;
-    for (const { actor, habit } of biases.sort((a, b) => a.delay - b.delay)) {
+    biases = race(biases, ({ weight }) => -Math.log(fraction()) / weight);
+    for (const { actor, habit } of biases) {
       const visits = explorer.stepsOf(from, actor);
       if (visits.length > 0) return visits[Math.floor(visits.length * (habit ?? fraction()))];
     }

@@ -1,6 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { first, race, staying } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
+import { walkFrom } from "../../search/walk/take-steps.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Program } from "../../typed/program/program.js";
@@ -91,10 +93,10 @@ export class Sampler {
     let isComplete = true;
     for (const from of queue) {
       if (!this.#mayContinue(sampling, BREADTH_FIRST_SHARE)) return;
-      const { count, take } = this.#expand(from);
+      const { length: count, at } = this.#expand(from);
       isComplete &&= count <= MAX_QUEUED_BRANCHES;
       for (let branch = 0; branch < Math.min(count, MAX_QUEUED_BRANCHES); branch++) {
-        const next = take(branch);
+        const next = at(branch);
         if (!this.#seen.has(next.key)) queue.push(next);
         this.#visit(next, sampling);
       }
@@ -102,61 +104,47 @@ export class Sampler {
     this.#isExhausted = isComplete;
   }
 
-  /** A walk often stays at one place in the list of branches, so that one process gets far ahead of the others. */
   #walk(sampling: Sampling, random: Random): void {
     const { length } = this.#novel;
     const isFresh = length === 0 || random.below(24) === 0;
     // Recent states have had fewer walks.
-    let state = isFresh ? undefined : present(this.#novel[length - 1 - random.below(1 + random.below(length))]);
-    const patience = 3 ** random.below(3);
-    let place = random.below(2 ** 30);
-    for (let left = isFresh ? LONG_WALK : SHORT_WALK; left > 0; left--) {
-      const { count, take } = this.#expand(state);
-      if (count === 0) return;
-      if (random.below(patience) === 0) place = random.below(2 ** 30);
-      state = take(Math.floor((place / 2 ** 30) * count));
+    const start = isFresh ? undefined : present(this.#novel[length - 1 - random.below(1 + random.below(length))]);
+    const policy = staying(random, 3 ** random.below(3));
+    for (const state of walkFrom(start, this.#expand.bind(this), policy, isFresh ? LONG_WALK : SHORT_WALK))
       if (!this.#visit(state, sampling) || this.#work >= sampling.work) return;
-    }
   }
 
   /** Each walk weights the transitions anew, as in swarm testing (Groce et al., ISSTA 2012), and favours rare ones. */
   *#walkDeeply(length: number, random: Random): Generator<Reached> {
     this.#deepWalks += 1;
     const weights = new Map<number, number>();
-    const delayOf = (transition: number): number =>
+    const delayOf = ({ transition }: Reached): number =>
       ((1 + random.below(64)) * Math.sqrt(1 + (this.#taken.get(transition) ?? 0))) /
       cached(weights, transition, () => 8 ** random.below(3));
+    const successorsOf = (from: Reached | undefined): Reached[] => race(this.#movesFrom(from, random), delayOf);
     let state: Reached | undefined;
-    for (let left = length; left > 0; left--) {
-      const moves = [...this.#movesFrom(state, random)].map(([transition, next]) => ({
-        transition,
-        next,
-        delay: delayOf(transition),
-      }));
-      const [move] = moves.sort((one, other) => one.delay - other.delay);
-      if (move === undefined) break;
-      this.#taken.set(move.transition, (this.#taken.get(move.transition) ?? 0) + 1);
-      state = move.next;
+    for (state of walkFrom(undefined, successorsOf, first, length)) {
+      this.#taken.set(state.transition, (this.#taken.get(state.transition) ?? 0) + 1);
       if (random.below(STRIDE) === 0) yield state;
     }
     if (state !== undefined) yield state;
   }
 
   /** Returns a random successor for each transition that changes the state, among some of the branches. */
-  #movesFrom(state: Reached | undefined, random: Random): Map<number, Reached> {
-    const { count, take, transitionOf } = this.#expand(state);
+  #movesFrom(state: Reached | undefined, random: Random): Reached[] {
+    const { length: count, at, transitionOf } = this.#expand(state);
     const length = Math.min(count, state === undefined ? 1 : MAX_COMPARED_BRANCHES);
-    const first = random.below(count - length + 1);
-    const branches = Array.from({ length }, (_, at) => first + at);
+    const lowest = random.below(count - length + 1);
+    const branches = Array.from({ length }, (_, index) => lowest + index);
     const moves = new Map<number, Reached>();
     while (branches.length > 0) {
       const branch = present(branches.splice(random.below(branches.length), 1)[0]);
-      const next = moves.has(transitionOf(branch)) ? undefined : take(branch);
-      if (next !== undefined && next.key !== state?.key) moves.set(transitionOf(branch), next);
+      const next = moves.has(transitionOf(branch)) ? undefined : at(branch);
+      if (next !== undefined && next.key !== state?.key) moves.set(next.transition, next);
     }
     this.#work += 2 * length;
     spend("sampledTerm", 2 * length);
-    return moves;
+    return [...moves.values()];
   }
 
   #expand(state: Reached | undefined): Branches {

@@ -1,10 +1,8 @@
 import { present } from "../../base/present.js";
-import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import { type Nodes, noNodes } from "../../engine/abi/stored-layout.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
-import { ORIGIN_BYTES } from "../../engine/branch-origin.js";
-import { createMemory, Instance } from "../../search/runtime/instance.js";
-import { STORED_BRANCHES, walkCode } from "../../search/walk/walk-code.js";
+import { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { walkCode } from "../../search/walk/walk-code.js";
 import { compileModel } from "../../typed/compiler/compile.js";
 import { unpackValues } from "../../typed/compiler/layout/decode-states.js";
 import { layoutOf } from "../../typed/compiler/layout/state-layout.js";
@@ -16,16 +14,18 @@ import type { Program } from "../../typed/program/program.js";
 export interface Reached {
   /** Equal for equal states. */
   readonly key: string;
+  /** That of the step to it. */
+  readonly transition: number;
   decode(): State;
   expand(): Branches;
 }
 
 /** Valid until the next state is expanded. */
 export interface Branches {
-  readonly count: number;
+  readonly length: number;
   /** The cost of the expansion, in evaluated terms. */
   readonly work: number;
-  take(branch: number): Reached;
+  at(branch: number): Reached;
   transitionOf(branch: number): number;
 }
 
@@ -36,7 +36,7 @@ const MAX_SPREAD_WORDS = 2000;
 export function stateSpaceOf(program: Program): () => Branches {
   const initial = interpreted(new Interpreter(program, { invariants: [], reachables: [], stepInvariants: [] }));
   // Compiled code would enumerate all initial states, however many there are.
-  if (initial.count >= MAX_INTERPRETED_BRANCHES) return () => initial;
+  if (initial.length >= MAX_INTERPRETED_BRANCHES) return () => initial;
   try {
     return compiled(program);
   } catch (error) {
@@ -46,61 +46,46 @@ export function stateSpaceOf(program: Program): () => Branches {
 }
 
 function interpreted(system: Interpreter, from?: State): Branches {
-  const states: State[] = [];
-  const transitions: number[] = [];
+  const states: Reached[] = [];
   const add = (state: State, transition: number): boolean => {
-    transitions.push(transition);
-    return states.push(state) < MAX_INTERPRETED_BRANCHES;
+    states.push({
+      get key() {
+        return `${state.hash}`;
+      },
+      transition,
+      decode: () => state,
+      expand: () => interpreted(system, state),
+    });
+    return states.length < MAX_INTERPRETED_BRANCHES;
   };
   if (from === undefined) system.initial({ state: (state) => add(state, 0), fault: () => false });
   else system.successors(from, { step: add, fault: () => false });
-  const take = (branch: number): Reached => {
-    const state = present(states[branch]);
-    return { key: `${state.hash}`, decode: () => state, expand: () => interpreted(system, state) };
-  };
-  const transitionOf = (branch: number): number => present(transitions[branch]);
-  return { count: states.length, work: from === undefined ? 1 : 30 * (states.length + 1), take, transitionOf };
+  return listed(states, from === undefined ? 1 : 30 * (states.length + 1));
 }
 
 function compiled(program: Program): () => Branches {
-  const code = walkCode(compileModel(program, []), false);
-  const { plan } = code;
+  const walker = new CompiledWalker(walkCode(compileModel(program, []), false));
   const layout = layoutOf(program);
-  const instance = new Instance(code.code, createMemory(code), { fault: () => 0, verdict: () => {} });
-  const { views } = instance;
-  const read = (address: number, count: number) => new Uint32Array(views.words.buffer, address, count).slice();
-  const nodes: Nodes = { ...noNodes, words: (node) => read(4 * node + NODE_HEADER, views.get(4 * node + WORD_COUNT)) };
-  const storeSuccessors = (from: Uint32Array | undefined, first: number): number => {
-    instance.rehash();
-    views.put(plan.branches, 0);
-    views.put(plan.firstStored, first);
-    if (from !== undefined) views.words.set(from, plan.current / 4);
-    instance.call(from === undefined ? "initial" : "expand", plan.current);
-    return views.get(plan.branches);
+  const nodes: Nodes = { ...noNodes, words: (node) => walker.wordsOfNode(node) };
+  const transitionOf = (branch: number): number => walker.originOf(branch).transition;
+  const at = (branch: number): Reached => {
+    const words = walker.wordsOf(branch);
+    const decode = (): State => new State(unpackValues(words, layout, walker.code.layout, program, nodes));
+    return { key: keyOf(words), transition: transitionOf(branch), decode, expand: () => expand(words) };
   };
   const expand = (from?: Uint32Array): Branches => {
-    let first = 0;
-    const count = storeSuccessors(from, first);
-    const placeOf = (branch: number): number => {
-      if (branch < first || branch >= first + STORED_BRANCHES) {
-        first = branch;
-        storeSuccessors(from, first);
-      }
-      return branch - first;
-    };
-    const transitionOf = (branch: number): number => views.get(plan.origins + ORIGIN_BYTES * placeOf(branch));
-    const take = (branch: number): Reached => {
-      const words = read(plan.successors + placeOf(branch) * plan.state, plan.state / 4);
-      const decode = (): State => new State(unpackValues(words, layout, code.layout, program, nodes));
-      return { key: keyOf(words), decode, expand: () => expand(words) };
-    };
-    return { count, work: 8 + count / 32, take, transitionOf };
+    const length = walker.expandAt(from);
+    return { length, work: 8 + length / 32, at, transitionOf };
   };
   // Finding the initial states can be costly: few of all families of sets satisfy an `assume`.
-  const { count, work, take, transitionOf } = expand();
-  const initial = Array.from({ length: count }, (_, branch) => [take(branch), transitionOf(branch)] as const);
-  const at = (branch: number) => present(initial[branch]);
-  return () => ({ count, work, take: (branch) => at(branch)[0], transitionOf: (branch) => at(branch)[1] });
+  const { length, work } = expand();
+  const initial = Array.from({ length }, (_, branch) => at(branch));
+  return () => listed(initial, work);
+}
+
+function listed(states: readonly Reached[], work: number): Branches {
+  const at = (branch: number): Reached => present(states[branch]);
+  return { length: states.length, work, at, transitionOf: (branch) => at(branch).transition };
 }
 
 /** Two characters for each word. Printing the numbers would take longer than the step. */

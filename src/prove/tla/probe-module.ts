@@ -1,15 +1,13 @@
-import { present } from "../../base/present.js";
 import { bytesIn, createStore, endOf } from "../../engine/abi/node-store.js";
 import { isExhaustion } from "../../engine/time-slices.js";
 import { resultOrFault } from "../../engine/transition-system.js";
-import { Random } from "../../search/walk/random-walk.js";
 import type { Spec } from "../../tla/core.js";
 import { Machine } from "../../tla/engine/machine.js";
 import { haveSameValues, load } from "../../tla/engine/state.js";
 import { enumerators } from "../../tla/evaluate/walks/enumerators.js";
 import { forEach, Heap } from "../../tla/values/index.js";
 import type { Deadline } from "../deadline.js";
-import { DEPTH_FACTOR, MIN_DEPTH, type StateCost } from "../refute/probe.js";
+import { meanCost, type StateCost } from "../refute/probe.js";
 import { spend } from "../work.js";
 
 const MAX_BYTES = 2 ** 24;
@@ -30,7 +28,7 @@ export function probeModule(
 ): StateCost | undefined {
   const store = createStore(MAX_BYTES);
   const heap = Heap.attach(store, { isAlone: () => true, noRoom: () => new TooCostly() }, spec.order);
-  let [depth, steps, iterations, limit] = [0, 0, 0, MAX_ITERATIONS];
+  let [steps, iterations, limit] = [0, 0, MAX_ITERATIONS];
   enumerators.set(heap, {
     each: (set, _, visit) =>
       forEach(heap, set, (element) => {
@@ -42,25 +40,21 @@ export function probeModule(
   try {
     const machine = new Machine(spec, heap);
     const claims = machine.claims.flatMap(({ name }, at) => (names.includes(name) ? machine.claim(at) : []));
-    const random = new Random(1);
-    let states: Int32Array[] = [];
-    machine.initial({ state: () => states.push(machine.now.slice()) < FEW_INITIAL, fault: () => false });
-    const start = iterations + endOf(store);
-    for (; states.length > 0 && DEPTH_FACTOR * depth < maxDepth && (depth === 0 || !deadline.isOver); depth++) {
-      const state = { values: present(states[random.below(states.length)]), level: 1 };
+    const initial: Int32Array[] = [];
+    machine.initial({ state: () => initial.push(machine.now.slice()) < FEW_INITIAL, fault: () => false });
+    const expand = (values: Int32Array): Int32Array[] => {
+      const state = { values, level: 1 };
+      const states: Int32Array[] = [];
       limit = iterations + MAX_ITERATIONS;
-      states = [];
       load(machine, state, state);
       for (const claim of claims) resultOrFault(claim);
       machine.successors({ state: () => states.push(machine.next.slice()) > 0, fault: () => true });
       spend("interpretedBranch", states.length);
       steps += states.length;
-      states = states.filter((values) => !haveSameValues(values, state.values));
-      if (bytesIn(store) > MAX_BYTES / 2) break;
-    }
-    const nodes = NODES.step * steps + NODES.iteration * (iterations + endOf(store) - start);
-    const walked = Math.max(1, depth);
-    return { steps: 1 + steps / walked, nodes: nodes / walked, maxDepth: Math.max(MIN_DEPTH, DEPTH_FACTOR * depth) };
+      return bytesIn(store) > MAX_BYTES / 2 ? [] : states.filter((next) => !haveSameValues(next, values));
+    };
+    const spent = () => ({ steps, nodes: NODES.step * steps + NODES.iteration * (iterations + endOf(store)) });
+    return meanCost(initial, expand, spent, maxDepth, deadline);
   } catch (error) {
     if (error instanceof TooCostly || isExhaustion(error)) return undefined;
     throw error;

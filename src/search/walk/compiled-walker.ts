@@ -1,5 +1,6 @@
 import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
+import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator } from "../../engine/abi/hosted.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { type BranchOrigin, ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
@@ -59,6 +60,27 @@ export class CompiledWalker implements Walker {
   expand(): number {
     if (this.code.hasHeap || this.code.hosted !== undefined) this.#maintainHeap();
     return this.#expandFrom(0);
+  }
+
+  /** Expands a result of `wordsOf`, or lists the initial states. Unlike `expand`, it keeps all such results valid. */
+  expandAt(words: Uint32Array | undefined): number {
+    const { instance } = this.#loaded;
+    instance.rehash();
+    this.#hasState = words !== undefined;
+    if (words !== undefined) instance.views.words.set(words, this.code.plan.current / 4);
+    return this.#expandFrom(0);
+  }
+
+  /** Returns a copy of a packed successor. */
+  wordsOf(branch: number): Uint32Array {
+    const address = this.#addressOf(branch);
+    return new Uint32Array(this.#loaded.instance.views.words.buffer, address, this.code.plan.state / 4).slice();
+  }
+
+  /** Returns a copy of an interned value. */
+  wordsOfNode(node: number): Uint32Array {
+    const { views } = this.#loaded.instance;
+    return new Uint32Array(views.words.buffer, 4 * node + NODE_HEADER, views.get(4 * node + WORD_COUNT)).slice();
   }
 
   originOf(branch: number): BranchOrigin {

@@ -93,10 +93,10 @@ export class InterpretedWalker<S> implements Walker {
     if (this.#path.push(next) > 2 * this.#keptStates) this.#path.splice(0, this.#keptStates);
   }
 
-  /** Checks a known initial state, and moves to it. */
-  enter(first: WalkState<S>): boolean {
-    const isInside = this.#check(first);
-    this.#path.push(first);
+  /** Checks a known first state or successor, and moves to it. */
+  enter(next: WalkState<S>): boolean {
+    const isInside = this.#check(next);
+    this.#path.push(next);
     return isInside;
   }
 

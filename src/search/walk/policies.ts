@@ -9,11 +9,44 @@ export interface Branches {
   originOf(branch: number): Readonly<BranchOrigin>;
 }
 
-/** Chooses one of `count` branches. A policy serves one walk. */
-export type Policy = (count: number, branches: Branches) => number;
+/** Chooses one of `count` branches. A policy serves one walk. `B` is what it reads about the branches. */
+export type Policy<B = unknown> = (count: number, branches: B) => number;
 
 export function uniform(random: Random): Policy {
   return (count) => random.below(count);
+}
+
+/** For branches in the order of preference, such as that of `race`. */
+export const first: Policy = () => 0;
+
+/** Orders items by random delays. If a walk divides them by weights of its own, that is swarm testing too. */
+export function race<Item>(items: readonly Item[], delayOf: (item: Item) => number): Item[] {
+  const delayed = items.map((item) => ({ item, delay: delayOf(item) }));
+  return delayed.sort((one, other) => one.delay - other.delay).map(({ item }) => item);
+}
+
+/** Policies for three walks. Chance hardly ever lets all of many processes take the same step. */
+export function lockstep(): Policy[] {
+  let taken = 0;
+  return [first, (count) => count - 1, (count) => taken++ % count];
+}
+
+/**
+ * Stays at one place in the list of branches, so that some processes get far ahead of the others.
+ *
+ * @param patience the mean number of choices at one place
+ * @param window the share of the branches that a place covers
+ * @param firstStay the number of choices after which it leaves its place for certain
+ */
+export function staying(random: Random, patience: number, window = 0, firstStay = Infinity): Policy {
+  const fraction = (): number => random.below(2 ** 30) / 2 ** 30;
+  let place = fraction();
+  let taken = 0;
+  return (count) => {
+    if (taken++ === firstStay || random.below(patience) === 0) place = fraction();
+    const offset = window > 0 ? window * fraction() : 0;
+    return Math.floor(((place + offset) % 1) * count);
+  };
 }
 
 const SLOW_SHARE = 1 / 4;
@@ -26,13 +59,13 @@ const STEPS_PER_PHASE = 24;
 const sums = new Float64Array(STORED_BRANCHES);
 
 /**
- * Slows some steps, some actors, and some actors at one step (Groce and others, "Swarm testing", ISSTA 2012). So buffers
- * fill, and a process sleeps through the work of others. Half of the walks change their weights now and then, which
- * wakes such a process. A state with very many branches has a uniform choice.
+ * Slows some steps, some actors, and some actors at one step (Groce and others, "Swarm testing", ISSTA 2012). So
+ * buffers fill, and a process sleeps through the work of others. Half of the walks change their weights now and then,
+ * which wakes such a process. A state with very many branches has a uniform choice.
  *
  * @param firstKey determines the weights
  */
-export function weighted(random: Random, firstKey: number): Policy {
+export function weighted(random: Random, firstKey: number): Policy<Branches> {
   const hasPhases = (firstKey & 1) === 1;
   let key = firstKey;
   let steps = 0;
@@ -62,6 +95,6 @@ function factorOf(key: number, part: number): number {
 }
 
 /** No policy is best for every bug, so half of the keys give a uniform walk. */
-export function mixed(random: Random, key: number): Policy {
+export function mixed(random: Random, key: number): Policy<Branches> {
   return key < 0 ? uniform(random) : weighted(random, key);
 }

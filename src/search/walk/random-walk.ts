@@ -1,5 +1,7 @@
+import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws, keyAt, MAX_LISTED } from "../../engine/draws.js";
 import { type Branches, mixed, type Policy, uniform } from "./policies.js";
+import { type Cursor, takeSteps } from "./take-steps.js";
 
 /** The reasons why a random walk ends. If no step is enabled, that is `done` or `deadlock`. */
 export const endings = ["length", "deadlock", "done", "constraint", "violation"] as const;
@@ -62,7 +64,7 @@ export function expandUntilCertain(walker: Walker): number {
  * ends with a step that violates a step invariant. It also ends at a state that violates an invariant, has a branch
  * that ends in an error, is outside a constraint, or has no enabled step. Claims are checked before constraints.
  */
-export class Walk {
+export class Walk implements Cursor, Branches {
   readonly walker: Walker;
   /** The position of its first random number in the sequence of the seed. */
   readonly start: number;
@@ -76,9 +78,12 @@ export class Walk {
   readonly #length: number;
   readonly #maxWork: number;
   readonly #seed: number;
-  readonly #random: Random;
-  readonly #policy: Policy;
+  readonly #uniform: Policy;
+  readonly #policy: Policy<Branches>;
   readonly #picksActionFirst: boolean;
+  /** With `picksActionFirst`, the branches to choose from. They are checked already. */
+  #checked: number[] | undefined;
+  #tries = 0;
 
   constructor(walker: Walker, settings: WalkSettings, start: number) {
     const { seed, length, maxWalkWork = Infinity, isMixed, picksActionFirst = false } = settings;
@@ -86,8 +91,9 @@ export class Walk {
     this.start = start;
     this.#length = Math.max(0, length);
     this.#maxWork = maxWalkWork;
-    this.#random = new Random(seed, start);
-    this.#policy = isMixed ? mixed(this.#random, keyAt(seed, start)) : uniform(this.#random);
+    const random = new Random(seed, start);
+    this.#uniform = uniform(random);
+    this.#policy = isMixed && !picksActionFirst ? mixed(random, keyAt(seed, start)) : this.#uniform;
     this.rewind = walker.save?.();
     this.#picksActionFirst = picksActionFirst;
     this.#seed = seed;
@@ -97,12 +103,35 @@ export class Walk {
 
   /** Tries to draw this many numbers. Returns how many tries are left. */
   advance(draws: number): number {
-    let left = draws;
-    for (; left > 0 && this.ending === undefined; left--) this.ending = this.#step();
-    return left;
+    this.#tries = 0;
+    if (this.draws === 0) takeSteps(this, this.#uniform, Math.min(1, draws));
+    takeSteps(this, this.#policy, draws - this.#tries);
+    return draws - this.#tries;
   }
 
-  #step(): Ending | undefined {
+  expand(): number {
+    if (this.ending !== undefined) return 0;
+    this.#tries += 1;
+    const found = this.#countBranches();
+    if (typeof found === "number") return found;
+    this.ending = found;
+    return 0;
+  }
+
+  originOf(branch: number): Readonly<BranchOrigin> {
+    return this.walker.originOf(branch);
+  }
+
+  move(choice: number): void {
+    const { walker } = this;
+    const isInside = this.#checked !== undefined || walker.check(choice);
+    this.draws += 1;
+    walker.move(this.#checked?.[choice] ?? choice);
+    if (walker.violations.length > 0) this.ending = "violation";
+    else if (!isInside) this.ending = "constraint";
+  }
+
+  #countBranches(): number | Ending {
     const { walker } = this;
     const isByAction = this.#picksActionFirst && this.draws > 0;
     // TLC does not expand the last state.
@@ -118,27 +147,29 @@ export class Walk {
     const ending = this.draws > 0 && walker.hasCrashes ? walker.checkDeadlock() : "done";
     if (ending !== "done") return ending;
     if (this.draws > this.#length || (this.draws > 0 && this.work > this.#maxWork)) return "length";
-    if (isByAction) return this.#stepByAction(branches);
-    const branch = this.draws === 0 ? this.#random.below(branches) : this.#policy(branches, walker);
-    const isInside = walker.check(branch);
-    return this.#move(branch) ?? (isInside ? undefined : "constraint");
+    if (!isByAction) return branches;
+    const checked = this.#checkActions(branches);
+    if (typeof checked === "string") return checked;
+    this.#checked = checked;
+    return checked.length;
   }
 
   /**
+   * Returns a branch with a violation, or those of one action that are inside the constraints.
    * If all successors are outside the constraints, and some are from a wide set, it draws again with other seeds.
    *
    * @param first the number of successors of the first enabled action
    */
-  #stepByAction(first: number): Ending | undefined {
+  #checkActions(first: number): number[] | Ending {
     const { walker } = this;
     const inside: number[] = [];
     const { draws } = walker;
     for (let branches = first, redraws = 0; ; ) {
       for (let branch = 0; branch < branches; branch++) {
         if (walker.check(branch)) inside.push(branch);
-        if (walker.violations.length > 0) return this.#move(branch);
+        if (walker.violations.length > 0) return [branch];
       }
-      if (inside.length > 0) return this.#move(inside[this.#random.below(inside.length)] as number);
+      if (inside.length > 0) return inside;
       if (branches === 0) {
         if (!draws.hasAlternatives || ++redraws > MAX_LISTED) return "constraint";
         draws.seed = (draws.seed + 1) | 0;
@@ -148,12 +179,6 @@ export class Walk {
       branches = walker.expand();
       if (walker.violations.length > 0) return "violation";
     }
-  }
-
-  #move(branch: number): Ending | undefined {
-    this.draws += 1;
-    this.walker.move(branch);
-    return this.walker.violations.length > 0 ? "violation" : undefined;
   }
 }
 

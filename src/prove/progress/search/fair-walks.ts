@@ -2,7 +2,9 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { type Property, type TemporalSemantics, TooManyCases } from "../../../engine/temporal.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
+import { first, uniform } from "../../../search/walk/policies.js";
 import { Random } from "../../../search/walk/random-walk.js";
+import { walkFrom } from "../../../search/walk/take-steps.js";
 import type { State } from "../../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../../typed/interpreter/semantics/work.js";
 import type { Runner } from "../../concrete/runner.js";
@@ -70,19 +72,19 @@ export class FairWalks {
   }
 
   #wander(start: State, length: number, graph: PartialGraph): State {
-    let state = start;
-    for (let count = 0; count < length; count++) state = this.#choose(graph.expand(state))?.next ?? state;
-    return state;
+    const successorsOf = (state: State): State[] => graph.expand(state).map(({ next }) => next);
+    return [...walkFrom(start, successorsOf, uniform(this.#random), length)].at(-1) ?? start;
   }
 
   #circle(start: State, length: number, schedule: Scheduler, graph: PartialGraph): void {
     const visits = new Map<State, number>();
-    let state: State | undefined = start;
-    for (let time = 0; time < length && state !== undefined && visits.get(state) !== MAX_VISITS; time++) {
+    let time = 0;
+    const scheduled = (state: State): State[] => {
       spend("interpretedBranch");
       visits.set(state, (visits.get(state) ?? 0) + 1);
-      state = schedule(state, graph.expand(state), time)?.next;
-    }
+      return schedule(state, graph.expand(state), time++);
+    };
+    for (const state of walkFrom(start, scheduled, first, length)) if (visits.get(state) === MAX_VISITS) return;
   }
 
   /** Like an adversary, it avoids the steps that change one predicate of the property, such as `P(2) at cs`. */
@@ -105,12 +107,12 @@ export class FairWalks {
       const possible = steps.filter(isTaken).sort((one, other) => habitOf(one).due - habitOf(other).due);
       const keeping = possible.filter(({ next }) => truthIn(next) === truth);
       const candidates = keeping.length > 0 ? keeping : possible;
-      const [first] = candidates;
-      if (first === undefined) return undefined;
-      const habit = habitOf(first);
+      const [earliest] = candidates;
+      if (earliest === undefined) return [];
+      const habit = habitOf(earliest);
       habit.due = time + habit.pause;
-      const own = candidates.filter(({ actor }) => actor === first.actor);
-      return own[habit.choice % own.length];
+      const own = candidates.filter(({ actor }) => actor === earliest.actor);
+      return [present(own[habit.choice % own.length]).next];
     };
   }
 
@@ -119,7 +121,8 @@ export class FairWalks {
   }
 }
 
-type Scheduler = (state: State, steps: readonly Step[], time: number) => Step | undefined;
+/** Returns the next state, if there is one. */
+type Scheduler = (state: State, steps: readonly Step[], time: number) => State[];
 
 /** How an actor behaves in one walk. The one that is due first takes the next step. */
 interface Habit {

@@ -1,6 +1,8 @@
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
+import { first } from "../../../search/walk/policies.js";
+import { walkFrom } from "../../../search/walk/take-steps.js";
 import type { Machine, Predicate } from "../../engine/machine.js";
 import { hashValues } from "../../engine/state.js";
 import type { Value } from "../../values/index.js";
@@ -116,8 +118,9 @@ export class Sample {
     const limit = Math.min(MAX_WORK, Math.max(MIN_WORK, WORK_OF_PART * this.parts, effort * maxWork));
     const quiet = effort * QUIET_WORK;
     const passed = [...starts];
-    let [state, steps, lastGrowth, due] = [starts[0], 0, 0, MIN_WORK];
-    for (this.#work = 0; state !== undefined && this.#work < Math.min(limit, 2 * lastGrowth + quiet); ) {
+    let [start, lastGrowth, due] = [starts[0], 0, MIN_WORK];
+    const hasBudget = (): boolean => this.#work < Math.min(limit, 2 * lastGrowth + quiet);
+    const step = (state: Int32Array): Int32Array[] => {
       this.#poll();
       if (this.#work >= due) {
         onProgress();
@@ -126,9 +129,15 @@ export class Sample {
       const { changes } = this.#tally;
       const next = this.#step(state);
       if (this.#tally.changes > changes) lastGrowth = this.#work;
-      if (next !== undefined) passed.push(next);
-      steps = next === undefined ? 0 : (steps + 1) % WALK_STEPS;
-      state = steps > 0 ? next : (this.#pick(present(this.#pick([starts, passed, this.#novel]))) ?? starts[0]);
+      return next;
+    };
+    for (this.#work = 0; start !== undefined && hasBudget(); ) {
+      let steps = 0;
+      for (const state of walkFrom(start, step, first, WALK_STEPS)) {
+        passed.push(state);
+        if (++steps < WALK_STEPS && !hasBudget()) return;
+      }
+      start = this.#pick(present(this.#pick([starts, passed, this.#novel]))) ?? starts[0];
     }
   }
 
@@ -146,8 +155,8 @@ export class Sample {
     }
   }
 
-  /** Returns a successor that no walk has expanded, if possible one that made a shape grow. */
-  #step(state: Int32Array): Int32Array | undefined {
+  /** Returns at most one successor that no walk has expanded, if possible one that made a shape grow. */
+  #step(state: Int32Array): Int32Array[] {
     this.#visited.add(hashValues(state));
     this.#work += WORK_OF_STATE;
     const [known, limit] = [this.#novel.length, this.#work + MAX_BRANCHES];
@@ -155,10 +164,10 @@ export class Sample {
     for (const candidates of [this.#novel.slice(known), successors]) {
       while (candidates.length > 0) {
         const next = present(candidates.splice(this.#random(candidates.length), 1)[0]);
-        if (!this.#visited.has(hashValues(next)) && this.#isInside(next)) return next;
+        if (!this.#visited.has(hashValues(next)) && this.#isInside(next)) return [next];
       }
     }
-    return undefined;
+    return [];
   }
 
   #isInside(state: Int32Array): boolean {
