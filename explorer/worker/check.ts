@@ -2,7 +2,7 @@ import type { CheckResult, ClaimResult, Explanation, Trace } from "everystep";
 import { present } from "../../src/base/present.js";
 import type { Source, Span } from "../../src/base/source.js";
 import { checkBothVersions } from "../../src/check/both-versions.js";
-import { check } from "../../src/check/check.js";
+import { checkThenWalk } from "../../src/check/cut-off/walks.js";
 import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/failure.js";
@@ -24,7 +24,7 @@ import { plain } from "../../src/report/style.js";
 import { formatCrashTraces } from "../../src/report/text.js";
 import { holdsWithoutClaim, listForgotten, listShownNotes, listUnchecked } from "../../src/report/unchecked-claims.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
-import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
+import { formatBasis, formatHeadline, formatWalkLines } from "../../src/report/verdict.js";
 import { mayPropose } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
@@ -135,7 +135,7 @@ export async function checkSpec(
     ? { result: saved, compilation: compiled }
     : await checkBothVersions(compiled, {
         seconds,
-        check: (each, rest) => check(present(each.model), { ...options, seconds: rest }),
+        check: (each, rest) => checkThenWalk(present(each.model), { ...options, seconds: rest }),
       });
   const [model, source] = [present(compilation.model), compilation.source];
   const isOfOther = !saved && (compilation !== compiled) !== (spec.isRenewed === true);
@@ -171,7 +171,7 @@ export async function checkSpec(
     crashTraces: crashTraces.map((lines) => lines.join("\n")),
     ...verdict,
     comment: model.chosen?.doc,
-    basis: formatBasis(result),
+    basis: [formatBasis(result), ...formatWalkLines(result)].join(" "),
     assumed: formatAssumedLines(result.assumes),
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
     ...(isOfOther && { ofOtherVersion: result }),

@@ -1,22 +1,27 @@
 import { EXIT_REQUESTED } from "../engine/search-counters.js";
-import type { Search, StartSearch } from "./check.js";
+import type { InternalOptions, Search, StartSearch } from "./check.js";
 import type { PreparedCheck } from "./prepare.js";
 import { runSearch, type SearchedCheck, type SearchPlan } from "./run-search.js";
 import { graphClaims } from "./temporal/graph-claims.js";
 
-/** Runs a search within the bounds that no engine observes: `Outline.timeBound`, and the memory of the interpreter. */
+/** Runs a search within the bounds that no engine observes: `timeBound`, `mustYield` and the interpreter's memory. */
 export async function runBoundedSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<SearchedCheck<S>> {
   const { model, options, selected, clock, memory, stop } = check;
   const { timeBound } = model;
+  let search: Search<S> | undefined;
   const startSearch: StartSearch<S> = (...given) => {
     const started = plan.startSearch(...given);
     if (started.engine.refused !== undefined) memory.limit = options.interpreterMemory ?? options.memory;
     options.onMemoryLimit?.(memory.limit);
+    search = started.search;
     return started;
   };
   const deadline = timeBound && clock.elapsed() + timeBound.seconds;
   const isLate = (): boolean => deadline !== undefined && clock.elapsed() >= deadline;
-  const searched = await runSearch({ ...check, stop: () => stop() || isLate() }, { ...plan, startSearch });
+  const searched = await runSearch(
+    { ...check, stop: () => stop() || isLate() || mustYield(search, options) },
+    { ...plan, startSearch },
+  );
   const { counters } = searched.search;
   if (counters.end === "stopped" && memory.wasFull) counters.end = "memory";
   if (counters.end === "stopped" && counters.failure === undefined && timeBound && isLate() && !stop()) {
@@ -28,6 +33,12 @@ export async function runBoundedSearch<S>(check: PreparedCheck<S>, plan: SearchP
     else counters.failure = EXIT_REQUESTED;
   }
   return { ...searched, plan, stop };
+}
+
+/** The temporal claims of a finished search keep all their time. */
+function mustYield<S>(search: Search<S> | undefined, options: InternalOptions): boolean {
+  if (search === undefined || search.counters.end !== undefined || search.verdicts.hasFailed) return false;
+  return options.mustYield?.(search.counters.states) === true;
 }
 
 /** The states that are left were checked but not expanded, like all states outside a constraint. */

@@ -167,6 +167,8 @@ export interface InternalOptions extends CheckOptions {
   readonly wantedWorkers?: number | undefined;
   /** Stops the search like an interrupt, soon after it has taken more steps. */
   readonly maxSteps?: number | undefined;
+  /** True if a search with this many states and no violation has to stop, as it would at the time limit. */
+  readonly mustYield?: ((states: number) => boolean) | undefined;
   /** Replaces `memory` if the check falls back to the reference interpreter. */
   readonly interpreterMemory?: number | undefined;
   /** Called when a search is compiled, and when the claims are decided. `limit`: that of a running interpreter. */

@@ -65,6 +65,10 @@ type OnRefused = (cause: Pick<Unsupported, "construct" | "span">) => void;
 
 const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
 
+export function simulatedClaims(model: Outline, selected: readonly number[]): number[] {
+  return selected.filter((claim) => SIMULATED.has(claimOf(claim, model).kind));
+}
+
 /**
  * Simulates random runs of a model, each up to its first violation. The runs depend only on `seed` and `mix`.
  *
@@ -112,7 +116,7 @@ export async function simulateWith<S>(
   const { threads, workers = 1, onWalk } = options;
   const keptStates = onWalk === undefined ? 1 : steps + 1;
   const selected = selectClaims(model, options.claims);
-  const checked = selected.filter((claim) => SIMULATED.has(claimOf(claim, model).kind));
+  const checked = simulatedClaims(model, selected);
   const engine = make(model, checked);
   const helpers = threads !== undefined && workers > 1 ? { threads, count: workers - 1 } : undefined;
   // The result has no such note, because it is the same with both engines.
@@ -189,12 +193,12 @@ async function runWithinLimits<S>(
   return signal?.aborted ? "interrupted" : "time";
 }
 
-async function finish<T>(work: TimeSliced<T>): Promise<T> {
+export async function finish<T>(work: TimeSliced<T>, between = (): void => {}): Promise<T> {
   let result = work.next();
   const advance = (): boolean => {
     result = work.next();
     return !result.done;
   };
-  while (!result.done) await inTimeSlices({ advance }, () => {});
+  while (!result.done) await inTimeSlices({ advance }, between);
   return result.value;
 }

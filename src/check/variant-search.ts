@@ -81,7 +81,7 @@ async function answerIfSupported(question: Question, check: CheckVariant): Promi
 /** Keeps the resources and reductions of a check, but not its checkpoints and listeners. */
 function optionsAfter(result: CheckResult, options: InternalOptions): InternalOptions {
   const { counts, engine } = result;
-  const { keeper, from, why, onRestart, onProfile, onDecided, onSlowdown, ...kept } = options;
+  const { keeper, from, why, onRestart, onProfile, onDecided, onSlowdown, mustYield, ...kept } = options;
   const { spare, max } = STATES[engine.name];
   return {
     ...kept,

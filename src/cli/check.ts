@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import type { Checked } from "../check/both-versions.js";
+import { checkThenWalk } from "../check/cut-off/walks.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
@@ -9,6 +10,7 @@ import type { DataOptions } from "../node/data-files.js";
 import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
+import { checkWithin } from "../node/resource-limits.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
 import { failsAsExpected, formatSurprises } from "../report/expected-result.js";
@@ -44,10 +46,13 @@ export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOpt
   readonly profile?: boolean;
 }
 
+const checkLocally: Host["check"] = (model, options, resources) =>
+  checkWithin(model, options, resources, checkThenWalk);
+
 const host: Host = {
   readSpec,
   onLargeSpec,
-  check: checkSupervised,
+  check: (model, options, resources) => checkSupervised(model, options, resources, checkLocally),
   onNotice: (text) => {
     // A terminated thread has printed it.
     if (termination() === undefined) writeError(`${text}\n`);

@@ -68,6 +68,8 @@ export interface CheckResult {
   /** True if time, memory or an interrupt ended the search while it was listing the initial states. */
   readonly isCutAmongInitial?: boolean | undefined;
   readonly unexplored: Count;
+  /** The random runs that followed the cut. If present, all failures are theirs, and may have shorter traces. */
+  readonly walks?: { readonly runs: Count; readonly steps: Count } | undefined;
   readonly seconds: number;
   /** The conditions that rule out every initial state, if there is none. */
   readonly noStart?: readonly Wait[] | undefined;

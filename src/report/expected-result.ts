@@ -91,6 +91,6 @@ function claimOf(expected: Expectation, { claims }: CheckResult): ClaimResult | 
 function isComparable(expected: Expectation, result: CheckResult): boolean {
   const status = claimOf(expected, result)?.status;
   if (expected.kind === "holds") return status === "holds within";
-  if (result.symmetry !== undefined) return false;
+  if (result.symmetry !== undefined || result.walks !== undefined) return false;
   return "count" in expected ? result.exact : status === "fails";
 }

@@ -109,7 +109,7 @@ function formatStrictLines(result: CheckResult, { strict, doubts = [], style }: 
   return counts.outside === 0 ? [] : [`${style.caution("Strict")}: a pass within a constraint counts as incomplete.`];
 }
 
-function formatMissingNoReturnLines({ claims }: CheckResult, { why, style }: ReportOptions): string[] {
+function formatMissingNoReturnLines({ claims, walks }: CheckResult, { why, style }: ReportOptions): string[] {
   if (!why) return [];
   const names = claims.flatMap((claim) =>
     claim.status === "fails" && claim.trace !== undefined && claim.choices === undefined
@@ -117,6 +117,7 @@ function formatMissingNoReturnLines({ claims }: CheckResult, { why, style }: Rep
       : [],
   );
   if (names.length === 0) return [];
+  if (walks !== undefined) return [style.faint("--why needs a failure that the search itself has found.")];
   const kinds = "invariants, step invariants, deadlock, assertions and errors";
   return [style.faint(`--why finds the last chance to avoid failures of ${kinds}, not of ${joinWords(names, "or")}.`)];
 }

@@ -25,6 +25,7 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
     formatHeadline(result, style, isExpected),
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
+    ...formatWalkLines(result),
     ...formatAssumedLines(result.assumes, isFull),
   ];
   const met = result.postconditions?.flatMap(({ name, status }) => (status === "holds" ? sanitize(name) : [])) ?? [];
@@ -136,6 +137,8 @@ function formatUncheckedAlgorithm({ file, translation, error }: PlusCalUsed): st
   return `Checked the translation in ${sanitize(file)}, which ${differs} from the algorithm.${reason}`;
 }
 
+const FROM_WALK = "The trace is from a random run, and may not be the shortest.";
+
 function formatStatus(result: CheckResult, style: Style, isExpected: boolean): string {
   const cut = formatCut(result);
   switch (result.status) {
@@ -147,6 +150,7 @@ function formatStatus(result: CheckResult, style: Style, isExpected: boolean): s
     case "fails": {
       const place = result.rejection ? ` ${formatRejectionTitle(result.rejection)}.` : "";
       const fails = formatFailures(result, style, isExpected) + place;
+      if (result.walks !== undefined) return `${fails} ${FROM_WALK}`;
       return cut === undefined ? fails : `${fails} The search was ${cut}.`;
     }
     case "incomplete": {
@@ -226,6 +230,16 @@ function formatCut({ cut, unexplored, exact, isCutAmongInitial }: CheckResult): 
     return `${formatCutReason(cut)} while listing the initial states, with ${groupDigits(unexplored)} found so far`;
   const then = exact ? "after every state was found" : `with ${pluralize(unexplored, "state")} found but not explored`;
   return `${formatCutReason(cut)}, ${then}`;
+}
+
+export function formatWalkLines({ walks, status, cut }: CheckResult): string[] {
+  if (walks === undefined || cut === undefined) return [];
+  const runs = `${pluralize(walks.runs, "random run")} of ${pluralize(walks.steps, "step")} in all`;
+  return [
+    status === "fails"
+      ? `The search was ${formatCutReason(cut)}, and ${runs} followed.`
+      : `Then ${runs} found no violation.`,
+  ];
 }
 
 /** `825 states (3 initial), 2,550 steps, depth 35, in 420 ms.` */

@@ -179,6 +179,17 @@ See: everystep check a.steps --model two --continue
   });
 });
 
+it("a check that is cut off takes random runs, and keeps its checkpoint and its saved run", () => {
+  const cwd = folderWith({ "a.steps": readFileSync(join(root, "docs/large-models/queue.steps"), "utf8") });
+  const call = (words: string) => everystep(words.split(" "), { cwd });
+  const model = "-c Jobs=4 -c Workers=4 -c Bug=1 --claim NotBoth --max-states 110000";
+  const { status, stdout } = call(`check a.steps ${model} --checkpoint a.saved --every 0.001s --out a.run`);
+  const headline = "Fails: NotBoth. The trace is from a random run, and may not be the shortest.";
+  expect([status, stdout]).toEqual([1, expect.stringContaining(headline)]);
+  expect(call("trace a.run").stdout).toContain(headline);
+  expect(call("check --resume a.saved").stdout).toContain(headline);
+});
+
 describe("simulate", () => {
   it("checks the named claims for a time, and lists those that it cannot check", () => {
     const cwd = folderWith({
@@ -200,6 +211,14 @@ describe("simulate", () => {
       claims: [{ name: "Zero", trace: { states: [{ values: { n: 0 } }, { values: { n: 1 } }] } }],
       unchecked: [{ kind: "property", name: "Back" }],
     });
+  });
+
+  it("mixes its runs without a seed, and says how to repeat them", () => {
+    const simulate = (...flags: string[]) =>
+      everystep(["simulate", "specs/dijkstra.steps", "--steps", "9", ...flags], { cwd: root }).stdout;
+    const first = simulate();
+    const [, seed = ""] = /repeat it with --seed (\d+) --mix\./.exec(first) ?? [];
+    expect(simulate("--seed", seed, "--mix")).toBe(first);
   });
 
   it("finds a violation in random behaviours, the same with the same seed", () => {

@@ -122,10 +122,11 @@ export class CompiledWalker implements Walker {
     return truth === FALSE ? "deadlock" : "violation";
   }
 
-  /** Prepares for the next walk after an effect, or an exhausted heap or stack. Throws any other error again. */
+  /** Prepares for the next walk after an effect, a full heap or stack, or too many iterations. Throws other errors. */
   recoverFrom(error: unknown): void {
     const isEffect = error instanceof Unsupported;
-    if (!isEffect && !this.#loaded.instance.isFull && !(error instanceof RangeError)) throw error;
+    const isExhausted = this.#loaded.instance.isFull || this.takeIterations() > this.code.plan.maxIterations;
+    if (!isEffect && !isExhausted && !(error instanceof RangeError)) throw error;
     this.restart();
     this.draws.closeAll();
     if (!isEffect) this.collectGarbage();

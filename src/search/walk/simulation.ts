@@ -17,6 +17,10 @@ const STEPS_AFTER_STOP = 128;
 
 export interface SimulationSettings extends WalkSettings {
   readonly runs: number;
+  /** No walk begins after this much `Walk.work`. */
+  readonly maxWork?: number;
+  /** True if a walk that is too large for compiled code is the last one. Otherwise the interpreter takes it. */
+  readonly isEndedByExhaustion?: boolean;
   /** True if the first walk with a violation is the last walk. */
   readonly isEndedByViolation?: boolean;
   /** Called if so many walks have effects that the interpreter takes all further ones. */
@@ -57,6 +61,7 @@ export class Simulation {
   /** The start of the current walk, or of the next one. */
   #position = 0;
   #sumOfSquares = 0;
+  #work = 0;
   #hasExited = false;
   #walk: Walk | undefined;
   #ahead: WalksAhead | undefined;
@@ -69,8 +74,9 @@ export class Simulation {
   }
 
   get isComplete(): boolean {
-    const { runs, isEndedByViolation = false } = this.#settings;
-    return !(this.runs < runs) || this.#hasExited || (isEndedByViolation && this.failing.length > 0);
+    const { runs, maxWork = Infinity, isEndedByViolation = false } = this.#settings;
+    const hasBudget = this.runs < runs && this.#work < maxWork;
+    return !hasBudget || this.#hasExited || (isEndedByViolation && this.failing.length > 0);
   }
 
   get progress(): SimulationProgress {
@@ -109,12 +115,18 @@ export class Simulation {
 
   /** Starts the threads and a round of ranges when it is time. Returns undefined while this worker is alone. */
   #assignRanges(): WalksAhead | undefined {
-    const { helpers, seed, length, isMixed, picksActionFirst, runs } = this.#settings;
+    const { helpers, seed, length, maxWalkWork, isMixed, picksActionFirst, runs } = this.#settings;
     const position = this.#position;
     if (this.#ahead !== undefined && (this.#ahead.isBusy || position < this.#ahead.end)) return this.#ahead;
     if (helpers === undefined || this.#compiled === undefined || this.last === undefined) return undefined;
     if (position < DRAWS_ALONE || runs - this.runs < 2) return undefined;
-    this.#ahead ??= new WalksAhead(helpers, this.#compiled.code, { seed, length, isMixed, picksActionFirst });
+    this.#ahead ??= new WalksAhead(helpers, this.#compiled.code, {
+      seed,
+      length,
+      maxWalkWork,
+      isMixed,
+      picksActionFirst,
+    });
     if (!this.#ahead.team.isReady) return undefined;
     const walks = Math.min(Math.min(ROUND_SHARE * this.runs, runs - this.runs) / (helpers.count + 1), LOGGED_WALKS / 2);
     const size = this.last.draws * Math.ceil((walks * position) / this.runs / this.last.draws);
@@ -128,7 +140,7 @@ export class Simulation {
     while (left > 0 && this.#position < end && !this.isComplete) {
       const logged = this.#walk === undefined ? ahead?.find(this.#position) : undefined;
       if (logged !== undefined && this.#known.has(logged.violations)) {
-        this.#count({ start: this.#position, draws: logged.draws, ending: logged.ending });
+        this.#count({ start: this.#position, draws: logged.draws, work: logged.work, ending: logged.ending });
         this.skipped += 1;
         continue;
       }
@@ -146,6 +158,7 @@ export class Simulation {
     } catch (error) {
       if (this.#compiled === undefined || walk.walker !== this.#compiled) throw error;
       this.#compiled.recoverFrom(error);
+      if (this.#settings.isEndedByExhaustion) this.#hasExited = true;
       if (error instanceof Unsupported && ++this.#walksWithEffects > FEW_WALKS + this.runs / 4) {
         this.#compiled = undefined;
         this.#settings.onInterpreted?.(error);
@@ -163,7 +176,8 @@ export class Simulation {
     return left;
   }
 
-  #count(walk: WalkSummary): void {
+  #count(walk: WalkSummary & Pick<Walk, "work">): void {
+    this.#work += walk.work;
     this.runs += 1;
     this.steps += Math.max(0, walk.draws - 1);
     if (walk.ending !== undefined) this.endings[walk.ending] += 1;

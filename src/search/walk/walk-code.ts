@@ -21,6 +21,7 @@ export interface WalkPlan {
   readonly firstStored: number;
   /** The address of the number of iterations of all loops, if they are counted. */
   readonly iterations: number;
+  readonly maxIterations: number;
   /** The addresses of the current state, and of the stored successors. */
   readonly current: number;
   readonly successors: number;
@@ -43,9 +44,15 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
  *
  * @param isDrawing true to draw from wide ranges, with imports for the `DrawFunctions`
  * @param isCounting true to count the iterations of loops, as a measure of work
+ * @param maxIterations the code traps when the count exceeds it
  * @throws Unsupported
  */
-export function walkCode(model: CompiledModel, isDrawing = true, isCounting = false): WalkCode {
+export function walkCode(
+  model: CompiledModel,
+  isDrawing = true,
+  isCounting = false,
+  maxIterations = Infinity,
+): WalkCode {
   const layout = model.storage?.().layout;
   if (layout === undefined) throw new Error("internal error: the model has no layout");
   const words64 = Math.ceil(model.words / 2);
@@ -57,15 +64,14 @@ export function walkCode(model: CompiledModel, isDrawing = true, isCounting = fa
     branches: CELLS_END,
     firstStored: CELLS_END + 4,
     iterations: CELLS_END + 8,
+    maxIterations,
     current,
     successors: current + state,
     origin: CELLS_END + 12,
     origins: current + (1 + STORED_BRANCHES) * state,
   };
   const module = new Module();
-  if (isCounting)
-    module.inEachIteration = (code) =>
-      code.i32(0).i32(0).memory("i32.load", plan.iterations).i32(1).op("i32.add").memory("i32.store", plan.iterations);
+  if (isCounting) module.inEachIteration = (code) => countIteration(code, plan);
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
   const fault = module.import("env", "fault", signature);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
@@ -87,6 +93,13 @@ export function walkCode(model: CompiledModel, isDrawing = true, isCounting = fa
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
     module.export(name, callee);
   return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined, hosted, hasCrashes };
+}
+
+function countIteration(code: Code, { iterations, maxIterations }: WalkPlan): void {
+  code.i32(0).i32(0).memory("i32.load", iterations).i32(1).op("i32.add").memory("i32.store", iterations);
+  if (maxIterations === Infinity) return;
+  code.i32(0).memory("i32.load", iterations).i32(maxIterations).op("i32.gt_u");
+  code.if("none", () => code.op("unreachable"));
 }
 
 function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): void {

@@ -23,7 +23,7 @@ export const LOGGED_WALKS = 1 << 17;
 const head = { next: 0, end: 1, count: 2, length: 3 } as const;
 
 /** Indices in the entry of a walk. The entries follow the head. */
-const entry = { start: 0, draws: 1, ending: 2, violations: 3, length: 4 } as const;
+const entry = { start: 0, draws: 1, ending: 2, violations: 3, work: 4, length: 5 } as const;
 
 /** The address of the number of draws in a phase, a 64-bit float. */
 const DRAWS_CELL = CELLS_END;
@@ -37,6 +37,7 @@ export interface WalkThreadSetup extends TaggedSetup<"walk"> {
 
 export interface LoggedWalk {
   readonly draws: number;
+  readonly work: number;
   readonly ending: Ending;
   /** Two walks with the same number have the same violations. 0 means none. */
   readonly violations: number;
@@ -48,11 +49,11 @@ export function walkThread({ code, settings, log, memory }: WalkThreadSetup): Ru
   const walker = new CompiledWalker(code);
   const numbers = new Map([["", 0]]);
   let walk: Walk | undefined;
-  const append = ({ start, draws }: Walk, ending: Ending, index: number, workers: number): void => {
+  const append = ({ start, draws, work }: Walk, ending: Ending, index: number, workers: number): void => {
     const key = walker.violations.join();
     if (!numbers.has(key)) numbers.set(key, numbers.size * workers + index);
     const count = log[head.count] ?? 0;
-    log.set([start, draws, endings.indexOf(ending), numbers.get(key) ?? 0], head.length + count * entry.length);
+    log.set([start, draws, endings.indexOf(ending), numbers.get(key) ?? 0, work], head.length + count * entry.length);
     log[head.count] = count + 1;
     log[head.next] = count + 1 < LOGGED_WALKS ? start + draws : Infinity;
   };
@@ -127,7 +128,12 @@ export class WalksAhead {
         if (start < position) continue;
         const ending = endings[log[at + entry.ending] ?? 0];
         if (start > position || ending === undefined) return undefined;
-        return { draws: log[at + entry.draws] ?? 0, ending, violations: log[at + entry.violations] ?? 0 };
+        return {
+          draws: log[at + entry.draws] ?? 0,
+          work: log[at + entry.work] ?? 0,
+          ending,
+          violations: log[at + entry.violations] ?? 0,
+        };
       }
       cursor.entry = 0;
     }

@@ -20,7 +20,7 @@ test("random behaviours of all specs", { timeout: 240_000 }, async () => {
   for (const [at, file] of files.entries()) {
     const { model } = compileSpec(file);
     if (model === undefined) continue;
-    const result = await same(model, { seed: at, runs: 3, steps: 25 });
+    const result = await same(model, { seed: at, mix: true, runs: 3, steps: 25 });
     for (const ending of Object.keys(endings) as (keyof typeof endings)[]) endings[ending] += result.endings[ending];
   }
   expect(Math.min(endings.length, endings.done, endings.violation)).toBeGreaterThan(2);

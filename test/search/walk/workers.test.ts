@@ -10,7 +10,7 @@ import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { modelOf } from "../../support/spec.js";
 import { DyingThreads, ReadyThreads } from "../../support/threads.js";
 
-function simulated(claims: string, runs: number, length: number, helpers?: MoreThreads) {
+function simulated(claims: string, runs: number, length: number, helpers?: MoreThreads, maxWork = Infinity) {
   const model = modelOf(`spec T
     var log: seq of 0..9 = []
     action Add(v in 0..9) { log := append(if len(log) < 5 then log else tail(log), v) }
@@ -19,7 +19,14 @@ function simulated(claims: string, runs: number, length: number, helpers?: MoreT
   const all = [...model.claims.keys()];
   const compiled = new CompiledWalker(walkCode(compileModel(programOf(model), all)));
   const interpreted = new InterpretedWalker(interpret(model, all).system);
-  const simulation = new Simulation(interpreted, compiled, { seed: 5, runs, length, helpers });
+  const simulation = new Simulation(interpreted, compiled, {
+    seed: 5,
+    isMixed: maxWork < Infinity,
+    runs,
+    maxWork,
+    length,
+    helpers,
+  });
   try {
     while (simulation.advance(3000));
   } finally {
@@ -42,6 +49,13 @@ test.each([
     expect(result).toEqual(alone.result);
     expect(skipped).toBeGreaterThan(runs / 4);
   }
+});
+
+test("mixed runs within a budget of work give the result of one worker", () => {
+  const within = (helpers?: MoreThreads) => simulated(rare, Infinity, 20, helpers, 1_000_000);
+  const { result, skipped } = within({ threads: new ReadyThreads(), count: 2 });
+  expect(result).toEqual(within().result);
+  expect(skipped).toBeGreaterThan(500);
 });
 
 test("a worker that is gone is an error", () => {

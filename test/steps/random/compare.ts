@@ -50,7 +50,8 @@ export function byReference(model: Model, mayContinue: boolean, maxStates?: numb
 }
 
 export async function behavioursDiffer(model: Model, seed: number): Promise<string | undefined> {
-  const by = (engine: "reference" | "generated") => simulate(model, { seed, engine, runs: 6, steps: 9 }).catch(thrown);
+  const by = (engine: "reference" | "generated") =>
+    simulate(model, { seed, mix: true, engine, runs: 6, steps: 9 }).catch(thrown);
   const [reference, compiled] = await Promise.all([by("reference"), by("generated")]);
   return exceptions(reference, compiled) ?? differences(reference, compiled);
 }

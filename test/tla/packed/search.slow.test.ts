@@ -122,9 +122,9 @@ describe("the packed search of a TLA+ model", () => {
 describe("a simulation", () => {
   test("takes the same runs with both engines", async () => {
     const model = modelOf(LAMPS, "CONSTANT N = 6 INVARIANT NotAll");
-    const result = await simulate(model, { engine: "generated", runs: 20, steps: 12 });
+    const result = await simulate(model, { engine: "generated", mix: true, runs: 20, steps: 12 });
     expect(result.status).toBe("fails");
-    expect(result).toEqual(await simulate(model, { engine: "reference", runs: 20, steps: 12 }));
+    expect(result).toEqual(await simulate(model, { engine: "reference", mix: true, runs: 20, steps: 12 }));
   });
 
   test("keeps its state when the heap is cleared", () => {

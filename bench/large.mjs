@@ -1,0 +1,78 @@
+// Measures what helps if a search cannot finish. Arguments select parts: `known`, `unseen` and `queue`.
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { builtCommand } from "./ours.mjs";
+import { measured } from "./processes.mjs";
+import { grouped, markdown } from "./table.mjs";
+
+const root = fileURLToPath(new URL("..", import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), "everystep-large-"));
+const QUEUE = "docs/large-models/queue.steps";
+const UNSEEN = "bench/models/deep";
+const THREE = "-c Jobs=3 -c Workers=3";
+
+function edited(file, edit) {
+  const path = join(folder, basename(file));
+  writeFileSync(path, edit(readFileSync(join(root, file), "utf8")));
+  return path;
+}
+
+/** The weights of walks were chosen with these bugs in sight. */
+const known = () => [
+  ...[1, 2, 3].map((bug) => [`queue, bug ${bug}`, QUEUE, `${THREE} -c Bug=${bug}`]),
+  ["saga, three orders", "specs/saga.steps", "-c Orders=3"],
+  ["Paxos, four ballots", "specs/broken/paxos_forgetful.steps", "-c Ballots=4"],
+  ["bakery, five processes", "specs/broken/bakery_no_choosing.steps", "-c N=5 -c MaxTicket=5"],
+  [
+    "glibc, five threads",
+    edited("specs/bugs/glibc_condvar.steps", (text) => text.replaceAll("..3", "..5")),
+    "-c Items=6",
+  ],
+  ["Treiber, five threads", "specs/treiber.steps", "-c N=5 -c M=5 -c Calls=10 --claim Apart"],
+];
+
+/** Never tune on these. */
+const unseen = () => readdirSync(join(root, UNSEEN)).map((name) => [basename(name, ".steps"), join(UNSEEN, name), ""]);
+
+async function everystep(command, file, flags) {
+  const args = [builtCommand(root), command, file, "--workers", "1", ...flags.split(" ").filter(Boolean)];
+  const run = await measured(process.execPath, args, { cwd: root });
+  if (![0, 1, 3].includes(run.status)) throw new Error(`${args.join(" ")}\n${run.stderr}`);
+  return run;
+}
+
+async function hunt(command, file, flags) {
+  const { stdout, processor } = await everystep(command, file, `${flags} --format json`);
+  const result = JSON.parse(stdout);
+  const failed = (result.shortened ?? result).claims.find(({ status }) => status === "fails");
+  if (failed === undefined) return "missed";
+  const finder = command === "check" && result.walks === undefined ? ", by the search" : "";
+  return `${failed.trace.states.length - 1} steps${finder}, ${processor?.toFixed(1)} s`;
+}
+
+async function huntAll(bugs) {
+  const rows = [];
+  for (const [name, file, flags] of bugs)
+    rows.push([
+      name,
+      await hunt("check", file, `${flags} --max-states 1000000`),
+      await hunt("simulate", file, `${flags} --seed 1 --mix --time 9s`),
+      await hunt("simulate", file, `${flags} --seed 1 --time 9s`),
+    ]);
+  return markdown(["bug", "`check`", "mixed runs", "uniform runs"], rows, 1);
+}
+
+async function obeyReport() {
+  const { stdout } = await everystep("check", QUEUE, `${THREE} --max-states 200000`);
+  return stdout + grouped(0);
+}
+
+const parts = { known: () => huntAll(known()), unseen: () => huntAll(unseen()), queue: obeyReport };
+try {
+  const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(parts);
+  for (const name of names) console.log(`${await parts[name]()}\n`);
+} finally {
+  rmSync(folder, { recursive: true });
+}

@@ -1,0 +1,144 @@
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
+import { inTimeSlices } from "../../engine/time-slices.js";
+import { engineFactoryOf, languageOf } from "../../languages.js";
+import { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
+import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
+import { walkCode } from "../../search/walk/walk-code.js";
+import { check, type InternalOptions } from "../check.js";
+import { describeWalks, type WalkDescriptions } from "../describe-walks.js";
+import { startClock } from "../progress.js";
+import { selectClaims } from "../select-claims.js";
+import { finish, simulatedClaims } from "../simulate.js";
+
+/*
+ * A search that is cut off has seen only the shallow states, so random walks follow it. They can make a claim fail, with
+ * a trace that the interpreter has replayed. They change nothing else. See docs/internals/walks.md.
+ */
+
+/** A smaller search was probably meant as a quick look. */
+const MIN_STATES = 100_000;
+
+/** The share of the walks in the work of a check, or in its time limit. */
+const SHARE = 1 / 5;
+
+/** The end of a search takes time, so that the limit may have passed before the walks or their shortening begin. */
+const GRACE_SECONDS = 0.5;
+
+/** Most of the work goes to short walks. A length counts in multiples of `baseLength`. */
+const ROUNDS = [
+  { seed: 1, length: 1, share: 3 / 4 },
+  { seed: 2, length: 16, share: 1 / 4 },
+];
+
+/** A walk whose states keep growing leaves most of the work to others. */
+const MIN_WALKS = 4;
+
+/** Of the loops in one step. More end the round. */
+const MAX_ITERATIONS = 1 << 26;
+
+/** Starting a thread pays only for this much work. */
+const WORK_PER_THREAD = 2_000_000;
+
+/** Like `check`. If states, time or memory end the large search of a `.steps` spec, it then takes random walks. */
+export async function checkThenWalk(model: Outline, options: InternalOptions): Promise<CheckResult> {
+  if (model.language === "tla") return check(model, options);
+  const { seconds = Infinity } = options;
+  const clock = startClock(options);
+  const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= (1 - SHARE) * seconds;
+  const searched: InternalOptions = { ...options, mustYield };
+  const result = await check(model, searched);
+  if (!isWorthWalking(result) || options.signal?.aborted) return result;
+  options.onProvisional?.(result);
+  await options.reclaimMemory?.();
+  options.onMemoryLimit?.(options.memory);
+  const left = Math.max(seconds - clock.elapsed(), Math.min(GRACE_SECONDS, SHARE * seconds));
+  return { ...(await walk(model, result, { ...options, seconds: left })), seconds: clock.totalSeconds() };
+}
+
+function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
+  const isAtLimit = cut !== undefined && ["max-states", "time", "memory", "disk"].includes(cut.kind);
+  return isAtLimit && status === "incomplete" && !exact && counts.states > MIN_STATES;
+}
+
+async function walk(model: Outline, result: CheckResult, options: InternalOptions): Promise<CheckResult> {
+  const { signal, seconds = Infinity } = options;
+  const clock = startClock({});
+  const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
+  const claims = simulatedClaims(model, selectClaims(model, options.claims));
+  const engine = engineFactoryOf(model, options.engine)(model, claims);
+  const compiled = compileWalker(model, claims);
+  // The interpreter does not count its loops, so only the clock notices that its states have grown.
+  const limit = compiled === undefined ? Math.min(seconds, result.seconds) : seconds;
+  const { states, steps, depth } = result.counts;
+  const report = (activity: string) => (): void =>
+    options.onProgress?.({
+      states,
+      steps,
+      depth,
+      queue: result.unexplored,
+      seconds: result.seconds + clock.elapsed(),
+      activity,
+    });
+  const walks = { runs: 0, steps: 0 };
+  let end = 0;
+  for (const round of ROUNDS) {
+    end += round.share * limit;
+    const settings = settingsOf(round, result, options);
+    const simulation = new Simulation(new InterpretedWalker(engine.system), compiled, settings);
+    const advance = (draws: number): boolean => !isOver(end) && simulation.advance(draws);
+    await inTimeSlices({ advance }, report("taking random runs")).finally(() => simulation.endThreads());
+    walks.runs += simulation.runs;
+    walks.steps += simulation.steps;
+    if (simulation.failing.length === 0) continue;
+    const shortening = {
+      get aborted() {
+        return isOver(seconds + GRACE_SECONDS);
+      },
+    };
+    const described = describeWalks(engine, simulation, settings, "failures", shortening);
+    return { ...withFailures(result, await finish(described, report("shortening a trace"))), walks };
+  }
+  return walks.steps === 0 ? result : { ...result, walks };
+}
+
+function settingsOf(
+  { seed, length, share }: (typeof ROUNDS)[number],
+  { counts, cut }: CheckResult,
+  { threads, workers = 1, maxDepth = Infinity, continue: mayContinue }: InternalOptions,
+): SimulationSettings {
+  const work = ((counts.states + counts.steps) * share * SHARE) / (1 - SHARE);
+  const baseLength = Math.max(100, 3 * counts.depth);
+  const count = Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
+  return {
+    seed,
+    isMixed: true,
+    length: Math.min(length * baseLength, maxDepth - 1),
+    runs: Infinity,
+    // The search has left that time to the walks.
+    maxWork: cut?.kind === "time" ? Infinity : work,
+    maxWalkWork: work / MIN_WALKS,
+    isEndedByViolation: !mayContinue,
+    isEndedByExhaustion: true,
+    helpers: threads !== undefined && count > 0 ? { threads, count } : undefined,
+  };
+}
+
+/** Compiled code only proposes a walk, so it serves both engines. They then have the same result. */
+function compileWalker(model: Outline, claims: readonly number[]): CompiledWalker | undefined {
+  try {
+    return new CompiledWalker(walkCode(languageOf(model).compile(model, claims, {}), true, true, MAX_ITERATIONS));
+  } catch (error) {
+    if (asUnsupported(error) === undefined && !(error instanceof RangeError)) throw error;
+    return undefined;
+  }
+}
+
+function withFailures(result: CheckResult, { claims: violated, faults }: WalkDescriptions): CheckResult {
+  const claims = result.claims.map(
+    (claim) => violated.find(({ kind, name }) => kind === claim.kind && name === claim.name) ?? claim,
+  );
+  return { ...result, status: "fails", claims, faults };
+}

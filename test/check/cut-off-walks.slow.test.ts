@@ -1,0 +1,71 @@
+import { describe, expect, it } from "vitest";
+import { check, type InternalOptions } from "../../src/check/check.js";
+import { checkThenWalk } from "../../src/check/cut-off/walks.js";
+import { plain } from "../../src/report/style.js";
+import { formatVerdictLines } from "../../src/report/verdict.js";
+import { modelOf } from "../support/spec.js";
+
+/** The search drowns in the values of `noise` before `n` is 10. */
+const specWith = (rest: string, guard = "true") =>
+  modelOf(`spec Deep
+    var noise: 0..999999999 = 0
+    var n: 0..5000 = 0
+    action Stir(digit in 1..5) { when ${guard}  noise := (7 * noise + digit) mod 999999937 }
+    action Count { when ${guard}  n += 1 }
+    ${rest}`);
+
+const LIMIT = { maxStates: 100_001 };
+const DEEP = specWith("invariant Small: n < 30\ninvariant Other: n >= 0");
+
+describe("walks after a cut-off", () => {
+  it("find a deep violation, shorten it, and keep the counts and the cut", async () => {
+    const { counts, cut, status } = await check(DEEP, LIMIT);
+    expect(status).toBe("incomplete");
+    const result = await checkThenWalk(DEEP, LIMIT);
+    expect(result).toMatchObject({ status: "fails", exact: false, counts, cut });
+    expect(result.claims.map((claim) => claim.status)).toEqual(["undecided", "fails", "undecided"]);
+    expect(result.claims[1]?.trace?.states).toHaveLength(31);
+    expect(formatVerdictLines(result, plain)[0]).toContain("may not be the shortest");
+    expect((await checkThenWalk(DEEP, LIMIT)).walks).toEqual(result.walks);
+  });
+
+  it.each([
+    ["deadlock", specWith("", "n < 30")],
+    ["Step", specWith("step invariant Step: n' < 30")],
+    ["assert", specWith("action Test { when n >= 30  assert false }")],
+    ["Far", specWith("action On { when n >= 12  n += 1 }\ninvariant Far: n < 120", "n < 12")],
+  ])("find %s", async (name, model) => {
+    const { claims, faults } = await checkThenWalk(model, LIMIT);
+    const failing = claims.filter(({ status }) => status === "fails").map((claim) => claim.name);
+    expect([...failing, ...faults.map(({ fault }) => fault.kind)]).toEqual([name]);
+  });
+
+  it.each<[string, typeof DEEP, InternalOptions]>([
+    ["a constraint", specWith("invariant Small: n < 30\nconstraint Near: n < 29"), {}],
+    ["the selected claims", DEEP, { claims: ["Other"] }],
+    ["the greatest depth", DEEP, { maxDepth: 30 }],
+  ])("respect %s, and take a fifth of the work", async (_, model, options) => {
+    const { status, walks, counts } = await checkThenWalk(model, { ...LIMIT, ...options });
+    expect(status).toBe("incomplete");
+    const work = 7 * (walks?.steps ?? 0);
+    expect(work / (work + counts.states + counts.steps)).toBeCloseTo(0.2, 1);
+  });
+
+  it.each([{ maxStates: 100_000 }, { maxDepth: 8 }])("do not follow %o", async (limit) => {
+    const { status, walks, counts } = await checkThenWalk(DEEP, limit);
+    expect(counts.states).toBeGreaterThanOrEqual(100_000);
+    expect([status, walks]).toEqual(["incomplete", undefined]);
+  });
+
+  it("stop at an interrupt, with the result of the search", async () => {
+    const controller = new AbortController();
+    const options = { ...LIMIT, signal: controller.signal, onProvisional: () => controller.abort() };
+    const { status, cut, walks } = await checkThenWalk(DEEP, options);
+    expect([status, cut?.kind, walks]).toEqual(["incomplete", "max-states", undefined]);
+  });
+
+  it("end at a step that is far more costly than those of the search", async () => {
+    const model = specWith("invariant Costly: n > 20 => forall a, b, c in 1..100 * n: a + b + c > 2");
+    expect((await checkThenWalk(model, LIMIT)).status).toBe("incomplete");
+  });
+});
