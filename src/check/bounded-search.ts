@@ -18,10 +18,12 @@ export async function runBoundedSearch<S>(check: PreparedCheck<S>, plan: SearchP
   };
   const deadline = timeBound && clock.elapsed() + timeBound.seconds;
   const isLate = (): boolean => deadline !== undefined && clock.elapsed() >= deadline;
-  const searched = await runSearch(
-    { ...check, stop: () => stop() || isLate() || mustYield(search, options) },
-    { ...plan, startSearch },
-  );
+  let hasYielded = false;
+  const stopSearch = (): boolean => {
+    hasYielded ||= mustYield(search, options);
+    return stop() || isLate() || hasYielded;
+  };
+  const searched = await runSearch({ ...check, stop: stopSearch }, { ...plan, startSearch });
   const { counters } = searched.search;
   if (counters.end === "stopped" && memory.wasFull) counters.end = "memory";
   if (counters.end === "stopped" && counters.failure === undefined && timeBound && isLate() && !stop()) {

@@ -50,7 +50,7 @@ export function staying(random: Random, patience: number, window = 0, firstStay 
 }
 
 const SLOW_SHARE = 1 / 4;
-const SLOW_WEIGHT = 1 / 64;
+const SLOW_WEIGHT = 1 / 16;
 /** Crashes are usually bounded, and with the weight 1 a walk spends them all at its start. */
 const FAILURE_WEIGHT = 1 / 32;
 const STEPS_PER_PHASE = 24;
@@ -84,14 +84,19 @@ export function weighted(random: Random, firstKey: number): Policy<Branches> {
   };
 }
 
+/** The low bits of the key choose what is slowed, and how much. */
 function weightOf({ transition, actor, alternative }: BranchOrigin, key: number): number {
   const ofStep = mix(key, transition);
-  const weight = factorOf(ofStep, alternative) * factorOf(~key, actor) * factorOf(~ofStep, actor);
-  return alternative < 0 ? FAILURE_WEIGHT * weight : weight;
+  const slow = key & 2 ? SLOW_WEIGHT : SLOW_WEIGHT / 8;
+  let weight = alternative < 0 ? FAILURE_WEIGHT : 1;
+  if (key & 4 && isSlow(ofStep, alternative)) weight *= slow;
+  if (key & 8 && isSlow(~key, actor)) weight *= slow;
+  if (key & 16 && isSlow(~ofStep, actor)) weight *= slow;
+  return weight;
 }
 
-function factorOf(key: number, part: number): number {
-  return mix(key, part) >>> 0 < SLOW_SHARE * 2 ** 32 ? SLOW_WEIGHT : 1;
+function isSlow(key: number, part: number): boolean {
+  return mix(key, part) >>> 0 < SLOW_SHARE * 2 ** 32;
 }
 
 /** No policy is best for every bug, so half of the keys give a uniform walk. */
