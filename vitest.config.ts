@@ -51,6 +51,8 @@ const forSmallSpecs = [
   "--initial-old-space-size=512",
   "--single-threaded-gc",
   "--no-turbo-inlining",
+  // Splitting the nodes of one huge generated function keeps a core busy for minutes, long after its test.
+  "--no-turbo-splitting",
   ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
 ];
 
