@@ -64,9 +64,20 @@ async function huntAll(bugs) {
   return markdown(["bug", "`check`", "mixed runs", "uniform runs"], rows, 1);
 }
 
+/** Makes only the edits, and adds only the flags, that the report of a cut-off proposes. */
 async function obeyReport() {
-  const { stdout } = await everystep("check", QUEUE, `${THREE} --max-states 200000`);
-  return stdout + grouped(0);
+  const { stdout: report } = await everystep("check", QUEUE, `${THREE} --max-states 200000`);
+  const file = edited(QUEUE, (text) => {
+    const lines = text.split("\n");
+    for (const [, written, line] of report.matchAll(/write `(.*?)` in line (\d+)/g)) lines[line - 1] = written;
+    for (const [, line, label] of report.matchAll(/line (\d+) does nothing.* remove `(.*?)`/g))
+      lines[line - 1] = lines[line - 1].replace(label, "");
+    return lines.join("\n");
+  });
+  const flags = report.match(/(?<=`)--[^`]*/g).join(" ");
+  const { stdout, processor } = await everystep("check", file, `${THREE} ${flags} --format json`);
+  const { status, counts } = JSON.parse(stdout);
+  return `The edited queue: ${status}, ${grouped(counts.states)} states, ${processor?.toFixed(1)} processor s.`;
 }
 
 const parts = { known: () => huntAll(known()), unseen: () => huntAll(unseen()), queue: obeyReport };
