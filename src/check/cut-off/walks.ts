@@ -14,8 +14,8 @@ import { selectClaims } from "../select-claims.js";
 import { finish, simulatedClaims } from "../simulate.js";
 
 /*
- * A search that is cut off has seen only the shallow states, so random walks follow it. They can make a claim fail, with
- * a trace that the interpreter has replayed. They change nothing else. See docs/internals/walks.md.
+ * A search that is cut off has seen only the shallow states, so random walks follow it. They can make a claim fail,
+ * with a trace that the interpreter has replayed. They change nothing else. See docs/internals/walks.md.
  */
 
 /** A smaller search was probably meant as a quick look. */

@@ -84,7 +84,7 @@ export class CompiledWalker implements Walker {
   }
 
   originOf(branch: number): BranchOrigin {
-    const address = this.code.plan.origins + this.#placeOf(branch) * ORIGIN_BYTES;
+    const address = this.code.plan.transitions + this.#placeOf(branch) * ORIGIN_BYTES;
     const { views } = this.#loaded.instance;
     this.#origin.transition = views.get(address + originCells.transition) | 0;
     this.#origin.actor = views.get(address + originCells.actor) | 0;
@@ -169,7 +169,9 @@ export class CompiledWalker implements Walker {
     this.#stepBytes = Math.max(this.#stepBytes, bytes - this.#heapBytes);
     if (bytes > GARBAGE_BYTES + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
     else {
+      const iterations = this.takeIterations();
       this.#loaded.instance.rehash();
+      this.#loaded.instance.views.put(this.code.plan.iterations, iterations);
       this.#heapBytes = this.#internedBytes;
     }
   }

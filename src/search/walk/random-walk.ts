@@ -47,7 +47,8 @@ export interface WalkSettings {
   readonly picksActionFirst?: boolean | undefined;
 }
 
-const ITERATIONS_PER_BRANCH = 256;
+/** Iterations depend on the caches of a worker, so they count only in blocks that an ordinary step does not fill. */
+const BLOCK = { iterations: 4096, work: 16 };
 
 /** Like `Walker.expand`, but returns 0 only after an error, or if no value of a wide set leads to a successor. */
 export function expandUntilCertain(walker: Walker): number {
@@ -70,7 +71,7 @@ export class Walk implements Cursor, Branches {
   readonly start: number;
   /** Random numbers drawn so far: one for each state. */
   draws = 0;
-  /** Its states and their branches. Many iterations of loops count as one more. */
+  /** Counts its states, their branches, and long loops. */
   work = 0;
   ending: Ending | undefined;
   /** Undoes the effects of the spec since its start. */
@@ -141,7 +142,7 @@ export class Walk implements Cursor, Branches {
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
     const branches = expandUntilCertain(walker);
-    this.work += 1 + branches + (walker.takeIterations?.() ?? 0) / ITERATIONS_PER_BRANCH;
+    this.work += 1 + branches + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();
     const ending = this.draws > 0 && walker.hasCrashes ? walker.checkDeadlock() : "done";

@@ -25,9 +25,10 @@ export interface WalkPlan {
   /** The addresses of the current state, and of the stored successors. */
   readonly current: number;
   readonly successors: number;
-  /** The addresses of the `BranchOrigin` of the current branch, and of those of the stored successors. */
+  /** The address of the `BranchOrigin` of the current branch. */
   readonly origin: number;
-  readonly origins: number;
+  /** The address of a `BranchOrigin` for each stored successor, with its transition. */
+  readonly transitions: number;
 }
 
 export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes"> {
@@ -68,7 +69,7 @@ export function walkCode(
     current,
     successors: current + state,
     origin: CELLS_END + 12,
-    origins: current + (1 + STORED_BRANCHES) * state,
+    transitions: current + (1 + STORED_BRANCHES) * state,
   };
   const module = new Module();
   if (isCounting) module.inEachIteration = (code) => countIteration(code, plan);
@@ -87,7 +88,7 @@ export function walkCode(
   const emit = module.function(signature);
   writeEmit(emit.code, model.words, plan);
   const host: HostFunctions = { emit, fault, verdict, evaluate, draws, origin: plan.origin };
-  const target: EmitTarget = { module, host, base: plan.origins + ORIGIN_BYTES * STORED_BRANCHES };
+  const target: EmitTarget = { module, host, base: plan.transitions + ORIGIN_BYTES * STORED_BRANCHES };
   const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted }: EmittedFunctions =
     model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
@@ -115,7 +116,7 @@ function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): v
   code.if("none", () => {
     code.i32(plan.origin).get(transition).memory("i32.store", originCells.transition);
     for (const cell of Object.values(originCells)) {
-      code.get(at).elementAddress(ORIGIN_BYTES, plan.origins);
+      code.get(at).elementAddress(ORIGIN_BYTES, plan.transitions);
       code.i32(plan.origin).memory("i32.load", cell).memory("i32.store", cell);
     }
     code.get(at).elementAddress(plan.state, plan.successors).set(at);
