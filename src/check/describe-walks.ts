@@ -34,7 +34,7 @@ export function* describeWalks<S>(
   { failing, last: lastWalk }: Simulation,
   settings: WalkSettings,
   described: DescribedWalks = "all",
-  signal?: Signal,
+  signal?: Pick<Signal, "aborted">,
 ): TimeSliced<WalkDescriptions> {
   const [asFound, shortened] = [new Failures(engine), new Failures(engine)];
   let isShortened = false;

@@ -34,7 +34,7 @@ interface Move<S> {
 export function* shortenWalk<S>(
   engine: Engine<S>,
   walker: InterpretedWalker<S>,
-  signal?: Signal,
+  signal?: Pick<Signal, "aborted">,
 ): TimeSliced<InterpretedWalker<S>> {
   if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
   const trials = new Trials(engine, walker, signal);
@@ -54,12 +54,12 @@ class Trials<S> {
   readonly #states: VisitedSet<S>;
   readonly #enabled = new Map<string, readonly Move<S>[]>();
   readonly #deadline = performance.now() + MAX_MS;
-  readonly #signal: Signal | undefined;
+  readonly #signal: Pick<Signal, "aborted"> | undefined;
   #branches = 0;
   /** The draw in the last state, on which an error may depend. */
   #lastDraw: Draw;
 
-  constructor(engine: Engine<S>, walker: InterpretedWalker<S>, signal: Signal | undefined) {
+  constructor(engine: Engine<S>, walker: InterpretedWalker<S>, signal: Pick<Signal, "aborted"> | undefined) {
     this.#signal = signal;
     this.#found = walker;
     this.#lastDraw = walker.draws.last;

@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { check, type InternalOptions } from "../../src/check/check.js";
 import { checkThenWalk } from "../../src/check/cut-off/walks.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
+import { compileTla } from "../../src/tla/index.js";
 import { modelOf } from "../support/spec.js";
 
 /** The search drowns in the values of `noise` before `n` is 10. */
@@ -54,6 +56,14 @@ describe("walks after a cut-off", () => {
   it.each([{ maxStates: 100_000 }, { maxDepth: 8 }])("do not follow %o", async (limit) => {
     const { status, walks, counts } = await checkThenWalk(DEEP, limit);
     expect(counts.states).toBeGreaterThanOrEqual(100_000);
+    expect([status, walks]).toEqual(["incomplete", undefined]);
+  });
+
+  it("do not follow a search of TLA+", async () => {
+    const text =
+      "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 1\nNext == n' \\in {2 * n, 2 * n + 1}\n====";
+    const { model } = compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Next" } });
+    const { status, walks } = await checkThenWalk(present(model), LIMIT);
     expect([status, walks]).toEqual(["incomplete", undefined]);
   });
 

@@ -43,8 +43,8 @@ const MAX_ITERATIONS = 1 << 26;
 const WORK_PER_THREAD = 2_000_000;
 
 /** Like `check`. If states, time or memory end the large search of a `.steps` spec, it then takes random walks. */
-export async function checkThenWalk(model: Outline, options: InternalOptions): Promise<CheckResult> {
-  if (model.language === "tla") return check(model, options);
+export async function checkThenWalk(model: Outline, options: InternalOptions = {}): Promise<CheckResult> {
+  if (languageOf(model).name === "tla") return check(model, options);
   const { seconds = Infinity } = options;
   const clock = startClock(options);
   const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= (1 - SHARE) * seconds;
