@@ -34,4 +34,6 @@ export interface SymmetryObstacle extends Line {
   readonly text: string;
   /** True if the line would still compile, but with another meaning. */
   readonly isSilent: boolean;
+  /** Where a label would remove the obstacle. */
+  readonly hint?: string | undefined;
 }

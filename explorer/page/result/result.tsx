@@ -79,14 +79,13 @@ function Hidden({ session }: { readonly session: Session }) {
 
 function Running({ run }: { readonly run: Extract<Session["run"]["value"], { kind: "running" }> }) {
   const { progress } = run;
+  const place = progress?.isAmongInitial ? "finding the initial states" : `depth ${progress?.depth}`;
   return (
     <div class="verdict running">
       <strong role="status">Checking …</strong>
       {progress && (
         <p class="basis">
-          {pluralize(progress.states, "state")},{" "}
-          {progress.activity ?? (progress.isAmongInitial ? "finding the initial states" : `depth ${progress.depth}`)},{" "}
-          {formatDuration(progress.seconds)}
+          {pluralize(progress.states, "state")}, {progress.activity ?? place}, {formatDuration(progress.seconds)}
         </p>
       )}
     </div>

@@ -96,13 +96,15 @@ function describeType(type: SymmetricType): string {
   const subject = `\`${type.subject}\``;
   switch (type.kind) {
     case "proposal":
-      return `${subject} can be symmetric, which saves states: ${describeEdits(type)}.${describeCaveats(type)}`;
+      return `${subject} can be symmetric: ${describeEdits(type)}.${describeCaveats(type)}`;
     case "unreduced":
       return `As a symmetric type, ${subject} would save no states, ${type.reason}.`;
     case "blocked": {
-      const { text, isSilent } = type.obstacle;
+      const { text, isSilent, hint } = type.obstacle;
       const quoted = text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
       const line = `${formatLines([type.obstacle])}${isSilent ? ", whose meaning could change" : ""}`;
+      if (hint !== undefined)
+        return `Only ${line} keeps ${subject} from being symmetric: \`${quoted}\`. Hint: ${hint}.`;
       const assumption = "Change that only if the real system treats all these values alike.";
       return `${subject} cannot be symmetric because of ${line}: \`${quoted}\`. ${assumption}`;
     }
@@ -122,7 +124,8 @@ function describeCaveats({ replaced, loops, incidental }: SymmetryProposal): str
   const sentences = [
     loops.length > 0 &&
       ` The \`for\` in ${formatLines(loops)} then runs in every order. ` +
-        "That adds behaviours, so verdicts can change if the design relies on ascending order.",
+        "That adds behaviours, so verdicts can change if the design relies on ascending order. " +
+        "If several processes run such a loop, it can add more states than symmetry saves.",
     incidental.length > 0 && ` Also change or remove ${formatLines(incidental)}, which this check does not need.`,
     replaced.some(({ file }) => file !== undefined) && " Other specs that use these files were not tried.",
   ];

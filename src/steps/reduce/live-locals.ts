@@ -72,9 +72,10 @@ const MAY_STAY = -1;
 /**
  * Returns the live slots for each label. The result is valid only for locals that are not observed.
  *
- * @param uses with `reads`, a value that only decides whether a step stutters is dead
+ * @param isStutteringSeen false for a step if a value that only decides whether it stutters is dead
  */
-export function findLive(process: Process, model: Model, uses: "all" | "reads" = "all"): readonly Slots[] {
+export function findLive(process: Process, model: Model, isStutteringSeen: (step: Block) => boolean): readonly Slots[] {
+  const isSeenAt = process.labels.map(({ body }) => isStutteringSeen(body));
   const live = process.labels.map(() => new Set<number>());
   const reads = new Map<Statement, Slots>();
   const beforeBlock = (block: Block, end: Slots, from: number): Slots =>
@@ -83,7 +84,7 @@ export function findLive(process: Process, model: Model, uses: "all" | "reads" =
     if (statement.kind === "goto")
       return new Set([
         ...present(live[statement.label]),
-        ...(statement.label === from && uses === "all" ? [MAY_STAY] : []),
+        ...(statement.label === from && isSeenAt[from] ? [MAY_STAY] : []),
       ]);
     const isLoop = statement.kind === "for";
     const end = isLoop ? new Set([...after, ...beforeBlock(statement.body, after, from)]) : after;

@@ -18,10 +18,11 @@ export function resetDeadLocals(model: Model, selected: readonly number[]): Mode
   if (isSwitchedOff("dead-locals")) return undefined;
   const observed = findObserved(model, selected);
   const isAboutStates = selected.every((at) => ["invariant", "reachable"].includes(present(model.claims[at]).kind));
-  // Such claims cannot tell whether a step stutters. Other specs keep the counts that models and checkpoints store.
-  const uses = isAboutStates && hasLoopChoice(model) ? "reads" : "all";
+  // Such claims cannot see stuttering, and a step that enters a loop never has the finding that it changes nothing.
+  // Specs with only ordered loops keep the counts that their models and checkpoints store.
+  const isStutteringSeen = (step: Block): boolean => !isAboutStates || !hasLoopChoice(step);
   const rewriters = model.processes.map(
-    (process) => new ProcessRewriter(process, model, observed, findLive(process, model, uses)),
+    (process) => new ProcessRewriter(process, model, observed, findLive(process, model, isStutteringSeen)),
   );
   const processes = rewriters.map((each) => each.rewrite());
   const locals = model.variables.flatMap((variable, slot) =>
@@ -30,10 +31,8 @@ export function resetDeadLocals(model: Model, selected: readonly number[]): Mode
   return locals.length === 0 ? undefined : { ...model, processes, reduction: { original: model, locals } };
 }
 
-function hasLoopChoice({ processes }: Model): boolean {
-  const isIn = (block: Block): boolean =>
-    block.some((each) => (each.kind === "pick" && each.isOfLoop) || blocksOf(each).some(isIn));
-  return processes.some(({ labels }) => labels.some(({ body }) => isIn(body)));
+function hasLoopChoice(block: Block): boolean {
+  return block.some((each) => (each.kind === "pick" && each.isOfLoop) || blocksOf(each).some(hasLoopChoice));
 }
 
 /** A hidden variable counts as the parameter or the loop name to which it belongs. */

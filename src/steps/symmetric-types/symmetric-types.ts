@@ -87,7 +87,7 @@ class TypeFinder {
       const [obstacle, ...others] = this.#obstaclesOf(objections);
       if (obstacle === undefined || others.length > 0 || added.length > 1) return undefined;
       // Other values that are counted or compared are meant as numbers.
-      const isWorthNaming = isIndex || obstacle.isSilent || /^var\b/.test(obstacle.text);
+      const isWorthNaming = isIndex || obstacle.isSilent || obstacle.hint !== undefined || /^var\b/.test(obstacle.text);
       return isWorthNaming ? { kind: "blocked", subject, obstacle } : undefined;
     }
     if (!model.variables.some((each) => isStoredIn(each, candidate))) return undefined;
@@ -121,11 +121,11 @@ class TypeFinder {
 
   /** Returns one obstacle for each line, with its original text. */
   #obstaclesOf(objections: readonly Objection[]): readonly SymmetryObstacle[] {
-    const obstacles = objections.map(({ source: edited, span, isSilent }) => {
+    const obstacles = objections.map(({ source: edited, span, isSilent, hint }) => {
       const { source = edited } = this.files.find((each) => [each.source.name, each.path].includes(edited.name)) ?? {};
       const line = edited.lineOf(span.start);
       const file = source === this.model.source ? undefined : source.name;
-      return { line, file, text: source.line(line).trim(), isSilent };
+      return { line, file, text: source.line(line).trim(), isSilent, hint };
     });
     return [...new Map(obstacles.map((each) => [`${each.file} ${each.line}`, each])).values()];
   }

@@ -7,6 +7,7 @@ import type { Variable } from "../../typed/ir/ir.js";
 import { symmetricIn } from "../../typed/values/permute.js";
 import { chooseModel } from "../choose-model.js";
 import { compileChosen, examine } from "../compile.js";
+import { fixOf } from "../errors/fixes.js";
 import { evaluateBound, reportConstantErrors } from "../lower/bounds.js";
 import { Context } from "../lower/context.js";
 import { boundErrors, valuesOf } from "../lower/lower-to-ir.js";
@@ -32,6 +33,7 @@ export interface Objection {
   readonly source: Source;
   readonly span: Span;
   readonly isSilent: boolean;
+  readonly hint?: string | undefined;
 }
 
 export interface Trial {
@@ -63,7 +65,12 @@ export function runTrial({ spec, source, read }: EditedSpec, candidate: Candidat
     .map(({ span }) => ({ source, span, isSilent: false }));
   const errors = diagnostics
     .filter(isError)
-    .map((each) => ({ source: each.source ?? source, span: each.span ?? spec.span, isSilent: false }));
+    .map((each) => ({
+      source: each.source ?? source,
+      span: each.span ?? spec.span,
+      isSilent: false,
+      hint: each.code === "E0314" && fixOf(each) ? each.hint : undefined,
+    }));
   const changed = [
     ...findLostVariants(typed.resolved, candidate),
     ...findBlankReads(typed, candidate).map((span) => table.locate(span)),

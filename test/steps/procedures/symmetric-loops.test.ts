@@ -68,6 +68,14 @@ describe("a `for` with labels over symmetric values", () => {
     expect(await failuresOf(specOf(text), { engine, reduce: true })).toEqual(["deadlock"]);
   });
 
+  it("keeps the findings of other steps under `--reduce`", async () => {
+    const model = modelOf(
+      specOf("process P { var t: 0..1 = 0  a: for n in Node { b: t := 1 }  spin: t := 1  goto spin }"),
+    );
+    const { findings } = await check(model, { engine: "reference", reduce: true });
+    expect(findings).toMatchObject([{ kind: "step changes nothing", name: "P.spin" }]);
+  });
+
   it("lets `--reduce` reset the set of the loop, unless stuttering matters", async () => {
     const text = retry("var todo: set of Node = {}  a: todo := {good}  for n in todo { b: won := true }  goto a");
     const model = modelOf(specOf(text));

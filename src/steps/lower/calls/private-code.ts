@@ -105,7 +105,7 @@ function findSurvivors(process: ir.Process, model: ir.Model): Pick<Privacy, "dur
   if (crash === undefined) return { durable: new Set(), claimed: new Set() };
   const liveAtCrash = (labels: readonly ir.Label[]): Slots => {
     const start: ir.Label = { name: "crash", body: crash, says: undefined, span: process.span };
-    return present(findLive({ ...process, labels: [...labels, start] }, model, "reads").at(-1));
+    return present(findLive({ ...process, labels: [...labels, start] }, model, () => false).at(-1));
   };
   // A claim reads its variables at every label.
   const { span } = process;
