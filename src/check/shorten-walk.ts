@@ -37,6 +37,8 @@ export function* shortenWalk<S>(
   signal?: Pick<Signal, "aborted">,
 ): TimeSliced<InterpretedWalker<S>> {
   if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
+  // Describing the branches of such a state would take most of the budget, and could not be stopped.
+  if (walker.mostBranches > MAX_BRANCHES / 2) return walker;
   const trials = new Trials(engine, walker, signal);
   if (!(yield* trials.removeLoops())) return walker;
   for (const trial of trials.list()) {

@@ -69,7 +69,7 @@ export interface CheckResult {
   readonly isCutAmongInitial?: boolean | undefined;
   readonly unexplored: Count;
   /** The random runs that followed the cut. If present, all failures are theirs, and may have shorter traces. */
-  readonly walks?: { readonly runs: Count; readonly steps: Count } | undefined;
+  readonly walks?: WalksAfterCut | undefined;
   readonly seconds: number;
   /** The conditions that rule out every initial state, if there is none. */
   readonly noStart?: readonly Wait[] | undefined;
@@ -105,6 +105,13 @@ export interface CheckResult {
 }
 
 export type { SymmetryUsed };
+
+export interface WalksAfterCut {
+  readonly runs: Count;
+  readonly steps: Count;
+  /** True if a run had a violation, but memory or an interrupt ended its replay. */
+  readonly isUnconfirmed?: boolean | undefined;
+}
 
 /** Claims that hold, but may do so only because of a rule of `on crash`. It changes no status. */
 export interface CrashCaveat {

@@ -14,12 +14,12 @@ export function formatReduction({ locals, channels, mayHaveLongTraces, unreduced
 }
 
 /** Returns the advice to use a reduction. */
-export function formatReductionHint({ locals, channels }: ReductionUsed): string {
+export function formatReductionHint({ locals, channels }: ReductionUsed, remedy: string): string {
   if (channels !== undefined)
-    return `Steps that share only ${joinWords(namesOf(channels))} need not be tried in every order. Try \`--reduce\`.`;
+    return `Steps that share only ${joinWords(namesOf(channels))} need not be tried in every order. Try ${remedy}.`;
   const names = namesOf(locals);
   const keep = names.length === 1 ? "keeps a value that is" : "keep values that are";
-  return `${joinWords(names)} ${keep} never read again. Try \`--reduce\`.`;
+  return `${joinWords(names)} ${keep} never read again. Try ${remedy}.`;
 }
 
 /** Returns the names without that of the process: `t`, or `rpc.t` in a procedure. */

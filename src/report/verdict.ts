@@ -234,6 +234,8 @@ function formatCut({ cut, unexplored, exact, isCutAmongInitial }: CheckResult): 
 
 export function formatWalkLines({ walks, status, cut }: CheckResult): string[] {
   if (walks === undefined || cut === undefined) return [];
+  if (walks.isUnconfirmed)
+    return ["Then a random run met a violation, but its replay was stopped. Try `everystep simulate`."];
   const runs = `${pluralize(walks.runs, "random run")} of ${pluralize(walks.steps, "step")} in all`;
   return [
     status === "fails"

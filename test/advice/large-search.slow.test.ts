@@ -152,7 +152,8 @@ describe("no symmetry is proposed", () => {
 it("the advice depends on how the search ended", async () => {
   const files = spec(RANGE, race(), "property Busy: eventually inside != {}  fairness weak: P(_)");
   const { model, result } = await run(files, { maxStates: 1 });
-  expect(JSON.stringify(listAdvice(result, model))).toMatch(/can be symmetric.*`--claim One`.*simulate.*Large models/);
+  expect(JSON.stringify(listAdvice(result, model))).toMatch(/can be symmetric.*a model that names only/);
+  expect(adviseOnSize(result, model).join()).toMatch(/can be symmetric.*`--claim One`.*simulate.*Large models/);
   expect(adviseOnSize(result, model, false).join()).not.toContain("symmetric");
   expect(adviseOnSize({ ...result, cut: { kind: "interrupted" } }, model).join()).not.toContain("`T`");
   expect(adviseOnSize({ ...result, status: "fails" }, model)).toEqual([]);

@@ -67,6 +67,20 @@ describe("walks after a cut-off", () => {
     expect([status, walks]).toEqual(["incomplete", undefined]);
   });
 
+  it("leave their initial state, however many there are", async () => {
+    const model = specWith("var a: 1..120 = any\nvar b: 1..120 = any\ninvariant Small: n < 4");
+    expect((await checkThenWalk(model, LIMIT)).status).toBe("fails");
+  });
+
+  it("announce a find before its replay, without a verdict", async () => {
+    const reports: string[] = [];
+    await checkThenWalk(DEEP, {
+      ...LIMIT,
+      onProvisional: (result) => reports.push(formatVerdictLines(result, plain).join()),
+    });
+    expect(reports.at(-1)).toMatch(/^Incomplete.*met a violation, but its replay was stopped/);
+  });
+
   it("stop at an interrupt, with the result of the search", async () => {
     const controller = new AbortController();
     const options = { ...LIMIT, signal: controller.signal, onProvisional: () => controller.abort() };

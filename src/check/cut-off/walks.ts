@@ -12,6 +12,8 @@ import { describeWalks, type WalkDescriptions } from "../describe-walks.js";
 import { startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { finish, simulatedClaims } from "../simulate.js";
+import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
+import { refutable } from "../temporal/early-refutation.js";
 
 /*
  * A search that is cut off has seen only the shallow states, so random walks follow it. They can make a claim fail,
@@ -47,7 +49,10 @@ export async function checkThenWalk(model: Outline, options: InternalOptions = {
   if (languageOf(model).name === "tla") return check(model, options);
   const { seconds = Infinity } = options;
   const clock = startClock(options);
-  const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= (1 - SHARE) * seconds;
+  // A stopped search still looks for violations of these claims.
+  const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
+  const searchSeconds = (1 - SHARE) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, SHARE * seconds) : 0);
+  const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= searchSeconds;
   const searched: InternalOptions = { ...options, mustYield };
   const result = await check(model, searched);
   if (!isWorthWalking(result) || options.signal?.aborted) return result;
@@ -93,6 +98,10 @@ async function walk(model: Outline, result: CheckResult, options: InternalOption
     walks.runs += simulation.runs;
     walks.steps += simulation.steps;
     if (simulation.failing.length === 0) continue;
+    options.onProvisional?.({ ...result, walks: { ...walks, isUnconfirmed: true } });
+    // As after a violation in the search, the replay has no time limit.
+    options.onDecided?.([]);
+    options.onMemoryLimit?.(options.memory);
     const shortening = {
       get aborted() {
         return isOver(seconds + GRACE_SECONDS);

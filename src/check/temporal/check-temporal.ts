@@ -98,7 +98,7 @@ async function decideAfterSearch<S>(
 }
 
 /** Milliseconds to look at what a stopped search has visited. The whole check has to end soon. */
-const MAX_LOOK_MS = 1500;
+export const MAX_LOOK_MS = 1500;
 
 function stopAfter(milliseconds: number): () => boolean {
   const end = performance.now() + milliseconds;

@@ -21,8 +21,17 @@ const SIMULATE = '`everystep simulate` looks for bugs at any size. See "Large mo
 const AFTER_INTERRUPT =
   "If `--time` or `--max-states` ends the search, the report names types that can be `symmetric`.";
 
-/** Returns the lines that lead from a long or unfinished search to a verdict. */
-export function adviseOnSize(result: CheckResult, model: Outline, mayUseSymmetry = true): readonly string[] {
+/**
+ * Returns the lines that lead from a long or unfinished search to a verdict.
+ *
+ * @param hasFlags false for the page, where a model takes the place of options
+ */
+export function adviseOnSize(
+  result: CheckResult,
+  model: Outline,
+  mayUseSymmetry = true,
+  hasFlags = true,
+): readonly string[] {
   const { cut, counts, status } = result;
   const isLarge = cut === undefined ? counts.states > STATES_OF_LONG_SEARCH : isCutBySize(result);
   if (!isLarge || status === "fails") return [];
@@ -31,11 +40,13 @@ export function adviseOnSize(result: CheckResult, model: Outline, mayUseSymmetry
   const reduction = findReduction(result, model, claims);
   // Symmetry turns off the reduction of mailboxes, which can save far more. So that one gets the first try.
   const keepsMailboxes = (reduction ?? (cut ? undefined : result.reduction))?.channels !== undefined;
+  const isSymmetryNamed = mayUseSymmetry && !keepsMailboxes && (hasFlags || cut?.kind !== "interrupted");
+  const remedy = hasFlags || result.language === "tla" ? "`--reduce`" : "a model with the word `reduced`";
   return [
-    ...(mayUseSymmetry && !keepsMailboxes ? adviseOnSymmetry(result, model, claims) : []),
+    ...(isSymmetryNamed ? adviseOnSymmetry(result, model, claims) : []),
     ...adviseOnLabels(model),
-    ...(reduction ? [formatReductionHint(reduction)] : []),
-    ...(cut ? [...adviseOnClaims(result, model, claims), ...adviseOnBounds(result, model), SIMULATE] : []),
+    ...(reduction ? [formatReductionHint(reduction, remedy)] : []),
+    ...(cut ? [...adviseOnClaims(result, model, claims, hasFlags), ...adviseOnBounds(result, model), SIMULATE] : []),
   ];
 }
 
@@ -58,10 +69,16 @@ function adviseOnLabels(model: Outline): readonly string[] {
   });
 }
 
-function adviseOnClaims({ exact }: CheckResult, model: Outline, claims: readonly string[]): readonly string[] {
+function adviseOnClaims(
+  { exact }: CheckResult,
+  model: Outline,
+  claims: readonly string[],
+  hasFlags: boolean,
+): readonly string[] {
   const temporal = new Set(graphClaims(model, selectClaims(model, claims)).map((claim) => model.claims[claim]?.name));
   const others = [...new Set(claims)].filter((name) => !temporal.has(name));
   if (exact || temporal.size === 0 || others.length === 0) return [];
+  if (!hasFlags) return ["Temporal claims cost more, so first check a model that names only the others."];
   const flags = others.slice(0, MAX_NAMED_CLAIMS).map((name) => `--claim ${sanitize(name)}`);
   const rest = others.length > flags.length ? ", and so on" : "";
   return [`Temporal claims cost more, so check the others first: \`${flags.join(" ")}\`${rest}.`];

@@ -16,6 +16,8 @@ export class InterpretedWalker<S> implements Walker {
   readonly draws = new Draws();
   /** Always about the last state, or the step to it. */
   verdicts: Verdicts<S, "last">;
+  /** The most successors of any state that it has expanded. */
+  mostBranches = 0;
   readonly #system: TransitionSystem<S>;
   readonly #keptStates: number;
   #path: WalkState<S>[] = [];
@@ -77,6 +79,7 @@ export class InterpretedWalker<S> implements Walker {
       if (last === undefined) this.#system.initial({ state: add, fault });
       else this.#system.successors(last.state, { step: add, fault });
     });
+    if (last !== undefined) this.mostBranches = Math.max(this.mostBranches, branch);
     return this.#successors.length;
   }
 

@@ -36,7 +36,7 @@ export interface WalkSettings {
   readonly seed: number;
   /** The most steps in a walk. */
   readonly length: number;
-  /** A walk also ends after this much `Walk.work`. */
+  /** A walk also ends after this much `Walk.work`, beyond that of the initial states. */
   readonly maxWalkWork?: number | undefined;
   /** True to weight the branches in some walks. Otherwise all walks are uniform. */
   readonly isMixed?: boolean | undefined;
@@ -77,7 +77,7 @@ export class Walk implements Cursor, Branches {
   /** Undoes the effects of the spec since its start. */
   readonly rewind: (() => void) | undefined;
   readonly #length: number;
-  readonly #maxWork: number;
+  #maxWork: number;
   readonly #seed: number;
   readonly #uniform: Policy;
   readonly #policy: Policy<Branches>;
@@ -143,11 +143,12 @@ export class Walk implements Cursor, Branches {
     walker.draws.beginRound(0);
     const branches = expandUntilCertain(walker);
     this.work += 1 + branches + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
+    if (this.draws === 0) this.#maxWork += this.work;
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();
     const ending = this.draws > 0 && walker.hasCrashes ? walker.checkDeadlock() : "done";
     if (ending !== "done") return ending;
-    if (this.draws > this.#length || (this.draws > 0 && this.work > this.#maxWork)) return "length";
+    if (this.draws > this.#length || this.work > this.#maxWork) return "length";
     if (!isByAction) return branches;
     const checked = this.#checkActions(branches);
     if (typeof checked === "string") return checked;
