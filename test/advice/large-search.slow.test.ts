@@ -68,7 +68,7 @@ describe("a proposed symmetric type keeps the bug, and saves states", () => {
 it("a loop that only lacks a label says so", async () => {
   const loop = (label: string) =>
     spec(RANGE, "channel c: T of bool max 1", `process P { a: for t in T { ${label} send true to c[t]  b: skip } }`);
-  expect((await adviceFor(loop("")))[0]).toMatch(/Only line 5 .* put a label at the start of the loop's block/);
+  expect((await adviceFor(loop("")))[0]).toMatch(/line 5: .* put a label at the start .* adds behaviours/);
   expect((await adviceFor(loop("each:")))[0]).toMatch(/can be symmetric.*more states than symmetry saves/);
 });
 

@@ -120,10 +120,11 @@ function describeType(type: SymmetricType): string {
       const { text, isSilent, hint } = type.obstacle;
       const quoted = text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
       const line = `${formatLines([type.obstacle])}${isSilent ? ", whose meaning could change" : ""}`;
-      if (hint !== undefined)
-        return `Only ${line} keeps ${subject} from being symmetric: \`${quoted}\`. Hint: ${hint}.`;
-      const assumption = "Change that only if the real system treats all these values alike.";
-      return `${subject} cannot be symmetric because of ${line}: \`${quoted}\`. ${assumption}`;
+      const remedy =
+        hint === undefined
+          ? "Change that only if the real system treats all these values alike."
+          : `Hint: ${hint}. That splits a step, and so adds behaviours.`;
+      return `${subject} cannot be symmetric because of ${line}: \`${quoted}\`. ${remedy}`;
     }
   }
 }
