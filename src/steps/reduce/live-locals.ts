@@ -74,8 +74,12 @@ const MAY_STAY = -1;
  *
  * @param isStutteringSeen false for a step if a value that only decides whether it stutters is dead
  */
-export function findLive(process: Process, model: Model, isStutteringSeen: (step: Block) => boolean): readonly Slots[] {
-  const isSeenAt = process.labels.map(({ body }) => isStutteringSeen(body));
+export function findLive(
+  process: Process,
+  model: Model,
+  isStutteringSeen: (step: Block, label: number) => boolean,
+): readonly Slots[] {
+  const isSeenAt = process.labels.map(({ body }, label) => isStutteringSeen(body, label));
   const live = process.labels.map(() => new Set<number>());
   const reads = new Map<Statement, Slots>();
   const beforeBlock = (block: Block, end: Slots, from: number): Slots =>

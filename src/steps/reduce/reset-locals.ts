@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Span } from "../../base/source.js";
 import { shownName } from "../../engine/scopes.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Access, Block, Expr, Process, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
 import { blocksOf, eachStatement, withParts } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
@@ -18,9 +19,10 @@ export function resetDeadLocals(model: Model, selected: readonly number[]): Mode
   if (isSwitchedOff("dead-locals")) return undefined;
   const observed = findObserved(model, selected);
   const isAboutStates = selected.every((at) => ["invariant", "reachable"].includes(present(model.claims[at]).kind));
-  // Such claims cannot see stuttering, and a step that enters a loop never has the finding that it changes nothing.
-  // Specs with only ordered loops keep the counts that their models and checkpoints store.
-  const isStutteringSeen = (step: Block): boolean => !isAboutStates || !hasLoopChoice(step);
+  // Such claims cannot see stuttering. Specs with only ordered loops keep the counts that models and checkpoints store.
+  const mayIgnoreStuttering =
+    isAboutStates && model.processes.some(({ labels }) => labels.some(({ body }) => contains(body, isLoopChoice)));
+  const isStutteringSeen = (step: Block, label: number): boolean => !mayIgnoreStuttering || maySpin(step, label);
   const rewriters = model.processes.map(
     (process) => new ProcessRewriter(process, model, observed, findLive(process, model, isStutteringSeen)),
   );
@@ -31,8 +33,18 @@ export function resetDeadLocals(model: Model, selected: readonly number[]): Mode
   return locals.length === 0 ? undefined : { ...model, processes, reduction: { original: model, locals } };
 }
 
-function hasLoopChoice(block: Block): boolean {
-  return block.some((each) => (each.kind === "pick" && each.isOfLoop) || blocksOf(each).some(hasLoopChoice));
+/** True if a step may need the finding that it changes nothing. One that enters a loop changes the state. */
+function maySpin(step: Block, label: number): boolean {
+  const stays = (each: Statement): boolean => each.kind === "goto" && each.label === label;
+  return contains(withoutCrash(step), stays) && !contains(step, isLoopChoice);
+}
+
+function isLoopChoice(statement: Statement): boolean {
+  return statement.kind === "pick" && statement.isOfLoop === true;
+}
+
+function contains(block: Block, isWanted: (statement: Statement) => boolean): boolean {
+  return block.some((each) => isWanted(each) || blocksOf(each).some((inner) => contains(inner, isWanted)));
 }
 
 /** A hidden variable counts as the parameter or the loop name to which it belongs. */
