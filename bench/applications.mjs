@@ -47,12 +47,10 @@ export const applications = {
   tables,
 };
 
-function contenders({ root, jar, community, against }, cwd, job, { tlcOptions }) {
+function contenders({ root, jar, community }, cwd, job, { tlcOptions }) {
   const ours = { name: "Everystep", run: () => checkModule(root, cwd, job) };
-  const other = { name: "other build", run: () => checkModule(against, cwd, job) };
   const tlc = { name: "TLC", run: () => runTlc({ jar, community }, cwd, { ...limited(cwd, job), tlcOptions }) };
-  if (jar !== undefined) return [ours, tlc];
-  return [ours, against === undefined ? { name: "TLC", missing: "needs --tlc" } : other];
+  return [ours, jar === undefined ? { name: "TLC", missing: "needs --tlc" } : tlc];
 }
 
 /** TLC has no limit on states. So it gets a module with one more invariant, which ends the search. */

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { checkModule } from "./ours.mjs";
-import { inTurns, median } from "./rounds.mjs";
+import { geometricMean, inTurns, median } from "./rounds.mjs";
 import { grouped, markdown } from "./table.mjs";
 import { inCopyOf, runTlc } from "./tlc.mjs";
 
@@ -52,19 +52,25 @@ export function missingFile(clone, models) {
   return files.map((file) => join(clone, file)).find((file) => !existsSync(file));
 }
 
+function jobOf({ path, config }) {
+  return { module: basename(path), config, workers: 1, seconds: MAX_SECONDS };
+}
+
+/** @param {import("./variants.mjs").Variant} variant */
+export function checkExample(model, clone, { root, off }) {
+  return checkModule(root, join(clone, dirname(model.path)), { ...jobOf(model), off });
+}
+
 /**
- * Runs a model with one worker: under Everystep, then under TLC or another build, in each round.
+ * Runs a model with one worker: under Everystep, then under TLC, in each round.
  *
- * @param {{ root: string, clone: string, jar?: string, community?: string, against?: string }} paths all absolute
+ * @param {{ root: string, clone: string, jar: string, community?: string }} paths all absolute
  */
-export function inPairs(model, { root, clone, jar, community, against }, rounds, report) {
-  const job = { module: basename(model.path), config: model.config, workers: 1, seconds: MAX_SECONDS };
+export function inPairs(model, { root, clone, jar, community }, rounds, report) {
   const folder = join(clone, dirname(model.path));
   const contenders = [
-    { name: "Everystep", run: () => checkModule(root, folder, job) },
-    against === undefined
-      ? { name: "TLC", run: () => inCopyOf(folder, (cwd) => runTlc({ jar, community }, cwd, job)) }
-      : { name: "other build", run: () => checkModule(against, folder, job) },
+    { name: "Everystep", run: () => checkExample(model, clone, { root }) },
+    { name: "TLC", run: () => inCopyOf(folder, (cwd) => runTlc({ jar, community }, cwd, jobOf(model))) },
   ];
   return inTurns(model, contenders, rounds, report);
 }
@@ -92,7 +98,7 @@ export function pairsTable(results) {
 export function meanLine(all, models) {
   const ratios = all.filter((ratio) => ratio !== undefined);
   if (ratios.length === 0) return [];
-  const mean = Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
+  const mean = geometricMean(ratios);
   const lowest = Math.min(...ratios).toFixed(1);
   return [`Geometric mean of ${ratios.length} of ${models}: ${mean.toFixed(1)} ×. The lowest is ${lowest} ×.`];
 }

@@ -1,4 +1,4 @@
-// Measures the industrial models: complete searches beside TLC or another build, and searches under a memory limit.
+// Measures the industrial models: complete searches beside TLC, and searches under a memory limit.
 import { applications } from "./applications.mjs";
 import { cores } from "./cores.mjs";
 import { meanLine, speedup } from "./examples.mjs";
@@ -24,12 +24,24 @@ const groups = {
 
 export const industrial = Object.values(groups).flatMap(({ models }) => models);
 
-/** @param {{ root: string, clone: string, jar?: string, community?: string, against?: string }} paths all absolute */
+function jobOf({ module, steps, options, maxStates }) {
+  return { module, config: steps ? undefined : module, options, maxStates, workers: 1, seconds: MAX_SECONDS };
+}
+
+/** @param {{ root: string, clone: string, jar?: string, community?: string }} paths all absolute */
 export function runIndustrial(model, paths, rounds, report) {
-  const { module, steps, options, maxStates, group } = model;
-  const job = { module, config: steps ? undefined : module, options, maxStates, workers: 1, seconds: MAX_SECONDS };
   return inFolderOf(model, paths.clone, (cwd) =>
-    inTurns(model, groups[group].contenders(paths, cwd, job, model), rounds, report),
+    inTurns(model, groups[model.group].contenders(paths, cwd, jobOf(model), model), rounds, report),
+  );
+}
+
+/** @param {import("./variants.mjs").Variant} variant */
+export function checkIndustrial(model, clone, { root, off }) {
+  const job = { ...jobOf(model), off };
+  return inFolderOf(model, clone, (cwd) =>
+    model.group === "simulation"
+      ? simulations.contenders({ root }, cwd, job, model)[0].run()
+      : checkModule(root, cwd, job),
   );
 }
 
@@ -41,23 +53,17 @@ export function industrialTables(results) {
   return parts.join("\n\n");
 }
 
-function searchRuns({ root, jar, community, against }, cwd, job) {
-  const ofBuild = (build, suffix) =>
-    Object.entries(commands).map(([name, run]) => ({ name: `\`${name}\`${suffix}`, run: () => run(build, cwd, job) }));
+function searchRuns({ root, jar, community }, cwd, job) {
   return [
     ...(jar === undefined ? [] : [{ name: "TLC", run: () => runTlc({ jar, community }, cwd, job) }]),
-    ...(against === undefined ? [] : ofBuild(against, " of the other build")),
-    ...ofBuild(root, ""),
+    ...Object.entries(commands).map(([name, run]) => ({ name: `\`${name}\``, run: () => run(root, cwd, job) })),
     { name: TWO_WORKERS, run: () => checkModule(root, cwd, { ...job, workers: 2 }) },
   ];
 }
 
 /** Each is a title, our run, the other run, and how many times as fast ours is. */
 const comparisons = [
-  ...["`tlc`", "`check`"].flatMap((ours) => [
-    [`${ours} against TLC`, ours, "TLC", speedup],
-    [`${ours} against the other build`, ours, `${ours} of the other build`, speedup],
-  ]),
+  ...["`tlc`", "`check`"].map((ours) => [`${ours} against TLC`, ours, "TLC", speedup]),
   ["2 workers against 1, by the clock", TWO_WORKERS, "`check`", ([two, one]) => two.all && one.all && ratio(one, two)],
 ];
 

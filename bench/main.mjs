@@ -5,8 +5,8 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { examples, inPairs, missingFile, pairsTable } from "./examples.mjs";
-import { industrial, industrialTables, runIndustrial } from "./industrial.mjs";
+import { checkExample, examples, inPairs, missingFile, pairsTable } from "./examples.mjs";
+import { checkIndustrial, industrial, industrialTables, runIndustrial } from "./industrial.mjs";
 import { missingSource } from "./industrial-models.mjs";
 import { models, reducedModels } from "./models.mjs";
 import { largestModule } from "./modules.mjs";
@@ -15,6 +15,7 @@ import { clear, isInstalled, peers } from "./peers.mjs";
 import { inTurns } from "./rounds.mjs";
 import { about, machine, moduleLine, numbers, table } from "./table.mjs";
 import { oursOnModule, tlc } from "./tlc.mjs";
+import { runVariants, variantsOf, variantsTable } from "./variants.mjs";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const report = (text) => process.stderr.write(`${text}\n`);
@@ -28,11 +29,12 @@ npm run bench -- --tla                     Everystep on these TLA+ versions too
 npm run bench -- --tlc tla2tools.jar --examples FOLDER --community MODULES
                                            instead: twelve models of a clone of tlaplus/Examples, under both;
                                            MODULES is the jar of tlaplus/CommunityModules, or its folder modules/
-npm run bench -- --against CLONE --examples FOLDER --long
-                                           these and five long ones, beside another built clone of Everystep
 npm run bench -- --industrial FOLDER --tlc CLASSPATH
                                            instead: industrial models, from the clones in FOLDER (bench/README.md);
-                                           also without TLC, with --against, and with --only search, memory or cores
+                                           also without TLC, and with --only search, memory or cores
+npm run bench -- --against CLONE           in turns with another built clone of Everystep; may be repeated
+npm run bench -- --off NAME,NAME           in turns with a run without these shortcuts; may be repeated;
+                                           both also with --examples or --industrial, in place of --tlc
 npm run bench -- --json bench.json         the figures for programs as well
 npm run bench -- --write bench/README.md   puts the tables between the two marks in this file`;
 
@@ -49,7 +51,8 @@ const options = {
   tla: { type: "boolean", default: false },
   examples: { type: "string" },
   industrial: { type: "string" },
-  against: { type: "string" },
+  against: { type: "string", multiple: true, default: [] },
+  off: { type: "string", multiple: true, default: [] },
   community: { type: "string" },
   json: { type: "string" },
   write: { type: "string" },
@@ -57,12 +60,18 @@ const options = {
 
 /** The models of other repositories, by the option that names their folder. */
 const suites = {
-  examples: { models: examples, missing: missingFile, run: inPairs, tables: pairsTable },
-  industrial: { models: industrial, missing: missingSource, run: runIndustrial, tables: industrialTables },
+  examples: { models: examples, missing: missingFile, run: inPairs, check: checkExample, tables: pairsTable },
+  industrial: {
+    models: industrial,
+    missing: missingSource,
+    run: runIndustrial,
+    check: checkIndustrial,
+    tables: industrialTables,
+  },
 };
 
 async function main(given) {
-  const { help, only, runs, long, tlc: jar, community, against, json, write } = given;
+  const { help, only, runs, long, tlc: jar, community, against, off, json, write } = given;
   if (help) {
     console.log(usage);
     return;
@@ -72,25 +81,26 @@ async function main(given) {
   const [option, second] = Object.keys(suites).filter((name) => given[name] !== undefined);
   if (second !== undefined) throw new UsageError(`--${option} cannot be used with --${second}`);
   const [suite, clone] = [suites[option], given[option]];
-  const known = suite?.models ?? [...models, ...reducedModels];
+  const isComparison = against.length + off.length > 0;
+  const all = suite?.models ?? [...models, ...reducedModels];
+  // A comparison has one worker, and no limit on memory.
+  const known = all.filter(({ group }) => !isComparison || !["memory", "cores"].includes(group));
   const chosen = known.filter((model) => (long || !model.long) && isNamed(model, only));
   if (chosen.length === 0) throw new UsageError(`no such model; there are ${known.map(({ name }) => name).join("; ")}`);
-  if (option === "examples" && (jar === undefined) === (against === undefined))
-    throw new UsageError("--examples needs either --tlc or --against");
-  if (clone === undefined && against !== undefined) throw new UsageError("--against needs --examples or --industrial");
+  if (isComparison && (jar ?? write) !== undefined)
+    throw new UsageError("--against and --off cannot be used with --tlc or --write");
+  if (option === "examples" && jar === undefined && !isComparison)
+    throw new UsageError("--examples needs --tlc, --against or --off");
   if (clone === undefined && community !== undefined)
     throw new UsageError("--community needs --examples or --industrial");
   if (clone !== undefined && write !== undefined) throw new UsageError(`--write cannot be used with --${option}`);
-  const absent = [...entriesOf(jar), ...entriesOf(community), against].find(
-    (path) => path !== undefined && !existsSync(path),
-  );
+  const absent = [...entriesOf(jar), ...entriesOf(community), ...against].find((path) => !existsSync(path));
   const missing = absent ?? suite?.missing(clone, chosen);
   if (missing !== undefined) throw new UsageError(`there is no file ${missing}`);
   if (jar !== undefined && !isInstalled("java")) throw new UsageError("--tlc needs java on the PATH");
   const around = write && aroundMarks(write);
-  const { parts, ...figures } = await (suite === undefined
-    ? measureModels(chosen, rounds, given)
-    : measureSuite(suite, clone, chosen, rounds, given));
+  const measure = isComparison ? measureVariants : suite === undefined ? measureModels : measureSuite;
+  const { parts, ...figures } = await measure(chosen, rounds, given, suite, clone);
   const args = process.argv.slice(2);
   const command = ["npm run bench", ...(args.length > 0 ? ["--", ...args.map(quoted)] : [])];
   const text = [about(machine(), command.join(" "), rounds), ...parts].join("\n\n");
@@ -117,9 +127,21 @@ async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: ja
   return { parts, results, module };
 }
 
-async function measureSuite({ run, tables }, clone, chosen, rounds, given) {
+async function measureVariants(chosen, rounds, { against, off }, suite, clone) {
+  const variants = variantsOf(root, against, off);
+  const results = [];
+  for (const model of chosen) {
+    const run = (variant) =>
+      suite?.check(model, resolve(clone), variant) ??
+      ours(variant.root, { ...model, spec: resolve(root, model.spec), workers: [1] }, variant.off)[0].run();
+    results.push({ model, outcomes: await runVariants(model, variants, run, rounds, report) });
+  }
+  return { parts: [variantsTable(results)], results };
+}
+
+async function measureSuite(chosen, rounds, given, { run, tables }, clone) {
   const [jar, community] = [given.tlc, given.community].map((path) => path && absolute(path));
-  const paths = { root, clone: resolve(clone), jar, community, against: given.against && resolve(given.against) };
+  const paths = { root, clone: resolve(clone), jar, community };
   const results = [];
   for (const model of chosen) results.push({ model, outcomes: await run(model, paths, rounds, report) });
   return { parts: [tables(results)], results };

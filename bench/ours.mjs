@@ -11,18 +11,20 @@ const INCOMPLETE = 3;
  *
  * @param {string} root the project's folder
  * @param {import("./models.mjs").Model} model
+ * @param {string} [off] as in `Job`
  * @returns {readonly import("./rounds.mjs").Contender[]}
  */
-export function ours(root, model) {
+export function ours(root, model, off) {
   const { spec, constants, invariant, claims = {}, isInductive, memory } = model;
   const values = Object.entries(constants).flatMap(([constant, value]) => ["--const", `${constant}=${value}`]);
   const action = isInductive ? ["induct"] : ["check", "--no-symmetry"];
   const args = [builtCommand(root), ...action, spec, ...values, "--format", "json", "--claim", invariant];
   if (model.isReduced) args.push("--reduce");
   if (memory !== undefined) args.push("--memory", memory);
+  const env = environmentWith({ off });
   const contender = (name, ...options) => ({
     name,
-    run: async () => readRun(await measured(process.execPath, [...args, ...options], { cwd: root }), model),
+    run: async () => readRun(await measured(process.execPath, [...args, ...options], { cwd: root, env }), model),
   });
   const compiled = model.workers.flatMap((workers) => {
     const options = ["--workers", String(workers), ...(isInductive ? [] : ["--engine", "generated"])];
@@ -45,6 +47,7 @@ export function ours(root, model) {
  * @property {number} [mebibytes] the memory limit of Everystep
  * @property {number} [maxStates] a search counts as finished if it gets this far
  * @property {string} [forced] the value of `EVERYSTEP_FORCE`
+ * @property {string} [off] the value of `EVERYSTEP_OFF`
  * @property {number} [killedAfter] seconds until the first checkpoint. The check is then killed, and resumed.
  * @property {readonly string[]} [options] further ones for `everystep check`
  * @property {readonly string[]} [tlcOptions] further ones for TLC
@@ -57,13 +60,13 @@ export function ours(root, model) {
  * @returns {Promise<import("./rounds.mjs").Run>}
  */
 export async function checkModule(root, cwd, job) {
-  const { module, config, workers, seconds, mebibytes, maxStates, forced, killedAfter, options: further = [] } = job;
+  const { module, config, workers, seconds, mebibytes, maxStates, killedAfter, options: further = [] } = job;
   const options = ["--workers", String(workers), "--format", "json", ...further];
   if (mebibytes !== undefined) options.push("--memory", `${mebibytes}m`);
   if (maxStates !== undefined) options.push("--max-states", String(maxStates));
   const files = config === undefined ? [`${module}.steps`] : [`${module}.tla`, "--config", `${config}.cfg`];
   const args = [builtCommand(root), "check", ...files, ...options];
-  const env = forced && { ...process.env, EVERYSTEP_FORCE: forced };
+  const env = environmentWith(job);
   const result = await (killedAfter
     ? killedOnce(args, cwd, job)
     : measured(process.execPath, args, { cwd, env, seconds }));
@@ -74,6 +77,10 @@ export async function checkModule(root, cwd, job) {
   if (run.refused !== undefined) return run;
   const ledger = /^LEDGER (.*)/m.exec(result.stderr)?.[1];
   return { ...run, counts: { states: run.counts.states }, ledger: ledger && JSON.parse(ledger) };
+}
+
+export function environmentWith({ forced, off }) {
+  return { ...process.env, ...(forced && { EVERYSTEP_FORCE: forced }), ...(off && { EVERYSTEP_OFF: off }) };
 }
 
 /** Measures both runs together. */

@@ -1,6 +1,7 @@
 // Runs a program, and measures its wall time, processor time and peak resident memory.
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { takeTurns } from "./turns.mjs";
 
 /** Milliseconds between samples. The system keeps sums and peaks, so only the last interval can be missed. */
 const interval = 10;
@@ -19,6 +20,7 @@ export function measured(program, args, { cwd, env, seconds = 1800, isKilled } =
   return new Promise((resolve, reject) => {
     const start = performance.now();
     const child = spawn(program, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"], timeout: seconds * 1000 });
+    takeTurns(child);
     const texts = { stdout: "", stderr: "" };
     for (const name of ["stdout", "stderr"]) {
       child[name].setEncoding("utf8").on("data", (text) => {

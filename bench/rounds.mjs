@@ -50,7 +50,7 @@ export async function inTurns(model, contenders, rounds, report) {
       if (entry.skipped !== undefined) continue;
       const result = await entry.run();
       states ??= result.counts?.states;
-      if (result.refused === undefined) compare({ ...model, states }, entry.name, result.counts);
+      if (result.refused === undefined) compareCounts({ ...model, states }, entry.name, result.counts);
       entry.skipped = result.refused;
       entry.runs.push(result);
       report(`${model.name}, ${entry.name}: ${result.refused ?? `${result.seconds.toFixed(2)} s`}`);
@@ -63,7 +63,7 @@ export async function inTurns(model, contenders, rounds, report) {
 }
 
 /** Throws when a number is not the one that is known. */
-function compare(model, name, counts) {
+export function compareCounts(model, name, counts) {
   const known = { ...model, found: model.states + (model.outside ?? 0) };
   for (const [what, number] of Object.entries(counts)) {
     if (known[what] !== undefined && known[what] !== number)
@@ -91,6 +91,10 @@ function figures(name, runs) {
 
 export function median(numbers) {
   return numbers.toSorted((left, right) => left - right)[Math.floor(numbers.length / 2)];
+}
+
+export function geometricMean(numbers) {
+  return Math.exp(numbers.reduce((sum, number) => sum + Math.log(number), 0) / numbers.length);
 }
 
 /** How many times as long `other` took as `one`: the median over the rounds, each of which saw the same machine. */

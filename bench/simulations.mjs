@@ -1,6 +1,6 @@
 // Measures `tlc -simulate` beside TLC. The difference of a long and a short run gives the rate of warm code.
 import { sources } from "./industrial-models.mjs";
-import { builtCommand } from "./ours.mjs";
+import { builtCommand, environmentWith } from "./ours.mjs";
 import { measured } from "./processes.mjs";
 import { grouped, markdown } from "./table.mjs";
 import { tlcArguments } from "./tlc.mjs";
@@ -17,11 +17,12 @@ const models = [
 
 export const simulations = { models, contenders, tables };
 
-function contenders({ root, jar, community }, cwd, { module, seconds }, { walks }) {
+function contenders({ root, jar, community }, cwd, { module, seconds, off }, { walks }) {
+  const env = environmentWith({ off });
   const runsOf = (name, program, first) =>
     [walks, LONGER * walks].map((count) => {
       const args = [...first, "-simulate", `num=${count}`, "-depth", "100", "-seed", "1", "-workers", "1", module];
-      return { name, run: async () => readRun(await measured(program, args, { cwd, seconds })) };
+      return { name, run: async () => readRun(await measured(program, args, { cwd, env, seconds })) };
     });
   return [
     ...runsOf("`tlc`", process.execPath, [builtCommand(root), "tlc"]),

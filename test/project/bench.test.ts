@@ -73,6 +73,29 @@ describe("the benchmark", () => {
     expect(stdout).toContain("| twophase M = 7 | 296,448 | 2,744,705 | 23 | TLC |");
   });
 
+  it("lets only one of several processes run at a time", async () => {
+    const { measured } = await import(new URL("../../bench/processes.mjs", import.meta.url).href);
+    // The second process ends the first, so it must get a turn. It sees that the first is stopped meanwhile.
+    const cwd = mkdtempSync(join(tmpdir(), "everystep-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const scripts = [
+      "echo $$ > pid; until [ -f seen ]; do :; done",
+      "until [ -s pid ] && grep -q stopped /proc/$(cat pid)/status; do :; done; : > seen",
+    ];
+    const runs = await Promise.all(scripts.map((script) => measured("sh", ["-c", script], { cwd, seconds: 60 })));
+    expect(runs).toMatchObject([{ status: 0 }, { status: 0 }]);
+  });
+
+  it("compares builds and switches, with the spread of equal runs", async () => {
+    builtCommand();
+    const args = ["bench/main.mjs", "--only", "dij N = 3", "--runs", "1", "--against", ".", "--off", "memo"];
+    const { stdout } = run(process.execPath, args, { cwd: root });
+    expect(stdout).toMatch(/without memo, × our time \|\n.*\n\| dij N = 3 (\| [\d.]+ ){4}\|/);
+    const { variantsTable } = await import(new URL("../../bench/variants.mjs", import.meta.url).href);
+    const outcomes = [9.9, 10.1, 13].map((seconds) => ({ name: "other", allProcessor: [seconds] }));
+    expect(variantsTable([{ model, outcomes }])).toContain("| small | 10.00 | 2.0 | 1.30 |");
+  });
+
   it("has a row for each kind of claim, and starts TLC for those that it can check", () => {
     builtCommand();
     const folder = mkdtempSync(join(tmpdir(), "everystep-"));
