@@ -70,7 +70,7 @@ export class GroupBits {
     if (this.#enabled !== undefined) return this.#enabled.at(state * this.words + word);
     if (this.#given !== undefined) return this.#given(state, word);
     this.#calls += 1;
-    if (this.#calls > this.#graph.states >> 3) this.#enabled = this.#inAll();
+    if (this.#calls > this.#graph.states) this.#enabled = this.#inAll();
     return this.#possibleIn(state, word);
   }
 

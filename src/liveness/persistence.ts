@@ -130,10 +130,14 @@ export function* isPersistent(
   // A part cannot be continued if this work is abandoned or throws.
   growth?.parts.delete(key);
   const vertices = isAvoided === undefined ? new States(graph) : new StatesWithout(graph, isAvoided);
+  const searchCycles = (arena: Arena): TimeSliced<boolean> => {
+    // With other roots, a predicate of `often` could meet another error.
+    const firstNew = often.length === 0 ? part.firstAdded : 0;
+    return hasFairCycle(graph, vertices, part.marks, { bits, acceptance, firstNew }, arena);
+  };
   const isFound =
     !(yield* part.extend(graph, { mayBeginAnywhere, mayBegin, mayStay, isAccepting, bits })) ||
-    (part.mayHaveCycle &&
-      (yield* graph.arena.during((arena) => hasFairCycle(graph, vertices, part.marks, { bits, acceptance }, arena))));
+    (part.mayHaveCycle && (yield* graph.arena.during(searchCycles)));
   if (!isFound && growth !== undefined && growth.parts.size < MAX_KEPT_PARTS) growth.parts.set(key, part);
   else part.arena.release();
   return isFound;

@@ -47,6 +47,8 @@ export class ReachablePart {
   readonly marks: Bytes;
   /** True if the proof is abandoned. After `extend`, the marks are then those of trim.ts. */
   mayHaveCycle = false;
+  /** The last `extend` has added no state below this one. */
+  firstAdded = 0;
   /** The number of states that the first sweep has passed. */
   #swept = 0;
   /** The states that were first reached behind the sweep. */
@@ -82,8 +84,10 @@ export class ReachablePart {
       if (!this.#sweep(first, end, window, graph, conditions)) return false;
       yield;
     }
+    this.firstAdded = this.#swept;
     this.#swept = finished;
     for (let at = 0; at < this.#queue.length; at++) {
+      this.firstAdded = Math.min(this.firstAdded, this.#queue.at(at));
       if (!this.#visit(this.#queue.at(at), window, graph, conditions)) return false;
       if (at % NODES_PER_SLICE === 0) yield;
     }

@@ -7,9 +7,10 @@ import { type Arena, Numbers, Slice } from "../search/storage/paged-list.js";
  * components", Information Processing Letters 116(1), 2016, algorithm PEA_FIND_SCC2), with an explicit stack instead of
  * recursion.
  *
- * The rank of a vertex is 0 until it is visited. Then it is the least visit number known to be reachable from it, and
- * finally the number of its component. Components are numbered downwards, and their numbers are greater than every
- * visit number. So are the ranks of vertices outside the searched part, which the search therefore ignores.
+ * The rank of a vertex is 0 until it is visited. On the path it is its visit number, then the least visit number known
+ * to be reachable from it, and finally the number of its component. Components are numbered downwards, and their
+ * numbers are greater than every visit number. So are the ranks of vertices outside the searched part, which the search
+ * therefore ignores.
  */
 
 /** A graph whose edges are computed on demand. An edge may lead nowhere (-1). */
@@ -34,9 +35,9 @@ export class Components {
   readonly #rank: Numbers;
   /** The depth-first path without its last vertex: the next four fields of each vertex. */
   readonly #path: Numbers;
-  /** The last vertex of the path, its visit number, its next edge and its number of edges. */
+  /** The last vertex of the path, the least rank found from it, its next edge and its number of edges. */
   #vertex = 0;
-  #own = 0;
+  #least = 0;
   #edge = 0;
   #edges = 0;
   /** Vertices that the search has left and whose component is still unknown. */
@@ -53,15 +54,18 @@ export class Components {
     this.#open = new Numbers(arena, size);
   }
 
-  /** Calls `visit` with each component that has an edge, in the subgraph of `vertices` (undefined: the whole graph). */
-  *each(vertices: Slice | undefined, visit: Visit): TimeSliced<void> {
+  /**
+   * Calls `visit` with each component that has an edge, in the subgraph of `vertices` (undefined: the whole graph).
+   * Leaves out those that no vertex from `firstRoot` on leads to.
+   */
+  *each(vertices: Slice | undefined, visit: Visit, firstRoot = 0): TimeSliced<void> {
     const ranks = this.#rank;
     const count = vertices?.length ?? ranks.length;
     for (let at = 0; at < count; at++) ranks.set(vertices?.at(at) ?? at, 0);
     for (let at = 0; at < count; at++) {
       const vertex = vertices?.at(at) ?? at;
       if (at % NODES_PER_SLICE === 0) yield;
-      if (ranks.at(vertex) !== 0) continue;
+      if (vertex < firstRoot || ranks.at(vertex) !== 0) continue;
       this.#enter(vertex);
       while (this.#walk(visit)) yield;
     }
@@ -81,10 +85,10 @@ export class Components {
 
   #enter(vertex: number): void {
     this.#vertex = vertex;
-    this.#own = this.#visits++;
+    this.#least = this.#visits++;
     this.#edge = 0;
     this.#edges = this.#graph.edges(vertex);
-    this.#rank.set(vertex, this.#own);
+    this.#rank.set(vertex, this.#least);
   }
 
   /** Continues the search for a limited number of visits. Returns false at its end. */
@@ -94,39 +98,36 @@ export class Components {
       const target = this.#findUnvisited();
       if (target >= 0) {
         path.push(this.#vertex);
-        path.push(this.#own);
+        path.push(this.#least);
         path.push(this.#edge);
         path.push(this.#edges);
         this.#enter(target);
         continue;
       }
-      const rank = this.#rank.at(this.#vertex);
-      if (rank < this.#own) this.#open.set(this.#opened++, this.#vertex);
-      else this.#leaveRoot(this.#vertex, rank, visit);
+      const rank = this.#least;
+      if (rank < this.#rank.at(this.#vertex)) {
+        this.#rank.set(this.#vertex, rank);
+        this.#open.set(this.#opened++, this.#vertex);
+      } else this.#leaveRoot(this.#vertex, rank, visit);
       if (path.length === 0) return false;
       this.#edges = path.pop();
       this.#edge = path.pop();
-      this.#own = path.pop();
+      this.#least = Math.min(rank, path.pop());
       this.#vertex = path.pop();
-      this.#lowerRank(rank);
     }
     return true;
   }
 
-  /** Returns the next unvisited successor, or -1. Updates the rank from the successors before it. */
+  /** Returns the next unvisited successor, or -1. Updates the least rank from the successors before it. */
   #findUnvisited(): number {
     while (this.#edge < this.#edges) {
       const target = this.#graph.target(this.#vertex, this.#edge++);
       if (target < 0) continue;
       const rank = this.#rank.at(target);
       if (rank === 0) return target;
-      this.#lowerRank(rank);
+      if (rank < this.#least) this.#least = rank;
     }
     return -1;
-  }
-
-  #lowerRank(rank: number): void {
-    if (rank < this.#own && rank < this.#rank.at(this.#vertex)) this.#rank.set(this.#vertex, rank);
   }
 
   #leaveRoot(vertex: number, own: number, visit: Visit): void {

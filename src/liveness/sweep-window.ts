@@ -25,7 +25,7 @@ export class SweepWindow {
     this.#graph = graph;
     this.#list = list;
     const fitting = (sweepSizes.steps * (graph.growth?.finished ?? graph.states)) / (graph.targets.length + 1);
-    this.block = Math.min(sweepSizes.block, 2 ** Math.floor(Math.log2(fitting + 1)));
+    this.block = Math.min(sweepSizes.block, 2 ** Math.floor(Math.log2(fitting + 1))) | 0;
     this.offsets = new Uint32Array(Math.min(graph.states, this.block) + 1);
     const length = Math.min(graph.states, sweepSizes.window);
     this.#words = new Int32Array(Math.ceil(length / 4));
@@ -37,7 +37,8 @@ export class SweepWindow {
   *blocks(first: number, end: number): Generator<readonly [first: number, end: number]> {
     for (let from = first; from < end; ) {
       const to = Math.min(end, from - (from % this.block) + this.block);
-      yield [from, to];
+      // V8 may hold the bounds as floats, and would compile the sweeps again for those.
+      yield [from >>> 0, to >>> 0];
       from = to;
     }
   }

@@ -37,6 +37,7 @@ export function* trim(graph: Graph, marks: Bytes, arena: Arena): TimeSliced<Slic
       if (kept.at(block) === 0) continue;
       const first = block * size;
       kept.set(block, trimBlock(window, first, Math.min(states, first + size), counts));
+      counts.kept += kept.at(block);
       yield;
     }
     isPaying = counts.removed > Math.max(MIN_SHARE_OF_KEPT * counts.kept, MIN_SHARE_OF_ALL * states);
@@ -44,37 +45,39 @@ export function* trim(graph: Graph, marks: Bytes, arena: Arena): TimeSliced<Slic
   window.flush();
   const remaining = new Numbers(arena);
   for (let block = 0; block < kept.length; block++) {
-    const end = remaining.length + kept.at(block);
-    for (let state = block * size; remaining.length < end; state++) if (marks.at(state) === IN) remaining.push(state);
+    collect(marks, block * size, kept.at(block), remaining);
     yield;
   }
   return new Slice(remaining);
 }
 
+/** Appends the next `count` states that are marked `IN`. */
+function collect(marks: Bytes, first: number, count: number, into: Numbers): void {
+  const end = into.length + count;
+  for (let state = first; into.length < end; state++) if (marks.at(state) === IN) into.push(state);
+}
+
 /** Returns how many states are kept. */
-function trimBlock(window: SweepWindow, first: number, end: number, counts: { kept: number; removed: number }): number {
+function trimBlock(window: SweepWindow, first: number, end: number, counts: { removed: number }): number {
   const own = window.marksOf(first, end);
   if (!own.includes(IN)) return 0;
   window.loadSteps(first, end);
   const { offsets, targets, marks, first: start } = window;
   const { length } = marks;
   const base = offsets[0] ?? 0;
-  let visited = 0;
   let kept = 0;
   for (let at = own.length - 1; at >= 0; at--) {
     if (own[at] !== IN) continue;
     const last = ((offsets[at + 1] ?? 0) - base) | 0;
     let ahead = 0;
-    for (let step = ((offsets[at] ?? 0) - base) | 0; step < last; step++) {
+    for (let step = ((offsets[at] ?? 0) - base) | 0; step < last && (ahead & IN) === 0; step++) {
       const index = ((targets[step] ?? 0) - start) | 0;
       ahead |= index >>> 0 < length ? (marks[index] ?? 0) : window.at((index + start) >>> 0);
     }
     // The lowest bit: `IN` before `PENDING` before `OUT`.
     own[at] = (ahead | OUT) & (0 - (ahead | OUT));
     kept += ahead & IN;
-    visited += 1;
+    counts.removed += 1 - (ahead & IN);
   }
-  counts.kept += kept;
-  counts.removed += visited - kept;
   return kept;
 }

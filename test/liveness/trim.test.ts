@@ -1,12 +1,14 @@
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
+import { Formulas } from "../../src/engine/ltl.js";
 import { GroupBits } from "../../src/liveness/fairness.js";
+import { isPersistent } from "../../src/liveness/persistence.js";
 import { ReachablePart } from "../../src/liveness/reachable-part.js";
 import type { Graph } from "../../src/liveness/state-graph.js";
 import { sweepSizes } from "../../src/liveness/sweep-window.js";
 import { IN, trim } from "../../src/liveness/trim.js";
 import { Arena, Bytes, Numbers } from "../../src/search/storage/paged-list.js";
-import { resultOf } from "./graphs.js";
+import { fairTo, resultOf, truthsOf } from "./graphs.js";
 
 /** `steps`: by state, the targets of its steps. */
 function graphOf(steps: readonly (readonly number[])[]): Graph {
@@ -108,4 +110,26 @@ test("an initial state keeps the rank that it got before the graph had its steps
   const [part, steps] = [new ReachablePart(new Arena()), [[2], [0], [0]]];
   expect(extend(part, steps, 2, [1, 1, 1], false)).toEqual([]);
   expect(extend(part, steps, 3, [1, 1, 1], false)).toEqual([0, 1, 2]);
+});
+
+test.each([
+  ["goes through the first new state", [[1], [2], [1]]],
+  ["has only old states, behind an avoided step of a new one", [[3], [2], [1], [1]]],
+])("a grown graph has a fair cycle that %s", (_, steps) => {
+  const formulas = new Formulas();
+  const persistence = {
+    mayBeginAnywhere: false,
+    from: [],
+    within: [],
+    often: [],
+    isAvoided: (step: number) => step === 3,
+  };
+  const kept = { arena: new Arena(), parts: new Map() };
+  const found = [steps.length - 1, steps.length].map((finished) => {
+    const isOpen = (state: number): boolean => state >= finished;
+    const graph = { ...graphOf(steps), growth: { ...kept, finished }, isOpen };
+    const bits = new GroupBits(graph, { ...fairTo("weak"), groupsOf: () => [0] });
+    return resultOf(isPersistent(persistence, formulas, graph, bits, truthsOf(), "key"));
+  });
+  expect(found).toEqual([false, true]);
 });
