@@ -1,4 +1,4 @@
-// Measures what helps if a search cannot finish. Arguments select parts: `known`, `unseen` and `queue`.
+// Measures what helps if a search cannot finish. Arguments select parts: `known`, `unseen`, `queue` and `liveness`.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -80,7 +80,23 @@ async function obeyReport() {
   return `The edited queue: ${status}, ${grouped(counts.states)} states, ${processor?.toFixed(1)} processor s.`;
 }
 
-const parts = { known: () => huntAll(known()), unseen: () => huntAll(unseen()), queue: obeyReport };
+/** Compares all claims of the queue with one invariant. The two checks take turns. */
+async function timeLiveness() {
+  const checkInvariant = () => everystep("check", QUEUE, "--claim OneEmail");
+  // The first run of a build saves its bytecode.
+  await checkInvariant();
+  const [all, one] = await Promise.all([everystep("check", QUEUE, ""), checkInvariant()]);
+  for (const { status, stdout } of [all, one]) if (status !== 0) throw new Error(stdout);
+  const row = [all.processor, one.processor, all.processor / one.processor].map((figure) => figure?.toFixed(2));
+  return markdown(["processor s", "all claims", "`OneEmail`", "ratio"], [["queue", ...row]], 1);
+}
+
+const parts = {
+  known: () => huntAll(known()),
+  unseen: () => huntAll(unseen()),
+  queue: obeyReport,
+  liveness: timeLiveness,
+};
 try {
   const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(parts);
   for (const name of names) console.log(`${await parts[name]()}\n`);
