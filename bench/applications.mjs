@@ -34,6 +34,13 @@ const hard = [
     tlcOptions: ["-lncheck", "final"],
     states: 5190,
   },
+  {
+    name: "DistributedTransaction",
+    folder: "tla-plus/DistributedTransaction",
+    module: "Test1",
+    maxStates: 505_584,
+    states: 505_584,
+  },
 ];
 
 export const applications = {

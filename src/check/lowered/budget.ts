@@ -37,8 +37,11 @@ const USUAL_QUEUE = 1 / 8;
 const FIRST_STATES = 5000;
 const MIN_OUTLOOK = 1 / 4;
 const MAX_OUTLOOK = 2;
-/** The rest of a search has to be this many times as long as its failed attempts, each counted as `wait` at least. */
-const PATIENCE = 20;
+/**
+ * The rest of a search has to be this many times as long as its failed attempts, each counted as `wait` at least. With
+ * its restarts, a later attempt can take ten seconds.
+ */
+const PATIENCE = 50;
 
 /** Estimates the rest of a search, as a multiple of the part that is done. */
 function outlookOf({ states, initial, expanded, unexplored }: SearchCounters): number {

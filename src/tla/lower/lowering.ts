@@ -8,7 +8,7 @@ import { Machine, type Predicate } from "../engine/machine.js";
 import { Orbits, watchOf } from "../engine/orbits.js";
 import type { State } from "../engine/state.js";
 import { armOf } from "../engine/vacuity/probes.js";
-import type { AsymmetryWatch } from "../evaluate/index.js";
+import { type AsymmetryWatch, expressionsOf } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
@@ -36,10 +36,11 @@ const LIMITS = {
 };
 
 /**
- * If a draft is this many times its estimate, its shapes are likely to grow further, with a restart each time. Then it
- * may have only this share of the nodes. EWD998PCal would take 1.6 times as long.
+ * The weight of a spec is its expressions times the parts of its states. Growth is the factor by which walks multiply
+ * the cells, and with them the weight. Beyond either bound, the estimate of a first attempt may take only this work,
+ * about 0.1 s. DistributedTransaction would take 1.25 times as long, and EWD998PCal 1.7 times.
  */
-const UNSETTLED = { factor: 7, share: 0.25 };
+const DOUBTFUL = { weight: 150_000, growth: 2.5, work: 5000 };
 
 function limitOf(stage: keyof typeof LIMITS, maxNodes: number): DraftCost {
   return { nodes: LIMITS[stage].nodes * maxNodes, work: LIMITS[stage].work * maxNodes };
@@ -156,31 +157,40 @@ export class TlaLowering implements Lowering<State> {
 
   #infer(maxNodes: number): readonly Shape[] {
     const machine = this.#machine;
-    const mayBeHopeless = this.#searched !== undefined && this.#failures === 0;
-    const maxWork = this.#searched ?? Number.POSITIVE_INFINITY;
-    const { checkSize, plausibleNodes = maxNodes } = mayBeHopeless ? this.#estimate(maxNodes) : {};
-    if (mayBeHopeless) this.#sample.searchNovel(this.#roots);
-    checkSize?.();
-    this.#sample.walk(this.#starts, maxWork, this.#failures, checkSize);
+    const searched = this.#searched;
+    if (searched !== undefined && this.#failures === 0) this.#sampleWhileHopeful(maxNodes, searched);
+    else this.#sample.walk(this.#starts, searched ?? Number.POSITIVE_INFINITY, this.#failures);
     const limit = limitOf("draft", maxNodes);
     const draft = this.#unroll(this.#observedShapes(), limit);
-    draftActions(draft, Math.min(limit.nodes, plausibleNodes));
+    draftActions(draft, limit.nodes);
     for (const [at, stored] of draft.variables.entries()) stored.addMissing(this.#sample.variables[at], this.#failures);
     return this.#observedShapes().map((shape) => withMargins(machine.heap, shape, this.#failures));
   }
 
-  /** `checkSize` throws once the shapes have grown so far that a draft is unlikely to fit. */
-  #estimate(maxNodes: number): { readonly checkSize: () => void; readonly plausibleNodes: number } {
-    const limit = limitOf("estimate", maxNodes);
+  /** Estimates a draft, and samples states. Throws as soon as the draft is unlikely to fit. */
+  #sampleWhileHopeful(maxNodes: number, searched: number): void {
+    const isFirst = maxNodes <= this.#options.maxNodes;
+    const weight = expressionsOf(this.#machine.spec).length * this.#sample.parts;
+    const limitAt = (stage: keyof typeof LIMITS, growth: number): DraftCost => {
+      const isDoubtful = weight * growth > DOUBTFUL.weight || growth > DOUBTFUL.growth;
+      const { nodes, work } = limitOf(stage, maxNodes);
+      return { nodes, work: isFirst && isDoubtful ? DOUBTFUL.work : work };
+    };
+    const limit = limitAt("estimate", 1);
     const spec = this.#unroll(this.#observedShapes(), limit);
     const cost = estimateDraft(spec, limit.nodes);
+    this.#sample.searchNovel(this.#roots);
+    let beforeWalks: number | undefined;
     const checkSize = (): void => {
       const cells: Cell[] = [];
       for (const shape of this.#observedShapes()) placeOf(shape, cells);
       const factor = (cells.length + 1) / (spec.cells.length + 1);
-      requireRoom(cost, factor, limitOf("draft", maxNodes));
+      beforeWalks ??= factor;
+      requireRoom(cost, factor, limitAt("draft", factor / beforeWalks));
     };
-    return { checkSize, plausibleNodes: Math.max(UNSETTLED.share * maxNodes, UNSETTLED.factor * cost.nodes) };
+    checkSize();
+    this.#sample.walk(this.#starts, searched, 0, checkSize);
+    checkSize();
   }
 
   /** Under symmetry reduction, the shapes have all images of their values. */

@@ -88,9 +88,9 @@ describe("a search", () => {
     });
     expect(await move()).toContain("too large when it is unrolled");
     expect(scales.splice(0)).toEqual([1]);
-    expect(await move(OPEN, { work: 10 })).toBeUndefined();
+    expect(await move(OPEN, { work: 4 })).toBeUndefined();
     expect(scales.splice(0)).toEqual([1, 2]);
-    expect(await move(OPEN, { work: 10 }, { memory: 1.5 * defaults.memory })).toContain("so large");
+    expect(await move(OPEN, { work: 4 }, { memory: 1.5 * defaults.memory })).toContain("so large");
     expect(scales).toEqual([1 / 2]);
   });
 
@@ -107,6 +107,21 @@ describe("a search", () => {
     expect(attempt(60)).toThrow("so large");
     expect(isOver.mock.calls.length).toBeLessThan(60);
     expect(attempt(4)).not.toThrow();
+  });
+
+  test("leaves a large spec to a later attempt, unless its estimate is cheap", () => {
+    const attempt = (size: number, padding: number, scale: number) => () => {
+      const body = `VARIABLES s, t
+        Init == s \\in {{}, 1..${size}} /\\ t = 1..300 /\\ 0 \\in {${Array(padding).fill(0)}}
+        Next == s' = {a \\in s : \\E b, c \\in s : a = b + c} /\\ UNCHANGED t`;
+      const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: defaults.nodes, isOver: () => false });
+      begun.learn([], 1000);
+      begun.lower(scale);
+    };
+    expect(attempt(14, 600, 1)).toThrow("so large");
+    expect(attempt(14, 600, 2)).not.toThrow();
+    expect(attempt(14, 1, 1)).not.toThrow();
+    expect(attempt(4, 600, 1)).not.toThrow();
   });
 
   test("makes no attempt near its limit on states", async () => {
