@@ -13,7 +13,7 @@ const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url))
  * @property {string} [config] the configuration, from that folder; by default ours, with the name of the module
  * @property {Record<string, number | string>} [constants] replace those of the configuration, or are added
  * @property {string} [constraint] is added to the configuration
- * @property {string} [without] a keyword whose line is removed from the configuration
+ * @property {string} [without] a keyword whose line is removed from the configuration, with the indented ones below
  * @property {string} [property] is checked under `LivenessSpec`, without view and symmetry
  * @property {() => string} [steps] returns a `.steps` spec, in place of a module
  * @property {number} [states] those of a complete search
@@ -156,7 +156,7 @@ function patched(original, { constants = {}, constraint, property, without }) {
     const kept = text.replace(/^(INIT|NEXT|VIEW|SYMMETRY) .*/gm, "");
     text = `${kept}SPECIFICATION LivenessSpec\nPROPERTY ${property}\n`;
   }
-  if (without !== undefined) text = text.replace(new RegExp(`^${without} .*`, "m"), "");
+  if (without !== undefined) text = text.replace(new RegExp(String.raw`^${without}\b.*(\n+ .*)*`, "m"), "");
   if (constraint !== undefined) text += `CONSTRAINT ${constraint}\n`;
   return /^\s*CHECK_DEADLOCK/m.test(text) ? text : `${text}CHECK_DEADLOCK FALSE\n`;
 }

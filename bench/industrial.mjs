@@ -2,6 +2,7 @@
 import { applications } from "./applications.mjs";
 import { cores } from "./cores.mjs";
 import { meanLine, speedup } from "./examples.mjs";
+import { heldOut } from "./held-out.mjs";
 import { inFolderOf, limits, searches } from "./industrial-models.mjs";
 import { checkModule } from "./ours.mjs";
 import { inTurns, ratio } from "./rounds.mjs";
@@ -17,6 +18,7 @@ const commands = { tlc: runOurTlc, check: checkModule };
 const groups = {
   search: { models: searches, contenders: searchRuns, tables: searchTables },
   application: applications,
+  "held-out": heldOut,
   memory: { models: limits, contenders: limitRuns, tables: limitTables },
   simulation: simulations,
   cores,

@@ -166,6 +166,11 @@ describe("the benchmark", () => {
       /2 workers against 1 worker \| times as fast once warm, estimated \| \S+ \|/,
     );
     expect(await tables({ ...raft, group: "application" })).toMatch(/\| 15 \| \d+\.\d\d \| needs --tlc \|/);
+    const held = {
+      model: { ...raft, group: "held-out" },
+      outcomes: [2, 9].map((processor) => ({ processor, allProcessor: [processor] })),
+    };
+    expect(industrialTables([held])).toContain("1 of 8 held-out models: 4.5 ×. The lowest is 4.5 ×.");
     const walks = { ...raft, group: "simulation", walks: 2 };
     const outcomes = await runIndustrial(walks, { root, clone }, 1, () => {});
     expect(outcomes).toMatchObject([{ walked: 6 }, { walked: 12 }]);

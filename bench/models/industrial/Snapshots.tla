@@ -1,0 +1,5 @@
+---- MODULE Snapshots ----
+EXTENDS textbookSnapshotIsolation
+IsWellFormed == WellFormedTransactionsInHistory(history)
+DefinitionsAgree == CahillSerializable(history) = BernsteinSerializable(history)
+====
