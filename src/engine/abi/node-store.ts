@@ -71,7 +71,10 @@ const MIN_CACHE_BYTES = 1 << 20;
 export function createStore(maxBytes = DEFAULT_BYTES, workers = 1): NodeStore {
   const cacheBytes = Math.max(MIN_CACHE_BYTES, 2 ** Math.floor(Math.log2((CACHE_SHARE * maxBytes) / workers)));
   const limit = Math.max(FIRST_UNITS, Math.floor(Math.min(maxBytes, MAX_STORE_BYTES) / UNIT_BYTES));
-  const store = { ...arraysOf(FIRST_UNITS, false), isShared: false, mayBeShared: workers > 1, limit, cacheBytes };
+  const none = new Int32Array(0);
+  const store = { words: none, buckets: none, isShared: false, mayBeShared: workers > 1, limit, cacheBytes };
+  // V8 discards all code that reads a field when that first changes. So it changes before there is such code.
+  Object.assign(store, arraysOf(FIRST_UNITS, false));
   store.words[cell.end] = FIRST_CHUNK;
   store.words[cell.sealed] = FIRST_CHUNK;
   store.words[cell.mask] = FIRST_BUCKETS - 1;

@@ -89,10 +89,11 @@ class CheckedMachine extends Machine {
   #tracking(visitor: BranchVisitor): BranchVisitor {
     this.#running = -1;
     if (this.#tracker?.inner === visitor) return this.#tracker;
+    const { isSkipped: isUnwanted } = visitor;
     const isSkipped = (instance: number): boolean => {
       this.#blame();
       this.#running = instance;
-      return visitor.isSkipped?.(instance) === true;
+      return isUnwanted?.(instance) === true;
     };
     this.#tracker = { ...visitor, isSkipped, inner: visitor };
     return this.#tracker;

@@ -3,6 +3,7 @@ import { ALL_ACTIONS } from "../../engine/draws.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../engine/transition-system.js";
 import type { Named, Spec } from "../core.js";
 import { type AsymmetryWatch, Evaluator, Level, type Term } from "../evaluate/index.js";
+import type { MovableSolver } from "../evaluate/scratch/movables.js";
 import { type Heap, show } from "../values/index.js";
 import { type ActionInstance, armsAround, splitNext } from "./actions.js";
 import { type Behaviour, behaviourOf } from "./behaviour.js";
@@ -53,7 +54,7 @@ export interface BranchVisitor {
   /** An error is the last branch of `Init`, or of one instance of an action. */
   fault(fault: Fault, transition: number): boolean;
   /** Called before each instance of an action runs. */
-  begin?(transition: number): void;
+  readonly begin?: (transition: number) => void;
   /** True to leave out the branches of one of `Machine.instances`. */
   readonly isSkipped?: (instance: number) => boolean;
 }
@@ -92,7 +93,7 @@ export class Machine {
   #initialVisitor: BranchVisitor | undefined;
   #transition = -1;
   #initial: (() => boolean) | undefined;
-  #actions: readonly (() => boolean)[] | undefined;
+  #actions: readonly MovableSolver[] | undefined;
   #drawn: DrawnActions | undefined;
   /** By instance. The objects in `instances` have many shapes, which makes reading them slow. */
   readonly #transitionOf: readonly number[];
@@ -156,7 +157,7 @@ export class Machine {
     this.#visitor = visitor;
     this.effects.beginState();
     const { guards, wideSets } = this.evaluator;
-    const { isSkipped } = visitor;
+    const { begin, isSkipped } = visitor;
     guards?.beginState(actions.length);
     if (wideSets.draws !== undefined) {
       wideSets.beginEnumeration();
@@ -165,10 +166,9 @@ export class Machine {
     }
     for (let at = 0; at < actions.length; at++) {
       const open = guards === undefined ? at : guards.nextAction(at);
-      if (visitor.begin === undefined) at = open;
+      if (begin === undefined) at = open;
       if (at === actions.length) break;
-      const transition = this.#transitionOf[at] as number;
-      visitor.begin?.(transition);
+      begin?.(this.#transitionOf[at] as number);
       if (at !== open || isSkipped?.(at)) continue;
       if (!this.#run(at, visitor)) return false;
     }
@@ -176,11 +176,11 @@ export class Machine {
   }
 
   #run(instance: number, visitor: BranchVisitor): boolean {
-    const action = this.#actions?.[instance] as () => boolean;
+    const action = this.#actions?.[instance] as MovableSolver;
     this.instance = instance;
     this.#transition = this.#transitionOf[instance] as number;
     try {
-      return action();
+      return action.solve();
     } catch (error) {
       return this.#fail(error, this.#transition, visitor);
     }

@@ -1,5 +1,4 @@
 import type { Declaration, Expr } from "../core.js";
-import { ValueSite } from "../memo/index.js";
 import { TRUE } from "../values/index.js";
 import { booleanOf, truth } from "./compile.js";
 import type { Context, Memoising, Test } from "./context.js";
@@ -40,16 +39,19 @@ function isOfSizes(given: Term, context: Context, depth = 0): boolean {
 
 export function stateTruth(term: Term, context: Context): Test {
   const { memo } = context.memo as Memoising;
-  const sites = conjunctsOf(term, context, 0).map((each) => {
+  const tests = conjunctsOf(term, context, 0).map((each): Test => {
     const variables = new Set<Declaration>();
     context.run.analysis.addFree(each, variables);
     const isCheap = !isCostly(each, context) && !isOfSizes(each, context);
-    if (needsSite(each, context) || (isCheap && variables.size <= FEW_VARIABLES && maySite(each, context)))
-      return valueSite(each, context, (inner, own) => booleanOf(truth(inner, own)));
-    return new ValueSite(0, [], [], booleanOf(truth(each, context)), true);
+    if (needsSite(each, context) || (isCheap && variables.size <= FEW_VARIABLES && maySite(each, context))) {
+      const site = valueSite(each, context, (inner, own) => booleanOf(truth(inner, own)));
+      return () => memo.valueOf(site) === TRUE;
+    }
+    return truth(each, context);
   });
+  if (tests.length === 1) return tests[0] as Test;
   return () => {
-    for (let at = 0; at < sites.length; at++) if (memo.valueOf(sites[at] as ValueSite) !== TRUE) return false;
+    for (let at = 0; at < tests.length; at++) if (!(tests[at] as Test)()) return false;
     return true;
   };
 }

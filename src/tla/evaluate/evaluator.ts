@@ -29,8 +29,8 @@ import { type Mixture, mixtureIn, solvedBy } from "./enabled/solved-variables.js
 import { Analysis } from "./facts.js";
 import { truthOnLog } from "./long-logs.js";
 import { is, ModuleScope, part, type Term } from "./scope.js";
-import { movable, movableSolver, movableValue, type Solver, truthIn } from "./scratch/movables.js";
-import { Movable, Scratch } from "./scratch/scratch.js";
+import { MovableCode, MovableSolver, movable, movableValue, type Solver, truthIn } from "./scratch/movables.js";
+import { Scratch } from "./scratch/scratch.js";
 import { SharedSites } from "./shared-sites.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
@@ -305,7 +305,7 @@ export class Evaluator {
     if (isOnLog && !this.hasEffect(term) && !isSwitchedOff("long-logs"))
       return this.#compiled(term, (context) => truthOnLog(term, context));
     const usual = this.#memoised(term, keptTruth, this.level(term) === Level.action ? stepTruth : stateTruth);
-    const evaluation = new Movable(this.#scratch, usual, (twin) => truthIn(twin, term));
+    const evaluation = new MovableCode(this.#scratch, usual, (twin) => truthIn(twin, term));
     return () => evaluation.run();
   }
 
@@ -316,15 +316,15 @@ export class Evaluator {
 
   /** Calls `emit` with each solution of a conjunction in `now`, until it returns false. Returns false if it did. */
   initial(terms: readonly Term[], emit: Step): Step {
-    return this.#movable(terms, "now", (each) => this.#solver(terms, this.#now, Level.state, each), emit);
+    const usual = (each: Step) => ({ run: this.#solver(terms, this.#now, Level.state, each) });
+    if (terms.length === 0) return usual(emit).run;
+    const solver = this.#movable(terms, "now", usual, emit);
+    return () => solver.solve();
   }
 
   /** @param around the arms of `Next` that contain the term */
-  action(term: Term, emit: Step, around: readonly number[], index: number): Step {
-    const usual = (each: Step): Step => {
-      const whole = this.#wholeAction(term, each, around, index);
-      return () => whole.run(this.isPlain);
-    };
+  action(term: Term, emit: Step, around: readonly number[], index: number): MovableSolver {
+    const usual = (each: Step) => this.#wholeAction(term, each, around, index);
     return this.#movable([term], "next", usual, emit, around);
   }
 
@@ -334,13 +334,13 @@ export class Evaluator {
     usual: Solver["usual"],
     emit: Step,
     around: readonly number[] = [],
-  ): Step {
+  ): MovableSolver {
     const plain: Solver["plain"] = (copies, context, state, each) => {
       if (solvesFor === "now") return this.#conjunction(copies, context, { state, level: Level.state }, each);
       const { arms } = this;
       return arms.marking(around, this.#conjunction(copies, context, { state, level: Level.action, arms }, each));
     };
-    return movableSolver(this.#scratch, { terms, solvesFor, usual, plain, wideSets: this.wideSets }, emit);
+    return new MovableSolver(this.#scratch, { terms, solvesFor, usual, plain, wideSets: this.wideSets }, emit);
   }
 
   #wholeAction(term: Term, emit: Step, around: readonly number[], index: number): WholeAction {
@@ -354,7 +354,7 @@ export class Evaluator {
       this.hasUngatedEffect(term) ||
       this.level(term) < Level.action
     ) {
-      return new WholeAction(emit, plain);
+      return new WholeAction(this, emit, plain);
     }
     const { memo, branches } = kept.memo;
     const { next } = this;
@@ -373,7 +373,7 @@ export class Evaluator {
       const goal = { state, level: Level.action, countsWitnesses, fresh, arms, choice: this.wideSets.loop };
       return deferred(() => arms.marking(around, action(term, contextOf({ ...kept, next: state }), goal, complete)));
     };
-    return new WholeAction(emit, plain, { branches, site, compile });
+    return new WholeAction(this, emit, plain, { branches, site, compile });
   }
 
   /** Like `initial`, for an action and `next`. While `emit` runs, the trail has what the branch has entered. */
@@ -386,10 +386,11 @@ export class Evaluator {
     const plain = this.#compiled(term, (context) => compile(term, context));
     const kept = this.#kept;
     if (kept === undefined || this.level(term) === Level.constant || this.hasUngatedEffect(term)) return plain;
-    const code = deferred(() => compileKept(term, contextOf(kept)));
+    let code: (() => T) | undefined;
     return () => {
       if (this.isPlain) return plain();
       try {
+        code ??= compileKept(term, contextOf(kept));
         return code();
       } catch (error) {
         if (!(error instanceof EvaluationFault || isStackOverflow(error))) throw error;

@@ -8,8 +8,7 @@ import { type Cell, type Code, type Context, deferred, located, type Test } from
 import { componentsOf } from "./logic.js";
 import { expand } from "./names.js";
 import { is, part, type Scope, type Term, type TermOf } from "./scope.js";
-import { truthIn } from "./scratch/movables.js";
-import { Movable } from "./scratch/scratch.js";
+import { MovableCode, truthIn } from "./scratch/movables.js";
 import { Level } from "./summary.js";
 import { isRecursiveCall, placeOf, primed, resolve } from "./unfold.js";
 
@@ -123,7 +122,7 @@ export class StepTests {
         this.#row = 0;
       }
     };
-    const evaluation = new Movable(present(this.#context.run.scratch), usual, (twin) => {
+    const evaluation = new MovableCode(present(this.#context.run.scratch), usual, (twin) => {
       const moved = truthIn(twin, term);
       return () => (moved() ? YES : NO) | varies;
     });

@@ -19,7 +19,12 @@ export class WholeAction {
   readonly #plain: Step;
   readonly #count: Step;
 
-  constructor(emit: Step, compilePlain: (emit: Step) => Step, kept?: KeptCode) {
+  constructor(
+    private readonly mode: { readonly isPlain: boolean },
+    emit: Step,
+    compilePlain: (emit: Step) => Step,
+    kept?: KeptCode,
+  ) {
     this.#count = () => {
       const goesOn = emit();
       this.#emitted += 1;
@@ -31,10 +36,10 @@ export class WholeAction {
   }
 
   /** Calls `emit` with each successor of `now` in `next`, until it returns false. Returns false if it did. */
-  run(isPlain: boolean): boolean {
+  run(): boolean {
     const kept = this.#kept;
     this.#emitted = 0;
-    if (kept === undefined || isPlain) return this.#plain();
+    if (kept === undefined || this.mode.isPlain) return this.#plain();
     try {
       return kept.branches.runWhole(kept.site, this.#code, this.#count);
     } catch (error) {

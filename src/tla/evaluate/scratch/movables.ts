@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import { NotInScratch } from "../../values/heap.js";
 import { UNSET, type Value } from "../../values/index.js";
@@ -11,6 +12,16 @@ import type { Twin } from "./twin.js";
 
 /* The evaluations that can move to a scratch heap. Their terms use no name whose value is in a cell. */
 
+export class MovableCode<T> extends Movable<T> {
+  constructor(
+    scratch: Scratch,
+    protected readonly runOnMainHeap: () => T,
+    protected readonly compileFor: (twin: Twin) => () => T,
+  ) {
+    super(scratch);
+  }
+}
+
 /** @param copyOut replaces each id in a result */
 export function movable<T>(
   scratch: Scratch,
@@ -19,7 +30,7 @@ export function movable<T>(
   compile: Compile<T>,
   copyOut: (result: T, copy: (value: Value) => Value) => T,
 ): Movable<T> {
-  return new Movable(scratch, usual, (twin) => {
+  return new MovableCode(scratch, usual, (twin) => {
     const { border } = twin;
     const code = compile(border.term(term), twin.context());
     return twin.entered(term, Level.action, () => copyOut(code(), border.copyOut));
@@ -52,49 +63,70 @@ export function truthIn(twin: Twin, term: Term): Test {
 
 /** `Init` or an action. */
 export interface Solver {
-  /** The conjuncts. An action has one. */
+  /** The conjuncts. There is at least one. */
   readonly terms: readonly Term[];
   readonly solvesFor: "now" | "next";
   /** Both compile code that has the same solutions in the same order. */
-  usual(emit: Step): Step;
+  usual(emit: Step): { run(): boolean };
   plain(terms: readonly Term[], context: Context, state: StateCells, emit: Step): Step;
   /** Code that draws cannot start again. */
   readonly wideSets: WideSets;
 }
 
-/** A solver that starts again leaves out the solutions that it has emitted. */
-export function movableSolver(scratch: Scratch, solver: Solver, emit: Step): Step {
-  const { terms, solvesFor, wideSets } = solver;
-  const [first] = terms;
-  if (first === undefined) return solver.usual(emit);
-  let found = 0;
-  let emitted = 0;
-  const emitNew = (): boolean => {
-    if (found < emitted) return ++found > 0;
-    const goesOn = evaluation.deliver(emit);
-    emitted = ++found;
+/**
+ * A solver that starts again leaves out the solutions that it has emitted. Most calls find an action disabled, and
+ * would take longer to pass through closures than to find that.
+ */
+export class MovableSolver extends Movable<boolean> {
+  #found = 0;
+  #emitted = 0;
+  readonly #usual: { run(): boolean };
+  readonly #wideSets: WideSets;
+  readonly #emit: Step;
+  readonly #solver: Solver;
+
+  constructor(scratch: Scratch, solver: Solver, emit: Step) {
+    super(scratch);
+    this.#wideSets = solver.wideSets;
+    this.#emit = emit;
+    this.#solver = solver;
+    this.#usual = solver.usual(() => this.#emitNew());
+  }
+
+  solve(): boolean {
+    this.#emitted = 0;
+    return this.#wideSets.draws === undefined ? this.run() : this.runOnMainHeap();
+  }
+
+  protected runOnMainHeap(): boolean {
+    this.#found = 0;
+    return this.#usual.run();
+  }
+
+  #emitNew(): boolean {
+    if (this.#found < this.#emitted) return ++this.#found > 0;
+    const goesOn = this.deliver(this.#emit);
+    this.#emitted = ++this.#found;
     return goesOn;
-  };
-  const fromStart = (code: Step) => (): boolean => {
-    found = 0;
-    return code();
-  };
-  const usual = fromStart(solver.usual(emitNew));
-  const evaluation: Movable<boolean> = new Movable(scratch, usual, (twin) => {
+  }
+
+  protected compileFor(twin: Twin): Step {
+    const { terms, solvesFor } = this.#solver;
     const { border } = twin;
     const state = twin[solvesFor];
-    const { values } = scratch.original[solvesFor];
+    const { values } = twin.original[solvesFor];
     const copies = terms.map((term) => border.term(term));
     const copyState = (): void => {
       for (let at = 0; at < values.length; at++) values[at] = border.copyOut(state.values[at] as Value);
     };
-    const solve = solver.plain(copies, twin.context(), state, () => {
+    const solve = this.#solver.plain(copies, twin.context(), state, () => {
       copyState();
-      const goesOn = emitNew();
+      const goesOn = this.#emitNew();
       if (goesOn && twin.isSpoiled) throw new NotInScratch();
       return goesOn;
     });
     const code = (): boolean => {
+      this.#found = 0;
       try {
         const goesOn = solve();
         values.fill(UNSET);
@@ -105,10 +137,6 @@ export function movableSolver(scratch: Scratch, solver: Solver, emit: Step): Ste
         throw error;
       }
     };
-    return twin.entered(first, solvesFor === "now" ? Level.constant : Level.state, fromStart(code));
-  });
-  return () => {
-    emitted = 0;
-    return wideSets.draws === undefined ? evaluation.run() : usual();
-  };
+    return twin.entered(present(terms[0]), solvesFor === "now" ? Level.constant : Level.state, code);
+  }
 }

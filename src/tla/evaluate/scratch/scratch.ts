@@ -79,11 +79,9 @@ export class Scratch {
 }
 
 /** An evaluation that starts again on the scratch heap once it has built too much in the main heap. */
-export class Movable<T> {
+export abstract class Movable<T> {
   readonly #scratch: Scratch;
   readonly #heap: Heap;
-  readonly #usual: () => T;
-  readonly #compile: (twin: Twin) => () => T;
   #place: "main" | "scratch" | "fixed" | "oversized";
   #debt = 0;
   #allowance: number;
@@ -91,15 +89,17 @@ export class Movable<T> {
   /** On the scratch heap: what it has built beyond its allowance and `MIN_WASTE`. */
   #waste = 0;
 
-  /** `usual` may be interrupted wherever a spec can have an error, but not after an effect. */
-  constructor(scratch: Scratch, usual: () => T, compile: (twin: Twin) => () => T) {
+  constructor(scratch: Scratch) {
     this.#scratch = scratch;
     this.#heap = scratch.original.run.heap;
-    this.#usual = usual;
-    this.#compile = compile;
     this.#place = scratch.isOff ? "fixed" : scratch.isForced ? "scratch" : "main";
     this.#allowance = scratch.allowance;
   }
+
+  /** It may be interrupted wherever a spec can have an error, but not after an effect. */
+  protected abstract runOnMainHeap(): T;
+
+  protected abstract compileFor(twin: Twin): () => T;
 
   run(): T {
     if (this.#place !== "main") return this.#place === "scratch" ? this.#runMoved() : this.#runFixed();
@@ -109,7 +109,7 @@ export class Movable<T> {
     const granted = Math.max(maxDebt - debt, ownDebt - this.#debt, 0);
     writer.credit = granted + this.#allowance;
     try {
-      return this.#usual();
+      return this.runOnMainHeap();
     } catch (error) {
       if (!(error instanceof OutOfCredit)) throw error;
     } finally {
@@ -158,12 +158,12 @@ export class Movable<T> {
   }
 
   #runFixed(): T {
-    if (this.#place === "fixed") return this.#usual();
+    if (this.#place === "fixed") return this.runOnMainHeap();
     const { writer, capacity } = this.#heap;
     const outer = writer.credit;
     writer.credit = Math.floor(Math.max(capacity / 4, capacity - RESERVED_BYTES) / UNIT_BYTES);
     try {
-      return this.#usual();
+      return this.runOnMainHeap();
     } catch (error) {
       throw error instanceof OutOfCredit ? this.#heap.noRoom() : error;
     } finally {
@@ -173,7 +173,7 @@ export class Movable<T> {
 
   #runIn(twin: Twin): T {
     this.#moved ??= new WeakMap();
-    const code = cached(this.#moved, twin, this.#compile);
+    const code = cached(this.#moved, twin, () => this.compileFor(twin));
     const { writer } = twin.run.heap;
     const { copiedWords } = twin.border;
     const outer = writer.credit;
