@@ -62,7 +62,7 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
           dismissal,
           growth,
           retainStates: onGraph.length > 0,
-          recordedAtoms: atoms && !isProfiled ? [...new Set(atoms)] : undefined,
+          recordedAtoms: atoms && !isProfiled && !isSwitchedOff("step-log") ? [...new Set(atoms)] : undefined,
           refinements: refined.map(({ claim }) => claim),
           ...changes,
         });

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 /*
  * The number of a node means nothing in another process. The flat form of a state is bytes in which each node is
  * replaced by its content. Equal states have equal bytes, and no flat form is the start of another.
@@ -35,6 +36,7 @@ export class FlatWriter {
   readonly #entries = new Int32Array(4 << CACHE_BITS);
   readonly #cached = new Uint8Array(CACHED_BYTES);
   #cachedEnd = 0;
+  readonly #maxNodeBytes = isSwitchedOff("flat-nodes") ? 0 : CACHED_BYTES / 16;
 
   /** Drops the bytes and the remembered nodes. */
   reset(): void {
@@ -75,7 +77,7 @@ export class FlatWriter {
   /** Notes that the bytes from `start` on are those of a node. `kind` tells apart its possible meanings. */
   remember(node: number, kind: number, start: number): void {
     const entries = this.#entries;
-    if (this.length - start > CACHED_BYTES / 16) return;
+    if (this.length - start > this.#maxNodeBytes) return;
     if (this.#cachedEnd + this.length - start > CACHED_BYTES) {
       entries.fill(0);
       this.#cachedEnd = 0;

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { CompiledStatePredicates, HostFunctions, Instances } from "../../engine/abi/abi.js";
 import { importEvaluate, type MayBeHosted } from "../../engine/abi/hosted.js";
 import type { Callee, Code, Label, Local } from "../../wasm/function-builder.js";
@@ -278,6 +279,7 @@ function writeBranches(code: Code, count: Local, plan: BlockPlan): void {
     highestOf(code, LATEST_BITS).elementAddress(state + 8, latest);
     code.tee(entry).memory("i64.load", state).tee(target).get(before).op("i64.le_u");
     differ(code, load, inMemory(code, entry), words64).op("i32.or").set(isNew);
+    if (isSwitchedOff("latest-targets")) code.i32(1).set(isNew);
     inBlock(last).elementAddress(state, plan.targets).set(to);
     for (const address of [to, entry]) storeWords(code, address, load, words64);
     code.get(entry).get(last).get(isNew).op("i64.extend_i32_u", "i64.add").tee(last);

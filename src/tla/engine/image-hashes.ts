@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import {
   domainOf,
   elementAt,
@@ -38,23 +39,22 @@ export class ImageHashes {
   #shift: number;
   readonly #leastShift: number;
   #misses = 0;
-  readonly #reuses: boolean;
+  readonly #reuses = !isSwitchedOff("hash-differences");
   /** Pairs of a value and its own hash. */
-  readonly #fixed = new Int32Array(2 * FIXED_ENTRIES);
+  readonly #fixed = new Int32Array(isSwitchedOff("value-hashes") ? 2 : 2 * FIXED_ENTRIES);
   /** For each depth of the recursion, a row of sums and a row for a key. */
   readonly #buffers: Int32Array[] = [];
   /** By variable: the last value that `rowIn` has computed, and its row. */
   readonly #recent: { value: Value; readonly sums: Int32Array }[] = [];
 
-  constructor(heap: Heap, group: readonly Permutation[], reuses: boolean) {
-    const words = Math.min(TABLE_WORDS, heap.cacheBytes / 4);
+  constructor(heap: Heap, group: readonly Permutation[]) {
+    const words = isSwitchedOff("image-hashes") ? 0 : Math.min(TABLE_WORDS, heap.cacheBytes / 4);
     const bits = Math.floor(Math.log2(Math.max(MIN_ROWS, Math.min(MAX_ROWS, words / group.length))));
     this.#heap = heap;
     this.#group = group;
     this.#owners = new Int32Array(2 ** bits);
     this.#shift = 32 - Math.min(bits, FIRST_BITS);
     this.#leastShift = 32 - bits;
-    this.#reuses = reuses;
     this.table = new Int32Array(2 ** bits * group.length);
   }
 
@@ -172,7 +172,7 @@ export class ImageHashes {
   hashOf(value: Value): number {
     if (value & 1 || value <= TRUE) return value;
     const fixed = this.#fixed;
-    const slot = 2 * ((Math.imul(value, 0x9e37_79b1) >>> 16) % FIXED_ENTRIES);
+    const slot = (Math.imul(value, 0x9e37_79b1) >>> 15) & (fixed.length - 2);
     if (fixed[slot] === value) return fixed[slot + 1] as number;
     const heap = this.#heap;
     const tag = heap.header(value) & TAG;

@@ -61,6 +61,7 @@ export class Orbits {
   #recent: RecentRows | undefined;
   readonly #orders = new Map<Value, readonly (readonly Value[])[]>();
   #orderWords = 0;
+  readonly #keepsOrders = !isSwitchedOff("other-orders");
 
   /**
    * Returns undefined if the configuration has no `SYMMETRY`.
@@ -84,9 +85,9 @@ export class Orbits {
   private constructor(heap: Heap, others: readonly Permutation[]) {
     this.group = [new Permutation([]), ...others];
     this.#heap = heap;
-    this.hashes = new ImageHashes(heap, this.group, this.#reuses);
-    this.#sets = this.#reuses ? new SetImages(heap) : undefined;
-    this.candidates = new Candidates(heap, this, this.group.length, this.#reuses);
+    this.hashes = new ImageHashes(heap, this.group);
+    this.#sets = isSwitchedOff("element-ranks") ? undefined : new SetImages(heap);
+    this.candidates = new Candidates(heap, this, this.group.length);
   }
 
   /** True if some permutation changes the value. */
@@ -101,6 +102,7 @@ export class Orbits {
 
   /** Returns the elements of a storable set in each other order in which their images are sorted. */
   otherOrders(set: Value): readonly (readonly Value[])[] {
+    if (!this.#keepsOrders) this.#orders.clear();
     return cached(this.#orders, set, () => {
       const elements = elementsOf(this.#heap, set);
       const orders = new Map<string, Value[]>();
@@ -133,7 +135,7 @@ export class Orbits {
   /** Writes the representative of a state to `into`, which may be the same array, and returns that. */
   least(values: Int32Array, into: Int32Array): Int32Array {
     const { length } = values;
-    this.#recent ??= new RecentRows(2 * length, this.#heap.cacheBytes);
+    this.#recent ??= new RecentRows(2 * length, this.#reuses ? this.#heap.cacheBytes : 0);
     const entry = this.#recent.find(values, 0, length);
     const { words } = this.#recent;
     if (words[entry] === UNSET || !this.#reuses) {

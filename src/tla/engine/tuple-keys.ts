@@ -57,7 +57,7 @@ class TupleKeys {
 
   constructor(heap: Heap, nesting: readonly Nesting[], orbits: Orbits) {
     const size = orbits.group.length;
-    const bytes = isSwitchedOff("known-images") ? 0 : Math.min(MAX_PART_BYTES, heap.cacheBytes / countLeaves(nesting));
+    const bytes = isSwitchedOff("key-parts") ? 0 : Math.min(MAX_PART_BYTES, heap.cacheBytes / countLeaves(nesting));
     let leaves = 0;
     const partOf = (inner: Nesting, isOnlyItem: boolean): Part => {
       const first = leaves;
@@ -176,7 +176,7 @@ function add(sums: Int32Array, words: Int32Array, from: number, sign: 1 | -1): v
 
 /** The key is one tuple: `Orbits.least` of the leaves. The first of them nearly always select the permutation. */
 function flatKeys(heap: Heap, length: number, orbits: Orbits): Key {
-  const recent = new RecentRows(length + 1, heap.cacheBytes);
+  const recent = new RecentRows(length + 1, isSwitchedOff("flat-keys") ? 0 : heap.cacheBytes);
   const images = new Int32Array(length);
   return (leaves) => {
     const entry = recent.find(leaves, 0, length);

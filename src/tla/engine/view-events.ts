@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
 import { isSymmetricNative } from "../evaluate/asymmetry.js";
@@ -74,7 +75,7 @@ export function compileEventTest(
   const used = evaluator.uses(term);
   const places = evaluator.spec.variables.flatMap((variable, at) => (used.has(variable) ? [at] : []));
   const inputs = new Int32Array(places.length);
-  const recent = new RecentRows(places.length + 1, evaluator.heap.cacheBytes);
+  const recent = new RecentRows(places.length + 1, isSwitchedOff("view-lists") ? 0 : evaluator.heap.cacheBytes);
   const evaluate = (state: Int32Array): Value => {
     evaluator.now.set(state);
     watch.events = 0;

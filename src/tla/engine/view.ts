@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
 import type { Named } from "../core.js";
 import { Evaluator, part, type Term } from "../evaluate/index.js";
@@ -81,7 +82,7 @@ export function compileViewLists(machine: Machine, orbits: Orbits): ListViews | 
   const hasEffect = evaluator.hasEffect(whole);
   const mark = modelValue(heap, LIST_MARK);
   const least = new Int32Array(variables.length);
-  const recent = new RecentRows(least.length + 1, heap.cacheBytes);
+  const recent = new RecentRows(least.length + 1, isSwitchedOff("view-lists") ? 0 : heap.cacheBytes);
   // The mark alone means that the view commutes.
   const evaluate = (): Value => {
     const views = viewsOfImages(machine, orbits, code, least);

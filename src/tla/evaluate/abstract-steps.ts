@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { isStorable, type Value } from "../values/index.js";
 import type { Code, Context } from "./context.js";
 import { part, type Term } from "./scope.js";
@@ -23,7 +24,7 @@ export function abstractVariables(term: Term, { run: { analysis } }: Context): r
     if (target.kind === "variable" && scope.module.ownerOf(target) !== undefined) variables.push(name);
     else if (!analysis.isFixed(name)) return undefined;
   }
-  return variables.length > 0 ? variables : undefined;
+  return variables.length > 0 && !isSwitchedOff("abstract-steps") ? variables : undefined;
 }
 
 /**

@@ -311,6 +311,7 @@ export class Evaluator {
 
   /** Returns new tests that share their work. Undefined if no results are kept, or the symmetry is watched. */
   stepTests(): StepTests | undefined {
+    if (isSwitchedOff("step-tests")) return undefined;
     return this.#kept === undefined || this.#run.watch !== undefined ? undefined : new StepTests(contextOf(this.#kept));
   }
 

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Definition, Expr } from "../core.js";
 import { tupleOf, UNSET, type Value, valueAt } from "../values/index.js";
@@ -206,6 +207,7 @@ export function keptApplication(
   const { level, traits, hasCells } = run.analysis.facts(formula);
   const hasEffect = (traits & (Trait.once | Trait.registers)) !== 0;
   const isKept = context.procedures.includes(procedure) || (level === Level.constant && !hasCells);
+  const maxResults = hasEffect || isSwitchedOff("function-results") ? 0 : MAX_RESULTS;
   const { frame } = procedure;
   const lookUp = (argument: Value): Value => {
     frame.results ??= { values: new Map(), since: BEGINNING };
@@ -217,7 +219,7 @@ export function keptApplication(
     const events = watch?.events;
     result = invoke(procedure, [argument], call, run);
     if (watch?.events !== events) procedure.hasEvents = true;
-    if (!hasEffect && results.values.size < MAX_RESULTS)
+    if (results.values.size < maxResults)
       results.values.set(heap.held(argument, results.since), heap.held(result, results.since));
     return result;
   };

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Binder, Declaration, Expr, Parameter } from "../core.js";
 import { type Probe, Selection, ValueSite } from "../memo/index.js";
 import { explicitDomain, fromBoolean, TRUE, type Value } from "../values/index.js";
@@ -124,6 +125,7 @@ export function selected(binder: Binder, loop: Term, outer: Context, compileGuar
   const { expr } = loop;
   if (outer.memo === undefined || outer.procedures.length > 0 || binder.set === undefined) return undefined;
   if (!("body" in expr) || ("binders" in expr && expr.binders.length > 1)) return undefined;
+  if (isSwitchedOff("selections")) return undefined;
   const frame = new Frame(outer.frame);
   const context = { ...outer, frame, site: frame };
   const { cell, split, scope } = patternOf(binder, loop, context);

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { elementAt, isExplicit, kindOf, sizeOf, UNSET, type Value } from "../values/index.js";
 import { IdleElements } from "./idle-elements.js";
 import type { Memo } from "./memo.js";
@@ -40,6 +41,7 @@ export class Branches {
   readonly #next: Int32Array;
   #collected = new Int32Array(1 << 10);
   #length = 0;
+  readonly #maxIdleSites = isSwitchedOff("idle-elements") ? 0 : MAX_IDLE_SITES;
 
   constructor(memo: Memo, patcher: Patches, now: Int32Array, next: Int32Array) {
     this.#memo = memo;
@@ -101,7 +103,7 @@ export class Branches {
     if (isOn || !isExplicit(heap, set) || kindOf(heap, set) !== "set") return undefined;
     const size = sizeOf(heap, set);
     if (size > MAX_LOOP) return undefined;
-    if (size >= MIN_IDLE_SIZE && bit >= 0 && bit < MAX_IDLE_SITES) site.idle ??= new IdleElements(heap, this.#now);
+    if (size >= MIN_IDLE_SIZE && bit >= 0 && bit < this.#maxIdleSites) site.idle ??= new IdleElements(heap, this.#now);
     const { idle } = site;
     for (let at = 0; at < size; at++) {
       if (idle !== undefined) at = idle.skip(set, at);

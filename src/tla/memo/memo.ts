@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type Heap, isStorable, TRUE, UNSET, type Value } from "../values/index.js";
 import { type Instance, Instances } from "./instances.js";
@@ -52,6 +53,8 @@ export class Memo {
   onClear: (() => void) | undefined = undefined;
   readonly sites: Site[] = [];
   readonly trees: Trees;
+  readonly #keepsAnswers = !isSwitchedOff("last-answers");
+  readonly #masks = !isSwitchedOff("member-masks");
   readonly #recent = new Recent();
   readonly #instances: Instances;
   readonly #maxProbes: number;
@@ -116,7 +119,7 @@ export class Memo {
     if (probe === undefined && this.#hasRoom(children.size) && isStorable(this.heap, key)) {
       probe = this.#add(kind, parent, key);
       children.set(key, probe);
-      if (kind === ProbeKind.member && parent.kind === ProbeKind.variable && children.size > MANY_TESTS)
+      if (kind === ProbeKind.member && parent.kind === ProbeKind.variable && children.size > MANY_TESTS && this.#masks)
         this.elementsOf(parent);
     }
     return probe;
@@ -349,7 +352,7 @@ export class Memo {
     const events = watch?.events;
     const instance = probe.instance as Instance;
     const value = this.#follow(instance) || this.#evaluateFor(instance);
-    if (watch?.events === events) this.#recent.set(probe, value);
+    if (this.#keepsAnswers && watch?.events === events) this.#recent.set(probe, value);
     return value;
   }
 

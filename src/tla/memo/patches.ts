@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type NativeContext, nativeOf } from "../library/index.js";
 import {
@@ -93,7 +94,7 @@ export class Patches {
   constructor(natives: NativeContext) {
     this.#heap = natives.heap;
     this.#natives = natives;
-    const bits = Math.min(MAX_CACHE_BITS, Math.log2(natives.heap.cacheBytes / 16));
+    const bits = Math.min(isSwitchedOff("patch-results") ? 1 : MAX_CACHE_BITS, Math.log2(natives.heap.cacheBytes / 16));
     this.#results = new Int32Array(4 << bits);
     this.#shift = 32 - bits;
   }

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { UNSET, type Value } from "../values/index.js";
 import type { Instance } from "./instances.js";
 import { NEVER, type Probe, wholeOf } from "./probes.js";
@@ -22,6 +23,8 @@ const MIN_CREDIT = -2048;
 const PAUSE = 32_768;
 
 export class Recent {
+  readonly #isOff = isSwitchedOff("recent-results");
+  readonly #isWideOff = isSwitchedOff("wide-results");
   readonly #table = new Int32Array(4 << BITS);
   /** An entry is the id of a probe, the answer, and the values. */
   readonly #wide = new Int32Array(WIDE_WORDS << WIDE_BITS);
@@ -52,13 +55,14 @@ export class Recent {
     if (variables.length === 1) probe.seen = wholeOf(probe);
     if (site.tableCredit < MIN_CREDIT) return;
     if (seen.length > 2) {
-      if (!isWide(site)) return;
+      if (this.#isWideOff || !isWide(site)) return;
       const entry = locateWide(probe.id, seen);
       this.#wide[entry] = probe.id;
       this.#wide[entry + 1] = answer;
       for (let at = 0; at < seen.length; at++) this.#wide[entry + 2 + at] = seen[at] as Value;
       return;
     }
+    if (this.#isOff) return;
     const first = variables.length === 1 ? probe.seen : (seen[0] as Value);
     const second = variables.length === 1 ? UNSET : (seen[1] as Value);
     const table = this.#table;
@@ -70,7 +74,7 @@ export class Recent {
   }
 
   #look(site: ValueSite, id: number, first: Value, second: Value): Value {
-    if (isPaused(site)) return UNSET;
+    if (this.#isOff || isPaused(site)) return UNSET;
     const table = this.#table;
     const at = locate(id, first, second);
     if (table[at] !== id || table[at + 1] !== first || table[at + 2] !== second) return miss(site);
@@ -79,7 +83,7 @@ export class Recent {
   }
 
   #lookWide(site: ValueSite, id: number, seen: readonly Value[]): Value {
-    if (isPaused(site)) return UNSET;
+    if (this.#isWideOff || isPaused(site)) return UNSET;
     const table = this.#wide;
     const entry = locateWide(id, seen);
     if (table[entry] !== id) return miss(site);

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Value } from "../values/index.js";
 import type { Memo } from "./memo.js";
 import type { Site } from "./site.js";
@@ -25,6 +26,7 @@ const MAX_STATE = 2 ** 30;
 
 export class SharedGuards {
   readonly #memo: Memo;
+  readonly #isOff = isSwitchedOff("shared-guards");
   #actions = new Int32Array(0);
   readonly #rows = new Int32Array(ROW_WORDS << ROW_BITS);
   #state = 1;
@@ -94,7 +96,7 @@ export class SharedGuards {
   /** Adds a site to the group of `Memo.path`, and returns the group. Returns 0 if there is none. */
   join(site: Site): number {
     const { trees, pathLength } = this.#memo;
-    if (pathLength > 2 * MAX_STEPS) return 0;
+    if (this.#isOff || pathLength > 2 * MAX_STEPS) return 0;
     if (site.bit < 0 && site.input !== undefined && this.#bits < MAX_BITS) site.bit = this.#bits++;
     const { bit } = site;
     if (bit < 0) return 0;

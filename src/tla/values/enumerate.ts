@@ -115,7 +115,7 @@ function build(h: Heap, lazy: Value, tag: number): Value {
     result = sortedSetOf(h, items);
   }
   if (h.forced.size === MAX_FORCED) h.forced.clear();
-  if (h.unrepeatable !== unrepeatable) return result;
+  if (h.unrepeatable !== unrepeatable || !h.keepsForced) return result;
   h.regions?.holdWith(result, lazy);
   h.regions?.whenFreed(Math.max(lazy, result), () => h.forced.delete(lazy));
   h.forced.set(lazy, result);

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import {
   bytesIn,
   capacityOf,
@@ -24,14 +25,16 @@ export class Heap {
   readonly ranks = new Map<string, number>();
   readonly strings = new Map<string, Value>();
   readonly texts = new Map<Value, string>();
+  readonly keepsTexts = !isSwitchedOff("texts");
   /** The total length of `texts`. */
   cachedCharacters = 0;
   /** The explicit value of each lazy node that was forced. */
   readonly forced = new Map<Value, Value>();
+  readonly keepsForced = !isSwitchedOff("forced-values");
   /** `1..n` at index n, or `UNSET`. */
   readonly tupleDomains = new Int32Array(1024);
   /** A direct-mapped table of pairs: a lazy set, and a value that is in it. */
-  readonly members = new Int32Array(1 << 16);
+  readonly members = new Int32Array(isSwitchedOff("lazy-members") ? 2 : 1 << 16);
   /** The closures of filtered sets and of lazy functions. */
   readonly tests: ((element: Value) => boolean)[] = [];
   readonly mappings: ((key: Value) => Value)[] = [];
@@ -40,6 +43,7 @@ export class Heap {
   /** The cache of permute.ts, and the misses since it last grew. */
   images = new Int32Array(0);
   imageMisses = 0;
+  readonly keepsImages = !isSwitchedOff("value-images");
   /** Defined in a scratch heap. No other heap frees a value. */
   regions: Regions | undefined = undefined;
   readonly writer: NodeWriter;

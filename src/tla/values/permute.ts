@@ -71,6 +71,7 @@ function slotOf(images: Int32Array, value: Value, { number }: Permutation): numb
 function newImage(h: Heap, value: Value, permutation: Permutation, sorter: ImageSorter | undefined, depth: number) {
   const isModel = (h.header(value) & TAG) === MODEL;
   const image = isModel ? permutation.imageOf(value) : imageOfParts(h, value, permutation, sorter, depth);
+  if (!h.keepsImages) return image;
   const entries = h.images.length / ENTRY;
   if (++h.imageMisses > entries) {
     if (entries < MAX_ENTRIES && 4 * h.images.byteLength <= h.cacheBytes)

@@ -87,7 +87,7 @@ export function toInteger(h: Heap, value: Value): number {
 }
 
 export function fromString(h: Heap, text: string): Value {
-  if (text.length > MAX_CACHED_LENGTH || h.regions !== undefined) return internText(h, STRING, text);
+  if (text.length > MAX_CACHED_LENGTH || h.regions !== undefined || !h.keepsTexts) return internText(h, STRING, text);
   let value = h.strings.get(text);
   if (value === undefined) {
     value = internText(h, STRING, text);
@@ -128,6 +128,7 @@ export function textOf(h: Heap, value: Value): string {
     const { words } = h;
     const at = nodeAt(value) + BODY + 1;
     text = textFrom(words[at] as number, (i) => ((words[at + 1 + (i >> 1)] as number) >>> ((i & 1) << 4)) & 0xffff);
+    if (!h.keepsTexts) return text;
     h.cachedCharacters += text.length;
     if (h.texts.size === MAX_CACHED_TEXTS || h.cachedCharacters > MAX_CACHED_CHARACTERS) {
       h.texts.clear();

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import { hasCrashes } from "../ir/crashes.js";
@@ -43,7 +44,7 @@ export function compileModel(
   const symmetry = isReduced ? stateSymmetryOf(program) : undefined;
   // Sleep sets omit steps to known states, and such a step can violate a claim about steps.
   const hasStepClaims = claimIndices.stepInvariants.length + refinements.length > 0;
-  const sleepSets = isReduced || hasStepClaims ? undefined : sleepSetPlan(program);
+  const sleepSets = isReduced || hasStepClaims || isSwitchedOff("sleep-sets") ? undefined : sleepSetPlan(program);
   return {
     words: layout.packed,
     transitions,

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { RefinedModel } from "../program/atoms.js";
@@ -64,10 +65,12 @@ export function writeRefinedStep(
   testSame(code, state, before, words);
   code.if("none", () => code.i32(1).op("return"));
   copy(code, state, after, words);
-  const entry = pushEntry(code, before, state, { words, table });
-  testSame(code, entry, before, words);
-  testSame(code, entry, after, words, 4 * words);
-  code.op("i32.and").if("none", () => code.i32(1).op("return"));
+  if (!isSwitchedOff("refined-steps")) {
+    const entry = pushEntry(code, before, state, { words, table });
+    testSame(code, entry, before, words);
+    testSame(code, entry, after, words, 4 * words);
+    code.op("i32.and").if("none", () => code.i32(1).op("return"));
+  }
   code.i32(isFound).i32(0).memory("i32.store");
   code.i32(before).call(abstract.expand);
   code.i32(isFound).memory("i32.load");

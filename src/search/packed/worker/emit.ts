@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { SleepSetCells } from "../../../engine/abi/abi.js";
 import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction, Module } from "../../../wasm/module-builder.js";
@@ -161,6 +162,7 @@ function outBufferOf(code: Code, mix: Local, { shards }: Plan, { start }: Area):
 
 /** Pushes 0 if the state is in the front cache. Otherwise it pushes 1 and adds the state. */
 function isNotRecent(code: Code, load: Load, mix: Local, plan: Plan, area: Area): Code {
+  if (isSwitchedOff("front-cache")) return code.i32(1);
   const { words64, keyWords64, state: size } = plan;
   const recent = code.local("i32");
   highestOf(code.get(mix), Math.log2(area.frontStates)).elementAddress(size, area.front).set(recent);

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
 import { contains, forEachBriefly, isSubset, UNSET, type Value } from "../../values/index.js";
@@ -132,7 +133,7 @@ function kept(test: Member, set: Term, context: Context): Member {
   if (!context.run.analysis.isFixed(set)) return test;
   const { watch, heap } = context.run;
   // A scratch heap uses ids again.
-  if (heap.regions !== undefined) return test;
+  if (heap.regions !== undefined || isSwitchedOff("constant-members")) return test;
   let known: Int32Array | undefined;
   return (element) => {
     if ((element & 1) === 1) return test(element);

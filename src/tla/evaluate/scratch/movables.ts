@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import { NotInScratch } from "../../values/heap.js";
 import { UNSET, type Value } from "../../values/index.js";
@@ -50,6 +51,7 @@ export function truthIn(twin: Twin, term: Term): Test {
   const code = twin.entered(term, Level.action, truth(twin.border.term(term), twin.context()));
   const used = twin.variablesOf(term);
   if (run.analysis.facts(term).level > Level.state || used.length === now.values.length) return code;
+  if (isSwitchedOff("scratch-truths")) return code;
   const known = new Map<string, boolean>();
   return () => {
     const key = used.map((index) => now.values[index]).join();

@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
 import type { Orbits } from "../../engine/orbits.js";
@@ -133,7 +134,7 @@ export class PlaceHashes {
     });
     code.i32(this.#resultOf(place)).get(row).memory("i32.store", ROW);
     code.i32(this.#resultOf(place)).get(hash).memory("i32.store", HASH);
-    code.i32(this.#resultOf(place)).i32(1).memory("i32.store", IS_KNOWN);
+    if (!isSwitchedOff("place-hashes")) code.i32(this.#resultOf(place)).i32(1).memory("i32.store", IS_KNOWN);
     return defined;
   }
 

@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import { ownLevelOf } from "../../ir/analysis/levels.js";
 import type { Binder, Binding, Expr, ExprNode, Model, Type } from "../../ir/ir.js";
@@ -37,7 +38,7 @@ export function memoizeLoop<T extends Loop>(
   const subsets = first.set.kind === "builtin" && first.set.name === "powerset" ? first.set : undefined;
   const set = subsets === undefined ? first.set : present(subsets.arguments[0]);
   if (f.stackFrame !== undefined || UNBUILT.has(set.kind) || isLazy(set, context.model)) return write(expr);
-  if (!isInterned(typing.of(set))) return write(expr);
+  if (!isInterned(typing.of(set)) || isSwitchedOff("loop-results")) return write(expr);
 
   const binding: Binding = { number: context.freshBindingNumber(), name: "", type: set.type };
   const name: Expr = { kind: "binding", binding, type: set.type, span: set.span };

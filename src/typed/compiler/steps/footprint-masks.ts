@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import { type CacheableMember, MAX_CACHED_MEMBERS, MAX_CACHED_WORDS } from "../../../engine/abi/abi.js";
 import { isTemporary } from "../../ir/analysis/scopes.js";
 import { hasCrashes } from "../../ir/crashes.js";
@@ -23,7 +24,7 @@ export function cacheableMembers(
   sleepSets: SleepSetPlan | undefined,
 ): readonly Omit<CacheableMember, "expand">[] | undefined {
   const { model, program } = context;
-  if (!isSmall(context) || context.symmetry !== undefined) return undefined;
+  if (!isSmall(context) || context.symmetry !== undefined || isSwitchedOff("transitions")) return undefined;
   if (model.processes.some(({ runsAlone }) => runsAlone)) return undefined;
   // A state whose steps come from the cache is tested for deadlock only if it has none.
   if (hasCrashes(model)) return undefined;
@@ -52,7 +53,7 @@ export function cacheableMembers(
 
 /** Returns the bits that predicates read. Undefined if their truths are not worth caching. */
 export function predicateMask(predicates: readonly Expr[], context: ModuleContext): bigint | undefined {
-  if (!isSmall(context)) return undefined;
+  if (!isSmall(context) || isSwitchedOff("checked-bits")) return undefined;
   const mask = maskOf(variablesReadBy(predicates, context.model).map((slot) => fieldOf(slot, undefined, context)));
   return mask === wholeState(context) ? undefined : mask;
 }

@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { FunctionContext } from "../context/function-context.js";
@@ -28,6 +29,7 @@ export function memoize(
   context: ModuleContext,
   write: (f: FunctionContext, node: Local, slot: Local) => void,
 ): DefinedFunction {
+  if (isSwitchedOff("changed-nodes")) return context.define(name, ["i32", "i64"], ["i32"], write);
   return context.define(`memoized ${name}`, ["i32", "i64"], ["i32"], (f, node, slot) => {
     const uncached = context.define(name, ["i32", "i64"], ["i32"], write);
     pushMemoized(node, slot, CHANGE_ENTRIES, f, () => f.code.get(node).get(slot).call(uncached));
