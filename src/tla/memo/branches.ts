@@ -1,6 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
 import { elementAt, isExplicit, kindOf, sizeOf, UNSET, type Value } from "../values/index.js";
-import { IdleElements } from "./idle-elements.js";
 import type { Memo } from "./memo.js";
 import { NO_CHANGE, type Patch, type Patches } from "./patches.js";
 import { SharedGuards } from "./shared-guards.js";
@@ -19,8 +17,6 @@ import type { Input, Site } from "./site.js";
 const DEAD = -1;
 /** No walk draws from a set of this size. */
 const MAX_LOOP = 256;
-const MIN_IDLE_SIZE = 3;
-const MAX_IDLE_SITES = 128;
 const MAX_BRANCH_WORDS = 1 << 12;
 const MAX_COLLECTED_WORDS = 1 << 20;
 
@@ -41,7 +37,6 @@ export class Branches {
   readonly #next: Int32Array;
   #collected = new Int32Array(1 << 10);
   #length = 0;
-  readonly #maxIdleSites = isSwitchedOff("idle-elements") ? 0 : MAX_IDLE_SITES;
 
   constructor(memo: Memo, patcher: Patches, now: Int32Array, next: Int32Array) {
     this.#memo = memo;
@@ -103,11 +98,7 @@ export class Branches {
     if (isOn || !isExplicit(heap, set) || kindOf(heap, set) !== "set") return undefined;
     const size = sizeOf(heap, set);
     if (size > MAX_LOOP) return undefined;
-    if (size >= MIN_IDLE_SIZE && bit >= 0 && bit < this.#maxIdleSites) site.idle ??= new IdleElements(heap, this.#now);
-    const { idle } = site;
     for (let at = 0; at < size; at++) {
-      if (idle !== undefined) at = idle.skip(set, at);
-      if (at === size) break;
       const element = elementAt(heap, set, at);
       if (bit >= 0 && guards.isDisabled(bit, element)) continue;
       (input as Input).value = element;

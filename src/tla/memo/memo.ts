@@ -92,10 +92,6 @@ export class Memo {
     );
   }
 
-  probeAt(id: number): Probe {
-    return this.#probes[id] as Probe;
-  }
-
   elementsOf(variable: Probe): Elements {
     variable.elements ??= new Elements(this.heap);
     return variable.elements;

@@ -11,12 +11,11 @@ import { GIVEN, targetOf } from "./trees.js";
  *
  * A site is a whole action, or has one input, such as the body of `\E m \in DOMAIN messages`. It has a bit among those
  * of its kind. A group is a 0, which makes it an empty list of branches, and a linked list of cells. A cell is the
- * index of a word, its bits, and the next cell. After the first cell is the only probe of the path, or 0.
+ * index of a word, its bits, and the next cell.
  */
 
 /** Longer paths are rarely shared. */
 const MAX_STEPS = 6;
-const ONLY_PROBE = 4;
 
 /** A direct-mapped row is the value of an input, the number of a state, and the bits. */
 const ROW_BITS = 8;
@@ -71,10 +70,8 @@ export class SharedGuards {
   }
 
   /** Disables the group that a site has reached. */
-  disable({ input, idle }: Site, group: number): void {
+  disable({ input }: Site, group: number): void {
     const { words } = this.#memo.trees;
-    const only = words[group + ONLY_PROBE] as number;
-    if (only !== 0 && input !== undefined) idle?.add(input.value, this.#memo.probeAt(only));
     const mask = input === undefined ? this.#actions : this.#rows;
     const start = input === undefined ? 0 : this.#takeRow(input.value) + 2;
     for (let cell = group + 1; cell !== 0; cell = words[cell + 2] as number) {
@@ -123,8 +120,7 @@ export class SharedGuards {
       if (node !== 0) node = targetOf(trees.words, node, number);
     }
     if (node !== 0) return ~node;
-    const group = trees.allocate(ONLY_PROBE + 1);
-    if (pathLength === 4 && path[0] === GIVEN) trees.words[group + ONLY_PROBE] = path[2] as number;
+    const group = trees.allocate(4);
     this.#root = trees.add(this.#root, key, 2 * pathLength + 2, group);
     return group;
   }

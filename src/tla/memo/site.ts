@@ -1,5 +1,4 @@
 import type { Value } from "../values/index.js";
-import type { IdleElements } from "./idle-elements.js";
 import type { Probe } from "./probes.js";
 
 /** Holds the value of a bound name. */
@@ -22,7 +21,6 @@ export class Site {
   root = 0;
   /** For an action: its bit in shared-guards.ts, or -1. */
   bit = -1;
-  idle: IdleElements | undefined = undefined;
   /** Its input, if it has exactly one. */
   readonly input: Input | undefined;
   /** The number of calls until it stops resting. */

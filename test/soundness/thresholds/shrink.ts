@@ -71,7 +71,6 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   "tla/memo/branches": { MAX_COLLECTED_WORDS: 80, MAX_LOOP: 4, MAX_BRANCH_WORDS: 64 },
   "tla/memo/disabled": { FIRST_BITS: 1, MAX_WORDS: 32 },
   "tla/memo/edges": { FIRST_BITS: 2, MAX_BITS: 5 },
-  "tla/memo/idle-elements": { BITS: 1 },
   "tla/memo/memo": { MAX_CHILDREN: 8, MANY_TESTS: 2, MAX_PATH: 6 },
   "tla/memo/patches": { MAX_CACHE_BITS: 2 },
   "tla/memo/recent": { BITS: 2, WIDE_BITS: 1, MIN_CREDIT: -32, PAUSE: 16 },
