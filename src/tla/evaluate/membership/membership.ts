@@ -1,4 +1,3 @@
-import { isSwitchedOff } from "../../../base/shortcuts.js";
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
 import { contains, forEachBriefly, isSubset, UNSET, type Value } from "../../values/index.js";
@@ -24,9 +23,6 @@ interface Operand {
   readonly code: Code;
   readonly cell: Cell;
 }
-
-/** Entries of the table in which a test against a constant set keeps its true results. */
-const KEPT_BITS = 12;
 
 /** False if a constant set cannot be built. A test can succeed all the same. */
 function hasValue(set: Term, context: Context): boolean {
@@ -124,31 +120,6 @@ function afterOperands(operands: readonly Operand[], test: Member): Member {
   );
 }
 
-/**
- * Keeps the ids for which a test against a constant set was true. An id stands for one value for ever. A test with an
- * event of `Runtime.watch` is not kept, because each use has to repeat the event. Nor is one with a choice that
- * a recursion repeats in other orders.
- */
-function kept(test: Member, set: Term, context: Context): Member {
-  if (!context.run.analysis.isFixed(set)) return test;
-  const { watch, heap } = context.run;
-  // A scratch heap uses ids again.
-  if (heap.regions !== undefined || isSwitchedOff("constant-members")) return test;
-  let known: Int32Array | undefined;
-  return (element) => {
-    if ((element & 1) === 1) return test(element);
-    const at = Math.imul(element, 0x9e37_79b1) >>> (32 - KEPT_BITS);
-    if (known?.[at] === element) return true;
-    const events = watch?.events;
-    const { unrepeatable } = heap;
-    if (!test(element)) return false;
-    if (watch?.events !== events || heap.unrepeatable !== unrepeatable) return true;
-    known ??= new Int32Array(1 << KEPT_BITS);
-    known[at] = element;
-    return true;
-  };
-}
-
 function tested(left: Term, code: () => Value, test: Member, whole: Term, { run }: Context): Test {
   return () => {
     const element = code();
@@ -164,9 +135,8 @@ export function membership(left: Term, right: Term, whole: Term, context: Contex
   const operands: Operand[] = [];
   const parts = byParts(right, context, false, operands);
   const test = parts ? afterOperands(operands, parts) : byValue(right, context);
-  const isCostly = context.run.analysis.isFixed(right) && isLazy(right, context);
   const element = reportingLookUps(value(left, context), right, context);
-  return tested(left, element, isCostly ? kept(test, right, context) : test, whole, context);
+  return tested(left, element, test, whole, context);
 }
 
 export function inclusion(left: Term, right: Term, whole: Term, context: Context): Test {
@@ -177,5 +147,5 @@ export function inclusion(left: Term, right: Term, whole: Term, context: Context
   const test: Member = parts
     ? afterOperands(operands, (items) => forEachBriefly(heap, items, parts))
     : (items) => isSubset(heap, items, set());
-  return tested(left, lazy(left, context), kept(test, right, context), whole, context);
+  return tested(left, lazy(left, context), test, whole, context);
 }
