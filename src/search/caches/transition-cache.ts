@@ -9,7 +9,7 @@ import { type Lookup, MaskedCache } from "./masked-cache.js";
  * The step of a process reads and writes few bits of a state: its footprint. States that agree in these bits have the
  * same branches, and each branch flips the same bits. So each member of a process has a cache from footprints to
  * flipped bits. A lookup needs no jump that depends on the label, and mispredicting such jumps is the main cost of a
- * small step. Without the cache, the model `dij N = 4` takes 17 % more processor time.
+ * small step.
  *
  * If a member misses, or its step has an error or too many branches, compiled code expands the whole state as usual.
  * The missing entries are filled afterwards. So each step has run at least once, and has set its flags.

@@ -1,4 +1,3 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
 import { compare, type Heap, UNSET, type Value } from "../values/index.js";
 import type { ImageHashes } from "./image-hashes.js";
 import { RecentRows } from "./recent-rows.js";
@@ -39,13 +38,13 @@ export class Candidates {
   readonly #narrowed: RecentRows;
   readonly #key = new Int32Array(2);
 
-  constructor(heap: Heap, images: Images, permutations: number) {
+  constructor(heap: Heap, images: Images, permutations: number, reuses: boolean) {
     const all = permutations + 1;
     this.#heap = heap;
     this.#images = images;
     this.#all = all;
     this.#end = 2 * all;
-    this.#minStored = isSwitchedOff("candidates") ? all : MIN_STORED;
+    this.#minStored = reuses ? MIN_STORED : all;
     this.#lists = new Int32Array(4 * all + Math.min(MAX_WORDS, 512 * all, heap.cacheBytes / 4));
     this.#lists[all] = permutations;
     for (let at = 0; at < permutations; at++) this.#lists[all + 1 + at] = at;

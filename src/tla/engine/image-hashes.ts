@@ -39,7 +39,7 @@ export class ImageHashes {
   #shift: number;
   readonly #leastShift: number;
   #misses = 0;
-  readonly #reuses = !isSwitchedOff("hash-differences");
+  readonly #reuses: boolean;
   /** Pairs of a value and its own hash. */
   readonly #fixed = new Int32Array(isSwitchedOff("value-hashes") ? 2 : 2 * FIXED_ENTRIES);
   /** For each depth of the recursion, a row of sums and a row for a key. */
@@ -47,7 +47,7 @@ export class ImageHashes {
   /** By variable: the last value that `rowIn` has computed, and its row. */
   readonly #recent: { value: Value; readonly sums: Int32Array }[] = [];
 
-  constructor(heap: Heap, group: readonly Permutation[]) {
+  constructor(heap: Heap, group: readonly Permutation[], reuses: boolean) {
     const words = isSwitchedOff("image-hashes") ? 0 : Math.min(TABLE_WORDS, heap.cacheBytes / 4);
     const bits = Math.floor(Math.log2(Math.max(MIN_ROWS, Math.min(MAX_ROWS, words / group.length))));
     this.#heap = heap;
@@ -55,6 +55,7 @@ export class ImageHashes {
     this.#owners = new Int32Array(2 ** bits);
     this.#shift = 32 - Math.min(bits, FIRST_BITS);
     this.#leastShift = 32 - bits;
+    this.#reuses = reuses;
     this.table = new Int32Array(2 ** bits * group.length);
   }
 

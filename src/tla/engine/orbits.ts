@@ -10,13 +10,11 @@ import {
   Permutation,
   permute,
   symmetryGroup,
-  UNSET,
   type Value,
   ValueError,
 } from "../values/index.js";
 import { Candidates } from "./candidates.js";
 import { ImageHashes } from "./image-hashes.js";
-import { RecentRows } from "./recent-rows.js";
 import { SetImages } from "./set-images.js";
 
 /*
@@ -56,9 +54,6 @@ export class Orbits {
   readonly candidates: Candidates;
   readonly #single = new Int32Array(1);
   readonly #sets: SetImages | undefined;
-  readonly #reuses = !isSwitchedOff("known-images");
-  /** States with their representatives. */
-  #recent: RecentRows | undefined;
   readonly #orders = new Map<Value, readonly (readonly Value[])[]>();
   #orderWords = 0;
   readonly #keepsOrders = !isSwitchedOff("other-orders");
@@ -85,9 +80,9 @@ export class Orbits {
   private constructor(heap: Heap, others: readonly Permutation[]) {
     this.group = [new Permutation([]), ...others];
     this.#heap = heap;
-    this.hashes = new ImageHashes(heap, this.group);
+    this.hashes = new ImageHashes(heap, this.group, !isSwitchedOff("hash-differences"));
     this.#sets = isSwitchedOff("element-ranks") ? undefined : new SetImages(heap);
-    this.candidates = new Candidates(heap, this, this.group.length);
+    this.candidates = new Candidates(heap, this, this.group.length, !isSwitchedOff("candidates"));
   }
 
   /** True if some permutation changes the value. */
@@ -134,16 +129,8 @@ export class Orbits {
 
   /** Writes the representative of a state to `into`, which may be the same array, and returns that. */
   least(values: Int32Array, into: Int32Array): Int32Array {
-    const { length } = values;
-    this.#recent ??= new RecentRows(2 * length, this.#reuses ? this.#heap.cacheBytes : 0);
-    const entry = this.#recent.find(values, 0, length);
-    const { words } = this.#recent;
-    if (words[entry] === UNSET || !this.#reuses) {
-      const best = this.candidates.least(values);
-      // Building an image can fail.
-      for (let at = length - 1; at >= 0; at--) words[entry + at] = this.image(values[at] as Value, best);
-    }
-    for (let at = 0; at < length; at++) into[at] = words[entry + at] as Value;
+    const best = this.candidates.least(values);
+    for (let at = values.length - 1; at >= 0; at--) into[at] = this.image(values[at] as Value, best);
     return into;
   }
 }

@@ -14,7 +14,7 @@ import { placeOf, resolve } from "./unfold.js";
 /*
  * In `Handle(s, peer) == \E m \in messages : IsReceivable(m) /\ s = m.dest /\ …`, the first guard is the same for all
  * instances. One site filters the set by it, and each instance ranges over the result, which is mostly empty. After an
- * error in the filter, the plain code decides. A simulation of KRaft is 1.8 times as fast with it.
+ * error in the filter, the plain code decides.
  */
 
 /** Each evaluator has its own scopes. */

@@ -1,7 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Expr } from "../core.js";
 import { equal, isStorable, UNSET, type Value } from "../values/index.js";
-import { abstractVariables, keptByInputs } from "./abstract-steps.js";
 import { loops } from "./binders.js";
 import { keptTruth, keptValue } from "./compile.js";
 import { type Cell, type Code, type Context, deferred, located, type Test } from "./context.js";
@@ -34,7 +33,6 @@ const SLOTS = 1 << 18;
 const MAX_CASES = 1 << 12;
 const MAX_DEPTH = 100;
 const MAX_PARTS = 20_000;
-const MAX_TABLES = 4;
 /** In the slot of a quantifier. Any other number but 0 is its first case. */
 const NO_CASE = -1;
 const TOO_MANY = -2;
@@ -59,8 +57,6 @@ export class StepTests {
   #states = 0;
   #parts = 0;
   #depth = 0;
-  /** The number of tables that abstract steps may still get. */
-  #tables: number;
   /** `Runtime.watch.events` at `begin`. */
   #events: number | undefined;
   readonly #numbers = new Map<Scope, Map<Expr, number>>();
@@ -68,8 +64,7 @@ export class StepTests {
   readonly #values = new Map<number, Code>();
   readonly #subscripts = new Map<string, StepTest>();
 
-  constructor(context: Context, tables = 0) {
-    this.#tables = tables;
+  constructor(context: Context) {
     this.#context = context;
     this.#state = new Int32Array(context.now.values.length);
     this.#numbered = this.#state.length;
@@ -151,7 +146,7 @@ export class StepTests {
     if (this.#levelOf(term) <= Level.state) return this.#whole(term, 0);
     if (++this.#parts > MAX_PARTS || this.#depth >= MAX_DEPTH || row.size > SLOTS / 2) return this.#whole(term, VARIES);
     this.#depth += 1;
-    const test = this.#abstract(term, row) ?? this.#composed(term, row);
+    const test = this.#composed(term, row);
     this.#depth -= 1;
     return test ?? this.#whole(term, VARIES);
   }
@@ -162,18 +157,6 @@ export class StepTests {
       test ??= keptTruth(term, this.#context);
       return (test() ? YES : NO) | varies;
     };
-  }
-
-  #abstract(term: Term, row: Row): StepTest | undefined {
-    const tables = this.#tables;
-    const variables = tables === 0 || is(term, "box") ? undefined : abstractVariables(term, this.#context);
-    if (variables === undefined) return undefined;
-    const inputs = variables.flatMap((each) => [this.#value(each, false, row), this.#value(each, true, row)]);
-    this.#tables = 0;
-    const test = this.#test(term, row);
-    this.#tables = tables - 1;
-    const varying = (): number => test() | VARIES;
-    return keptByInputs(varying, inputs, () => !this.hasEvent(), this.#context);
   }
 
   #composed(term: Term, row: Row): StepTest | undefined {
@@ -399,7 +382,7 @@ export class StepTests {
 
 /** Compiles one action. */
 export function stepTruth(term: Term, context: Context): Test {
-  const tests = new StepTests(context, MAX_TABLES);
+  const tests = new StepTests(context);
   const test = tests.add(term);
   return () => {
     tests.begin();

@@ -54,7 +54,7 @@ export class Memo {
   readonly sites: Site[] = [];
   readonly trees: Trees;
   readonly #keepsAnswers = !isSwitchedOff("last-answers");
-  readonly #masks = !isSwitchedOff("member-masks");
+  readonly #manyTests = isSwitchedOff("member-masks") ? MAX_CHILDREN : MANY_TESTS;
   readonly #recent = new Recent();
   readonly #instances: Instances;
   readonly #maxProbes: number;
@@ -115,7 +115,7 @@ export class Memo {
     if (probe === undefined && this.#hasRoom(children.size) && isStorable(this.heap, key)) {
       probe = this.#add(kind, parent, key);
       children.set(key, probe);
-      if (kind === ProbeKind.member && parent.kind === ProbeKind.variable && children.size > MANY_TESTS && this.#masks)
+      if (kind === ProbeKind.member && parent.kind === ProbeKind.variable && children.size > this.#manyTests)
         this.elementsOf(parent);
     }
     return probe;

@@ -24,7 +24,6 @@ const PAUSE = 32_768;
 
 export class Recent {
   readonly #isOff = isSwitchedOff("recent-results");
-  readonly #isWideOff = isSwitchedOff("wide-results");
   readonly #table = new Int32Array(4 << BITS);
   /** An entry is the id of a probe, the answer, and the values. */
   readonly #wide = new Int32Array(WIDE_WORDS << WIDE_BITS);
@@ -53,16 +52,15 @@ export class Recent {
     const { variables } = site;
     probe.value = answer;
     if (variables.length === 1) probe.seen = wholeOf(probe);
-    if (site.tableCredit < MIN_CREDIT) return;
+    if (this.#isOff || site.tableCredit < MIN_CREDIT) return;
     if (seen.length > 2) {
-      if (this.#isWideOff || !isWide(site)) return;
+      if (!isWide(site)) return;
       const entry = locateWide(probe.id, seen);
       this.#wide[entry] = probe.id;
       this.#wide[entry + 1] = answer;
       for (let at = 0; at < seen.length; at++) this.#wide[entry + 2 + at] = seen[at] as Value;
       return;
     }
-    if (this.#isOff) return;
     const first = variables.length === 1 ? probe.seen : (seen[0] as Value);
     const second = variables.length === 1 ? UNSET : (seen[1] as Value);
     const table = this.#table;
@@ -83,7 +81,7 @@ export class Recent {
   }
 
   #lookWide(site: ValueSite, id: number, seen: readonly Value[]): Value {
-    if (this.#isWideOff || isPaused(site)) return UNSET;
+    if (this.#isOff || isPaused(site)) return UNSET;
     const table = this.#wide;
     const entry = locateWide(id, seen);
     if (table[entry] !== id) return miss(site);

@@ -55,7 +55,6 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   "tla/engine/recent-rows": { MAX_ENTRIES: 8 },
   "tla/engine/set-images": { MAX_ELEMENTS: 32, MIN_USES: 16, TABLE_BITS: 6 },
   "tla/engine/vacuity/probes": { FIRST_PATIENCE: 2 },
-  "tla/evaluate/abstract-steps": { BITS: 2, WINDOW: 64 },
   "tla/evaluate/names": { EAGER_DEPTH: 2 },
   "tla/evaluate/recursion": { MAX_RESULTS: 4, MAX_LASTING_RESULTS: 2 },
   "tla/evaluate/scratch/border": { MANY_WORDS: 4 },

@@ -21,13 +21,15 @@ afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());
 
 type Name = keyof typeof MODELS;
 
+const ALL_BUT_SYMMETRY = "compiler,scratch,candidates,element-ranks,hash-differences,key-parts";
+
 const plainChecks = new Map<string, ReturnType<typeof usual.checkWithGraph>>();
 
 function checkPlainly(name: Name, { claims, continue: goesOn = true, maxStates }: CheckOptions = {}) {
   const options = { claims, continue: goesOn, maxStates };
   return cached(plainChecks, JSON.stringify([name, options]), () => {
     // Without symmetry, the counts would differ.
-    vi.stubEnv("EVERYSTEP_OFF", name === "orbits" || name === "view" ? "compiler,scratch,known-images" : "all");
+    vi.stubEnv("EVERYSTEP_OFF", name === "orbits" || name === "view" ? ALL_BUT_SYMMETRY : "all");
     return usual.checkWithGraph(usual.modelOf(MODELS[name]), options).finally(() => vi.unstubAllEnvs());
   });
 }

@@ -94,7 +94,7 @@ function walk({ machine, orbits }: ReturnType<typeof newMachine>, shapes: readon
 }
 
 test("lowered code and the evaluator, with and without its shortcuts, select the same representatives", () => {
-  const [fast, plain] = ["", "known-images"].map((off) => {
+  const [fast, plain] = ["", "candidates,element-ranks,hash-differences"].map((off) => {
     vi.stubEnv("EVERYSTEP_OFF", off);
     const [own, random] = [newMachine(), seeded(1)];
     const shape = (): Shape => randomShape(random, own.sets, random(3));

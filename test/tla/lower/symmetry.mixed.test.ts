@@ -21,7 +21,9 @@ async function checkLowered(body: string, config = "") {
     return check(modelOf(`${HEAD}\n${body}`, `${CONFIG} ${config}`), { continue: true, onProfile });
   };
   const result = await run("", "lowering");
-  expect(comparable(result)).toEqual(comparable(await run("lowering,known-images,chosen-fields", "")));
+  expect(comparable(result)).toEqual(
+    comparable(await run("lowering,candidates,element-ranks,hash-differences,chosen-fields", "")),
+  );
   return { ...result, notLowered: reasons[0] };
 }
 

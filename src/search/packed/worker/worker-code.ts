@@ -81,7 +81,7 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   return { ...addresses, end: checked.end, code: module.encode(), area, hasHeap };
 }
 
-/** The binary logarithm of the entries in `checked`. Without it, `dij N = 4` takes 6 % more processor time. */
+/** The binary logarithm of the entries in `checked`. */
 const CHECKED_BITS = 14;
 
 /** The share of limited memory that transition caches may take. */

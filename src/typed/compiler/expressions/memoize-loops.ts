@@ -15,7 +15,7 @@ import { evaluate, evaluateToLocal } from "./expressions.js";
 /*
  * The result of a loop over an interned set, or over its subsets, is cached by the set and by the other inputs of the
  * loop. The key holds all of them, so they must fit into 64 bits. Counters of sites are only ever set, so a skipped
- * loop would not change them. Without this, the model `paxos, 3 ballots, 4 values` takes 10 % more processor time.
+ * loop would not change them.
  */
 
 type Loop = ExprNode<"quantifier" | "the" | "filter" | "map">;

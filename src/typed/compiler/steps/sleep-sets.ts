@@ -31,8 +31,6 @@ import { isIndependent, isInsideConstraints, type Step, stepsOf } from "./indepe
  * most one branch, that branch is counted without executing it. Otherwise its branches are executed and counted. During
  * the expansion of a state, the code computes the sleep set after a step from each label, MAX_ASLEEP bits each. Labels
  * that are independent of the same steps share a column.
- *
- * Without sleep sets, the benchmark's `dij N = 4` takes 16 % more processor time (one worker, median of five pairs).
  */
 
 /** Columns in a 64-bit local, and in total. After a step without a column, the sleep set is empty. */

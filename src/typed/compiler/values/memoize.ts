@@ -8,8 +8,7 @@ import { HASH_FACTOR } from "./intern.js";
 /*
  * Results of changing a node by an element are cached, because the same change occurs in many states that differ in
  * other variables (memo functions: Michie, "'Memo' functions and machine learning", Nature 218, 1968). The cache is
- * direct-mapped: a new entry replaces the old one with the same hash. Without it, the model `request` takes 13 % more
- * processor time.
+ * direct-mapped: a new entry replaces the old one with the same hash.
  */
 
 /** An entry has four words: the argument (two), the node number plus one, and the result. */
