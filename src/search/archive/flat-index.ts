@@ -14,6 +14,8 @@ export interface FlatIndexOptions extends Pick<ArchiveForm, "skipKey"> {
   readonly disk: Disk;
   /** Of memory. */
   readonly bytes: number;
+  /** If false, only the last page that was read is kept. */
+  readonly keepsPages?: boolean;
   /** The bits of hashes that count. Tests make keys collide with it. */
   readonly hashMask?: number;
 }
@@ -50,10 +52,11 @@ export class FlatIndex {
   #firstHash = 0;
   #secondHash = 0;
 
-  constructor(queue: Pick<FlatQueue, "starts" | "forms">, { disk, bytes, skipKey, hashMask = -1 }: FlatIndexOptions) {
+  constructor(queue: Pick<FlatQueue, "starts" | "forms">, options: FlatIndexOptions) {
+    const { disk, bytes, skipKey, keepsPages = true, hashMask = -1 } = options;
     this.#queue = queue;
-    this.#starts = new CachedRows(queue.starts, STARTS_SHARE * bytes);
-    this.#forms = new CachedRows(queue.forms, FORMS_SHARE * bytes);
+    this.#starts = new CachedRows(queue.starts, keepsPages ? STARTS_SHARE * bytes : 1);
+    this.#forms = new CachedRows(queue.forms, keepsPages ? FORMS_SHARE * bytes : 1);
     this.#index = new KeyIndex(disk, INDEX_SHARE * bytes, (number) => this.#isWanted(number));
     this.#skipKey = skipKey;
     this.#hashMask = hashMask;

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { FlatIndex } from "../archive/flat-index.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import { ArchivedStates } from "./archived-states.js";
@@ -40,7 +41,8 @@ export class GraphValues {
     const affordable = Math.max(INDEX.minBytes, INDEX.share * memory.room);
     const bytes = Math.ceil(Math.min(affordable, this.heap.held + INDEX.bytesPerState * foundStates.length));
     const { skipKey } = this.heap.form;
-    const index = new FlatIndex(foundStates.archive.queue, { disk: present(memory.disk), bytes, skipKey });
+    const keepsPages = !isSwitchedOff("disk-pages");
+    const index = new FlatIndex(foundStates.archive.queue, { disk: present(memory.disk), bytes, skipKey, keepsPages });
     memory.reserve(bytes);
     this.blockSize = Math.min(this.blockSize, SMALL_BLOCK);
     this.#archived = new ArchivedStates(index, this.heap, workers.worker.instance.views, workers.plan.state);

@@ -1,4 +1,3 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Rows } from "./row-file.js";
 
 const PAGE = 1 << 12;
@@ -13,7 +12,7 @@ export class CachedRows {
   /** @param rows their width divides the size of a page */
   constructor(rows: Rows, bytes: number) {
     this.#rows = rows;
-    this.#ends = new Float64Array(isSwitchedOff("disk-pages") ? 1 : Math.ceil(bytes / PAGE));
+    this.#ends = new Float64Array(Math.ceil(bytes / PAGE));
     this.#pages = new Uint8Array(PAGE * this.#ends.length);
   }
 
