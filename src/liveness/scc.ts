@@ -56,7 +56,8 @@ export class Components {
 
   /**
    * Calls `visit` with each component that has an edge, in the subgraph of `vertices` (undefined: the whole graph).
-   * Leaves out those that no vertex from `firstRoot` on leads to.
+   * Leaves out those that no vertex from `firstRoot` on leads to. Their vertices keep the rank 0, so a later call
+   * may only search within a visited component.
    */
   *each(vertices: Slice | undefined, visit: Visit, firstRoot = 0): TimeSliced<void> {
     const ranks = this.#rank;

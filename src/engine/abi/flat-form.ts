@@ -1,4 +1,5 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
+
 /*
  * The number of a node means nothing in another process. The flat form of a state is bytes in which each node is
  * replaced by its content. Equal states have equal bytes, and no flat form is the start of another.
