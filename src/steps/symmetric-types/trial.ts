@@ -63,14 +63,12 @@ export function runTrial({ spec, source, read }: EditedSpec, candidate: Candidat
   const inModels = declarationsOf(spec.declarations, "model")
     .filter((each) => model !== undefined && each !== chosen.model && boundErrors(typed, each).length > 0)
     .map(({ span }) => ({ source, span, isSilent: false }));
-  const errors = diagnostics
-    .filter(isError)
-    .map((each) => ({
-      source: each.source ?? source,
-      span: each.span ?? spec.span,
-      isSilent: false,
-      hint: each.code === "E0314" && fixOf(each) ? each.hint : undefined,
-    }));
+  const errors = diagnostics.filter(isError).map((each) => ({
+    source: each.source ?? source,
+    span: each.span ?? spec.span,
+    isSilent: false,
+    hint: each.code === "E0314" && fixOf(each) ? each.hint : undefined,
+  }));
   const changed = [
     ...findLostVariants(typed.resolved, candidate),
     ...findBlankReads(typed, candidate).map((span) => table.locate(span)),
