@@ -170,7 +170,7 @@ export async function checkSpec(
     rejection: result.rejection && formatRejectionLines(result.rejection, plain).slice(1).join("\n"),
     crashTraces: crashTraces.map((lines) => lines.join("\n")),
     ...verdict,
-    comment: model.chosen?.doc,
+    comment: result.walks && result.status === "fails" ? undefined : model.chosen?.doc,
     basis: [formatBasis(result), ...formatWalkLines(result)].join(" "),
     assumed: formatAssumedLines(result.assumes),
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,

@@ -47,7 +47,8 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const shown = result.claims.filter((claim, at) => isShown(claim, options) && !explained?.claims.includes(at));
     // The comment of a model that expects another result follows the verdict.
     const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
-    const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
+    // It describes the shortest trace, which a random run need not resemble.
+    const commented = hasComment && !result.walks ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
     const isViewInVerdict = result.status === "holds" && result.cut === undefined;
     const mayRestOnView = result.exact || [result, ...result.claims].some(({ status }) => status.startsWith("holds"));

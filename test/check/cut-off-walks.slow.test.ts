@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check, type InternalOptions } from "../../src/check/check.js";
 import { checkThenWalk } from "../../src/check/cut-off/walks.js";
+import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
 import { compileTla } from "../../src/tla/index.js";
@@ -79,6 +80,14 @@ describe("walks after a cut-off", () => {
       onProvisional: (result) => reports.push(formatVerdictLines(result, plain).join()),
     });
     expect(reports.at(-1)).toMatch(/^Incomplete.*met a violation, but its replay was stopped/);
+  });
+
+  it("do not get the comment of a model as their story", async () => {
+    const text = `${DEEP.source.text}\n/// The story.\nmodel deep { fails Small in 30 steps }`;
+    const model = modelOf(text, "deep");
+    const result = await checkThenWalk(model, LIMIT);
+    expect(formatReport(result, { model })).not.toContain("The story.");
+    expect(formatReport({ ...result, walks: undefined }, { model })).toContain("The story.");
   });
 
   it("stop at an interrupt, with the result of the search", async () => {
