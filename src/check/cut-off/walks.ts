@@ -1,9 +1,8 @@
-import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { inTimeSlices } from "../../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
-import { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { walkerIfSupported } from "../../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
 import { walkCode } from "../../search/walk/walk-code.js";
@@ -74,7 +73,10 @@ async function walk(model: Outline, result: CheckResult, options: InternalOption
   const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
   const claims = simulatedClaims(model, selectClaims(model, options.claims));
   const engine = engineFactoryOf(model, options.engine)(model, claims);
-  const compiled = compileWalker(model, claims);
+  // Compiled code only proposes a walk, so it serves both engines. They then have the same result.
+  const compiled = walkerIfSupported(() =>
+    walkCode(languageOf(model).compile(model, claims, {}), true, true, MAX_ITERATIONS),
+  );
   // The interpreter does not count its loops, so only the clock notices that its states have grown.
   const limit = compiled === undefined ? Math.min(seconds, result.seconds) : seconds;
   const { states, steps, depth } = result.counts;
@@ -133,16 +135,6 @@ function settingsOf(
     isEndedByExhaustion: true,
     helpers: threads !== undefined && count > 0 ? { threads, count } : undefined,
   };
-}
-
-/** Compiled code only proposes a walk, so it serves both engines. They then have the same result. */
-function compileWalker(model: Outline, claims: readonly number[]): CompiledWalker | undefined {
-  try {
-    return new CompiledWalker(walkCode(languageOf(model).compile(model, claims, {}), true, true, MAX_ITERATIONS));
-  } catch (error) {
-    if (asUnsupported(error) === undefined && !(error instanceof RangeError)) throw error;
-    return undefined;
-  }
 }
 
 function withFailures(result: CheckResult, { claims: violated, faults }: WalkDescriptions): CheckResult {

@@ -1,5 +1,4 @@
-import { asUnsupported } from "../../engine/abi/unsupported.js";
-import { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { type CompiledWalker, walkerIfSupported } from "../../search/walk/compiled-walker.js";
 import { lockstep, type Policy, staying } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
 import { takeSteps } from "../../search/walk/take-steps.js";
@@ -75,13 +74,10 @@ export function* walkCompiled(explorer: Explorer, sample?: number): Generator<vo
 
 function walkerOf(model: Model, claims: readonly number[]): CompiledWalker | undefined {
   spend("compilation");
-  try {
-    const checked = claims.filter((claim) => model.claims[claim]?.predicate !== undefined);
-    return new CompiledWalker(walkCode(compileModel(programOf({ ...model, constraints: [] }), checked), false, true));
-  } catch (error) {
-    if (asUnsupported(error) === undefined && !(error instanceof RangeError)) throw error;
-    return undefined;
-  }
+  const checked = claims.filter((claim) => model.claims[claim]?.predicate !== undefined);
+  return walkerIfSupported(() =>
+    walkCode(compileModel(programOf({ ...model, constraints: [] }), checked), false, true),
+  );
 }
 
 /** Returns the branches taken, up to the first violation. The first one chooses the initial state. */

@@ -2,7 +2,7 @@ import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator } from "../../engine/abi/hosted.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
+import { asUnsupported, Unsupported } from "../../engine/abi/unsupported.js";
 import { type BranchOrigin, ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
 import { type Drawing, Draws } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
@@ -230,6 +230,16 @@ export class CompiledWalker implements Walker {
     if (evaluator !== undefined) evaluator.draws = this.draws;
     const [initial, expand] = [instance.function("initial"), instance.function("expand")];
     return { instance, initial, expand, checkState: instance.function("checkState") };
+  }
+}
+
+/** Returns undefined if the spec is not supported, or if memory does not suffice. */
+export function walkerIfSupported(compile: () => WalkCode): CompiledWalker | undefined {
+  try {
+    return new CompiledWalker(compile());
+  } catch (error) {
+    if (asUnsupported(error) === undefined && !(error instanceof RangeError)) throw error;
+    return undefined;
   }
 }
 
