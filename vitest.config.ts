@@ -56,8 +56,6 @@ const forSmallSpecs = [
   ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
 ];
 
-const [modules, build] = ["test/support/modules.ts", "test/support/build.ts"];
-
 const shared = {
   maxWorkers: "100%",
   server: { deps: { external: [/\/node_modules\//, /\/(dist|\.modules)\//] } },
@@ -79,6 +77,7 @@ const withLargeStack = { ...ofSource, execArgv: [...forSmallSpecs, "--stack-size
 export default defineConfig({
   test: {
     maxWorkers: "100%",
+    globalSetup: "test/support/build.ts",
     sequence: { sequencer: LongestFirst },
     projects: [
       {
@@ -91,7 +90,6 @@ export default defineConfig({
           isolate: false,
           include: ["test/**/*.test.ts"],
           exclude: [...slow, ...mocks, ...built],
-          globalSetup: [modules],
         },
       },
       {
@@ -102,25 +100,24 @@ export default defineConfig({
           isolate: false,
           include: [...slow, ...mixed],
           exclude: [...random, ...prover],
-          globalSetup: [build, modules],
         },
       },
       {
         plugins: [builtModules],
-        test: { ...ofSource, name: "prover", isolate: false, include: prover, globalSetup: [build, modules] },
+        test: { ...ofSource, name: "prover", isolate: false, include: prover },
       },
       {
         plugins: [builtModules],
-        test: { ...withLargeStack, name: "random", include: random, globalSetup: [build, modules] },
+        test: { ...withLargeStack, name: "random", include: random },
       },
-      { test: { ...withLargeStack, name: "mocks", include: mocks, globalSetup: [build] } },
+      { test: { ...withLargeStack, name: "mocks", include: mocks } },
       {
         plugins: [builtModules],
-        test: { ...shared, name: "package", include: built, exclude: cluster, globalSetup: [build, modules] },
+        test: { ...shared, name: "package", include: built, exclude: cluster },
       },
       {
         plugins: [builtModules],
-        test: { ...shared, name: "cluster", include: cluster, globalSetup: [build, modules] },
+        test: { ...shared, name: "cluster", include: cluster },
       },
       {
         resolve: { alias: { vscode: fileURLToPath(new URL("editors/vscode/test/vscode.ts", import.meta.url)) } },
@@ -129,7 +126,7 @@ export default defineConfig({
       {
         plugins: [builtModules],
         resolve: { alias: { everystep: fileURLToPath(new URL(".modules/index.js", import.meta.url)) } },
-        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"], globalSetup: [build, modules] },
+        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"] },
       },
     ],
   },

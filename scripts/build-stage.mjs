@@ -1,42 +1,85 @@
-// Runs one stage of scripts/build.mjs: `node build-stage.mjs STAGE WORKSHOP`. Each stage needs only the source and the
-// parser, writes to its own place in the folder WORKSHOP, and loads only its own tools.
+// Runs one stage of scripts/stages.mjs: `node build-stage.mjs STAGE WORKSHOP`. A stage loads only its own tools. It writes
+// its outputs to WORKSHOP/out, which stands for the root of the project.
 import { spawnSync } from "node:child_process";
-import { chmodSync, copyFileSync, cpSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
+import { filesIn, root } from "./stages.mjs";
 
-const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const [stage, workshop] = process.argv.slice(2);
+const out = join(workshop, "out");
+const { resolve } = createRequire(import.meta.url);
 
 const stages = {
-  code: buildCode,
-  explorer: () => buildPages("explorer", "site"),
-  manual: () => buildPages("website/manual", "manual"),
+  parser() {
+    // The parser contains the text of its grammar.
+    const grammar = readFileSync(join(root, "grammar/everystep.ohm"), "utf8").replaceAll("\r\n", "\n");
+    writeFileSync(join(workshop, "everystep.ohm"), grammar);
+    const ohm = join(dirname(resolve("@ohm-js/cli")), "index.js");
+    run([ohm, "generateBundles", "--esm", "--withTypes", "everystep.ohm"], workshop);
+    for (const name of ["everystep.ohm-bundle.js", "everystep.ohm-bundle.d.ts"])
+      write(`src/steps/syntax/generated/${name}`, readFileSync(join(workshop, name)));
+  },
+  async modules() {
+    const { compileModules } = await import("./modules.mjs");
+    compileModules(write);
+  },
+  async library() {
+    const { trimmedModules } = await import("./trim.mjs");
+    for (const [name, text] of trimmedModules(join(root, ".modules"))) write(`dist/${name}`, text);
+  },
+  async declarations() {
+    const { neededDeclarations } = await import("./trim.mjs");
+    const all = join(workshop, "declarations");
+    const tsc = join(dirname(resolve("typescript/package.json")), "bin/tsc");
+    run([tsc, "-p", "tsconfig.build.json", "--noCheck", "--emitDeclarationOnly", "--outDir", all]);
+    cpSync(join(root, "src/steps/syntax/generated"), join(all, "steps/syntax/generated"), { recursive: true });
+    for (const [name, text] of neededDeclarations(all)) write(`dist/${name}`, text);
+  },
+  async command() {
+    const { bundleCommand } = await import("./bundle.mjs");
+    await bundleCommand(join(root, ".modules/cli"), join(out, "dist/cli"));
+    chmodSync(join(out, "dist/cli/main.js"), 0o755);
+  },
+  validators() {
+    write("dist/node/validators.cjs", run(["scripts/schema.mjs", "validators"]));
+  },
+  async explorer() {
+    await buildPages("explorer", "dist/site");
+    write("dist/site/.nojekyll", ""); // GitHub Pages then serves the files as they are.
+    for (const path of filesIn("dist/site/assets", /\.js$/, out)) compress(path);
+  },
+  manual: () => buildPages("website/manual", "dist/site/manual"),
   async page() {
     const { oneFile } = await import("./one-file.mjs");
-    writeFileSync(join(workshop, "site.html"), await oneFile(join(workshop, "one-file")));
+    write("dist/site.html", await oneFile(join(workshop, "one-file")));
+    compress("dist/site.html");
   },
 };
 await stages[stage]();
 
-/** Builds the library and the command. */
-async function buildCode() {
-  const [{ bundleCommand }, { trimLibrary }] = await Promise.all([import("./bundle.mjs"), import("./trim.mjs")]);
-  const dist = join(workshop, "dist");
-  const tsc = join(dirname(createRequire(import.meta.url).resolve("typescript/package.json")), "bin/tsc");
-  const command = [tsc, "-p", "tsconfig.build.json", "--noCheck", "--outDir", dist];
-  // The compiler says what is wrong, on standard output.
-  if (spawnSync(process.execPath, command, { cwd: root, stdio: "inherit" }).status !== 0) process.exit(1);
-  cpSync(join(root, "src/steps/syntax/generated"), join(dist, "steps/syntax/generated"), { recursive: true });
-  copyFileSync(join(root, "package.json"), join(workshop, "package.json"));
-  await bundleCommand(join(dist, "cli"), workshop);
-  trimLibrary(dist);
-  chmodSync(join(dist, "cli/main.js"), 0o755);
-}
-
 async function buildPages(source, target) {
   const { build } = await import("vite");
   const configFile = join(root, source, "vite.config.ts");
-  await build({ configFile, logLevel: "error", build: { outDir: join(workshop, target) } });
+  await build({ configFile, logLevel: "error", build: { outDir: join(out, target) } });
+}
+
+function write(path, content) {
+  mkdirSync(dirname(join(out, path)), { recursive: true });
+  writeFileSync(join(out, path), content);
+}
+
+/** The package has only the compressed copy. */
+function compress(path) {
+  write(`${path}.gz`, gzipSync(readFileSync(join(out, path))));
+}
+
+/** Runs a script of Node, and returns its output. If the script fails, the stage ends with that output. */
+function run(command, cwd = root) {
+  const options = { cwd, stdio: ["ignore", "pipe", "inherit"], maxBuffer: 1 << 28 };
+  const { status, stdout } = spawnSync(process.execPath, [...process.execArgv, ...command], options);
+  if (status === 0) return stdout;
+  console.error(String(stdout));
+  process.exit(1);
 }

@@ -1,7 +1,7 @@
 // Bundles the command with the engine and the packages that it needs, and the scripts of its other threads. Finding and
 // reading some four hundred modules takes half of the time of `everystep check` on a small spec. The library (dist/index.js
 // and what it imports) stays as it is.
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve, sep } from "node:path";
 import { rolldown } from "rolldown";
@@ -12,32 +12,30 @@ import { minify } from "./trim.mjs";
 const external = ["msgpackr-extract"];
 const PROTOCOL = "vscode-languageserver/node";
 
-/** Replaces the modules in the folder `cli` of a built package by bundles of them and all that they import. */
-export async function bundleCommand(cli, workshop) {
-  const output = join(workshop, "cli");
-  mkdirSync(output);
+/** Bundles the modules of the folder `cli`, with all that they import, into the folder `output`. */
+export async function bundleCommand(cli, output) {
+  mkdirSync(output, { recursive: true });
   const tla = split(dirname(cli), "tla", ["tla/index.js"]);
   // Only labs need this one. `everystep prove` starts a thread with the library.
   const prover = split(dirname(cli), "prove", ["lab/run-proof.js", "node/z3.js"]);
   const modules = [
-    ...(await bundle(join(cli, "main.js"), { dir: output, chunkFileNames: "[name].js" }, workshop)),
-    ...(await bundle(join(cli, "command-thread.js"), { dir: output }, workshop)),
-    ...(await bundle(
-      join(cli, "../node/search-thread.js"),
-      { dir: output, chunkFileNames: "search-thread-[name].js" },
-      workshop,
-    )),
-    ...(await bundle(tla.entry, { file: join(output, "tla.cjs") }, workshop, [tla.leaveOutShared])),
-    ...(await bundle(prover.entry, { file: join(output, "prove.cjs") }, workshop, [prover.leaveOutShared])),
+    ...(await bundle(join(cli, "main.js"), { dir: output, chunkFileNames: "[name].js" })),
+    ...(await bundle(join(cli, "command-thread.js"), { dir: output })),
+    ...(await bundle(join(cli, "../node/search-thread.js"), {
+      dir: output,
+      chunkFileNames: "search-thread-[name].js",
+    })),
+    ...(await bundle(tla.entry, { file: join(output, "tla.cjs") }, [tla.leaveOutShared])),
+    ...(await bundle(prover.entry, { file: join(output, "prove.cjs") }, [prover.leaveOutShared])),
     // One script, for which src/cli/bytecode-cache.ts keeps bytecode.
-    ...(await bundle(join(cli, "command.js"), { file: join(output, "command.cjs"), codeSplitting: false }, workshop, [
+    ...(await bundle(join(cli, "command.js"), { file: join(output, "command.cjs"), codeSplitting: false }, [
       tla.loadOnDemand,
       prover.loadOnDemand,
       ohmKernel,
       protocolOnDemand,
     ])),
     // The extension for VS Code recognises a package with a language server by the name of this file.
-    ...(await bundle(PROTOCOL, { file: join(output, "language-server.cjs") }, workshop)),
+    ...(await bundle(PROTOCOL, { file: join(output, "language-server.cjs") })),
   ];
   for (const name of readdirSync(output)) {
     const path = join(output, name);
@@ -48,8 +46,6 @@ export async function bundleCommand(cli, workshop) {
   writeFileSync(join(output, "LICENSES.txt"), licences(modules));
   // Node's loader of ES modules would have to start in each thread.
   writeFileSync(join(output, "package.json"), '{ "type": "commonjs" }\n');
-  rmSync(cli, { recursive: true });
-  renameSync(output, cli);
 }
 
 /** Leaves out the part of Ohm that reads the text of a grammar. It would build Ohm's own grammar at each start. */
@@ -131,8 +127,8 @@ function escaped(script) {
 }
 
 /** Bundles a module with all that it imports; returns the paths of the modules in the bundle. */
-async function bundle(input, output, cwd, plugins = []) {
-  const made = await rolldown({ input, cwd, platform: "node", external, plugins, onLog: refuse });
+async function bundle(input, output, plugins = []) {
+  const made = await rolldown({ input, platform: "node", external, plugins, onLog: refuse });
   const { output: chunks } = await made.write({ format: "cjs", strict: true, comments: false, ...output });
   await made.close();
   return chunks.flatMap((chunk) => Object.keys(chunk.modules ?? {}));

@@ -33,8 +33,7 @@ export function textWith({ number, file, before, after }, folder = root) {
 function copyProject(copy) {
   const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const paths = execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\0");
-  for (const path of [...paths, "src/node/validators.cjs"])
-    if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(copy, path));
+  for (const path of paths) if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(copy, path));
   symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
   execFileSync("git", ["init", "--quiet"], { cwd: copy });
 }

@@ -1,6 +1,6 @@
 // Removes from the built package what its users do not need. test/project/package.test.ts limits its size.
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { readFileSync } from "node:fs";
+import { join, relative } from "node:path";
 import { minifySync } from "rolldown/utils";
 
 const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
@@ -10,20 +10,21 @@ const OTHER_ENTRIES = ["node/search-thread.js", "node/proof-thread.js", "node/z3
 /** Stands for the `#` of private names, which the minifier would shorten even in methods. */
 const HASH = "$hash$";
 
+const entries = Object.values(manifest.exports).filter((entry) => entry.types !== undefined);
+
 /**
- * Removes the modules and declarations that no export reaches. Removes the comments of the other modules, because
- * editors show those of the declarations. Names and lines stay, for debuggers and for uncaught errors.
+ * Returns the names and texts of the modules that an export reaches. Removes their comments, because editors show those of
+ * the declarations. Names and lines stay, for debuggers and for uncaught errors.
  */
-export function trimLibrary(dist) {
-  const entries = Object.values(manifest.exports).filter((entry) => entry.types !== undefined);
-  const paths = entries.flatMap(Object.values).map((path) => relative("dist", path));
-  const needed = reachableFrom([...paths, ...OTHER_ENTRIES].map((path) => join(dist, path)));
-  for (const name of readdirSync(dist, { recursive: true })) {
-    if (!/\.(js|d\.ts)$/.test(name) || ["cli", "site"].includes(name.split(sep)[0])) continue;
-    const path = join(dist, name);
-    if (!needed.has(path)) rmSync(path);
-    else if (name.endsWith(".js")) writeFileSync(path, withoutComments(name, readFileSync(path, "utf8")));
-  }
+export function trimmedModules(folder) {
+  const names = [...entries.map((entry) => relative("dist", entry.default)), ...OTHER_ENTRIES];
+  return reachableFrom(names, folder).map(([name, text]) => [name, withoutComments(name, text)]);
+}
+
+/** Returns the names and texts of the declarations that an export reaches. */
+export function neededDeclarations(folder) {
+  const names = entries.map((entry) => relative("dist", entry.types));
+  return reachableFrom(names, folder);
 }
 
 /** Removes white space and shortens variables. Functions, classes and methods keep their names for stack traces. */
@@ -44,13 +45,16 @@ function reprint(name, script, options) {
   return code.replaceAll(HASH, "#");
 }
 
-/** Returns these files and all that they import. Declarations import declarations. */
-function reachableFrom(paths) {
-  const reached = new Set(paths);
+/** Returns these files and all that they import, with their texts. Declarations import declarations. */
+function reachableFrom(names, folder) {
+  const reached = new Set(names);
+  const files = [];
   for (const path of reached) {
     const ending = path.endsWith(".d.ts") ? ".d.ts" : ".js";
-    for (const [, name] of readFileSync(path, "utf8").matchAll(/\b(?:from |import[ (])["'](\.[^"']*)\.js["']/g))
+    const text = readFileSync(join(folder, path), "utf8");
+    files.push([path, text]);
+    for (const [, name] of text.matchAll(/\b(?:from |import[ (])["'](\.[^"']*)\.js["']/g))
       reached.add(join(path, "..", name + ending));
   }
-  return reached;
+  return files;
 }

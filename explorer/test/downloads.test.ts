@@ -3,11 +3,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { offerDownloads } from "../../scripts/manual/downloads.mjs";
-import { root } from "../../test/support/command.js";
+import { needs, root } from "../../test/support/command.js";
 import { temporaryFolder } from "../../test/support/files.js";
 import { writeFiles } from "../../test/support/imports.js";
 import { axeViolations, chromium, openBrowser } from "./open-browser.js";
 import { serve } from "./serve.js";
+
+needs("explorer", "manual");
 
 const PAGES = ["manual/install.html", "manual/editors.html"];
 const CHECKSUMS = `ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad  everystep-1.2.3.tgz

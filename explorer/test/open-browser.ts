@@ -3,8 +3,11 @@ import { createRequire } from "node:module";
 import { deflateRawSync } from "node:zlib";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
+import { needs } from "../../test/support/command.js";
 import { findChromium, launch } from "./browser.js";
 import { type Served, serve } from "./serve.js";
+
+needs("explorer", "manual", "page");
 
 /** Generous, because other tests may take the processor. */
 export const TIMEOUT_MS = 60_000;

@@ -16,9 +16,11 @@ import {
   TIMEOUT_MS,
   visit,
 } from "../../explorer/test/open-browser.js";
-import { builtCommand, everystep } from "../support/command.js";
+import { builtCommand, everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { VOTING, writeFiles } from "../support/imports.js";
+
+needs("explorer", "manual", "page");
 
 const chromium = findChromium();
 

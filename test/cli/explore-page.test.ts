@@ -19,8 +19,10 @@ import {
   visit,
   waitForVerdict,
 } from "../../explorer/test/open-browser.js";
-import { builtCommand, everystep } from "../support/command.js";
+import { builtCommand, everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+
+needs("explorer", "manual", "page");
 
 const race = `spec Race
 var inside: 0..2 = 0

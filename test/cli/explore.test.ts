@@ -6,8 +6,10 @@ import { text as textOf } from "node:stream/consumers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { FollowedSpec } from "../../src/cli/explorer-spec.js";
 import { servePage } from "../../src/cli/page-server.js";
-import { builtCommand, everystep } from "../support/command.js";
+import { builtCommand, everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+
+needs("explorer", "manual", "page");
 
 const get = (address: URL, options: object = {}): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => {

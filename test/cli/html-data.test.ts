@@ -2,8 +2,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadRun } from "../../src/node/saved-run.js";
-import { everystep } from "../support/command.js";
+import { everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+
+needs("page");
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = temporaryFolder();

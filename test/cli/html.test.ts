@@ -3,8 +3,10 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import { findChromium, launch } from "../../explorer/test/browser.js";
-import { everystep } from "../support/command.js";
+import { everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+
+needs("page");
 
 const markup = "</script><script>window.hurt=1</script><!--<script>$&$'";
 /** A spec cannot have the line separator, but the name of its file can. */

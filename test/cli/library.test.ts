@@ -4,8 +4,10 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import type * as Library from "../../src/index.js";
 import type * as ForNode from "../../src/node/index.js";
-import { builtCommand, everystep, root, run } from "../support/command.js";
+import { builtCommand, everystep, needs, root, run } from "../support/command.js";
 import { folderWith } from "./specs.js";
+
+needs("library", "declarations", "validators");
 
 const load = (path: string) => import(new URL(path, pathToFileURL(builtCommand())).href);
 const library: typeof Library = await load("../index.js");

@@ -1,8 +1,10 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
-import { everystep, root, run } from "../support/command.js";
+import { everystep, needs, root, run } from "../support/command.js";
 import { folderWith } from "./specs.js";
+
+needs("library");
 
 it("memory that runs out ends a search with what is known so far and status 3", () => {
   const spec = "spec Long\nvar n: int = 0\naction Inc { n := n + 1 }\ninvariant Any: n >= 0\n";

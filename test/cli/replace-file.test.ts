@@ -2,8 +2,10 @@ import { chmodSync, chownSync, lstatSync, readdirSync, readFileSync, statSync, s
 import { join } from "node:path";
 import { describe, expect, it, type TestContext } from "vitest";
 import { replaceFile, writeFully } from "../../src/node/atomic-write.js";
-import { everystep, run } from "../support/command.js";
+import { everystep, needs, run } from "../support/command.js";
 import { folderWith, light } from "./specs.js";
+
+needs("command", "validators");
 
 const formatted = light.replaceAll("Lit states", "Lit  states");
 const crooked = formatted.replace("var on:", "var   on:");

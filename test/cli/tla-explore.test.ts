@@ -2,8 +2,10 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { FollowedModule } from "../../src/cli/explorer-spec.js";
-import { everystep } from "../support/command.js";
+import { everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+
+needs("explorer", "manual", "page");
 
 const FILES = {
   "Room.tla": "---- MODULE Room ----\nEXTENDS Lamp\nDark == ~lit\n====",

@@ -3,9 +3,11 @@ import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import type * as ForNode from "../../src/node/index.js";
-import { builtCommand, everystep, root, run } from "../support/command.js";
+import { builtCommand, everystep, needs, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { folderWith, light } from "./specs.js";
+
+needs("command");
 
 const limit = (value: number) => `---- MODULE Limit ----\nLimit == ${value}\n====\n`;
 const config = (n: number) => `SPECIFICATION Spec\nCONSTANT N = ${n}\nINVARIANT Small\n`;

@@ -1,11 +1,13 @@
 import { copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { everystep, root, run } from "../support/command.js";
+import { everystep, needs, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { casesOf, missingFacts, withoutFound } from "./facts.js";
 
 /* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
+
+needs("library", "declarations", "validators", "page");
 
 const here = join(root, "test/compat");
 const folders = readdirSync(here, { withFileTypes: true })

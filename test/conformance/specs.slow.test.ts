@@ -10,11 +10,13 @@ import { isInternal } from "../../src/engine/scopes.js";
 import { check as checkModel } from "../../src/index.js";
 import { languageOf } from "../../src/languages.js";
 import { CallError } from "../../src/node/errors.js";
-import { root, run } from "../support/command.js";
+import { needs, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { compileSpec, specsIn } from "../support/models.js";
 import { initialOf, modelOf } from "../support/spec.js";
 import { drawing, verdict } from "./support.js";
+
+needs("library");
 
 const specs = [...specsIn("specs"), ...specsIn("examples")].flatMap((file) => {
   const { model, models } = compileSpec(file);

@@ -2,7 +2,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { builtCommand, root, run } from "../support/command.js";
+import { builtCommand, needs, root, run } from "../support/command.js";
+
+needs("command", "library");
 
 type Counts = Readonly<Record<string, number>>;
 

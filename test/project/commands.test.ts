@@ -2,10 +2,12 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeF
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { applyDiff, picturesOf } from "../../scripts/manual/blocks.mjs";
-import { builtCommand, root, run } from "../support/command.js";
+import { builtCommand, needs, root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
 import { type Exchange, isNotRun, readDocument, shows, withOutputs } from "../support/transcript.js";
 import { withTable } from "./table.js";
+
+needs("command", "library", "validators", "page");
 
 const documents = [
   "README.md",

@@ -2,8 +2,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { strFromU8, unzipSync } from "fflate";
 import { describe, expect, it } from "vitest";
-import { builtCommand, everystep, root, run } from "../support/command.js";
+import { builtCommand, everystep, needs, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+
+needs("command", "library", "validators", "explorer", "manual", "page");
 
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 

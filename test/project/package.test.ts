@@ -3,8 +3,10 @@ import { once } from "node:events";
 import { appendFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, type TestContext } from "vitest";
-import { type Outcome, root, run } from "../support/command.js";
+import { needs, type Outcome, root, run } from "../support/command.js";
 import { projectCopy, projectFiles, temporaryFolder } from "../support/files.js";
+
+needs("explorer", "manual");
 
 const fromCache = ["--prefer-offline", "--no-audit", "--no-fund"];
 /** Restores the certificates that vitest.config.ts sets aside. */

@@ -1,36 +1,27 @@
 import { spawnSync } from "node:child_process";
-import { statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { TestProject } from "vitest/node";
+import { outdatedStages, type Stage } from "../../scripts/stages.mjs";
 
 declare module "vitest" {
   export interface ProvidedContext {
-    /** What the compiler reported if it could not build the package; empty if it could. */
-    buildFailure: string;
+    outdatedStages: Stage[];
   }
 }
 
-/** The result of the build, which projects that run together share. */
-const BUILT = "EVERYSTEP_BUILD_FAILURE";
-
-/** Builds the package before the tests that need it. If that fails, only those that run the command fail: see command.ts. */
-export default function buildOnce({ provide }: TestProject): void {
-  process.env[BUILT] ??= isUpToDate() ? "" : build();
-  provide("buildFailure", process.env[BUILT]);
+/** Compiles the modules, which all tests read. A test asks for any other stage with `needs` of command.ts. */
+export default function setUp(project: TestProject): void {
+  const refresh = (): void => {
+    const outdated = outdatedStages().map(({ name }) => name);
+    if (outdated.includes("parser") || outdated.includes("modules")) build(["modules"]);
+    project.provide("outdatedStages", outdated);
+  };
+  refresh();
+  project.onTestsRerun(refresh);
 }
 
-/** True if the package is newer than every file of the project, except the tests. */
-function isUpToDate(): boolean {
-  const root = fileURLToPath(new URL("../../", import.meta.url));
-  const timeOf = (path: string) => statSync(root + path, { throwIfNoEntry: false })?.ctimeMs ?? Number.NaN;
-  const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard", ":!test"];
-  const { status, stdout } = spawnSync("git", list, { cwd: root, encoding: "utf8" });
-  const built = timeOf("dist/index.js");
-  return status === 0 && stdout !== "" && stdout.split("\0").every((path) => path === "" || timeOf(path) < built);
-}
-
-function build(): string {
+export function build(stages: readonly Stage[]): void {
   const script = fileURLToPath(new URL("../../scripts/build.mjs", import.meta.url));
-  const { status, stdout, stderr } = spawnSync(process.execPath, [script], { encoding: "utf8" });
-  return status === 0 ? "" : `the build failed:\n${stdout}${stderr}`;
+  const { status, stderr } = spawnSync(process.execPath, [script, ...stages], { encoding: "utf8" });
+  if (status !== 0) throw new Error(`the build failed:\n${stderr}`);
 }

@@ -1,15 +1,24 @@
 import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { inject } from "vitest";
+import type { Stage } from "../../scripts/stages.mjs";
+import { build } from "./build.js";
 
 /** The folder of the project. */
 export const root = fileURLToPath(new URL("../../", import.meta.url));
 
-/** The built command; throws what the compiler said when it could not be built. */
+const built = new Set<Stage>();
+
+/** Brings stages of the build up to date. A test calls this before it reads their files in dist/. */
+export function needs(...stages: Stage[]): void {
+  const outdated = stages.filter((stage) => inject("outdatedStages").includes(stage) && !built.has(stage));
+  if (outdated.length > 0) build(outdated);
+  for (const stage of outdated) built.add(stage);
+}
+
+/** Returns the path of the built command, which can do all but `explore` and `--format html`. */
 export function builtCommand(): string {
-  const failure = inject("buildFailure");
-  if (failure === undefined) throw new Error("this test needs the built package: see vitest.config.ts");
-  if (failure !== "") throw new Error(failure);
+  needs("command", "library", "validators");
   return `${root}dist/cli/main.js`;
 }
 

@@ -5,7 +5,7 @@ import { barrierCell } from "../../src/search/runtime/barrier.js";
 import type { Threads } from "../../src/search/runtime/team.js";
 import { threadPrices } from "../../src/search/runtime/team-growth.js";
 import type { ThreadSetup } from "../../src/search/serve-thread.js";
-import { builtCommand } from "./command.js";
+import { needs, root } from "./command.js";
 
 // The specs of tests are too small to earn their threads.
 threadPrices.free = Number.POSITIVE_INFINITY;
@@ -62,9 +62,10 @@ export class DyingThreads extends NodeThreads {
 }
 
 function threadScript(): URL {
-  return pathToFileURL(builtCommand().replace(/main\.js$/, "search-thread.js"));
+  needs("command");
+  return pathToFileURL(`${root}dist/cli/search-thread.js`);
 }
 
 function waitFor({ memory, index }: ThreadSetup): void {
-  Atomics.wait(new Int32Array(memory.buffer), barrierCell.ready / 4, index - 1, 10_000);
+  Atomics.wait(new Int32Array(memory.buffer), barrierCell.ready / 4, index - 1, 360_000);
 }

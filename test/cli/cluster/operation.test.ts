@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync
 import { type AddressInfo, createServer } from "node:net";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { builtCommand, root } from "../../support/command.js";
+import { builtCommand, needs, root } from "../../support/command.js";
 import {
   expectEnded,
   expectIncomplete,
@@ -15,6 +15,8 @@ import {
   until,
 } from "./processes.js";
 import { isMissing, type QueueServer, startQueue, startS3 } from "./servers.js";
+
+needs("command", "library", "validators");
 
 const PASSWORD = "made-up/p@ssword";
 

@@ -2,8 +2,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { POOL_FLAGS } from "../../../src/cli/supervisor/optimiser.js";
-import { run } from "../../support/command.js";
+import { needs, run } from "../../support/command.js";
 import { temporaryFolder } from "../../support/files.js";
+
+needs("library");
 
 /** Prints whether V8 would accept the bytecode from before: in a proof that fails, after it, and once tuned. */
 const SCRIPT = `

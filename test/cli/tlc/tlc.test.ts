@@ -4,6 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
+import { needs } from "../../support/command.js";
+
+needs("command", "validators");
 
 const inRepository = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const clone = mkdtempSync(join(tmpdir(), "everystep-examples-"));

@@ -1,8 +1,11 @@
 import { afterAll, describe, expect, test } from "vitest";
 import { cached } from "../../../src/base/cached.js";
 import { limits } from "../../../src/base/limits.js";
+import { needs } from "../../support/command.js";
 
 /* Programs write specs with long lists. Each of these has thousands of elements, and a verdict that is known. */
+
+needs("library");
 
 // Some of them overflow the compiler's stack. Vite's re-exports can swallow that error, so this uses the built package.
 const built = new URL("../../../dist/index.js", import.meta.url).href;
