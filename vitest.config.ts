@@ -67,7 +67,13 @@ const shared = {
 
 const ofSource = {
   ...shared,
-  setupFiles: ["test/support/small-batches.ts", "test/support/notation.ts", "test/support/release-modules.ts"],
+  sequence: { setupFiles: "list" as const },
+  setupFiles: [
+    ...(process.env.EVERYSTEP_COVERAGE ? ["test/support/coverage.ts"] : []),
+    "test/support/small-batches.ts",
+    "test/support/notation.ts",
+    "test/support/release-modules.ts",
+  ],
   execArgv: forSmallSpecs,
 };
 
