@@ -44,7 +44,7 @@ function coverageOf(source) {
   const places = [...placesOf(source)];
   const lineOf = (place) => Number.parseInt(place, 10);
   const unexecuted = places.filter((place) => !executed.get(source)?.has(place));
-  const missed = unexecuted.filter((place, at) => at === 0 || lineOf(place) !== lineOf(unexecuted[at - 1]));
+  const missed = [...new Map(unexecuted.toReversed().map((place) => [lineOf(place), place])).values()].reverse();
   return { source, lines: new Set(places.map(lineOf)).size, missed };
 }
 

@@ -2,7 +2,8 @@
 //
 //   node scripts/planted-bugs.mjs [--table FILE] [NUMBER…]
 //
-// A row replaces `before` by `after` in `file`. Its `test` names files of `npm test` that run first, which saves time.
+// A row replaces `before` by `after` in `file`. Its `test` names the files of `npm test` that have to catch it. If it
+// names none, all of them run.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -33,7 +34,9 @@ export function textWith({ number, file, before, after }, folder = root) {
 function copyProject(copy) {
   const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const paths = execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\0");
-  for (const path of paths) if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(copy, path));
+  // With the outputs of the build, only what a bug changes is built again.
+  for (const path of [...paths, "src/steps/syntax/generated", ".modules", "dist"])
+    if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
   execFileSync("git", ["init", "--quiet"], { cwd: copy });
 }
@@ -62,14 +65,16 @@ async function firstFailure(copy, filters, interrupt) {
 async function testBugs(bugs, copy, interrupt) {
   const run = (...filters) => firstFailure(copy, filters, interrupt);
   const texts = bugs.map((bug) => textWith(bug, copy));
-  const failure = await run();
+  const filtersOf = ({ test }) => (test ? test.split(" ") : []);
+  const failure = await run(...(bugs.every(({ test }) => test) ? new Set(bugs.flatMap(filtersOf)) : []));
   if (failure !== undefined) throw new Error(`${failure.file} fails without a bug: ${failure.message}`);
   let missed = 0;
-  for (const [at, { number, file, effect, test }] of bugs.entries()) {
+  for (const [at, bug] of bugs.entries()) {
+    const { number, file, effect } = bug;
     const path = join(copy, file);
     const original = readFileSync(path);
     writeFileSync(path, texts[at]);
-    const catcher = (test && (await run(...test.split(" ")))) || (await run());
+    const catcher = await run(...filtersOf(bug));
     writeFileSync(path, original);
     console.log(`${number}\t${file}\t${catcher ? `caught by ${catcher.file}` : `MISSED: ${effect}`}`);
     if (catcher === undefined) missed += 1;
