@@ -176,10 +176,6 @@ export interface LoweredModel {
 }
 
 export interface Refinements<M extends Outline> {
-  /** True for a claim that has to preserve some fairness of its abstract spec. */
-  hasAbstractFairness(model: M, claim: number): boolean;
-  /** True if the model has `fairness` declarations. */
-  declaresFairness(model: M): boolean;
   /** True if release 0.2.0 mapped the states of this refinement correctly. */
   isPlain(model: M, refined: RefinedSpec): boolean;
 }

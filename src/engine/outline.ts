@@ -1,6 +1,7 @@
 import type { CallError } from "../base/call-error.js";
 import type { ChosenModel, ClaimKind, Site } from "../base/claims.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
+import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
 import type { Linearizable } from "./history.js";
 import type { DeclaredLanes } from "./lanes.js";
@@ -37,6 +38,8 @@ export interface Outline {
   readonly sites: readonly Site[];
   /** Missing if the language has none. */
   readonly processes?: readonly ProcessOutline[];
+  /** The `fairness` declarations of a `.steps` spec. */
+  readonly fairness?: readonly unknown[];
   readonly receivers?: readonly Receiver[];
   readonly lanes?: DeclaredLanes;
   readonly shows?: readonly { readonly name: string }[];
@@ -74,11 +77,23 @@ export interface ClaimOutline {
   readonly doc: string | undefined;
   /** The formula as written. Undefined for refinements. */
   readonly predicate: { readonly span: Span } | undefined;
+  readonly refinement?: { readonly abstract: AbstractOutline } | undefined;
   /** If present, only a result of `Language.monitor` can evaluate the claim. */
   readonly linearizable?: Linearizable | undefined;
   /** True if every model of the spec names claims or counts, and none names this claim. */
   readonly unnamed?: boolean | undefined;
   readonly span: Span;
+}
+
+/** The places at which the abstract spec of a refinement can have fairness. */
+interface AbstractOutline {
+  readonly actions: readonly MayBeFair[];
+  readonly processes: readonly MayBeFair[];
+  readonly fairness: readonly unknown[];
+}
+
+interface MayBeFair {
+  readonly fairness: "none" | "weak" | "strong";
 }
 
 /** The only process that receives from a channel. */
@@ -136,6 +151,14 @@ export function languageMember({ language }: Outline): { readonly language?: Lan
 export function dataFilesMember(model: Outline): { readonly dataFiles?: readonly string[] } {
   const files = model.language?.dataFiles?.(model) ?? [];
   return files.length === 0 ? {} : { dataFiles: files.map(({ path }) => path) };
+}
+
+/** True for a refinement that has to preserve some fairness of its abstract spec. */
+export function hasAbstractFairness(claim: number, model: Outline): boolean {
+  const { kind, refinement } = present(model.claims[claim]);
+  if (kind !== "refines" || refinement === undefined) return false;
+  const { actions, processes, fairness } = refinement.abstract;
+  return fairness.length > 0 || [...actions, ...processes].some((each) => each.fairness !== "none");
 }
 
 /** True for an invariant that the states of the spec decide, which a `linearizable` claim is not. */

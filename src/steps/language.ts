@@ -1,5 +1,4 @@
 import { cached } from "../base/cached.js";
-import { present } from "../base/present.js";
 import type { Language } from "../engine/language.js";
 import { isInternal } from "../engine/scopes.js";
 import { evaluateCompiled } from "../typed/compiled-loops.js";
@@ -7,7 +6,7 @@ import type { CompileProgramOptions } from "../typed/compiler/compile.js";
 import { compileModel } from "../typed/compiler/compile.js";
 import { compileInduction } from "../typed/compiler/induction.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
-import type { Claim, Refinement, Type } from "../typed/ir/ir.js";
+import type { Refinement, Type } from "../typed/ir/ir.js";
 import { hasPart } from "../typed/ir/visit.js";
 import type { ExprChoices, RefinedModel } from "../typed/program/atoms.js";
 import type { Program } from "../typed/program/program.js";
@@ -50,11 +49,7 @@ export const steps: Language<Model> = {
   stutterVariant,
   joinedCode: ({ tree }) => tree.joined ?? [],
   labelVariant,
-  refinement: {
-    hasAbstractFairness: (model, claim) => hasAbstractFairness(present(model.claims[claim])),
-    declaresFairness: ({ fairness }) => fairness.length > 0,
-    isPlain: (model, refined: RefinedModel) => isPlain(refined, model),
-  },
+  refinement: { isPlain: (model, refined: RefinedModel) => isPlain(refined, model) },
   grouping: { compile: compileGrouping, labelsIn },
   findings: (model) => [...findUncalledProcedures(model), ...findMergedSums(model)],
   unrelated: findUnrelated,
@@ -62,12 +57,6 @@ export const steps: Language<Model> = {
   unbounded,
   ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
 };
-
-function hasAbstractFairness({ kind, refinement }: Claim): boolean {
-  if (kind !== "refines" || refinement === undefined) return false;
-  const { actions, processes, fairness } = refinement.abstract;
-  return fairness.length > 0 || [...actions, ...processes].some((each) => each.fairness !== "none");
-}
 
 /** True if a refinement maps only numbers, booleans and literal constants, which release 0.2.0 did correctly. */
 function isPlain({ abstract, constants }: Refinement, model: Model): boolean {

@@ -252,11 +252,10 @@ export const rows: Readonly<Record<string, Row>> = {
 
   /** The only way from the shared folders to a front end. */
   languages: { folders: ["engine", "steps", "steps/model", "tla"] },
-  "check/outcome": { folders: [...outline, "languages", "search", "liveness"] },
+  "check/outcome": { folders: [...outline, "search", "liveness"] },
   "check/temporal": {
     folders: [
       ...outline,
-      "languages",
       ...compiled,
       "search",
       "search/storage",

@@ -20,6 +20,30 @@ export function withoutComments(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\//g, "").replace(/^\s*\/\/.*$/gm, "");
 }
 
+/** Removes the statements that load no module. `import { type T }` loads one, because of `verbatimModuleSyntax`. */
+export function withoutTypeImports(text: string): string {
+  return text.replace(/^(?:import|export) type [^"';=]*\sfrom "[^"]+";/gm, "");
+}
+
+/** Returns the files of the project that a file with this text imports. */
+export function importedFiles(from: string, text: string): string[] {
+  const pathOf = (to: string) => (/^everystep(\/|$)/.test(to) ? "src/index.ts" : resolved({ from, to }));
+  return importsOf(text).flatMap((to) => pathOf(to)?.replace(/\.js$/, ".ts") ?? []);
+}
+
+/** Returns a shortest chain, `a → b → c`, for each import by which a file first reaches one of the targets. */
+export function chainsTo(targets: RegExp, start: string, imports: (file: string) => readonly string[]): string[] {
+  const reached = new Map([[start, start]]);
+  const found: string[] = [];
+  for (const [file, chain] of reached) {
+    for (const next of imports(file)) {
+      if (targets.test(next)) found.push(`${chain} → ${next}`);
+      else if (!reached.has(next)) reached.set(next, `${chain} → ${next}`);
+    }
+  }
+  return found;
+}
+
 /** Why the import is forbidden; undefined if it is not. */
 export function forbidden({ from, to }: Edge, table = rows): string | undefined {
   const folder = folderOf(from);

@@ -1,10 +1,19 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { cached } from "../../src/base/cached.js";
 import { root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
 import { rows } from "./edges.js";
-import { cycle, forbidden, importsOf, withoutComments } from "./import-rules.js";
+import {
+  chainsTo,
+  cycle,
+  forbidden,
+  importedFiles,
+  importsOf,
+  withoutComments,
+  withoutTypeImports,
+} from "./import-rules.js";
 
 const files = projectFiles().filter((path) => path.endsWith(".ts"));
 const source = files.filter((path) => path.startsWith("src/"));
@@ -114,6 +123,62 @@ describe("imports", () => {
   });
 });
 
+describe("by any chain of imports", () => {
+  /** The compiler, and all searches that run its code. `search/storage/` also serves the reference search. */
+  const compiler = /^src\/(wasm|typed\/compiler|tla\/(lower|packed)|search\/(?!storage\/)[\w-]+)\//;
+  const reference = [
+    "src/steps/compile.ts",
+    "src/steps/engine.ts",
+    ...source.filter((path) => path.startsWith("src/typed/interpreter/")),
+    "src/search/breadth-first.ts",
+    "src/check/reference-search.ts",
+    "test/support/reference-check.ts",
+  ];
+
+  function importsIn(textOf: (file: string) => string): (file: string) => readonly string[] {
+    const known = new Map<string, readonly string[]>();
+    // The generated parser imports only Ohm.
+    return (file) => cached(known, file, () => (file.includes("/generated/") ? [] : importedFiles(file, textOf(file))));
+  }
+  const named = importsIn(read);
+  const loaded = importsIn((file) => withoutTypeImports(read(file)));
+
+  it("the reference interpreter and its search load nothing of the compiler", () => {
+    expect(reference).toContain("src/typed/interpreter/semantics/statements.ts");
+    for (const file of reference) expect(chainsTo(compiler, file, loaded), file).toEqual([]);
+  });
+
+  // A model has a `Language`, whose method `compile` returns a type of engine/abi/.
+  it("they name none of its types, except that engine/abi/ names those of wasm/", () => {
+    const isOfAbi = (chain: string) => /src\/engine\/abi\/\S+ → src\/wasm\/\S+$/.test(chain);
+    const chains = reference.flatMap((file) => chainsTo(compiler, file, named));
+    expect(chains.filter((chain) => !isOfAbi(chain))).toEqual([]);
+  });
+
+  it("the oracles of the sweeps reach nothing of src/", () => {
+    const oracles = files.filter((path) => /^test\/soundness\/sweeps\/.*oracle/.test(path));
+    expect(oracles.flatMap((file) => chainsTo(/^(src|dist|\.modules)\//, file, named))).toEqual([]);
+  });
+
+  it("a whole check does load the compiler", () => {
+    const chain = "src/check/check.ts → src/languages.ts → src/steps/language.ts → src/typed/compiler/compile.ts";
+    expect(chainsTo(compiler, "src/check/check.ts", loaded)).toContain(chain);
+  });
+
+  it("a file is loaded unless the whole statement is about types", () => {
+    const text = [
+      'import type {\n  A,\n} from "./a.js";',
+      'export type { B } from "./b.js";',
+      "export type C = A;",
+      'import { type D } from "./d.js";',
+      'export { e } from "../e.js";',
+      'import { check } from "everystep";',
+      'import { List } from "immutable";',
+    ].join("\n");
+    expect(importedFiles("x/y/z.ts", withoutTypeImports(text))).toEqual(["x/y/d.ts", "x/e.ts", "src/index.ts"]);
+  });
+});
+
 describe("the source outside src/cli", () => {
   const browser = (...more: string[]) => run(process.execPath, [tsc, "--noEmit", "-p", ...more]);
   const tsc = join(root, "node_modules/typescript/bin/tsc");
@@ -149,11 +214,12 @@ describe("every folder", () => {
   it("of tests has a folder of the source, or is about the whole product", () => {
     const tested = folders(files.filter((path) => /^test\/.*\.test\.ts$/.test(path))).map((path) => path.slice(5));
     const known = new Set(folders(source).map((path) => path.slice(4)));
-    expect([...new Set(tested)].filter((folder) => !known.has(folder)).sort()).toEqual([
+    const others = [
       "advice",
       "compat",
       "project",
       "soundness",
+      "soundness/sweeps",
       "soundness/thresholds",
       "specs",
       "steps/diagnostics",
@@ -167,7 +233,8 @@ describe("every folder", () => {
       "tla/pluscal/interpreter",
       "tla/random",
       "tla/verdicts",
-    ]);
+    ];
+    expect([...new Set(tested)].filter((folder) => !known.has(folder) && !others.includes(folder))).toEqual([]);
   });
 });
 

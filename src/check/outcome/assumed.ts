@@ -1,8 +1,8 @@
 import type { ArmSet } from "../../engine/arms.js";
 import type { AssumedFairness } from "../../engine/assumed.js";
 import type { Engine } from "../../engine/engine.js";
+import { hasAbstractFairness } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { demandsProgress } from "../../liveness/vacuity.js";
 import { isGranted } from "./grant-holds.js";
 
@@ -30,7 +30,7 @@ function isAboutAllStates(claim: ClaimResult): boolean {
 function mayNeedFairness<S>(claim: number, engine: Engine<S>): boolean {
   const { model } = engine;
   const kind = model.claims[claim]?.kind;
-  if (kind === "refines") return languageOf(model).refinement?.hasAbstractFairness(model, claim) ?? false;
+  if (kind === "refines") return hasAbstractFairness(claim, model);
   if (kind !== "property") return false;
   const { assumptions, conjuncts, formulas } = engine.temporal().property(claim);
   // Formulas need not be machine closed, so they can also rule out a violation of safety.

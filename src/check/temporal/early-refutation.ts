@@ -1,12 +1,11 @@
 import type { Engine } from "../../engine/engine.js";
-import type { Outline } from "../../engine/outline.js";
+import { hasAbstractFairness, type Outline } from "../../engine/outline.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { isExhaustion, type TimeSliced, type Work } from "../../engine/time-slices.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { TemporalClaims, type TemporalOutcomes } from "./claims.js";
-import { hasAbstractFairness } from "./graph-claims.js";
 
 /** A search that can pause, so that the states found so far can be examined. */
 export interface PausableSearch<S> extends SearchResult<S>, Work {

@@ -1,5 +1,4 @@
-import type { Outline } from "../../engine/outline.js";
-import { languageOf } from "../../languages.js";
+import { hasAbstractFairness, type Outline } from "../../engine/outline.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 
 /** Returns those of the selected claims that need the state graph. It also shows if a `fairness` has no effect. */
@@ -7,11 +6,6 @@ export function graphClaims(model: Outline, selected: readonly number[]): number
   return selected.filter((claim) => {
     const { kind } = claimOf(claim, model);
     if (kind !== "refines") return kind === "property" || kind === "always possible";
-    return hasAbstractFairness(claim, model) || languageOf(model).refinement?.declaresFairness(model);
+    return hasAbstractFairness(claim, model) || (model.fairness ?? []).length > 0;
   });
-}
-
-/** True for a refinement that has to preserve some fairness of its abstract spec. */
-export function hasAbstractFairness(claim: number, model: Outline): boolean {
-  return languageOf(model).refinement?.hasAbstractFairness(model, claim) ?? false;
 }

@@ -1,5 +1,6 @@
 import { isRefinement } from "../../base/claims.js";
 import type { Engine } from "../../engine/engine.js";
+import { hasAbstractFairness } from "../../engine/outline.js";
 import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
 import { withoutInternal } from "../../engine/scopes.js";
 import type { RefinementMapping } from "../../engine/temporal.js";
@@ -8,7 +9,6 @@ import type { PathState } from "../../search/path.js";
 import { VisitedSet } from "../../search/visited-set.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import { stepName, traceOf } from "../outcome/trace.js";
-import { hasAbstractFairness } from "./graph-claims.js";
 import { describeNearestStep } from "./nearest-step.js";
 import type { FoundError } from "./properties.js";
 

@@ -1,11 +1,10 @@
-import { FAULT, labelWords, TRUE } from "../../engine/abi/abi.js";
+import { FAULT, type LabelDecoder, labelWords, TRUE } from "../../engine/abi/abi.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import { Permutations } from "../../engine/permutations.js";
 import type { Atom, Fairness, Property, TemporalSemantics } from "../../engine/temporal.js";
 import { type Action, memoize } from "../../liveness/formula-orbits.js";
 import { STUTTERING } from "../../liveness/orbit-product.js";
 import type { EachStep } from "../../liveness/state-graph.js";
-import type { LabelDecoder } from "../../search/graph/labelled-block.js";
 import type { OrbitLabels } from "../outcome/search-result.js";
 
 interface Label {

@@ -156,6 +156,12 @@ export interface CompiledModel extends MayBeHosted {
  */
 export const labelWords = { actor: 0, isChanging: 1, truths: 2 } as const;
 
+/** Numbers the labels of `CompiledModel.labelledSteps`. */
+export interface LabelDecoder {
+  /** Returns the number of the label at the start of `words`, or 0 for a stuttering step. */
+  decode(actor: number, words: Int32Array): number;
+}
+
 /** Converts packed states to values and to other layouts. */
 export interface StateStorage {
   readonly layout: StoredLayout;

@@ -1,4 +1,4 @@
-import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
+import { type CompiledStatePredicates, FAULT, type LabelDecoder } from "../../engine/abi/abi.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import type { ArchivedStates } from "../packed/archived-states.js";
 import type { RetainedStates } from "../packed/retained-states.js";
@@ -7,7 +7,7 @@ import { Arena, Bytes, Numbers, type PagedList } from "../storage/paged-list.js"
 import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCHES } from "./batch-code.js";
 import { bytesOf } from "./index-code.js";
-import { type LabelDecoder, LabelledBlock } from "./labelled-block.js";
+import { LabelledBlock } from "./labelled-block.js";
 import { type RecordedSteps, recordedSteps, replaySteps } from "./replay-steps.js";
 import { StateIndex, type StateNumbering } from "./state-index.js";
 import { StateJoin } from "./state-join.js";

@@ -1,14 +1,8 @@
-import { labelWords } from "../../engine/abi/abi.js";
+import { type LabelDecoder, labelWords } from "../../engine/abi/abi.js";
 import { NODE_HEADER } from "../../engine/abi/heap-layout.js";
 import type { LoadedCode } from "../packed/retained-states.js";
 import { type ActorOf, GraphBlock, type StateSource } from "./batch.js";
 import { BRANCH, type GraphCode } from "./batch-code.js";
-
-/** Numbers the labels of `CompiledModel.labelledSteps`. */
-export interface LabelDecoder {
-  /** Returns the number of the label at the start of `words`, or 0 for a stuttering step. */
-  decode(actor: number, words: Int32Array): number;
-}
 
 /** A block of a graph of orbits. Steps have labels in place of actors, and may lead back to their own state. */
 export class LabelledBlock extends GraphBlock {
