@@ -79,7 +79,9 @@ describe.each(readdirSync(new URL("../../9f7f34f/links/", folder)))("the link %s
   });
 });
 
-describe.skipIf(chromium === undefined).each(["5454a6d7", "121a01e9", "c896862c"])("a link of %s", (release) => {
+const releases = ["5454a6d7", "121a01e9", "c896862c", "cb69f6fd"];
+
+describe.skipIf(chromium === undefined).each(releases)("a link of %s", (release) => {
   const links = new URL(`../../${release}/links/`, folder);
   const site = openBrowser("/");
 

@@ -24,9 +24,9 @@ export function missingFacts(then: unknown, now: unknown, place = ""): string[] 
 }
 
 /** A later release may find other lemmas, and shorter traces. */
-const FOUND = ["lemmas", "trace", "counterexample", "why", "uses"];
+const FOUND = ["lemmas", "trace", "counterexample", "why", "uses", "walks"];
 
-/** Keeps of what `prove` and `simulate` have found only its kind, or the kinds of its members. */
+/** Keeps of what proofs and random walks have found only its kind, or the kinds of its members. */
 export function withoutFound(document: unknown): unknown {
   const kindOf = (value: unknown): string => (Array.isArray(value) ? "array" : typeof value);
   const outline = (value: unknown) =>

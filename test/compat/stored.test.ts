@@ -26,9 +26,15 @@ const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 /** A spec of 5454a6d7 reads this variable. A saved run has to open without it. */
 const env = { COMPAT_BUDGET: "15" };
 
+/** By checkpoint, the warnings that its release also had about the spec. */
+const warnings: Readonly<Record<string, RegExp>> = {
+  second_version: /^warning W0201:.*\n1 warning\n$/s,
+  values_at_crash: /^(warning W0113:.*){2}\n2 warnings\n$/s,
+};
+
 it("there is a release to compare with", () => {
   expect(releases).toEqual(
-    expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f", "5454a6d7", "121a01e9", "c896862c"]),
+    expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f", "5454a6d7", "121a01e9", "c896862c", "cb69f6fd"]),
   );
 });
 
@@ -168,6 +174,33 @@ describe("the release c896862c", () => {
   });
 });
 
+describe("the release cb69f6fd", () => {
+  const cwd = join(here, "cb69f6fd/specs");
+
+  it.each([
+    ["history", ["svg"], "look(): 0"],
+    ["pending", ["text"], "fetch(): 2"],
+    ["assumes", ["svg"], "Pay"],
+    ["every_order", ["csv", "--column", "4700 + sum(holder[k] for k in Key)"], ",4703"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run with a history that opens in `step`", () => {
+    const options = { cwd, input: "print 4707 + calls + original\n" };
+    expect(everystep(["step", "board.steps", "--from", "../runs/history.run"], options).stdout).toContain("4711");
+  });
+
+  it("has paths with the same values of `either`", () => {
+    const folder = join(temporaryFolder(), "paths");
+    expect(everystep(["paths", "hatch.steps", "--out", folder], { cwd }).status).toBe(0);
+    const states = readdirSync(folder).flatMap((name) => read(join(folder, name)).states);
+    const picks = states.map((state) => JSON.stringify([state["mbt::actionTaken"], state["mbt::nondetPicks"]?.either]));
+    expect([...new Set(picks)].sort()).toEqual(read(join(cwd, "../paths.json")));
+  });
+});
+
 it.each([
   ["121a01e9", "return"],
   ["c896862c", "atomic"],
@@ -220,8 +253,7 @@ describe.each(folders)("what is stored in %s", (name) => {
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
     const args = ["check", file, ...(expected.again ?? []), "--resume", saved, "--format", "json"];
     const { stdout, stderr } = everystep(args, { cwd: specs, env });
-    // The translation in that module differs from its algorithm.
-    expect(stderr).toMatch(name === "second_version" ? /^warning W0201:.*\n1 warning\n$/s : /^$/);
+    expect(stderr).toMatch(warnings[name] ?? /^$/);
     expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
   });
 
@@ -234,7 +266,8 @@ describe.each(folders)("what is stored in %s", (name) => {
   it.each(stored(join(folder, "commands"), ".json"))("the command %s has the same status and facts", (name) => {
     const { args, ...then } = read(join(folder, "commands", `${name}.json`));
     const { status, stdout } = everystep([...args, "--format", "json"], { cwd: specs, env });
-    const factsOf = (all: unknown) => (args[0] === "prove" || name === "simulate_shortened" ? withoutFound(all) : all);
+    const mayFindOthers = args[0] === "prove" || ["simulate_shortened", "check_walks"].includes(name);
+    const factsOf = (all: unknown) => (mayFindOthers ? withoutFound(all) : all);
     expect(missingFacts(factsOf(then), factsOf({ status, output: JSON.parse(stdout) }))).toEqual([]);
   });
 
