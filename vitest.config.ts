@@ -6,14 +6,11 @@ import { builtModules } from "./test/support/modules.js";
 /** `npm test` leaves these files out. Its time goes first to the code that can give a wrong verdict. */
 const slow = ["test/**/*.slow.test.ts"];
 
-/** These run whole with the slow files, and in `npm test` without their long tests. */
-const mixed = ["test/**/*.mixed.test.ts"];
-
 /** The slow files that draw random `.steps` specs. */
 const random = ["test/steps/{random,metamorphic}/*.slow.test.ts"];
 
 /** The slow files that run the solver. */
-const prover = ["test/prove/**/*.{slow,mixed}.test.ts"];
+const prover = ["test/prove/**/*.slow.test.ts"];
 
 /** Files that replace an export of a module. Only modules that Vite has loaded allow that. */
 const mocks = ["test/**/*.mocks.test.ts"];
@@ -91,7 +88,7 @@ export default defineConfig({
         test: {
           ...ofSource,
           name: "unit",
-          env: { ...shared.env, EVERYSTEP_QUICK_RUN: "yes" },
+          tags: [{ name: "slow", description: "A long test in a quick file. `npm test` leaves it out." }],
           // Sharing modules saves a third of the time. The random tests cannot: V8 would go on optimising their huge specs.
           isolate: false,
           include: ["test/**/*.test.ts"],
@@ -104,7 +101,7 @@ export default defineConfig({
           ...ofSource,
           name: "slow",
           isolate: false,
-          include: [...slow, ...mixed],
+          include: slow,
           exclude: [...random, ...prover],
         },
       },

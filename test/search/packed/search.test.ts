@@ -5,7 +5,6 @@ import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";
 import type { Branch } from "../../support/graph.js";
 import { counters, packed, SHORT, searched } from "../../support/packed.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { Shelf } from "../../support/shelf.js";
 
 const SEED = Number(process.env.SEED ?? 20_261_122);
@@ -178,43 +177,42 @@ const limits = fc.record({
   maxDepth: fc.option(fc.integer({ min: 1, max: 6 }), { nil: undefined }),
 });
 
-if (!isQuickRun)
-  describe("the search over packed states and the one over values", () => {
-    it(`agree on random graphs (seed ${SEED})`, async () => {
-      const property = fc.asyncProperty(
-        drawnModel,
-        limits,
-        fc.constantFrom(1, 2, 3, 5, 9),
-        fc.record({
-          shards: fc.integer({ min: 1, max: 4 }),
-          sizes: fc.record({ wave: fc.constantFrom(1, 2, 3, 5, 100), records: fc.constantFrom(1, 2, 3, 5, 8, 100) }),
-        }),
-        fc.array(fc.boolean(), { maxLength: 12 }),
-        async (drawn, options, words, shape, spills) => {
-          let asked = 0;
-          const disk = new Shelf();
-          const spillNow = (): boolean => spills[asked++ % (spills.length + 1)] ?? false;
-          const model = modelOf(drawn);
-          const make = engineOf(drawn);
-          const listed = (kind: string, claims: readonly number[]) =>
-            claims.flatMap((index) => {
-              const each = drawn.claims?.[index];
-              return each?.kind === kind ? [each.nodes ?? []] : [];
-            });
-          const expected = await checkWith(make, model, options);
-          const found = await checkWith(make, model, options, (engine, given, claims) => {
-            const bad = listed("invariant", claims);
-            const reachable = listed("reachable", claims);
-            const outside = drawn.constraints?.map((each) => each.outside) ?? [];
-            const generated = packed({ ...drawn, bad, reachable, outside }, words);
-            return {
-              search: new CompiledSearch(engine, generated, { ...given, ...shape, disk, spillNow, memory: 1e8 }),
-              engine: expected.engine,
-            };
+describe("the search over packed states and the one over values", { tags: "slow" }, () => {
+  it(`agree on random graphs (seed ${SEED})`, async () => {
+    const property = fc.asyncProperty(
+      drawnModel,
+      limits,
+      fc.constantFrom(1, 2, 3, 5, 9),
+      fc.record({
+        shards: fc.integer({ min: 1, max: 4 }),
+        sizes: fc.record({ wave: fc.constantFrom(1, 2, 3, 5, 100), records: fc.constantFrom(1, 2, 3, 5, 8, 100) }),
+      }),
+      fc.array(fc.boolean(), { maxLength: 12 }),
+      async (drawn, options, words, shape, spills) => {
+        let asked = 0;
+        const disk = new Shelf();
+        const spillNow = (): boolean => spills[asked++ % (spills.length + 1)] ?? false;
+        const model = modelOf(drawn);
+        const make = engineOf(drawn);
+        const listed = (kind: string, claims: readonly number[]) =>
+          claims.flatMap((index) => {
+            const each = drawn.claims?.[index];
+            return each?.kind === kind ? [each.nodes ?? []] : [];
           });
-          expect({ ...found, seconds: 0, spilled: 0 }).toEqual({ ...expected, seconds: 0 });
-        },
-      );
-      await fc.assert(property, { seed: SEED, numRuns: 200 });
-    });
+        const expected = await checkWith(make, model, options);
+        const found = await checkWith(make, model, options, (engine, given, claims) => {
+          const bad = listed("invariant", claims);
+          const reachable = listed("reachable", claims);
+          const outside = drawn.constraints?.map((each) => each.outside) ?? [];
+          const generated = packed({ ...drawn, bad, reachable, outside }, words);
+          return {
+            search: new CompiledSearch(engine, generated, { ...given, ...shape, disk, spillNow, memory: 1e8 }),
+            engine: expected.engine,
+          };
+        });
+        expect({ ...found, seconds: 0, spilled: 0 }).toEqual({ ...expected, seconds: 0 });
+      },
+    );
+    await fc.assert(property, { seed: SEED, numRuns: 200 });
   });
+});

@@ -10,7 +10,6 @@ import { countOf } from "../../src/prove/terms/count.js";
 import { forSomeSet } from "../../src/prove/terms/largest-set.js";
 import * as t from "../../src/prove/terms/term.js";
 import { oneOf, seeded } from "../support/mutations.js";
-import { isQuickRun } from "../support/quick-run.js";
 import { testSolver } from "./support.js";
 
 const solver = await testSolver();
@@ -44,13 +43,14 @@ function formula(atom: Atom, names: readonly t.Term[], depth: number): t.Term {
   ])();
 }
 
-it.each([
-  { kind: "set", symbol: Q, atom: inSet, values: [false, true], full: 3000 },
-  { kind: "function", symbol: F, atom: hasValue, values: [0, 1, 2], full: 1000 },
-])("a formula without its quantifier over a $kind agrees with trying each", ({ symbol, atom, values, full }) => {
+const KINDS = [
+  { kind: "set", symbol: Q, atom: inSet, values: [false, true], rounds: 600 },
+  { kind: "function", symbol: F, atom: hasValue, values: [0, 1, 2], rounds: 200 },
+];
+
+function compareFormulas({ symbol, atom, values, rounds }: (typeof KINDS)[number]): void {
   const candidates = values.flatMap((a) => values.flatMap((b) => values.map((c) => [a, b, c])));
   const seen = { true: 0, false: 0 };
-  const rounds = isQuickRun ? full / 5 : full;
   const refusal = new Error("refused");
   for (let round = 0; round < rounds; round++) {
     const [body, table] = [t.and(formula(atom, [], 3), formula(atom, [], 2), formula(atom, [], 1)), random(512)];
@@ -73,7 +73,12 @@ it.each([
     }
   }
   expect(Math.min(seen.true, seen.false)).toBeGreaterThan(rounds / 10);
-});
+}
+
+it.each(KINDS)("a formula without its quantifier over a $kind agrees with trying each", compareFormulas);
+it.each(KINDS)("so do more formulas over a $kind", { tags: "slow" }, (kind) =>
+  compareFormulas({ ...kind, rounds: 5 * kind.rounds }),
+);
 
 it("the largest set is not tried for a formula that can become false as the set grows", () => {
   const [x, n] = [t.intVariable("x"), t.intVariable("n")];
@@ -89,24 +94,23 @@ const subsets = (test: string) => `def Quorum = {S in powerset(Node): ${test}}`;
 const AGREED = "not ((exists A in Quorum: A subset of yes) and exists B in Quorum: forall p in B: p not in yes)";
 
 // No fixed size takes part, so none can hide a mistake.
-if (!isQuickRun)
-  it.each([
-    [MEETING, AGREED, "kept"],
-    [FAMILY, AGREED, "open"],
-    [MEETING, "Quorum != {}", "open"],
-    [MEETING, "forall A, B, C in Quorum: (A intersect B) intersect C != {}", "open"],
-    [FAMILY, "forall A, B in Quorum: A != B => exists p in Node: (p in A) != (p in B)", "kept"],
-    [FAMILY, "size(Quorum) <= N", "refused"],
-    [subsets("2 * size(S) > N"), AGREED, "kept"],
-    [subsets("2 * size(S) >= N"), AGREED, "open"],
-    [subsets("2 * size(S) > N or size(S) > 50"), AGREED, "open"],
-    [subsets("2 * size(S) == N"), AGREED, "refused"],
-  ])("%s: %s is %s", (quorums, claim, expected) => {
-    const text = `spec S  const N = 3  assume N >= 1  type Node = 1..N  ${quorums}
+it.each([
+  [MEETING, AGREED, "kept"],
+  [FAMILY, AGREED, "open"],
+  [MEETING, "Quorum != {}", "open"],
+  [MEETING, "forall A, B, C in Quorum: (A intersect B) intersect C != {}", "open"],
+  [FAMILY, "forall A, B in Quorum: A != B => exists p in Node: (p in A) != (p in B)", "kept"],
+  [FAMILY, "size(Quorum) <= N", "refused"],
+  [subsets("2 * size(S) > N"), AGREED, "kept"],
+  [subsets("2 * size(S) >= N"), AGREED, "open"],
+  [subsets("2 * size(S) > N or size(S) > 50"), AGREED, "open"],
+  [subsets("2 * size(S) == N"), AGREED, "refused"],
+])("%s: %s is %s", { tags: "slow" }, (quorums, claim, expected) => {
+  const text = `spec S  const N = 3  assume N >= 1  type Node = 1..N  ${quorums}
     var yes: set of Node = any  action Stay { skip }  invariant I: ${claim}`;
-    const system = encode(Problem.forEvery({ text }, quorums.includes(FAMILY) ? ["N", "Quorum"] : "N").model, {});
-    const induction = new Induction(new Obligations(system, system.assumptions), solver);
-    const failures = induction.failuresAmong([0], { deadline: new Deadline(60), querySeconds: 0.5 });
-    const [failure] = failures.values();
-    expect(failure?.kind === "refused" ? "refused" : failure ? "open" : "kept").toBe(expected);
-  });
+  const system = encode(Problem.forEvery({ text }, quorums.includes(FAMILY) ? ["N", "Quorum"] : "N").model, {});
+  const induction = new Induction(new Obligations(system, system.assumptions), solver);
+  const failures = induction.failuresAmong([0], { deadline: new Deadline(60), querySeconds: 0.5 });
+  const [failure] = failures.values();
+  expect(failure?.kind === "refused" ? "refused" : failure ? "open" : "kept").toBe(expected);
+});

@@ -9,14 +9,13 @@ import type { Machine, MachineOptions } from "../../../src/tla/engine/machine.js
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { unfolded } from "../../../src/tla/engine/terms.js";
 import { Heap, show } from "../../../src/tla/values/index.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { randomTwins } from "../random/modules.js";
 import { randomHolders } from "./random-holders.js";
 
 /* `SEED` and `SPECS` set the first seed and the number of random modules. */
 
 const FIRST = Number(process.env.SEED ?? 0);
-const SEEDS = Array.from({ length: Number(process.env.SPECS ?? (isQuickRun ? 6 : 40)) }, (_, at) => FIRST + at);
+const SEEDS = Array.from({ length: Number(process.env.SPECS ?? 40) }, (_, at) => FIRST + at);
 const CONFIG = "INIT Init NEXT Next INVARIANT Inv";
 const MIB = 2 ** 20;
 
@@ -62,7 +61,7 @@ function branchesOf(machine: Machine): unknown[] {
   return lines;
 }
 
-test.each(SEEDS)("freeing at every chance changes no value of the module of seed %i", (seed) => {
+function compareFreed(seed: number): void {
   const text = randomHolders(seed);
   const config = `${CONFIG} CONSTANT M = {m1, m2} ${seed % 3 === 0 ? "SYMMETRY Symmetry" : ""}`;
   const [expected, freed, moved] = (["off", "scratch", "scratch-moves"] as const).map((mode) => {
@@ -74,7 +73,10 @@ test.each(SEEDS)("freeing at every chance changes no value of the module of seed
   expect(moved?.branches, text).toEqual(expected?.branches);
   // An interrupted recursion can add an event, which only makes the symmetry check compare more.
   if (expected?.hasEvents) expect(moved?.hasEvents, text).toBe(true);
-});
+}
+
+test.each(SEEDS.slice(0, 6))("freeing at every chance changes no value of the module of seed %i", compareFreed);
+test.each(SEEDS.slice(6))("nor of the module of seed %i", { tags: "slow" }, compareFreed);
 
 function moduleWith({ init = "x = 0", next = "UNCHANGED x", inv = "TRUE" }): string {
   return String.raw`---- MODULE M ----
@@ -112,47 +114,46 @@ test("the cases of a quantifier outlast their passes", () => {
   expect(cases.map(({ bindings }) => show(heap, present(bindings[0]).value))).toEqual(["<<1>>", "<<2>>", "<<3>>"]);
 });
 
-if (!isQuickRun) {
-  test.each([
-    [{ init: String.raw`x \in Big /\ IsSorted(x)` }, 3 * 330],
-    [{ init: String.raw`x \in Sorted` }, 3 * 330],
-    [{ init: String.raw`x \in UNION {[1..n -> 1..5] : n \in 0..7} /\ IsSorted(x)` }, 3 * 792],
-    [{ init: String.raw`x \in (SUBSET (1..17)) \ {{}} /\ Cardinality(x) = 1` }, 3 * 17],
-    [{ next: String.raw`\E f \in Big : IsSorted(f) /\ x' = f` }, 2 + 330],
-    [{ next: String.raw`x' \in [a : 1..350, b : 1..350] /\ x'.a = x'.b` }, 2 + 350],
-    [{ inv: String.raw`\A a, b \in 1..350 : Len(<<a, b, x>>) = 3` }, 3],
-    [{ inv: String.raw`(CHOOSE f \in Big : f[1] + f[2] = 10 + x) = <<5, 5, 1, 1, 1, 1, 1>>` }, 3],
-    [{ inv: String.raw`Cardinality({f \in Big : f[1] > x}) = 78125` }, 3],
-    [{ inv: String.raw`{<<f[1], k>> : f \in Big, k \in {x, 1}} = (1..5) \X {0, 1}` }, 3],
-    [{ inv: "Leaves(<<x>>) + Leaves(<<1>>) = 32768" }, 3],
-    [{ init: String.raw`x \in 1..2000`, inv: String.raw`Len([i \in 1..60 |-> <<i, x>>]) = 60` }, 3 * 2000],
-  ])("%o leaves little in the main heap", (parts, lines) => {
-    const machine = machineFor(moduleWith(parts), CONFIG, { memoises: true });
-    const found = branchesOf(machine);
-    expect(found).toHaveLength(lines);
-    expect(found[0]).toBe(true);
-    expect(machine.heap.bytes).toBeLessThan(2.5 * MIB);
-  });
+test.each([
+  [{ init: String.raw`x \in Big /\ IsSorted(x)` }, 3 * 330],
+  [{ init: String.raw`x \in Sorted` }, 3 * 330],
+  [{ init: String.raw`x \in UNION {[1..n -> 1..5] : n \in 0..7} /\ IsSorted(x)` }, 3 * 792],
+  [{ init: String.raw`x \in (SUBSET (1..17)) \ {{}} /\ Cardinality(x) = 1` }, 3 * 17],
+  [{ next: String.raw`\E f \in Big : IsSorted(f) /\ x' = f` }, 2 + 330],
+  [{ next: String.raw`x' \in [a : 1..350, b : 1..350] /\ x'.a = x'.b` }, 2 + 350],
+  [{ inv: String.raw`\A a, b \in 1..350 : Len(<<a, b, x>>) = 3` }, 3],
+  [{ inv: String.raw`(CHOOSE f \in Big : f[1] + f[2] = 10 + x) = <<5, 5, 1, 1, 1, 1, 1>>` }, 3],
+  [{ inv: String.raw`Cardinality({f \in Big : f[1] > x}) = 78125` }, 3],
+  [{ inv: String.raw`{<<f[1], k>> : f \in Big, k \in {x, 1}} = (1..5) \X {0, 1}` }, 3],
+  [{ inv: "Leaves(<<x>>) + Leaves(<<1>>) = 32768" }, 3],
+  [{ init: String.raw`x \in 1..2000`, inv: String.raw`Len([i \in 1..60 |-> <<i, x>>]) = 60` }, 3 * 2000],
+])("%o leaves little in the main heap", { tags: "slow" }, (parts, lines) => {
+  const machine = machineFor(moduleWith(parts), CONFIG, { memoises: true });
+  const found = branchesOf(machine);
+  expect(found).toHaveLength(lines);
+  expect(found[0]).toBe(true);
+  expect(machine.heap.bytes).toBeLessThan(2.5 * MIB);
+});
 
-  test("a set that is too large for any heap leaves a part of the memory free", () => {
-    const machine = machineFor(moduleWith({ inv: String.raw`{[i \in 1..400 |-> f] : f \in Big} # {x}` }), CONFIG, {
-      memoises: true,
-    });
-    expect(() => branchesOf(machine)).toThrow("full");
-    expect(machine.heap.bytes).toBeLessThan(24 * MIB);
+test("a set that is too large for any heap leaves a part of the memory free", { tags: "slow" }, () => {
+  const machine = machineFor(moduleWith({ inv: String.raw`{[i \in 1..400 |-> f] : f \in Big} # {x}` }), CONFIG, {
+    memoises: true,
   });
+  expect(() => branchesOf(machine)).toThrow("full");
+  expect(machine.heap.bytes).toBeLessThan(24 * MIB);
+});
 
-  test.each(SEEDS.slice(0, SEEDS.length / 4))(
-    "nor does it change the check of the instances of seed %i",
-    async (seed) => {
-      const outcomeWith = async (mode: Parameters<typeof use>[0]) => {
-        use(mode);
-        const { status, counts, claims, faults } = await check(modelOf(randomTwins(seed).model), { continue: true });
-        return { status, counts, claims, faults };
-      };
-      const expected = await outcomeWith("off");
-      expect(await outcomeWith("scratch")).toEqual(expected);
-      expect(await outcomeWith("scratch-moves")).toEqual(expected);
-    },
-  );
-}
+test.each(SEEDS.slice(0, SEEDS.length / 4))(
+  "nor does it change the check of the instances of seed %i",
+  { tags: "slow" },
+  async (seed) => {
+    const outcomeWith = async (mode: Parameters<typeof use>[0]) => {
+      use(mode);
+      const { status, counts, claims, faults } = await check(modelOf(randomTwins(seed).model), { continue: true });
+      return { status, counts, claims, faults };
+    };
+    const expected = await outcomeWith("off");
+    expect(await outcomeWith("scratch")).toEqual(expected);
+    expect(await outcomeWith("scratch-moves")).toEqual(expected);
+  },
+);

@@ -8,7 +8,6 @@ import { parse } from "../../../src/steps/syntax/parse.js";
 import { format } from "../../../src/steps/syntax/print.js";
 import { shuffle } from "../../prove/shuffle.js";
 import { graph, run } from "../../support/meaning.js";
-import { isQuickRun } from "../../support/quick-run.js";
 
 const SPEC = `spec S
 const N = 2
@@ -130,102 +129,101 @@ describe("outside proofs, a block", () => {
   );
 });
 
-if (!isQuickRun) {
-  test("a block keeps no mutant from compiling", () => {
-    const action = "action A { either up { n := 1 } or { n := 2 } or { n := 3 } }";
-    const [plain, argued] = [SPEC + action, withBlock("helpful: A.up", action)].map((text) => {
-      const subject = specSubject(text, {});
-      const mutants = mutantsOf(treeOf(text), new Source("spec", text));
-      return mutants.filter((each) => subject.modelOf?.(each)).map(({ description }) => description);
-    });
-    expect(plain?.join()).toContain("drop the branch");
-    expect(argued).toEqual(plain);
+test("a block keeps no mutant from compiling", () => {
+  const action = "action A { either up { n := 1 } or { n := 2 } or { n := 3 } }";
+  const [plain, argued] = [SPEC + action, withBlock("helpful: A.up", action)].map((text) => {
+    const subject = specSubject(text, {});
+    const mutants = mutantsOf(treeOf(text), new Source("spec", text));
+    return mutants.filter((each) => subject.modelOf?.(each)).map(({ description }) => description);
   });
+  expect(plain?.join()).toContain("drop the branch");
+  expect(argued).toEqual(plain);
+});
 
-  test("a block survives renaming and shuffling", () => {
-    const { text } = shuffle(withBlock("decreases: P(i) at a > b  helpful: P(j).a"), 1);
-    expect(modelOf(text, { every: [] }).proof?.progress?.[0]?.lines).toHaveLength(2);
-  });
+test("a block survives renaming and shuffling", () => {
+  const { text } = shuffle(withBlock("decreases: P(i) at a > b  helpful: P(j).a"), 1);
+  expect(modelOf(text, { every: [] }).proof?.progress?.[0]?.lines).toHaveLength(2);
+});
 
-  test("a model can expect proofs of a property and of no deadlock, and `check` checks both", async () => {
-    const text = `${SPEC}progress deadlock { }\nmodel m { proved no deadlock, E for every N }`;
-    expect(modelOf(text).chosen?.proofs).toMatchObject([{ claim: "deadlock", every: ["N"] }, { claim: "E" }]);
-    const { claims } = await run(text);
-    expect(claims.map(({ name, status }) => `${name} ${status}`).sort()).toEqual(["E holds", "deadlock holds"]);
-  });
+test("a model can expect proofs of a property and of no deadlock, and `check` checks both", async () => {
+  const text = `${SPEC}progress deadlock { }\nmodel m { proved no deadlock, E for every N }`;
+  expect(modelOf(text).chosen?.proofs).toMatchObject([{ claim: "deadlock", every: ["N"] }, { claim: "E" }]);
+  const { claims } = await run(text);
+  expect(claims.map(({ name, status }) => `${name} ${status}`).sort()).toEqual(["E holds", "deadlock holds"]);
+});
 
-  test("claims can have the names `no` and `deadlock`", () => {
-    const no = modelOf(`${SPEC}invariant no: true\nmodel m { proved no deadlock }`);
-    expect(no.chosen).toMatchObject({ proofs: [{ claim: "no" }], expectations: [{ kind: "deadlock" }] });
-    const text = `${SPEC}property deadlock: true\nprogress deadlock { decreases: n }\nmodel m { proved deadlock }`;
-    expect(modelOf(text).chosen?.proofs).toMatchObject([{ claim: "deadlock" }]);
-  });
+test("claims can have the names `no` and `deadlock`", () => {
+  const no = modelOf(`${SPEC}invariant no: true\nmodel m { proved no deadlock }`);
+  expect(no.chosen).toMatchObject({ proofs: [{ claim: "no" }], expectations: [{ kind: "deadlock" }] });
+  const text = `${SPEC}property deadlock: true\nprogress deadlock { decreases: n }\nmodel m { proved deadlock }`;
+  expect(modelOf(text).chosen?.proofs).toMatchObject([{ claim: "deadlock" }]);
+});
 
-  test.each(["progress", "decreases", "helpful", "least", "no", "taken"])("`%s` stays a name", (word) => {
-    const lines = `decreases: ${word}\n  helpful: P(i) when n > ${word}\n  least(k in Proc): ${word}`;
-    for (const before of [`def d = ${word}`, `type T = 0..${word}`]) {
-      const { proof } = modelOf(withBlock(lines, `const ${word} = 1\n${before}`));
-      expect(proof?.progress?.[0]?.lines).toHaveLength(3);
-    }
-  });
+test.each(["progress", "decreases", "helpful", "least", "no", "taken"])("`%s` stays a name", (word) => {
+  const lines = `decreases: ${word}\n  helpful: P(i) when n > ${word}\n  least(k in Proc): ${word}`;
+  for (const before of [`def d = ${word}`, `type T = 0..${word}`]) {
+    const { proof } = modelOf(withBlock(lines, `const ${word} = 1\n${before}`));
+    expect(proof?.progress?.[0]?.lines).toHaveLength(3);
+  }
+});
 
-  test.each([
-    ["type T = 0..\nprogress E { }", "type progress"],
-    ["const step = 1\ntype T = 0..step\nprogress E { }", "const type progress"],
-    ["type T = 0..progress\ninit { }", "type init"],
-    ["type T = 0..progress\nassume {} == {}", "type assume"],
-    ["type T = 0..\naction progress { }", "type action"],
-    ["def d = taken progress\nnarration { }", "def narration"],
-    ["def d = taken steps\nprogress E { }", "def progress"],
-    ["def d = let b = taken helpful: b", "def"],
-  ])("%j has the declarations %s", (text, kinds) => {
-    expect(treeOf(`spec S\n${text}`).declarations.map(({ kind }) => kind)).toEqual(kinds.split(" "));
-  });
+test.each([
+  ["type T = 0..\nprogress E { }", "type progress"],
+  ["const step = 1\ntype T = 0..step\nprogress E { }", "const type progress"],
+  ["type T = 0..progress\ninit { }", "type init"],
+  ["type T = 0..progress\nassume {} == {}", "type assume"],
+  ["type T = 0..\naction progress { }", "type action"],
+  ["def d = taken progress\nnarration { }", "def narration"],
+  ["def d = taken steps\nprogress E { }", "def progress"],
+  ["def d = let b = taken helpful: b", "def"],
+])("%j has the declarations %s", (text, kinds) => {
+  expect(treeOf(`spec S\n${text}`).declarations.map(({ kind }) => kind)).toEqual(kinds.split(" "));
+});
 
-  test.each([
-    ["decreases n", "`:` is missing"],
-    ["decrease: n", "did you mean `decreases`"],
-    ["measure: n", "cannot begin with `measure`"],
-    ["decreases:\n  helpful(k in Proc): P(k)", "missing after `:`"],
-    ["decreases: n,\n  helpful: P(i)", "missing after `,`"],
-    ["decreases k in Proc: n", "in parentheses"],
-    ["decreases: P(i) at a < b", "a ranking goes down"],
-    ["decreases: P(i) at a > {b, a}", "`a` appears twice"],
-    ["decreases: (n, i)", "with commas"],
-    ["decreases: [n]", "len("],
-    ["decreases: n'", "leave the `'` out"],
-    ["decreases: n when n > 0", "if p then e else 0"],
-    ["while taken P(i)", "E0606"],
-    ["while n", "must be a bool"],
-    ["while true {\n  }", "has no body"],
-    ["while true  while true", "join the conditions"],
-    ["helpful: P(n')", "E0606"],
-    ["helpful(k in Proc when n' > 0): P(k)", "E0606"],
-    ["helpful: P(i) when eventually n > 0", "E0607"],
-    ["helpful: P(i) if n > 0", "write `when`"],
-    ["helpful: P(i).c", "`c`"],
-    ["least: n", "least(k in S)"],
-    ["least(k in Proc): n, k", "write a tuple"],
-  ])("the line %j has one error", (line, message) => {
-    expect(messagesOf(withBlock(line))).toEqual([expect.stringContaining(message)]);
-  });
+test.each([
+  ["decreases n", "`:` is missing"],
+  ["decrease: n", "did you mean `decreases`"],
+  ["measure: n", "cannot begin with `measure`"],
+  ["decreases:\n  helpful(k in Proc): P(k)", "missing after `:`"],
+  ["decreases: n,\n  helpful: P(i)", "missing after `,`"],
+  ["decreases k in Proc: n", "in parentheses"],
+  ["decreases: P(i) at a < b", "a ranking goes down"],
+  ["decreases: P(i) at a > {b, a}", "`a` appears twice"],
+  ["decreases: (n, i)", "with commas"],
+  ["decreases: [n]", "len("],
+  ["decreases: n'", "leave the `'` out"],
+  ["decreases: n when n > 0", "if p then e else 0"],
+  ["while taken P(i)", "E0606"],
+  ["while n", "must be a bool"],
+  ["while true {\n  }", "has no body"],
+  ["while true  while true", "join the conditions"],
+  ["helpful: P(n')", "E0606"],
+  ["helpful(k in Proc when n' > 0): P(k)", "E0606"],
+  ["helpful: P(i) when eventually n > 0", "E0607"],
+  ["helpful: P(i) if n > 0", "write `when`"],
+  ["helpful: P(i).c", "`c`"],
+  ["least: n", "least(k in S)"],
+  ["least(k in Proc): n, k", "write a tuple"],
+])("the line %j has one error", (line, message) => {
+  expect(messagesOf(withBlock(line))).toEqual([expect.stringContaining(message)]);
+});
 
-  test.each([
-    ["progress Other { decreases: i }", "there is no property `Other`"],
-    ["invariant I: true\nprogress I { }", "needs none for an invariant"],
-    ["progress deadlock { decreases: n }", "takes only `least`"],
-    ["type T = symmetric 2\nprogress deadlock { least(k in T): k }", "interchangeable"],
-    ["property F: exists k in Proc: eventually n == k\nprogress F { decreases: k }", "`k`"],
-    ["procedure f() { x: skip }\nprocess Q { c: f() }\nprogress E { decreases: Q at f > f.x }", "E0633"],
-    ["progres E { decreases: n }", "did you mean `progress`"],
-    ["model m { proved deadlock }", "write `no deadlock`"],
-    ["invariant deadlock: true\nmodel m { proved no deadlock }", "rename that claim"],
-  ])("%j has one error", (text, message) => {
-    expect(messagesOf(SPEC + text)).toEqual([expect.stringContaining(message)]);
-  });
+test.each([
+  ["progress Other { decreases: i }", "there is no property `Other`"],
+  ["invariant I: true\nprogress I { }", "needs none for an invariant"],
+  ["progress deadlock { decreases: n }", "takes only `least`"],
+  ["type T = symmetric 2\nprogress deadlock { least(k in T): k }", "interchangeable"],
+  ["property F: exists k in Proc: eventually n == k\nprogress F { decreases: k }", "`k`"],
+  ["procedure f() { x: skip }\nprocess Q { c: f() }\nprogress E { decreases: Q at f > f.x }", "E0633"],
+  ["progres E { decreases: n }", "did you mean `progress`"],
+  ["model m { proved deadlock }", "write `no deadlock`"],
+  ["invariant deadlock: true\nmodel m { proved no deadlock }", "rename that claim"],
+])("%j has one error", (text, message) => {
+  expect(messagesOf(SPEC + text)).toEqual([expect.stringContaining(message)]);
+});
 
-  test("the formatter keeps each comment at its line", () => {
-    const text = `spec S
+test("the formatter keeps each comment at its line", () => {
+  const text = `spec S
 /// Why.
 progress E {  // head
   // first
@@ -242,7 +240,6 @@ progress deadlock { least(k in S): k }
 progress F { }
 model m { proved E, no deadlock }
 `;
-    const untidy = text.replace("while", "while:").replace("} > done", "}>done").replace("no dead", "no   dead");
-    expect(format(new Source("spec", untidy))).toMatchObject({ text });
-  });
-}
+  const untidy = text.replace("while", "while:").replace("} > done", "}>done").replace("no dead", "no   dead");
+  expect(format(new Source("spec", untidy))).toMatchObject({ text });
+});

@@ -5,7 +5,6 @@ import { Problem } from "../../../src/prove/problem.js";
 import { scopeFactsOf } from "../../../src/typed/ir/analysis/scopes.js";
 import { comparisonOf, dischargedIn, refutedIn } from "../../prove/oracles.js";
 import { testSolver } from "../../prove/support.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../../support/spec.js";
 
 const solver = await testSolver();
@@ -93,8 +92,6 @@ describe.each([
   test("for every N", () => {
     expect(dischargedIn(problem.modelForEvery("N"), solver)).toEqual(["errors", "T"]);
   });
-
-  if (isQuickRun) return;
 
   test("at a fixed size, as in the interpreter", async () => {
     expect(dischargedIn(problem.model, solver)).toEqual(["errors", "T"]);

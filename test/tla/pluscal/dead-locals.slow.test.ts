@@ -6,7 +6,6 @@ import type { CheckResult } from "../../../src/engine/result.js";
 import { adviseOnSize } from "../../../src/report/advice/large-search.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { checkForced } from "../../check/lowered/both.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { randomAlgorithm } from "./random-algorithms.js";
 
 function compile(text: string, config: string) {
@@ -36,8 +35,7 @@ function verdictsOf({ status, claims, faults }: CheckResult) {
   };
 }
 
-async function compare(model: Outline, wanted: CheckOptions["engine"]) {
-  const engine = isQuickRun ? "reference" : wanted;
+async function compare(model: Outline, engine: CheckOptions["engine"]) {
   const full = await check(model, { continue: true, engine });
   const reduced = await check(model, { continue: true, engine, reduce: true });
   expect(verdictsOf(reduced), model.source.text).toEqual(verdictsOf(full));
@@ -45,11 +43,18 @@ async function compare(model: Outline, wanted: CheckOptions["engine"]) {
   return { full, reduced };
 }
 
+async function compareBoth(model: Outline) {
+  const { reduced } = await compare(model, "reference");
+  const compiled = await compare(model, "generated");
+  expect(compiled.reduced.counts).toEqual(reduced.counts);
+  return compiled;
+}
+
 const COUNTER = "a: t := x + 1; b: x := t; c: skip";
 
 test("a dead local is reset, but a trace has its real values", async () => {
   const model = modelOf(COUNTER, 'I == (\\A p \\in {1, 2} : pc[p] = "Done") => x = 2', "INVARIANT I");
-  const { full, reduced } = await compare(model, "generated");
+  const { full, reduced } = await compareBoth(model);
   const byHand = await check(modelOf("a: t := x + 1; b: x := t; t := 0; c: skip"));
   expect(reduced.counts).toEqual(byHand.counts);
   expect(reduced.counts.states).toBeLessThan(full.counts.states);
@@ -68,42 +73,40 @@ test.each([
   ["gets a value that is an error", "a: t := 1 \\div x; b: skip"],
   ["changes in a loop of one step", "a: while (x < 2) { t := x + 1; x := t }; b: assert FALSE"],
 ])("a failure stays if the local %s", async (_, body) => {
-  const { reduced } = await compare(modelOf(body), "generated");
+  const { reduced } = await compareBoth(modelOf(body));
   expect([reduced.status, reduced.reduction?.locals]).toEqual(["fails", ["t"]]);
 });
 
-if (!isQuickRun) {
-  test.each([
-    "t := Nat",
-    "t := <<x, Nat>>",
-    "t := [n \\in Nat |-> x]",
-    "t := IF x = 2 THEN Seq({1}) ELSE {}",
-    "t := {n \\in Nat : n > x}; await 0 \\in t",
-  ])("the infinite dead value of `%s` stays an error", async (statement) => {
-    const make = () => modelOf(`a: x := x + 1; b: ${statement}; c: skip`);
-    const errorsOf = ({ faults }: CheckResult) => faults.map(({ fault, trace }) => [fault.kind, fault.span, trace]);
-    const expected = errorsOf(await check(make()));
-    const interpreted = await check(make(), { reduce: true, engine: "reference" });
-    for (const reduced of [interpreted, await checkForced(make, { reduce: true })]) {
-      expect([reduced.status, reduced.reduction?.locals, errorsOf(reduced)]).toEqual(["fails", ["t"], expected]);
-      expect(reduced.faults[0]?.fault.message).toMatch(/^a variable cannot hold/);
-    }
-  });
+test.each([
+  "t := Nat",
+  "t := <<x, Nat>>",
+  "t := [n \\in Nat |-> x]",
+  "t := IF x = 2 THEN Seq({1}) ELSE {}",
+  "t := {n \\in Nat : n > x}; await 0 \\in t",
+])("the infinite dead value of `%s` stays an error", async (statement) => {
+  const make = () => modelOf(`a: x := x + 1; b: ${statement}; c: skip`);
+  const errorsOf = ({ faults }: CheckResult) => faults.map(({ fault, trace }) => [fault.kind, fault.span, trace]);
+  const expected = errorsOf(await check(make()));
+  const interpreted = await check(make(), { reduce: true, engine: "reference" });
+  for (const reduced of [interpreted, await checkForced(make, { reduce: true })]) {
+    expect([reduced.status, reduced.reduction?.locals, errorsOf(reduced)]).toEqual(["fails", ["t"], expected]);
+    expect(reduced.faults[0]?.fault.message).toMatch(/^a variable cannot hold/);
+  }
+});
 
-  test("only fairness compares a dead value with one of another kind", async () => {
-    const body = 'a: t := "text"; b: t := 1..2; c: skip';
-    const { reduced } = await compare(modelOf(body), "generated");
-    expect([reduced.status, reduced.reduction?.locals]).toEqual(["holds", ["t"]]);
-    const model = modelOf(body, "", "PROPERTY Termination");
-    expect((await check(model)).faults[0]?.fault.message).toContain("cannot compare");
-    expect((await check(model, { reduce: true })).status).toBe("holds");
-  });
-}
+test("only fairness compares a dead value with one of another kind", async () => {
+  const body = 'a: t := "text"; b: t := 1..2; c: skip';
+  const { reduced } = await compareBoth(modelOf(body));
+  expect([reduced.status, reduced.reduction?.locals]).toEqual(["holds", ["t"]]);
+  const model = modelOf(body, "", "PROPERTY Termination");
+  expect((await check(model)).faults[0]?.fault.message).toContain("cannot compare");
+  expect((await check(model, { reduce: true })).status).toBe("holds");
+});
 
 test("a local is dead in a procedure if it is dead after every call", async () => {
   const loop = (reset: string) =>
     `a: while (TRUE) { t := x; b: x := (t + 1) % 3; ${reset} c: either { call F() } or { skip } }`;
-  const { reduced } = await compare(modelOf(loop("")), "generated");
+  const { reduced } = await compareBoth(modelOf(loop("")));
   expect(reduced.counts).toEqual((await check(modelOf(loop("t := 0;")))).counts);
 });
 
@@ -152,7 +155,7 @@ test.each<[string, string, string, string?]>([
 
 test("a fair step that changes only a dead local does not become stuttering", async () => {
   const body = "a: either { with (v \\in {0, 1}) { t := v }; goto a } or { skip }";
-  const { reduced } = await compare(modelOf(body, "", "PROPERTY Termination"), "generated");
+  const { reduced } = await compareBoth(modelOf(body, "", "PROPERTY Termination"));
   expect(reduced.status).toBe("fails");
 });
 
@@ -162,32 +165,30 @@ test("fairness applies to the steps with resets", async () => {
     "L == []<>(x = 0)  K == <>[](x = 0)",
     "PROPERTY L K",
   );
-  const { reduced } = await compare(model, "generated");
+  const { reduced } = await compareBoth(model);
   expect(reduced.reduction?.locals).toEqual(["t"]);
   expect(reduced.claims.map(({ status }) => status)).toEqual(["holds", "holds", "fails"]);
 });
 
-if (!isQuickRun) {
-  test("lowered code reads the assigned value before the reset", async () => {
-    const make = () => modelOf("a: t := x + 1; await t = 1 \\/ t > 0; x := t; b: skip", "I == x < 2", "INVARIANT I");
-    const { status, reduction, engine } = await checkForced(make, { reduce: true, continue: true });
-    expect([status, reduction?.locals, engine.isLowered]).toEqual(["fails", ["t"], true]);
-  });
+test("lowered code reads the assigned value before the reset", async () => {
+  const make = () => modelOf("a: t := x + 1; await t = 1 \\/ t > 0; x := t; b: skip", "I == x < 2", "INVARIANT I");
+  const { status, reduction, engine } = await checkForced(make, { reduce: true, continue: true });
+  expect([status, reduction?.locals, engine.isLowered]).toEqual(["fails", ["t"], true]);
+});
 
-  const SPECS = Number(process.env.SPECS ?? 50);
+const SPECS = Number(process.env.SPECS ?? 50);
 
-  test("random algorithms keep their verdicts and safety traces", { timeout: 3_600_000 }, async () => {
-    let smaller = 0;
-    for (let seed = 1; seed <= SPECS; seed++) {
-      const { text, config } = randomAlgorithm(seed);
-      // Claims about `x` alone, and constant initial values, leave more to reset.
-      const claims = "Recurs == []<>(x = 1)\nSettles == <>[](x = 0)\nResponds == x = 1 ~> x = 0\nSafe == x = 0\n====";
-      const plain = text.replace(/Recurs ==.*/s, claims).replace(/(variables \w+) (= y|\\in \{0, x\});/g, "$1 = 0;");
-      const { model } = compile(seed % 5 === 0 ? text : plain, config);
-      if (model?.language?.reduce?.(model, [...model.claims.keys()]) === undefined) continue;
-      const { full, reduced } = await compare(model, seed % 3 === 0 ? undefined : "reference");
-      if (reduced.counts.states < full.counts.states) smaller += 1;
-    }
-    expect(smaller).toBeGreaterThan(SPECS / 20);
-  });
-}
+test("random algorithms keep their verdicts and safety traces", { timeout: 3_600_000 }, async () => {
+  let smaller = 0;
+  for (let seed = 1; seed <= SPECS; seed++) {
+    const { text, config } = randomAlgorithm(seed);
+    // Claims about `x` alone, and constant initial values, leave more to reset.
+    const claims = "Recurs == []<>(x = 1)\nSettles == <>[](x = 0)\nResponds == x = 1 ~> x = 0\nSafe == x = 0\n====";
+    const plain = text.replace(/Recurs ==.*/s, claims).replace(/(variables \w+) (= y|\\in \{0, x\});/g, "$1 = 0;");
+    const { model } = compile(seed % 5 === 0 ? text : plain, config);
+    if (model?.language?.reduce?.(model, [...model.claims.keys()]) === undefined) continue;
+    const { full, reduced } = await compare(model, seed % 3 === 0 ? undefined : "reference");
+    if (reduced.counts.states < full.counts.states) smaller += 1;
+  }
+  expect(smaller).toBeGreaterThan(SPECS / 20);
+});

@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { checkForced } from "../../check/lowered/both.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../packed/modules.js";
 import { compareLowered } from "../random/compare-lowered.js";
 
@@ -9,8 +8,8 @@ const START = "VARIABLES x, y Init == x = 0 /\\ y = {}";
 const GROW = "\\E n \\in 0..2 : x' = n /\\ y' = y \\cup {x}";
 
 /* A lowered search compares the branches of its first states with those of the evaluator, in order. */
-describe.each(isQuickRun ? [true] : [false, true])("with countsWitnesses: %s", (countsWitnesses) => {
-  test.each([
+describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
+  const actions = [
     ["two binders", "\\E a \\in y, b \\in y \\cup {1} : x' = a /\\ y' = {b}"],
     ["subsets", "y' \\subseteq y /\\ x' \\in y'"],
     ["functions", "\\E f \\in [1..2 -> y] : x' = f[1] /\\ y' = {f[2]}"],
@@ -32,47 +31,49 @@ describe.each(isQuickRun ? [true] : [false, true])("with countsWitnesses: %s", (
     ["subscripts", "[x' \\in y]_x /\\ <<y' \\in {{}, {0}}>>_y"],
     ["ENABLED", "ENABLED (x' \\in y /\\ x' > x) /\\ ~ENABLED <<y' = y \\cup {0}>>_y /\\ x' = 0 /\\ y' = {}"],
     ["ENABLED of a free variable", "ENABLED <<x' = 1>>_x /\\ x' = 0 /\\ y' = {}"],
-  ])("%s", async (_, action) => {
-    const body = `${START} Next == (${GROW}) \\/ (${action})`;
-    const compared = compareLowered(modelOf(body, "", { countsWitnesses }) as TlaModel);
+  ];
+  const modelWith = (action: string) => modelOf(`${START} Next == (${GROW}) \\/ (${action})`, "", { countsWitnesses });
+
+  test.each(actions)("%s", { tags: countsWitnesses ? [] : "slow" }, (_, action) => {
+    const compared = compareLowered(modelWith(action) as TlaModel);
     expect(compared).toMatchObject({ failures: { error: 0, result: 0 } });
-    if (isQuickRun) return;
-    const { engine, counts } = await checkForced(() => modelOf(body, "", { countsWitnesses }));
+  });
+
+  test.each(actions)("%s, in a search", { tags: "slow" }, async (_, action) => {
+    const { engine, counts } = await checkForced(() => modelWith(action));
     expect(engine.isLowered).toBe(true);
     expect(counts.states).toBeGreaterThan(12);
   });
 });
 
-if (!isQuickRun) {
-  test.each([
-    ["ACTION_CONSTRAINT Up Near CONSTRAINT Small", "holds"],
-    ["PROPERTY Grows Starts", "holds"],
-    ["PROPERTY Rises", "fails"],
-  ])("%s", async (config, status) => {
-    const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
+test.each([
+  ["ACTION_CONSTRAINT Up Near CONSTRAINT Small", "holds"],
+  ["PROPERTY Grows Starts", "holds"],
+  ["PROPERTY Rises", "fails"],
+])("%s", { tags: "slow" }, async (config, status) => {
+  const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
     Grows == [][y \\subseteq y']_y Rises == [][Up]_x Starts == x = 0`;
-    expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
-  });
+  expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
+});
 
-  test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", async () => {
-    const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
-    const { engine, counts, findings } = await checkForced(() => modelOf(body, ""));
-    expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
-    expect(findings).toMatchObject([{ unassigned: ["y"] }]);
-  });
+test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", { tags: "slow" }, async () => {
+  const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
+  const { engine, counts, findings } = await checkForced(() => modelOf(body, ""));
+  expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
+  expect(findings).toMatchObject([{ unassigned: ["y"] }]);
+});
 
-  test("a value has one encoding, however it was made", async () => {
-    const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
+test("a value has one encoding, however it was made", { tags: "slow" }, async () => {
+  const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
     Next == \\/ kind = "sequence" /\\ UNCHANGED kind /\\ Len(x) < 2 /\\ \\E n \\in 1..2 : x' = Append(x, n)
             \\/ kind = "sequence" /\\ UNCHANGED kind /\\ x # <<>> /\\ x' = Tail(x)
             \\/ kind' = "sequence" /\\ \\E n \\in 0..2 : x' = [i \\in 1..n |-> i]
             \\/ kind' = "other" /\\ (x' = {1} \\/ x' = 5 \\/ x' = [a |-> 1])`;
-    const { engine, counts } = await checkForced(() => modelOf(body, ""));
-    expect([engine.isLowered, counts.states]).toEqual([true, 10]);
-  });
+  const { engine, counts } = await checkForced(() => modelOf(body, ""));
+  expect([engine.isLowered, counts.states]).toEqual([true, 10]);
+});
 
-  test("the evaluator keeps a model whose claim about initial states is false", async () => {
-    const { status, engine } = await checkForced(() => modelOf(`${START} Next == ${GROW} P == x = 1`, "PROPERTY P"));
-    expect([status, engine.isLowered]).toEqual(["fails", undefined]);
-  });
-}
+test("the evaluator keeps a model whose claim about initial states is false", { tags: "slow" }, async () => {
+  const { status, engine } = await checkForced(() => modelOf(`${START} Next == ${GROW} P == x = 1`, "PROPERTY P"));
+  expect([status, engine.isLowered]).toEqual(["fails", undefined]);
+});

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { type CheckOptions, type CheckResult, check, formatReport } from "../../src/index.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
-import { isQuickRun } from "../support/quick-run.js";
 import { modelOf } from "../support/spec.js";
 import { randomRing } from "./random-mailboxes.js";
 
@@ -140,19 +139,17 @@ function benchmark(name: string, size: number): string {
   return readFileSync(`bench/models/${name}.steps`, "utf8").replace(/const N = \d+/, `const N = ${size}`);
 }
 
-if (!isQuickRun)
-  test("a pipeline has one order of its 2 + 4 + … + 2N steps", async () => {
-    const { status, counts, reduction } = await check(modelOf(benchmark("pipeline", 20)), { reduce: true });
-    expect([status, counts.states, reduction?.channels]).toEqual(["holds", 421, ["pipe"]]);
-  });
+test("a pipeline has one order of its 2 + 4 + … + 2N steps", { tags: "slow" }, async () => {
+  const { status, counts, reduction } = await check(modelOf(benchmark("pipeline", 20)), { reduce: true });
+  expect([status, counts.states, reduction?.channels]).toEqual(["holds", 421, ["pipe"]]);
+});
 
-if (!isQuickRun)
-  test("the longer trace is shown if the search for a shorter one does not finish", async () => {
-    const model = modelOf(benchmark("ring", 8).replace("leaders <= 1", "leaders == 0"));
-    const { status, claims, reduction } = await check(model, { reduce: true, maxStates: 200 });
-    expect([status, reduction?.mayHaveLongTraces]).toEqual(["fails", true]);
-    expect(claims.at(-1)?.trace?.states.at(-1)?.step).toMatchObject({ from: "lead" });
-  });
+test("the longer trace is shown if the search for a shorter one does not finish", { tags: "slow" }, async () => {
+  const model = modelOf(benchmark("ring", 8).replace("leaders <= 1", "leaders == 0"));
+  const { status, claims, reduction } = await check(model, { reduce: true, maxStates: 200 });
+  expect([status, reduction?.mayHaveLongTraces]).toEqual(["fails", true]);
+  expect(claims.at(-1)?.trace?.states.at(-1)?.step).toMatchObject({ from: "lead" });
+});
 
 test("no claim holds if the check is interrupted before the proviso is known", async () => {
   const model = modelOf(`${HEAD}process P { a: send 0 to c  b: goto b }  ${SPOILER}  invariant I: not bad`);
@@ -175,17 +172,19 @@ test("a search that is cut off suggests the rule, unless that is switched off", 
 
 const SPECS = Number(process.env.SPECS ?? 20);
 
-if (!isQuickRun)
-  test("random rings keep their verdicts, findings and lengths of traces", { timeout: 3_600_000 }, async () => {
-    let smaller = 0;
-    for (let seed = 1; seed <= SPECS; seed++) {
-      const text = randomRing(seed);
-      const { full, reduced } = await compare(text);
-      if (reduced.reduction?.channels === undefined) continue;
-      if (reduced.counts.states < full.counts.states) smaller += 1;
-      if (full.counts.states > 200) continue;
-      const interpreted = await check(modelOf(text), { continue: true, reduce: true, engine: "reference" });
-      expect(interpreted.counts, text).toEqual(reduced.counts);
-    }
-    expect(smaller).toBeGreaterThan(SPECS / 4);
-  });
+test("random rings keep their verdicts, findings and lengths of traces", {
+  tags: "slow",
+  timeout: 3_600_000,
+}, async () => {
+  let smaller = 0;
+  for (let seed = 1; seed <= SPECS; seed++) {
+    const text = randomRing(seed);
+    const { full, reduced } = await compare(text);
+    if (reduced.reduction?.channels === undefined) continue;
+    if (reduced.counts.states < full.counts.states) smaller += 1;
+    if (full.counts.states > 200) continue;
+    const interpreted = await check(modelOf(text), { continue: true, reduce: true, engine: "reference" });
+    expect(interpreted.counts, text).toEqual(reduced.counts);
+  }
+  expect(smaller).toBeGreaterThan(SPECS / 4);
+});

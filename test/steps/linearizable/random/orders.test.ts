@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { isQuickRun } from "../../../support/quick-run.js";
 import { compare, type Sample, sampleOf, unusedArms } from "./compare.js";
 
 /* `SEED` and `SPECS` set the first seed and the number of specs, for a longer run. */
@@ -56,12 +55,14 @@ describe("a random spec is linearizable if some order explains each of its histo
     expect(SITUATIONS.filter((situation) => !seen.includes(situation))).toEqual([]);
   });
 
-  if (!isQuickRun)
-    it("with consecutive seeds, of which many hold and many fail", { timeout: COUNT * 10_000 }, async () => {
-      const seen: string[] = [];
-      for (let seed = FIRST; seed < FIRST + COUNT; seed++) seen.push(...situationsOf(await compareSeed(seed)));
-      if (process.env.SEED !== undefined) return;
-      for (const verdict of ["holds", "fails"])
-        expect(seen.filter((each) => each === verdict).length).toBeGreaterThan(COUNT / 6);
-    });
+  it("with consecutive seeds, of which many hold and many fail", {
+    tags: "slow",
+    timeout: COUNT * 10_000,
+  }, async () => {
+    const seen: string[] = [];
+    for (let seed = FIRST; seed < FIRST + COUNT; seed++) seen.push(...situationsOf(await compareSeed(seed)));
+    if (process.env.SEED !== undefined) return;
+    for (const verdict of ["holds", "fails"])
+      expect(seen.filter((each) => each === verdict).length).toBeGreaterThan(COUNT / 6);
+  });
 });

@@ -3,7 +3,6 @@ import { Source } from "../../../src/base/source.js";
 import { type CheckOptions, check, compile, createLanguageService, format } from "../../../src/index.js";
 import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { problemsIn } from "../../support/problems.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../../support/spec.js";
 
 /* A body that begins with `while true` has the states and verdicts of its twin with `goto`. */
@@ -48,14 +47,12 @@ async function outcomeOf(text: string, options: CheckOptions) {
 }
 
 describe("`while true` at the start of a body", () => {
-  const options: CheckOptions[] = isQuickRun ? [{ engine: "reference" }] : [{ engine: "generated" }, { reduce: true }];
+  const options: CheckOptions[] = [{ engine: "reference" }, { engine: "generated" }, { reduce: true }];
 
-  it.each(isQuickRun ? TWINS.slice(0, 1) : TWINS)("takes no step: %s", async (loop, twin) => {
+  it.each(TWINS)("takes no step: %s", async (loop, twin) => {
     for (const each of options)
       expect(await outcomeOf(specOf(loop), each)).toEqual(await outcomeOf(specOf(twin), each));
   });
-
-  if (isQuickRun) return;
 
   it.each(TWINS)("is formatted, and has no error in an editor: %s", (loop) => {
     const formatted = format(new Source("", specOf(loop)));

@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type CheckResult, type ClaimResult, check, compile } from "../../../src/index.js";
 import { readerFor, textOf } from "../../support/models.js";
-import { isQuickRun } from "../../support/quick-run.js";
 
 async function checked(text: string, claims?: readonly string[], chosen?: string): Promise<CheckResult> {
   const read = readerFor("specs/any.steps");
@@ -27,39 +26,38 @@ function told({ status, trace }: ClaimResult): string {
 
 const statuses = ({ claims }: CheckResult) => claims.slice(1).map(({ name, status }) => `${name} ${status}`);
 
-if (!isQuickRun)
-  describe("the table of what must hold", () => {
-    test.each([
-      ["two", 2],
-      ["three", 3],
-    ])("Dijkstra's algorithm, %s processes: no deadlock, but starvation", { timeout: 60_000 }, async (model, n) => {
-      const result = await checked(textOf("specs/dijkstra.steps"), ["DeadlockFree", "StarvationFree"], model);
-      const asked = statuses(result).filter((each) => !each.endsWith("not selected"));
-      expect(asked).toEqual(["DeadlockFree holds", "StarvationFree fails"]);
-      const { trace } = result.claims.find(({ name }) => name === "StarvationFree") ?? {};
-      expect(trace?.loop?.back).toBeDefined();
-      expect(trace?.loop?.fairness.map(({ name }) => name)).toEqual(
-        Array.from({ length: n }, (_, index) => `P(${index + 1})`),
-      );
-    });
+describe("the table of what must hold", { tags: "slow" }, () => {
+  test.each([
+    ["two", 2],
+    ["three", 3],
+  ])("Dijkstra's algorithm, %s processes: no deadlock, but starvation", { timeout: 60_000 }, async (model, n) => {
+    const result = await checked(textOf("specs/dijkstra.steps"), ["DeadlockFree", "StarvationFree"], model);
+    const asked = statuses(result).filter((each) => !each.endsWith("not selected"));
+    expect(asked).toEqual(["DeadlockFree holds", "StarvationFree fails"]);
+    const { trace } = result.claims.find(({ name }) => name === "StarvationFree") ?? {};
+    expect(trace?.loop?.back).toBeDefined();
+    expect(trace?.loop?.fairness.map(({ name }) => name)).toEqual(
+      Array.from({ length: n }, (_, index) => `P(${index + 1})`),
+    );
+  });
 
-    const peterson = textOf("specs/conformance/peterson.steps");
+  const peterson = textOf("specs/conformance/peterson.steps");
 
-    test("Peterson's algorithm under weak fairness", async () => {
-      expect(statuses(await checked(peterson))).toEqual(["Mutex holds", "StarvationFree holds", "AgainAndAgain holds"]);
-    });
+  test("Peterson's algorithm under weak fairness", async () => {
+    expect(statuses(await checked(peterson))).toEqual(["Mutex holds", "StarvationFree holds", "AgainAndAgain holds"]);
+  });
 
-    test("and without: it may stop for ever", async () => {
-      const result = await checked(peterson.replace("fair process", "process"), ["StarvationFree"]);
-      const claim = result.claims[2];
-      expect(claim && told(claim)).toBe("fails: P 0, (stays)");
-      expect(claim?.why).toMatchObject({
-        value: false,
-        bindings: [{ name: "i", value: 0 }],
-        failing: [{ kind: "leads to nothing", state: 1, left: "P(i) at ask", right: "P(i) at cs" }],
-      });
+  test("and without: it may stop for ever", async () => {
+    const result = await checked(peterson.replace("fair process", "process"), ["StarvationFree"]);
+    const claim = result.claims[2];
+    expect(claim && told(claim)).toBe("fails: P 0, (stays)");
+    expect(claim?.why).toMatchObject({
+      value: false,
+      bindings: [{ name: "i", value: 0 }],
+      failing: [{ kind: "leads to nothing", state: 1, left: "P(i) at ask", right: "P(i) at cs" }],
     });
   });
+});
 
 /** A lamp that its switch turns on and off, a fuse that may blow while it is on. */
 const lamp = (fairness: { readonly on?: string; readonly off?: string; readonly blow?: string }, property: string) => `
@@ -180,107 +178,103 @@ describe("formulas", () => {
   });
 });
 
-if (!isQuickRun)
-  describe("findings", () => {
-    const found = async (property: string) =>
-      (await checked(clock(property))).findings.flatMap((finding) =>
-        "text" in finding ? [`${finding.kind}: ${finding.text}`] : [],
-      );
-
-    test.each([
-      ["x == 3 ~> x == 0", []],
-      ["x > 3 ~> x == 0", ["leads from nowhere: x > 3"]],
-      ["forall n in 1..4: x == n ~> x == 0", []],
-      ["forall n in 4..5: x == n ~> x == 0", ["leads from nowhere: x == n"]],
-      ["always (x in {7} => eventually (x == 2))", ["left side never true: x in {7}"]],
-      ["x == 2 ~> x == 2", ["true of every behaviour: x == 2 ~> x == 2"]],
-      ["(always (x < 2)) => eventually (x < 2)", ["true of every behaviour: (always (x < 2)) => eventually (x < 2)"]],
-      [
-        "(eventually (x < 2)) or always not (x < 2)",
-        ["true of every behaviour: (eventually (x < 2)) or always not (x < 2)"],
-      ],
-      ["always (x == 1 => eventually always (x == 2))", []],
-      ["x == 2 ~> x > 1", ["needs no step: x == 2 ~> x > 1"]],
-      ["eventually x == 0", ["needs no step: eventually x == 0"]],
-      ["eventually x == 1", []],
-      ["always eventually (x < 4)", ["needs no step: always eventually (x < 4)"]],
-      ["eventually always (x < 4)", ["needs no step: eventually always (x < 4)"]],
-      ["forall n in 0..3: x == n ~> x >= n", ["needs no step: forall n in 0..3: x == n ~> x >= n"]],
-      ["forall n in 0..3: x == n ~> x == 3", []],
-      ["(always (x < 4)) and (x == 2 ~> x > 1)", ["needs no step: (always (x < 4)) and (x == 2 ~> x > 1)"]],
-      ["always (x < 4)", []],
-      ["always (x == 3 => eventually x' == 0)", []],
-      ["eventually (x' == x or not x' == x)", []],
-      ["not always (x' == x and not x' == x)", []],
-    ])("%s: %j", async (property, findings) => {
-      expect(await found(property)).toEqual(findings);
-    });
-
-    test.each([
-      "always (x == 1 or x != 1)",
-      "always (x < 2 or x >= 2)",
-      "always (x > 2 => 2 < x)",
-      "always (x' == x or not x' == x)",
-      "always ((exists n in 0..3: x == n) or forall n in 0..3: n != x)",
-      "forall n in 1..2: always (if x == n then x == n else not x == n)",
-      "eventually (x == 3 => x == 3)",
-      "(always (x == 1 and x < 2)) => always (x < 2)",
-    ])("of predicates whose parts make them true: %s", async (property) => {
-      expect(await found(property)).toEqual([`true of every behaviour: ${property}`]);
-    });
-
-    test.each(["always (x == 1 or x < 4)", "always (x < 4 or x > 4)", "always (x <= 3 or x' == x)", "always (0 <= x)"])(
-      "and not of those that only the spec makes true: %s",
-      async (property) => {
-        expect(await found(property)).toEqual([]);
-      },
+describe("findings", { tags: "slow" }, () => {
+  const found = async (property: string) =>
+    (await checked(clock(property))).findings.flatMap((finding) =>
+      "text" in finding ? [`${finding.kind}: ${finding.text}`] : [],
     );
 
-    test.each([
-      ["invariant Claim: x == 1 or x != 1", true],
-      ["inductive invariant Claim: forall n in 0..3: n == x => x == n", true],
-      ["step invariant Claim: x' < x or x' >= x", true],
-      ["always possible Claim: not (x < 1 and 1 <= x)", true],
-      [
-        "def one(a, b) = x + a == b  def other(a, b) = b == x + a  invariant Claim: one(1, 2) or not other(2, 1)",
-        false,
-      ],
-      ["def one(a, b) = x + a == b  def other(a, b) = b == x + a  invariant Claim: one(1, 2) or not other(1, 2)", true],
-      ["invariant Claim: x < 9 or exists Q in powerset(0..6): size(Q) > 3 and forall n in Q: x == n", false],
-      ["invariant Claim: x <= 3", false],
-      ["invariant Claim: x in {0, 1, 2, 3}", false],
-      ["step invariant Claim: x' == x or x' != x + 7", false],
-      ["invariant Claim: forall a, b, c, d in 0..9: x != a + b + c + d + 100", false],
-    ])("of claims about states and steps: %s", async (claim, isTold) => {
-      const { findings } = await checked(clock("true").replace(/property.*/, claim));
-      const told = findings.filter(({ kind }) => kind === "true of every behaviour");
-      expect(told.map((finding) => "claim" in finding && finding.claim)).toEqual(isTold ? ["Claim"] : []);
-    });
+  test.each([
+    ["x == 3 ~> x == 0", []],
+    ["x > 3 ~> x == 0", ["leads from nowhere: x > 3"]],
+    ["forall n in 1..4: x == n ~> x == 0", []],
+    ["forall n in 4..5: x == n ~> x == 0", ["leads from nowhere: x == n"]],
+    ["always (x in {7} => eventually (x == 2))", ["left side never true: x in {7}"]],
+    ["x == 2 ~> x == 2", ["true of every behaviour: x == 2 ~> x == 2"]],
+    ["(always (x < 2)) => eventually (x < 2)", ["true of every behaviour: (always (x < 2)) => eventually (x < 2)"]],
+    [
+      "(eventually (x < 2)) or always not (x < 2)",
+      ["true of every behaviour: (eventually (x < 2)) or always not (x < 2)"],
+    ],
+    ["always (x == 1 => eventually always (x == 2))", []],
+    ["x == 2 ~> x > 1", ["needs no step: x == 2 ~> x > 1"]],
+    ["eventually x == 0", ["needs no step: eventually x == 0"]],
+    ["eventually x == 1", []],
+    ["always eventually (x < 4)", ["needs no step: always eventually (x < 4)"]],
+    ["eventually always (x < 4)", ["needs no step: eventually always (x < 4)"]],
+    ["forall n in 0..3: x == n ~> x >= n", ["needs no step: forall n in 0..3: x == n ~> x >= n"]],
+    ["forall n in 0..3: x == n ~> x == 3", []],
+    ["(always (x < 4)) and (x == 2 ~> x > 1)", ["needs no step: (always (x < 4)) and (x == 2 ~> x > 1)"]],
+    ["always (x < 4)", []],
+    ["always (x == 3 => eventually x' == 0)", []],
+    ["eventually (x' == x or not x' == x)", []],
+    ["not always (x' == x and not x' == x)", []],
+  ])("%s: %j", async (property, findings) => {
+    expect(await found(property)).toEqual(findings);
+  });
 
-    test.each([
-      ["Move(1)", []],
-      ["Move(5)", ["fair to nothing: fairness weak: Move(5)"]],
-      ["Move(3) or Move(5)", []],
-      ["Rest", ["fair to nothing: fairness weak: Rest"]],
-    ])("of fairness to %s: %j", async (group, findings) => {
-      const text = `
+  test.each([
+    "always (x == 1 or x != 1)",
+    "always (x < 2 or x >= 2)",
+    "always (x > 2 => 2 < x)",
+    "always (x' == x or not x' == x)",
+    "always ((exists n in 0..3: x == n) or forall n in 0..3: n != x)",
+    "forall n in 1..2: always (if x == n then x == n else not x == n)",
+    "eventually (x == 3 => x == 3)",
+    "(always (x == 1 and x < 2)) => always (x < 2)",
+  ])("of predicates whose parts make them true: %s", async (property) => {
+    expect(await found(property)).toEqual([`true of every behaviour: ${property}`]);
+  });
+
+  test.each(["always (x == 1 or x < 4)", "always (x < 4 or x > 4)", "always (x <= 3 or x' == x)", "always (0 <= x)"])(
+    "and not of those that only the spec makes true: %s",
+    async (property) => {
+      expect(await found(property)).toEqual([]);
+    },
+  );
+
+  test.each([
+    ["invariant Claim: x == 1 or x != 1", true],
+    ["inductive invariant Claim: forall n in 0..3: n == x => x == n", true],
+    ["step invariant Claim: x' < x or x' >= x", true],
+    ["always possible Claim: not (x < 1 and 1 <= x)", true],
+    ["def one(a, b) = x + a == b  def other(a, b) = b == x + a  invariant Claim: one(1, 2) or not other(2, 1)", false],
+    ["def one(a, b) = x + a == b  def other(a, b) = b == x + a  invariant Claim: one(1, 2) or not other(1, 2)", true],
+    ["invariant Claim: x < 9 or exists Q in powerset(0..6): size(Q) > 3 and forall n in Q: x == n", false],
+    ["invariant Claim: x <= 3", false],
+    ["invariant Claim: x in {0, 1, 2, 3}", false],
+    ["step invariant Claim: x' == x or x' != x + 7", false],
+    ["invariant Claim: forall a, b, c, d in 0..9: x != a + b + c + d + 100", false],
+  ])("of claims about states and steps: %s", async (claim, isTold) => {
+    const { findings } = await checked(clock("true").replace(/property.*/, claim));
+    const told = findings.filter(({ kind }) => kind === "true of every behaviour");
+    expect(told.map((finding) => "claim" in finding && finding.claim)).toEqual(isTold ? ["Claim"] : []);
+  });
+
+  test.each([
+    ["Move(1)", []],
+    ["Move(5)", ["fair to nothing: fairness weak: Move(5)"]],
+    ["Move(3) or Move(5)", []],
+    ["Rest", ["fair to nothing: fairness weak: Rest"]],
+  ])("of fairness to %s: %j", async (group, findings) => {
+    const text = `
 spec Moves
 var x: 0..3 = 0
 action Move(n in 1..5) { when n <= 3 and x != n  x := n }
 action Rest { x := x }
 fairness weak: ${group}
 property Claim: always (x == 0 => eventually (x >= 0))`;
-      const found = (await checked(text)).findings.filter(({ kind }) => kind === "fair to nothing");
-      expect(found.map((finding) => ("name" in finding ? `${finding.kind}: ${finding.name}` : ""))).toEqual(findings);
-    });
-
-    test("of step invariants that say nothing", async () => {
-      const { findings } = await checked(
-        clock("true ~> true").replace(/property.*/, "step invariant Claim: x > 3 => x' > x"),
-      );
-      expect(findings.flatMap((finding) => ("text" in finding ? [finding.text] : []))).toEqual(["x > 3"]);
-    });
+    const found = (await checked(text)).findings.filter(({ kind }) => kind === "fair to nothing");
+    expect(found.map((finding) => ("name" in finding ? `${finding.kind}: ${finding.name}` : ""))).toEqual(findings);
   });
+
+  test("of step invariants that say nothing", async () => {
+    const { findings } = await checked(
+      clock("true ~> true").replace(/property.*/, "step invariant Claim: x > 3 => x' > x"),
+    );
+    expect(findings.flatMap((finding) => ("text" in finding ? [finding.text] : []))).toEqual(["x > 3"]);
+  });
+});
 
 describe("what cuts behaviours off", () => {
   const bounded = (property: string) => `

@@ -14,7 +14,6 @@ import { Chunks, Rows } from "../../../src/search/storage/row-file.js";
 import { compile } from "../../../src/steps/compile.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { Shelf } from "../../support/shelf.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { randomTemporalModel } from "../../tla/temporal/random-temporal.js";
@@ -144,38 +143,40 @@ function randomModule(seed: number): Outline {
   return present(compileTla(file("M.tla").text, options).model);
 }
 
-if (!isQuickRun) {
-  test.each([
-    ["predicates of steps", network("fair", "property Rests: eventually always last' == last"), "fails"],
-    ["conditions", network("", `fairness strong: Handle([4, 4000]) when size(msgs) > 0\n${HANDLED}`), "holds"],
-    ["always possible", network("", "always possible A: msgs == {}\nalways possible B: last == []"), "holds fails"],
-    ["a constraint", network("fair", `${HANDLED}\nconstraint Few: size(msgs) < 3`), "undecided"],
-    ["symmetry", QUEUE, "holds fails"],
-    ["an action constraint", post("ACTION_CONSTRAINT Calm"), "holds within holds within"],
-  ])("the result with an archive is that in memory: %s", async (_, model, statuses) => {
-    expect(await checkAllWays(model)).toBe(statuses);
-    await checkAllWays(model, { maxStates: 20 });
-  });
+test.each([
+  ["predicates of steps", network("fair", "property Rests: eventually always last' == last"), "fails"],
+  ["conditions", network("", `fairness strong: Handle([4, 4000]) when size(msgs) > 0\n${HANDLED}`), "holds"],
+  ["always possible", network("", "always possible A: msgs == {}\nalways possible B: last == []"), "holds fails"],
+  ["a constraint", network("fair", `${HANDLED}\nconstraint Few: size(msgs) < 3`), "undecided"],
+  ["symmetry", QUEUE, "holds fails"],
+  ["an action constraint", post("ACTION_CONSTRAINT Calm"), "holds within holds within"],
+])("the result with an archive is that in memory: %s", { tags: "slow" }, async (_, model, statuses) => {
+  expect(await checkAllWays(model)).toBe(statuses);
+  await checkAllWays(model, { maxStates: 20 });
+});
 
-  test("random modules have the same result with an archive", async () => {
-    for (let seed = 0; seed < Number(process.env.SPECS ?? 6); seed++)
-      await checkAllWays(() => randomModule(seed), { continue: false });
-  }, 600_000);
+test("random modules have the same result with an archive", { tags: "slow" }, async () => {
+  for (let seed = 0; seed < Number(process.env.SPECS ?? 6); seed++)
+    await checkAllWays(() => randomModule(seed), { continue: false });
+});
 
-  test("lowered code has the same result with an archive", async () => {
-    const body = `VARIABLES s, wide Init == s = <<>> /\\ wide = [k \\in 1..150 |-> 0]
+test("lowered code has the same result with an archive", { tags: "slow" }, async () => {
+  const body = `VARIABLES s, wide Init == s = <<>> /\\ wide = [k \\in 1..150 |-> 0]
       Add == Len(s) < 3 /\\ \\E n \\in 1..3 : s' = Append(s, n) /\\ wide' = [k \\in 1..150 |-> 1000 * n + k]
       Next == Add \\/ (s # <<>> /\\ s' = Tail(s) /\\ UNCHANGED wide)
       Grows == WF_s(Add) => []<>(s # <<>>)  Fills == WF_s(Add) => <>(Len(s) = 3)`;
-    const model = () => modelOf(body, "PROPERTY Grows Fills");
-    const expected = comparable(await checkOnDisk(model()));
-    vi.stubEnv("EVERYSTEP_FORCE", "archive,lowering");
-    const drop = vi.spyOn(ValueBudget.prototype, "dropInGraph");
-    const result = await checkOnDisk(model());
-    expect([comparable(result), result.engine.isLowered, drop.mock.calls.length > 0]).toEqual([expected, true, true]);
-  });
+  const model = () => modelOf(body, "PROPERTY Grows Fills");
+  const expected = comparable(await checkOnDisk(model()));
+  vi.stubEnv("EVERYSTEP_FORCE", "archive,lowering");
+  const drop = vi.spyOn(ValueBudget.prototype, "dropInGraph");
+  const result = await checkOnDisk(model());
+  expect([comparable(result), result.engine.isLowered, drop.mock.calls.length > 0]).toEqual([expected, true, true]);
+});
 
-  test.each(["1..2", "symmetric 2"])("a heap that no state refers to can be emptied: %s", async (type) => {
+test.each(["1..2", "symmetric 2"])(
+  "a heap that no state refers to can be emptied: %s",
+  { tags: "slow" },
+  async (type) => {
     const model = steps(`spec Dials
 type Dial = ${type}
 var at: Dial -> 0..79 = [d in Dial: 0]
@@ -187,52 +188,52 @@ property Rests: forall d in Dial: eventually always {at'[d], 1000} == {at[d], 10
     onTestFinished(() => void Object.assign(ownHeap, before));
     ownHeap.maxBytes = 0;
     expect(comparable(await checkOnDisk(model()))).toEqual(expected);
-  });
+  },
+);
 
-  test("mapped states move to disk although no state has interned values", async () => {
-    const grid = (name: string, strength: string) => `spec ${name}
+test("mapped states move to disk although no state has interned values", { tags: "slow" }, async () => {
+  const grid = (name: string, strength: string) => `spec ${name}
 var x: 0..349 = 0
 var y: 0..349 = 0
 done when true
 fair action X { when x < 349  x := x + 1 }
 ${strength} action Y { when y < 349  y := y + 1 }`;
-    const text = `${grid("Fine", "")}\nrefines Grid from "grid.steps" with { x = x, y = y }`;
-    vi.spyOn(GraphMemory.prototype, "mayGrowBy").mockReturnValue(false);
-    const leave = vi.spyOn(MappedStates.prototype, "leave");
-    const { claims } = await checkOnDisk(present(compile(text, { read: () => grid("Grid", "fair") }).model));
-    expect(claims.at(-1)?.status).toBe("fails");
-    expect(leave).toHaveBeenCalled();
+  const text = `${grid("Fine", "")}\nrefines Grid from "grid.steps" with { x = x, y = y }`;
+  vi.spyOn(GraphMemory.prototype, "mayGrowBy").mockReturnValue(false);
+  const leave = vi.spyOn(MappedStates.prototype, "leave");
+  const { claims } = await checkOnDisk(present(compile(text, { read: () => grid("Grid", "fair") }).model));
+  expect(claims.at(-1)?.status).toBe("fails");
+  expect(leave).toHaveBeenCalled();
+});
+
+describe.each([
+  ["TLA+", post("VIEW Seen")],
+  [".steps", network("", `${ANY}${HANDLED}\n${REFINES}`)],
+])("in %s", { tags: "slow" }, (_, model) => {
+  test.each(Object.entries(OPENINGS))("a checkpoint resumes if the archive opens %s", async (_, open) => {
+    const expected = comparable(await checkOnDisk(model()));
+    open();
+    const stopping = new AbortController();
+    let batches = 0;
+    vi.spyOn(ValueBudget.prototype, "batchAfter").mockImplementation(() => {
+      if (++batches === 4) stopping.abort();
+      return 4;
+    });
+    let saved: Saved | undefined;
+    const keep = ({ head, pieces }: Snapshot): void => {
+      saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
+    };
+    await checkOnDisk(model(), { signal: stopping.signal, keeper: { due: () => false, keep } });
+    reset();
+    expect(comparable(await checkOnDisk(model(), { from: restored(present(saved)) }))).toEqual(expected);
   });
 
-  describe.each([
-    ["TLA+", post("VIEW Seen")],
-    [".steps", network("", `${ANY}${HANDLED}\n${REFINES}`)],
-  ])("in %s", (_, model) => {
-    test.each(Object.entries(OPENINGS))("a checkpoint resumes if the archive opens %s", async (_, open) => {
-      const expected = comparable(await checkOnDisk(model()));
-      open();
-      const stopping = new AbortController();
-      let batches = 0;
-      vi.spyOn(ValueBudget.prototype, "batchAfter").mockImplementation(() => {
-        if (++batches === 4) stopping.abort();
-        return 4;
-      });
-      let saved: Saved | undefined;
-      const keep = ({ head, pieces }: Snapshot): void => {
-        saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
-      };
-      await checkOnDisk(model(), { signal: stopping.signal, keeper: { due: () => false, keep } });
-      reset();
-      expect(comparable(await checkOnDisk(model(), { from: restored(present(saved)) }))).toEqual(expected);
+  test.each(Object.entries(OPENINGS))("a disk error leaves claims open if the archive opens %s", async (_, open) => {
+    open();
+    vi.spyOn(FlatIndex.prototype, "formOf").mockImplementation(() => {
+      throw new DiskError("EIO");
     });
-
-    test.each(Object.entries(OPENINGS))("a disk error leaves claims open if the archive opens %s", async (_, open) => {
-      open();
-      vi.spyOn(FlatIndex.prototype, "formOf").mockImplementation(() => {
-        throw new DiskError("EIO");
-      });
-      const { cut, claims } = await checkOnDisk(model());
-      expect([cut, claims.at(-1)?.status]).toEqual([{ kind: "disk", reason: "EIO" }, "undecided"]);
-    });
+    const { cut, claims } = await checkOnDisk(model());
+    expect([cut, claims.at(-1)?.status]).toEqual([{ kind: "disk", reason: "EIO" }, "undecided"]);
   });
-}
+});

@@ -4,7 +4,6 @@ import { resultOrFault } from "../../../src/engine/transition-system.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
 import { Heap } from "../../../src/tla/values/index.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { randomBags } from "./random-bags.js";
 import { RANDOM_CONFIG, randomUpdates } from "./random-updates.js";
 
@@ -48,21 +47,15 @@ function compare(body: string, config: string, countsWitnesses = false, cacheByt
   return states.size;
 }
 
-if (!isQuickRun)
-  test("random modules have the same branches and claims", { timeout: 600_000 }, () => {
-    const sizes = Array.from({ length: SEEDS }, (_, seed) =>
-      compare(randomUpdates(seed), RANDOM_CONFIG, seed % 4 === 0),
-    );
-    expect(sizes.filter((size) => size === MAX_STATES).length).toBeGreaterThan(SEEDS / 3);
-  });
+test("random modules have the same branches and claims", { tags: "slow", timeout: 600_000 }, () => {
+  const sizes = Array.from({ length: SEEDS }, (_, seed) => compare(randomUpdates(seed), RANDOM_CONFIG, seed % 4 === 0));
+  expect(sizes.filter((size) => size === MAX_STATES).length).toBeGreaterThan(SEEDS / 3);
+});
 
-if (!isQuickRun)
-  test("random modules with a bag have the same branches and claims", { timeout: 600_000 }, () => {
-    const sizes = Array.from({ length: SEEDS }, (_, seed) =>
-      compare(randomBags(seed), "INVARIANT Inv", seed % 4 === 0),
-    );
-    expect(sizes.filter((size) => size > 50).length).toBeGreaterThan(SEEDS / 3);
-  });
+test("random modules with a bag have the same branches and claims", { tags: "slow", timeout: 600_000 }, () => {
+  const sizes = Array.from({ length: SEEDS }, (_, seed) => compare(randomBags(seed), "INVARIANT Inv", seed % 4 === 0));
+  expect(sizes.filter((size) => size > 50).length).toBeGreaterThan(SEEDS / 3);
+});
 
 /** Each action reads x in a way that is easy to miss. y makes the same values of x recur, and other values of y too. */
 test.each([
@@ -137,11 +130,10 @@ Next == \\E k \\in 0..23 :
   expect(compare(body, "")).toBe(MAX_STATES);
 });
 
-if (!isQuickRun)
-  test("results stay the same if the trees are dropped often", () => {
-    for (let seed = 0; seed < 6; seed++) compare(randomBags(seed), "INVARIANT Inv", false, 1 << (12 + (seed % 3)));
-    expect(compare(randomUpdates(1), RANDOM_CONFIG, false, 1 << 16)).toBeGreaterThan(1);
-  });
+test("results stay the same if the trees are dropped often", { tags: "slow" }, () => {
+  for (let seed = 0; seed < 6; seed++) compare(randomBags(seed), "INVARIANT Inv", false, 1 << (12 + (seed % 3)));
+  expect(compare(randomUpdates(1), RANDOM_CONFIG, false, 1 << 16)).toBeGreaterThan(1);
+});
 
 test("a loop skips only the elements that its reads disable", () => {
   // Each action reads y first, which is new in each state. So its site soon rests, and leaves the work to the loop.

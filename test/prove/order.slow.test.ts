@@ -7,7 +7,6 @@ import { Problem } from "../../src/prove/problem.js";
 import { z3Solver } from "../../src/prove/solver/z3-session.js";
 import { vocabularyOf } from "../../src/prove/vocabulary/vocabulary.js";
 import { specsIn, textOf } from "../support/models.js";
-import { isQuickRun } from "../support/quick-run.js";
 import { dischargedIn, provableClaims } from "./oracles.js";
 import { shuffle } from "./shuffle.js";
 import { AMPLE_SECONDS, ample, testSolver } from "./support.js";
@@ -48,12 +47,12 @@ function expectSameInput(
 }
 
 describe("names and the order of declarations do not change the solver's input", () => {
-  it.each(isQuickRun ? ["specs/proofs/generals.steps"] : specsIn("specs/proofs"))("for %s", (file) => {
+  it.each(specsIn("specs/proofs"))("for %s", (file) => {
     const text = textOf(file);
     expectSameInput(text, new Problem({ text }).model.chosen?.proofs?.[0]?.every ?? [], [1]);
   });
 
-  it.skipIf(isQuickRun).each([
+  it.each([
     ["ticket", "Served", "N"],
     ["commit", "AllDecide", "M"],
     ["ring", "Elected", "N"],
@@ -73,7 +72,7 @@ describe("names and the order of declarations do not change the solver's input",
   });
 });
 
-it.skipIf(isQuickRun)("they do not change the finder's atoms either", () => {
+it("they do not change the finder's atoms either", () => {
   const atomsOf = (text: string): string[] =>
     vocabularyOf(new Problem({ text }).model).scopes.flatMap(({ atoms }) => atoms.map((atom) => atom.text));
   const numbered = (atoms: readonly string[]): string[] => {

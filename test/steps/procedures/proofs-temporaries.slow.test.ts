@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest";
 import { check } from "../../../src/index.js";
 import { resetDeadLocals } from "../../../src/steps/reduce/reset-locals.js";
 import { stateLayout } from "../../../src/typed/describe-layout.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../../support/spec.js";
 
 const specWith = (step: string) => `spec S
@@ -34,7 +33,7 @@ describe.each([
   ["var f = [k in 1..x + 2: k]  f[1] := x  x := f[1] + f[2]", "x := x + 2"],
   ["var r = {a: x, b: (Big * 100, i)}  r.a := r.a + 1  x := r.a", "x := x + 1"],
 ])("%s", (step, plain) => {
-  const engines = isQuickRun ? (["generated"] as const) : (["generated", "reference"] as const);
+  const engines = ["generated", "reference"] as const;
 
   test.each(engines)("has the states of the step without temporaries, in the %s engine", async (engine) => {
     const [own, other] = [modelOf(specWith(step)), modelOf(specWith(plain))];

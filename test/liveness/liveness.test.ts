@@ -10,7 +10,6 @@ import type { Graph } from "../../src/liveness/state-graph.js";
 import { demandsProgress, isImmediate } from "../../src/liveness/vacuity.js";
 import { Arena, Bytes, Numbers } from "../../src/search/storage/paged-list.js";
 import { Random } from "../../src/search/walk/random-walk.js";
-import { isQuickRun } from "../support/quick-run.js";
 import { fairTo, graphOf, resultOf, truthsOf } from "./graphs.js";
 
 const formulas = new Formulas();
@@ -246,7 +245,7 @@ function first(all: Iterable<Lasso>, isSo: (lasso: Lasso) => boolean): Lasso | u
 
 test("random formulas over random graphs with random fairness: what is found refutes, and where nothing is, no lasso does", () => {
   const seed = Number(process.env.EVERYSTEP_SEED ?? 20261122);
-  const count = Number(process.env.EVERYSTEP_RUNS ?? (isQuickRun ? 1500 : 3000));
+  const count = Number(process.env.EVERYSTEP_RUNS ?? 3000);
   console.log(`liveness: seed ${seed}, ${count} graphs`);
   const random = new Random(seed);
   const outcomes = { refuted: 0, holds: 0, compared: 0, longer: 0 };
@@ -278,39 +277,39 @@ test("random formulas over random graphs with random fairness: what is found ref
   expect(outcomes.holds).toBeGreaterThan(count / 10);
 }, 60_000);
 
-if (!isQuickRun)
-  test("random fairness is fair to something from every state on, whatever came before: it contradicts no graph", () => {
-    const seed = Number(process.env.EVERYSTEP_SEED ?? 1994);
-    console.log(`feasible: seed ${seed}`);
-    const random = new Random(seed);
-    for (let run = 0; run < 500; run++) {
-      const { graph, fair, truths } = draw(random);
-      for (let state = 0; state < graph.states; state++) {
-        const lasso = refuted(formulas.false, { ...graph, initial: [state] }, fair, truths);
-        expect(lasso && isFair(lasso, graph, fair), `run ${run} of seed ${seed}, state ${state}`).toBe(true);
-      }
+test("random fairness is fair to something from every state on, whatever came before: it contradicts no graph", {
+  tags: "slow",
+}, () => {
+  const seed = Number(process.env.EVERYSTEP_SEED ?? 1994);
+  console.log(`feasible: seed ${seed}`);
+  const random = new Random(seed);
+  for (let run = 0; run < 500; run++) {
+    const { graph, fair, truths } = draw(random);
+    for (let state = 0; state < graph.states; state++) {
+      const lasso = refuted(formulas.false, { ...graph, initial: [state] }, fair, truths);
+      expect(lasso && isFair(lasso, graph, fair), `run ${run} of seed ${seed}, state ${state}`).toBe(true);
     }
-  });
+  }
+});
 
-if (!isQuickRun)
-  test("what is immediate holds without fairness, and with every step removed", () => {
-    const seed = Number(process.env.EVERYSTEP_SEED ?? 1988);
-    console.log(`immediate: seed ${seed}`);
-    const random = new Random(seed);
-    let found = 0;
-    for (let run = 0; run < 3000; run++) {
-      const { graph, truths, formula } = draw(random);
-      const settled = formulas.withStutterValue(formula, true);
-      if (!demandsProgress(settled, formulas) || !isImmediate(settled, formulas, graph, truths)) continue;
-      found += 1;
-      const none = { ...graph, offsets: new Numbers(graph.arena, graph.states + 1) };
-      for (const each of [graph, none]) {
-        const lasso = refuted(formula, each, fairTo(), truths);
-        expect(summary(lasso), `run ${run} of seed ${seed}: ${JSON.stringify({ formula, graph })}`).toBeUndefined();
-      }
+test("what is immediate holds without fairness, and with every step removed", { tags: "slow" }, () => {
+  const seed = Number(process.env.EVERYSTEP_SEED ?? 1988);
+  console.log(`immediate: seed ${seed}`);
+  const random = new Random(seed);
+  let found = 0;
+  for (let run = 0; run < 3000; run++) {
+    const { graph, truths, formula } = draw(random);
+    const settled = formulas.withStutterValue(formula, true);
+    if (!demandsProgress(settled, formulas) || !isImmediate(settled, formulas, graph, truths)) continue;
+    found += 1;
+    const none = { ...graph, offsets: new Numbers(graph.arena, graph.states + 1) };
+    for (const each of [graph, none]) {
+      const lasso = refuted(formula, each, fairTo(), truths);
+      expect(summary(lasso), `run ${run} of seed ${seed}: ${JSON.stringify({ formula, graph })}`).toBeUndefined();
     }
-    expect(found).toBeGreaterThan(100);
-  });
+  }
+  expect(found).toBeGreaterThan(100);
+});
 
 /** Each of the states has steps, and is reached from the one before. */
 function drawSteps(random: Random, states: number): readonly (readonly [number, number, number])[] {
@@ -319,34 +318,33 @@ function drawSteps(random: Random, states: number): readonly (readonly [number, 
   return pairs.flatMap(([from = 0, to = 0]) => (from === to ? [] : [[from, to, 1 + random.below(2)] as const]));
 }
 
-if (!isQuickRun)
-  test("a growing graph has a counterexample as soon as the product with an automaton has one", () => {
-    const random = new Random(7);
-    const states = 12;
-    const all = [formulas.leadsTo(p, q), formulas.eventually(q), formulas.always(formulas.eventually(q))];
-    let continued = 0;
-    for (let run = 0; run < 600; run++) {
-      const steps = drawSteps(random, states);
-      const subset = () => Array.from({ length: 3 }, () => random.below(states));
-      const [truths, fair, formula] = [truthsOf(subset(), subset()), fairTo("weak", "strong"), all[run % 3] ?? p];
-      // The second operand is never true. With it, the formula needs an automaton.
-      const general = formulas.or(formula, formulas.until(p, formulas.literal("step", 2)));
-      const growth = { arena: new Arena(), parts: new Map() };
-      for (const finished of [3, 6, 9, states]) {
-        const known = graphOf(
-          states,
-          [0],
-          steps.filter(([from]) => from < finished),
-        );
-        const graph = { ...known, isOpen: (state: number) => state >= finished, growth: { ...growth, finished } };
-        const isContinued = growth.parts.size > 0;
-        const isRefuted = resultOf(refute(formula, formulas, graph, fair, truths, "key")) !== undefined;
-        expect(isRefuted, `run ${run}`).toBe(refuted(general, graph, fair, truths) !== undefined);
-        if (isRefuted && isContinued) continued += 1;
-      }
+test("a growing graph has a counterexample as soon as the product with an automaton has one", { tags: "slow" }, () => {
+  const random = new Random(7);
+  const states = 12;
+  const all = [formulas.leadsTo(p, q), formulas.eventually(q), formulas.always(formulas.eventually(q))];
+  let continued = 0;
+  for (let run = 0; run < 600; run++) {
+    const steps = drawSteps(random, states);
+    const subset = () => Array.from({ length: 3 }, () => random.below(states));
+    const [truths, fair, formula] = [truthsOf(subset(), subset()), fairTo("weak", "strong"), all[run % 3] ?? p];
+    // The second operand is never true. With it, the formula needs an automaton.
+    const general = formulas.or(formula, formulas.until(p, formulas.literal("step", 2)));
+    const growth = { arena: new Arena(), parts: new Map() };
+    for (const finished of [3, 6, 9, states]) {
+      const known = graphOf(
+        states,
+        [0],
+        steps.filter(([from]) => from < finished),
+      );
+      const graph = { ...known, isOpen: (state: number) => state >= finished, growth: { ...growth, finished } };
+      const isContinued = growth.parts.size > 0;
+      const isRefuted = resultOf(refute(formula, formulas, graph, fair, truths, "key")) !== undefined;
+      expect(isRefuted, `run ${run}`).toBe(refuted(general, graph, fair, truths) !== undefined);
+      if (isRefuted && isContinued) continued += 1;
     }
-    expect(continued).toBeGreaterThan(30);
-  });
+  }
+  expect(continued).toBeGreaterThan(30);
+});
 
 test("the nearest state that reaches no goal is the one that a search from each state finds", () => {
   const random = new Random(8);
@@ -372,27 +370,28 @@ test("the nearest state that reaches no goal is the one that a search from each 
   expect(kinds.size).toBe(3);
 });
 
-if (!isQuickRun)
-  test("with tables of truths, a recurrence that implies another has the lasso that a product finds", () => {
-    const random = new Random(1995);
-    const often = (formula: Formula): Formula => formulas.always(formulas.eventually(formula));
-    const claims = [formulas.implies(often(p), often(q)), formulas.or(often(p), often(formulas.not(q)))];
-    let held = 0;
-    for (let run = 0; run < 1000; run++) {
-      const { graph, fair, truths } = draw(random);
-      const tableOf = (atom: number): Bytes => {
-        const table = new Bytes(graph.arena, graph.states);
-        for (let state = 0; state < graph.states; state++) table.set(state, Number(truths.ofState(atom, state)));
-        return table;
-      };
-      for (const claim of claims) {
-        const lasso = refuted(claim, graph, fair, truths);
-        expect(refuted(claim, graph, fair, { ...truths, tableOf })).toEqual(lasso);
-        if (lasso === undefined) held += 1;
-      }
+test("with tables of truths, a recurrence that implies another has the lasso that a product finds", {
+  tags: "slow",
+}, () => {
+  const random = new Random(1995);
+  const often = (formula: Formula): Formula => formulas.always(formulas.eventually(formula));
+  const claims = [formulas.implies(often(p), often(q)), formulas.or(often(p), often(formulas.not(q)))];
+  let held = 0;
+  for (let run = 0; run < 1000; run++) {
+    const { graph, fair, truths } = draw(random);
+    const tableOf = (atom: number): Bytes => {
+      const table = new Bytes(graph.arena, graph.states);
+      for (let state = 0; state < graph.states; state++) table.set(state, Number(truths.ofState(atom, state)));
+      return table;
+    };
+    for (const claim of claims) {
+      const lasso = refuted(claim, graph, fair, truths);
+      expect(refuted(claim, graph, fair, { ...truths, tableOf })).toEqual(lasso);
+      if (lasso === undefined) held += 1;
     }
-    expect(Math.min(held, 2000 - held)).toBeGreaterThan(200);
-  });
+  }
+  expect(Math.min(held, 2000 - held)).toBeGreaterThan(200);
+});
 
 test("formulas that look like fairness get the verdict of their lassos, also behind 40 idle groups", () => {
   const random = new Random(7);

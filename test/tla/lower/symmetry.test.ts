@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
 afterEach(() => vi.unstubAllEnvs());
@@ -36,32 +35,30 @@ describe("the verification of a lowered SYMMETRY", () => {
     ${definitions.includes("Inv ==") ? "" : "Inv == TRUE"}
     ${definitions}`;
 
-  if (!isQuickRun) {
-    test.each([
-      ["a violation", "Inv == {n[p] : p \\in P} # {1, 2, 3}"],
-      ["a model value that is not permuted", "Inv == \\A p \\in P : n[p] # none"],
-      ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
-      ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
-      ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
-    ])("allows %s", async (_, definitions) => {
-      const { engine, counts } = await checkLowered(counters(definitions));
-      expect([engine.isLowered, counts.states]).toEqual([true, 20]);
-    });
+  test.each([
+    ["a violation", "Inv == {n[p] : p \\in P} # {1, 2, 3}"],
+    ["a model value that is not permuted", "Inv == \\A p \\in P : n[p] # none"],
+    ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
+    ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
+    ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
+  ])("allows %s", { tags: "slow" }, async (_, definitions) => {
+    const { engine, counts } = await checkLowered(counters(definitions));
+    expect([engine.isLowered, counts.states]).toEqual([true, 20]);
+  });
 
-    // These keep the symmetry, but only a comparison with the images of each state shows that.
-    test.each([
-      ["all names", "Inv == n[a] + n[b] + n[c] < 10"],
-      ["names in the set of an action", "Next == (\\E p \\in {a} : Inc(p)) \\/ \\E p \\in {b, c} : Inc(p)"],
-      ["a name in an infinite set", "Inv == n \\in [P -> {k \\in Nat : k # a}]"],
-      ["a CHOOSE among several", "Inv == n[CHOOSE p \\in P : n[p] >= 0] < 4"],
-      ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4"],
-      ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
-      ["the text of a value", 'Inv == ToString(n) # ""'],
-    ])("leaves %s to the evaluator", async (_, definitions) => {
-      const { notLowered, counts } = await checkLowered(counters(definitions));
-      expect([notLowered, counts.states]).toEqual([expect.stringContaining("`SYMMETRY`"), 20]);
-    });
-  }
+  // These keep the symmetry, but only a comparison with the images of each state shows that.
+  test.each([
+    ["all names", "Inv == n[a] + n[b] + n[c] < 10"],
+    ["names in the set of an action", "Next == (\\E p \\in {a} : Inc(p)) \\/ \\E p \\in {b, c} : Inc(p)"],
+    ["a name in an infinite set", "Inv == n \\in [P -> {k \\in Nat : k # a}]"],
+    ["a CHOOSE among several", "Inv == n[CHOOSE p \\in P : n[p] >= 0] < 4"],
+    ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4"],
+    ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
+    ["the text of a value", 'Inv == ToString(n) # ""'],
+  ])("leaves %s to the evaluator", { tags: "slow" }, async (_, definitions) => {
+    const { notLowered, counts } = await checkLowered(counters(definitions));
+    expect([notLowered, counts.states]).toEqual([expect.stringContaining("`SYMMETRY`"), 20]);
+  });
 
   // `Alone(p)` is false of all representatives for two of the three members.
   const ALONE = "Alone(p) == n[p] = 3 /\\ \\A q \\in P \\ {p} : n[q] = 0";
@@ -82,11 +79,9 @@ describe("the verification of a lowered SYMMETRY", () => {
     ["a claim about steps", "Still == [][~Alone(b)']_n", "PROPERTY Still"],
   ];
   const QUICK = ["a name", "a CHOOSE", "a number in a field of a CHOOSE"];
-  test.each(BREAKING.filter(([name]) => !isQuickRun || QUICK.includes(name)))(
-    "finds it broken by %s",
-    async (_, definitions, config = "") => {
+  for (const [name, definitions, config = ""] of BREAKING)
+    test(`finds it broken by ${name}`, { tags: QUICK.includes(name) ? [] : "slow" }, async () => {
       const { findings } = await checkLowered(counters(`${ALONE} ${definitions}`), config);
       expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
-    },
-  );
+    });
 });

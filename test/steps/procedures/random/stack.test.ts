@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { isQuickRun } from "../../../support/quick-run.js";
 import { compare, type Sample, sampleOf } from "./compare.js";
 import { type Program, type Statement, statementsIn, takesStep } from "./program.js";
 import { constant } from "./terms.js";
@@ -99,39 +98,38 @@ describe("a random spec means what an interpreter with a stack makes of it", () 
     expect(await compareSeed(seed, sampleOf(seed, true), false)).toBe("accepted");
   });
 
-  if (!isQuickRun)
-    it("with loops over symmetric values", { timeout: COUNT * 4000 }, async () => {
-      const outcomes: string[] = [];
-      for (let seed = FIRST; seed < FIRST + COUNT / 20; seed++)
-        outcomes.push(await compareSeed(seed, sampleOf(seed, seed % 5 === 0, undefined, true), seed % 2 === 0));
-      expect(outcomes.filter((each) => each === "accepted").length).toBeGreaterThan(outcomes.length / 2);
-    });
+  it("with loops over symmetric values", { tags: "slow", timeout: COUNT * 4000 }, async () => {
+    const outcomes: string[] = [];
+    for (let seed = FIRST; seed < FIRST + COUNT / 20; seed++)
+      outcomes.push(await compareSeed(seed, sampleOf(seed, seed % 5 === 0, undefined, true), seed % 2 === 0));
+    expect(outcomes.filter((each) => each === "accepted").length).toBeGreaterThan(outcomes.length / 2);
+  });
 
-  if (!isQuickRun)
-    it("with `while true` around each process", { timeout: COUNT * 4000 }, async () => {
-      for (let seed = FIRST; seed < FIRST + COUNT / 10; seed++)
-        await compareSeed(seed, sampleOf(seed, false, withLeadingLoops), seed % 4 === 0);
-    });
+  it("with `while true` around each process", { tags: "slow", timeout: COUNT * 4000 }, async () => {
+    for (let seed = FIRST; seed < FIRST + COUNT / 10; seed++)
+      await compareSeed(seed, sampleOf(seed, false, withLeadingLoops), seed % 4 === 0);
+  });
 
-  if (!isQuickRun)
-    it("with a crash that reads the stack", { timeout: COUNT * 4000 }, async () => {
-      for (let seed = FIRST; seed < FIRST + COUNT / 4; seed++)
-        await compareSeed(seed, sampleOf(seed, true), seed % 4 === 0);
-    });
+  it("with a crash that reads the stack", { tags: "slow", timeout: COUNT * 4000 }, async () => {
+    for (let seed = FIRST; seed < FIRST + COUNT / 4; seed++)
+      await compareSeed(seed, sampleOf(seed, true), seed % 4 === 0);
+  });
 
-  if (!isQuickRun)
-    it("with each construct, in both engines, and under both reductions", { timeout: COUNT * 4000 }, async () => {
-      const seen = new Set<string>();
-      const counts = { accepted: 0, refused: 0 };
-      for (let seed = FIRST; seed < FIRST + COUNT; seed++) {
-        const sample = sampleOf(seed);
-        const outcome = await compareSeed(seed, sample, seed % 4 === 0);
-        counts[outcome]++;
-        if (outcome === "accepted") for (const construct of constructsOf(sample)) seen.add(construct);
-      }
-      if (process.env.SEED !== undefined) return;
-      expect(counts.accepted).toBeGreaterThan(0.6 * COUNT);
-      expect(counts.refused).toBeGreaterThan(0.1 * COUNT);
-      expect(CONSTRUCTS.filter((construct) => !seen.has(construct))).toEqual([]);
-    });
+  it("with each construct, in both engines, and under both reductions", {
+    tags: "slow",
+    timeout: COUNT * 4000,
+  }, async () => {
+    const seen = new Set<string>();
+    const counts = { accepted: 0, refused: 0 };
+    for (let seed = FIRST; seed < FIRST + COUNT; seed++) {
+      const sample = sampleOf(seed);
+      const outcome = await compareSeed(seed, sample, seed % 4 === 0);
+      counts[outcome]++;
+      if (outcome === "accepted") for (const construct of constructsOf(sample)) seen.add(construct);
+    }
+    if (process.env.SEED !== undefined) return;
+    expect(counts.accepted).toBeGreaterThan(0.6 * COUNT);
+    expect(counts.refused).toBeGreaterThan(0.1 * COUNT);
+    expect(CONSTRUCTS.filter((construct) => !seen.has(construct))).toEqual([]);
+  });
 });

@@ -10,7 +10,6 @@ import type { TlaModel } from "../../src/tla/engine/model.js";
 import type { CompileTlaOptions } from "../../src/tla/index.js";
 import { Memo } from "../../src/tla/memo/index.js";
 import { FALSE, fromInteger, TRUE } from "../../src/tla/values/index.js";
-import { isQuickRun } from "../support/quick-run.js";
 import { modelOf as stepsModel } from "../support/spec.js";
 import { checkWithBoth } from "../support/statuses.js";
 import { modelOf, statuses } from "../tla/packed/modules.js";
@@ -129,9 +128,8 @@ fair action Turn { when x != 9  x := (x + 1) mod 5 }
   });
 });
 
-if (!isQuickRun) {
-  describe("a true violation stays one, and prints once", () => {
-    const PAIR = String.raw`CONSTANT P VARIABLES x, last
+describe("a true violation stays one, and prints once", { tags: "slow" }, () => {
+  const PAIR = String.raw`CONSTANT P VARIABLES x, last
 ASSUME TLCSet(1, 0)
 Next == \E p \in P : x' = (x + 1) % 6 /\ last' = {p}
 Spec == x = 0 /\ last = {} /\ [][Next]_<<x, last>> /\ WF_x(Next)
@@ -141,40 +139,39 @@ Shallow == TLCGet("level") < 5
 Loud == PrintT(x) /\ x < 4
 Forward == x' > x`;
 
-    test.each([
-      ["INVARIANT Claim", String.raw`x < 4 \/ Print(x, FALSE)`],
-      ["INVARIANT Claim", String.raw`TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) # 4`],
-      ["INVARIANT Claim", 'TLCGet("distinct") # 4'],
-      ["INVARIANT Claim", "RandomElement(0..x) = 0"],
-      ["INVARIANT Claim CONSTRAINT Shallow", "x < 4"],
-      ["INVARIANT Claim CONSTRAINT Loud", "x < 4"],
-      ["INVARIANT Claim ACTION_CONSTRAINT Forward", "x = 0 => last = {}"],
-      ["INVARIANT Claim VIEW Seen SYMMETRY Perms", "x < 4"],
-      ["PROPERTY Claim", "x = 1"],
-      ["PROPERTY Claim", String.raw`[][x < 4 \/ Print(x, FALSE)]_x`],
-      ["PROPERTY Claim", "<>[](RandomElement(1..2) > x)"],
-      ["PROPERTY Claim VIEW Seen", "<>[][last' = last]_x"],
-      ["PROPERTY Claim SYMMETRY Perms", "<>[][last' = last]_x"],
-    ])("%s: %s", async (config, claim) => {
-      const run = async (options: Partial<CompileTlaOptions>, engine?: "reference") => {
-        const model = moduleOf(`${PAIR}\nClaim == ${claim}`, `CONSTANT P = {a, b} ${config}`, options) as TlaModel;
-        const printed: string[] = [];
-        model.machine.effects.onPrint = (text) => printed.push(text);
-        expect(statuses(await check(model, { engine })).Claim).toBe("fails");
-        return printed;
-      };
-      expect(await run({})).toEqual(await run({}, "reference"));
-      await run({ symmetry: "trusted", staysInConstraints: true });
-      await run({ symmetry: "trusted", staysInConstraints: true, isNewestFirst: true });
-    });
+  test.each([
+    ["INVARIANT Claim", String.raw`x < 4 \/ Print(x, FALSE)`],
+    ["INVARIANT Claim", String.raw`TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) # 4`],
+    ["INVARIANT Claim", 'TLCGet("distinct") # 4'],
+    ["INVARIANT Claim", "RandomElement(0..x) = 0"],
+    ["INVARIANT Claim CONSTRAINT Shallow", "x < 4"],
+    ["INVARIANT Claim CONSTRAINT Loud", "x < 4"],
+    ["INVARIANT Claim ACTION_CONSTRAINT Forward", "x = 0 => last = {}"],
+    ["INVARIANT Claim VIEW Seen SYMMETRY Perms", "x < 4"],
+    ["PROPERTY Claim", "x = 1"],
+    ["PROPERTY Claim", String.raw`[][x < 4 \/ Print(x, FALSE)]_x`],
+    ["PROPERTY Claim", "<>[](RandomElement(1..2) > x)"],
+    ["PROPERTY Claim VIEW Seen", "<>[][last' = last]_x"],
+    ["PROPERTY Claim SYMMETRY Perms", "<>[][last' = last]_x"],
+  ])("%s: %s", async (config, claim) => {
+    const run = async (options: Partial<CompileTlaOptions>, engine?: "reference") => {
+      const model = moduleOf(`${PAIR}\nClaim == ${claim}`, `CONSTANT P = {a, b} ${config}`, options) as TlaModel;
+      const printed: string[] = [];
+      model.machine.effects.onPrint = (text) => printed.push(text);
+      expect(statuses(await check(model, { engine })).Claim).toBe("fails");
+      return printed;
+    };
+    expect(await run({})).toEqual(await run({}, "reference"));
+    await run({ symmetry: "trusted", staysInConstraints: true });
+    await run({ symmetry: "trusted", staysInConstraints: true, isNewestFirst: true });
+  });
 
-    test("after a compiled search has reached a read of its counters", async () => {
-      const body = String.raw`VARIABLE x
+  test("after a compiled search has reached a read of its counters", async () => {
+    const body = String.raw`VARIABLE x
 Init == x = 0
 Next == x' \in {2 * x + 1, 2 * x + 2}
 Claim == x < 60000 \/ TLCGet("distinct") < 100`;
-      const result = await check(modelOf(body, "INVARIANT Claim"));
-      expect([result.engine.name, statuses(result).Claim]).toEqual(["generated", "fails"]);
-    });
+    const result = await check(modelOf(body, "INVARIANT Claim"));
+    expect([result.engine.name, statuses(result).Claim]).toEqual(["generated", "fails"]);
   });
-}
+});

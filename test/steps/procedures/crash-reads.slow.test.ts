@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/index.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../../support/spec.js";
 
 /* `on crash` reads the values at the crash, however the lowering keeps them. */
@@ -12,7 +11,7 @@ const CALLERS = [
   "for k in Block { next := k  outer(next) }",
   "for k in Block { next := k  write(next) }",
   "write(1)  next := 2  write(next)  outer(3)",
-].slice(0, isQuickRun ? 2 : undefined);
+];
 
 function specOf(calls: string, recovery: string): string {
   return `spec S

@@ -11,7 +11,6 @@ import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.j
 import { interpret } from "../../../src/steps/engine.js";
 import { type Model, withDeadlockAllowed } from "../../../src/steps/model.js";
 import { checkOnLocalCluster } from "../../support/local-cluster.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../../support/spec.js";
 
 const fileModel = (name: string, model: string) => modelOf(readFileSync(new URL(name, import.meta.url), "utf8"), model);
@@ -151,57 +150,55 @@ describe("a linearizable claim", () => {
   });
 });
 
-if (!isQuickRun) {
-  describe("the monitor", () => {
-    it("accepts a queue that has no refinement mapping", async () => {
-      const result = await check(fileModel("queue.steps", "right"));
-      expect([result.status, result.counts.states, result.findings]).toEqual(["holds", 6403, []]);
-    });
+describe("the monitor", { tags: "slow" }, () => {
+  it("accepts a queue that has no refinement mapping", async () => {
+    const result = await check(fileModel("queue.steps", "right"));
+    expect([result.status, result.counts.states, result.findings]).toEqual(["holds", 6403, []]);
+  });
 
-    it.each([{}, { reduce: true }, { why: true }])("is in no trace of a check with %o", async (options) => {
-      const model = modelOf(lossy("", "lost == 2"));
-      const { claims, constraints } = await check(model, { ...options, continue: true });
-      expectPlain(claims[1]?.trace, model);
-      expectPlain(constraints[0]?.example, model);
-      expect(claims[1]?.history?.calls.map(({ status }) => status)).toEqual(["pending", "pending", "unexplained"]);
-    });
+  it.each([{}, { reduce: true }, { why: true }])("is in no trace of a check with %o", async (options) => {
+    const model = modelOf(lossy("", "lost == 2"));
+    const { claims, constraints } = await check(model, { ...options, continue: true });
+    expectPlain(claims[1]?.trace, model);
+    expectPlain(constraints[0]?.example, model);
+    expect(claims[1]?.history?.calls.map(({ status }) => status)).toEqual(["pending", "pending", "unexplained"]);
+  });
 
-    it("is in no trace of a simulation", async () => {
-      const model = modelOf(lossy("", "lost == 2"));
-      const { claims, shortened, sample } = await simulate(model);
-      for (const trace of [claims[0]?.trace, shortened?.claims[0]?.trace, sample]) expectPlain(trace, model);
-      expect(shortened?.claims[0]?.history?.possibleResults).toContain(1);
-    });
+  it("is in no trace of a simulation", async () => {
+    const model = modelOf(lossy("", "lost == 2"));
+    const { claims, shortened, sample } = await simulate(model);
+    for (const trace of [claims[0]?.trace, shortened?.claims[0]?.trace, sample]) expectPlain(trace, model);
+    expect(shortened?.claims[0]?.history?.possibleResults).toContain(1);
+  });
 
-    it("ends a search that only its bound makes finite, and says so", async () => {
-      const { claims, notes } = await check(modelOf(lossy("").replace("0..6", "int").replace("when lost < 6", "")));
-      expect(verdictsOf({ claims })).toEqual({ deadlock: "holds within pending", Reg: "holds within pending" });
-      expect(notes?.at(-1)?.message).toContain("beyond `pending` did not finish");
-    });
+  it("ends a search that only its bound makes finite, and says so", async () => {
+    const { claims, notes } = await check(modelOf(lossy("").replace("0..6", "int").replace("when lost < 6", "")));
+    expect(verdictsOf({ claims })).toEqual({ deadlock: "holds within pending", Reg: "holds within pending" });
+    expect(notes?.at(-1)?.message).toContain("beyond `pending` did not finish");
+  });
 
-    it("does not shorten the walks of other claims", async () => {
-      const noise =
-        "var n: int = 0  action Noise { either { n := 2 * n mod 999983 } or { n := (2 * n + 1) mod 999983 } }";
-      const model = modelOf(lossy(`${noise}  invariant Few: lost < 6`));
-      expect(verdictsOf(await checkThenWalk(model, { maxStates: 110_000 })).Few).toBe("fails");
-    });
+  it("does not shorten the walks of other claims", async () => {
+    const noise =
+      "var n: int = 0  action Noise { either { n := 2 * n mod 999983 } or { n := (2 * n + 1) mod 999983 } }";
+    const model = modelOf(lossy(`${noise}  invariant Few: lost < 6`));
+    expect(verdictsOf(await checkThenWalk(model, { maxStates: 110_000 })).Few).toBe("fails");
+  });
 
-    it("runs on a cluster", async () => {
-      const model = () => fileModel("queue.steps", "rereads");
-      const { claims } = await checkOnLocalCluster(model, { reduce: true }, { partitions: 3 });
-      expect([claims[1]?.trace?.states.length, claims[1]?.history?.calls.length]).toEqual([11, 3]);
-      expectPlain(claims[1]?.trace, model());
-    });
+  it("runs on a cluster", async () => {
+    const model = () => fileModel("queue.steps", "rereads");
+    const { claims } = await checkOnLocalCluster(model, { reduce: true }, { partitions: 3 });
+    expect([claims[1]?.trace?.states.length, claims[1]?.history?.calls.length]).toEqual([11, 3]);
+    expectPlain(claims[1]?.trace, model());
+  });
 
-    it("runs in the walks after a cut-off, and is named as its cause", async () => {
-      const model = modelOf(`spec Deep
+  it("runs in the walks after a cut-off, and is named as its cause", async () => {
+    const model = modelOf(`spec Deep
         procedure log(v: 0..3): bool { a: return true }
         process C { next: pick v in 0..3 { log(v) }  goto next }
         linearizable Log from s: seq of 0..3 = [] { log(v) becomes append(s, v) returns len(s) < 20 }`);
-      const { claims, walks, notes } = await checkThenWalk(model, { maxStates: 110_000 });
-      expect([walks?.runs, claims[1]?.history?.calls.length]).toEqual([1, 21]);
-      expect(notes?.[0]?.message).toContain("the spec alone has 5 states");
-      expectPlain(claims[1]?.trace, model);
-    });
+    const { claims, walks, notes } = await checkThenWalk(model, { maxStates: 110_000 });
+    expect([walks?.runs, claims[1]?.history?.calls.length]).toEqual([1, 21]);
+    expect(notes?.[0]?.message).toContain("the spec alone has 5 states");
+    expectPlain(claims[1]?.trace, model);
   });
-}
+});

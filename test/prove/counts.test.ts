@@ -4,7 +4,6 @@ import { countOf } from "../../src/prove/terms/count.js";
 import { operate } from "../../src/prove/terms/evaluate.js";
 import * as t from "../../src/prove/terms/term.js";
 import { oneOf, seeded } from "../support/mutations.js";
-import { isQuickRun } from "../support/quick-run.js";
 
 /* Counts and the pigeonhole axiom against plain counting. A second solver takes the axiom as given, so it cannot. */
 
@@ -43,8 +42,7 @@ function valueIn(table: readonly boolean[], given: ReadonlyMap<t.Term, number>, 
   return table[(a * 11 + b + 970) % table.length] === true;
 }
 
-it("random counts have the right values, and each instance of the axiom has a witness", () => {
-  const rounds = isQuickRun ? 200 : 500;
+function compareCounts(rounds: number): void {
   let premises = 0;
   for (let round = 0; round < rounds; round++) {
     const table = Array.from({ length: 97 }, () => random(2) === 0);
@@ -72,4 +70,7 @@ it("random counts have the right values, and each instance of the axiom has a wi
     ).toBe(true);
   }
   expect(premises).toBeGreaterThan(rounds / 5);
-});
+}
+
+it("random counts have the right values, and each instance of the axiom has a witness", () => compareCounts(200));
+it("so do more counts", { tags: "slow" }, () => compareCounts(500));

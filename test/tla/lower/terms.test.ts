@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import * as terms from "../../../src/tla/lower/terms/index.js";
 import { compute } from "../../../src/typed/ir/arithmetic.js";
-import { isQuickRun } from "../../support/quick-run.js";
 import { numberOf } from "./node-values.js";
 
 const RANGES = [
@@ -46,7 +45,7 @@ test("folding keeps the values and the bounds of random terms", () => {
     seed = (seed * 48271) % 2147483647;
     return present(items[seed % items.length]);
   };
-  for (let round = 0; round < (isQuickRun ? 30 : 200); round++) {
+  for (let round = 0; round < 200; round++) {
     const graph = new terms.Graph();
     const cells = RANGES.map((range, slot) => graph.cell({ slot, low: Math.min(...range), high: Math.max(...range) }));
     const integers = [...cells, ...[-1, 0, 1, 2].map(terms.literal)];
