@@ -44,6 +44,8 @@ invariant Known: on or not on
 reachable Lit: on
 `;
 
+const OUTPUTS = ["cli/main.js", "index.js", "index.d.ts", "site.html", "site/index.html", "site/manual/glossary.html"];
+
 /** Returns the pages and scripts of a built site, by their paths. */
 function siteOf(folder: string): Map<string, string> {
   const site = join(folder, "dist/site");
@@ -70,25 +72,26 @@ describe("a clone of the project, with the settings of Git for Windows", () => {
     expect(projectFiles().filter((path) => !isSame(path))).toEqual([]);
   });
 
-  it("installs and runs with CRLF in every text, and builds the same site again without", (context) => {
+  it("installs and runs with CRLF in every text, and builds the same site as without", (context) => {
     for (const path of projectFiles().filter((each) => !/^test\/|\.(webp|png)$/.test(each)))
       writeFileSync(join(clone, path), readFileSync(join(clone, path), "utf8").replaceAll("\n", "\r\n"));
     succeed(context, clone, "npm", "ci", ...fromCache);
     expect(executable()).toBe(true);
-    const built = statSync(join(clone, "dist")).ctimeMs;
-    const isBuiltAgain = () => statSync(join(clone, "dist")).ctimeMs !== built;
+    const [withCrlf, withLf] = [siteOf(clone), siteOf(root)];
+    expect([...withLf].flatMap(([name, text]) => (withCrlf.get(name) === text ? [] : name))).toEqual([]);
+    const timeOf = (path: string) => statSync(join(clone, "dist", path)).mtimeMs;
+    const built = new Map(OUTPUTS.map((path) => [path, timeOf(path)]));
+    const builtAgain = () => OUTPUTS.filter((path) => timeOf(path) !== built.get(path));
     expect(npx(context, clone, "--version")).toBe(`${version}\n`);
     // Yarn 1 builds a git dependency only with this script.
     succeed(context, clone, "npm", "run", "prepare");
-    expect(isBuiltAgain(), "after no change").toBe(false);
-    const withCrlf = siteOf(clone);
-    succeed(context, clone, "git", "checkout", ".");
-    appendFileSync(join(clone, "specs/conformance/peterson.steps"), "// changed\n");
+    expect(builtAgain(), "after no change").toEqual([]);
+    appendFileSync(join(clone, "docs/glossary.md"), "\r\nOne more sentence.\r\n");
     expect(npx(context, clone, "check", "specs/conformance/peterson.steps")).toContain("42");
-    expect(isBuiltAgain(), "by npx").toBe(false);
+    expect(builtAgain(), "by npx").toEqual([]);
     succeed(context, clone, "npm", "run", "prepare");
-    expect(isBuiltAgain(), "after a change").toBe(true);
-    expect([...siteOf(clone)].flatMap(([name, text]) => (withCrlf.get(name) === text ? [] : name))).toEqual([]);
+    expect(builtAgain(), "after a change").toEqual(["site/manual/glossary.html"]);
+    expect(siteOf(clone).get(join("manual", "glossary.html"))).toContain("One more sentence.");
     expect(readdirSync(join(clone, "dist/site"))).toContain(".nojekyll");
     expect(executable()).toBe(true);
     expect(npx(context, clone, "--version")).toBe(`${version}\n`);
