@@ -55,7 +55,7 @@ export const STAGES = {
     inputs: () => [
       ...["docs", "grammar", "specs", "examples"].flatMap((folder) => filesIn(folder)),
       ...withImports(...filesIn("website")),
-      ...["README.md", "CHANGELOG.md"],
+      "CHANGELOG.md",
     ],
     outputs: () => filesIn("dist/site/manual"),
   },

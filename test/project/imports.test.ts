@@ -157,6 +157,7 @@ describe("by any chain of imports", () => {
 
   it("the oracles of the sweeps reach nothing of src/", () => {
     const oracles = files.filter((path) => /^test\/soundness\/sweeps\/.*oracle/.test(path));
+    expect(oracles.length).toBeGreaterThan(3);
     expect(oracles.flatMap((file) => chainsTo(/^(src|dist|\.modules)\//, file, named))).toEqual([]);
   });
 
@@ -214,7 +215,7 @@ describe("every folder", () => {
   it("of tests has a folder of the source, or is about the whole product", () => {
     const tested = folders(files.filter((path) => /^test\/.*\.test\.ts$/.test(path))).map((path) => path.slice(5));
     const known = new Set(folders(source).map((path) => path.slice(4)));
-    const others = [
+    expect([...new Set(tested)].filter((folder) => !known.has(folder)).sort()).toEqual([
       "advice",
       "compat",
       "project",
@@ -233,8 +234,7 @@ describe("every folder", () => {
       "tla/pluscal/interpreter",
       "tla/random",
       "tla/verdicts",
-    ];
-    expect([...new Set(tested)].filter((folder) => !known.has(folder) && !others.includes(folder))).toEqual([]);
+    ]);
   });
 });
 

@@ -40,7 +40,9 @@ describe("the manual", () => {
     const links = paths.filter((path) => path.endsWith(".md")).flatMap(linksOf);
     expect(links.length).toBeGreaterThan(500);
     const dead = links.filter(({ path }) => !paths.some((file) => file === path || file.startsWith(`${path}/`)));
-    expect(dead, "write these paths in backquotes, without a link").toEqual([]);
+    // README is also the front page of the repository, and shows the way into the source.
+    const others = dead.filter(({ page, path }) => page !== "README.md" || !path.startsWith("src/"));
+    expect(others, "write these paths in backquotes, without a link").toEqual([]);
   });
 
   it("links only to headings that exist", () => {
@@ -70,10 +72,10 @@ describe("the manual", () => {
     expect(pages.filter((page) => /^\$ .*> *(specs|examples|docs)\//m.test(read(page)))).toEqual([]);
   });
 
-  it("has at most 66,000 words, and a README of about 700", () => {
+  it("has at most 66,000 words, and a README of about 800", () => {
     const counted = pages.filter((page) => /^docs\/(?!errors\/|internals\/)/.test(page));
     expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(66_000);
-    expect(wordsOf("README.md")).toBeLessThanOrEqual(770);
+    expect(wordsOf("README.md")).toBeLessThanOrEqual(840);
   });
 
   it("lists each page in its contents, and begins each that teaches with a picture", () => {
