@@ -69,6 +69,12 @@ test("an error follows the successors before it", () => {
   sweepActions(GRID, actions, [PLAIN, MEMOISED, RESTING, SCRATCH, ON_LOG]);
 });
 
+test("a guard that applies a function or calls a recursive operator has one witness", () => {
+  const guards = list`
+    [i \in 0..2 |-> i > 0 \/ y > 0][x] MEANS x + y > 0; Times(x > 0 \/ y > 0, 1) MEANS x + y > 0; Either(x > 0, y > 0)`;
+  sweepActions(GRID, completed(guards), [COUNTING, { ...COUNTING, memoises: false }]);
+});
+
 test("UNCHANGED of about 30 and 60 variables tests, copies and undoes each", () => {
   const names = Array.from({ length: 66 }, (_, at) => `v${at}`);
   const variables = Object.fromEntries(names.map((name, at) => [name, at === 30 || at === 32 ? "0..1" : "{0}"]));
@@ -106,17 +112,22 @@ test("ENABLED of each form of action", () => {
     LET RECURSIVE Can(_) Can(n) == n = 0 \/ ENABLED (x' = n /\ Can(n - 1) /\ x' = n /\ n # y) IN Can(x);
     LET can[n \in 0..2] == n = 0 \/ ENABLED (x' = n /\ can[n - 1] /\ x' = n /\ n # y) IN can[x]`;
   const formulas = [
+    ...list`
+      y \in FoldSet(LAMBDA n, S : {k \in Nat : ENABLED (x' = k /\ k + 1 \in S /\ x' = k)}, {x + 2}, 1..2)`,
     ...fill(list`ENABLED <<? /\ x' = 1 /\ y' \in {0, y}>>_vars`, [...ALL, ...PAIRS]),
     ...fill(["ENABLED ?"], ACTIONS),
     ...omissions,
   ];
-  sweepValues(GRID, formulas, [PLAIN, MEMOISED]);
+  sweepValues(new Space({ ...GRID.options, extended: "FiniteSetsExt" }), formulas, [PLAIN, MEMOISED]);
 });
 
 test("the truth of each form of action on each step", () => {
   // `Free` is true of each step, but would keep any outcome from being settled.
   const actions = ALL.map((action) => action.replace(/^Free \/\\ /, ""));
   sweepSteps(GRID, actions, [PLAIN, MEMOISED, ON_LOG], "atoms");
+  sweepSteps(GRID, BASIC, [{ ...SCRATCH, memoises: true }], "atoms");
+  const deep = Array.from({ length: 60 }).reduce<string>((inner) => `~(x = 3 \\/ ${inner})`, "x' = y");
+  sweepSteps(GRID, [deep, "\\E i \\in {x'} : i = y"], [MEMOISED], "atoms");
   const failing = list`
     CASE x = 0 -> x' = 1 [] y' > 0 -> y = 1; \E i \in 0..2 : x' = 2 \div (y - i); x' = y \/ y' = {}`;
   sweepSteps(
@@ -141,7 +152,7 @@ test("the last case of a long quantifier decides a step", () => {
   );
 });
 
-const INNER = [...BASIC, ...list`x' = y /\ y' = Succ(x'); Below(x', y); [x' = 3 - 1]_y; Free /\ Sum' = 1 /\ Moved`];
+const INNER = [...BASIC, ...list`x' = y /\ y' = Succ(x'); Below(x', y); [x' = 2]_y; Free /\ Sum' = 1 /\ Moved`];
 
 /** Each mapping gives the instance `Inner` values for its x and y. */
 function instances(mappings: readonly string[]): Space {
@@ -149,6 +160,8 @@ function instances(mappings: readonly string[]): Space {
     (action, at) => list`Step${at} == ${action}; Can${at} == ENABLED <<Step${at} /\ x' = 1 /\ y' \in {0, y}>>_vars`,
   );
   const Inner = String.raw`EXTENDS Integers VARIABLES x, y ${DEFINITIONS} ${definitions.join("\n")}
+    Choice == \E i \in 0..1 : x' = i /\ y' = x /\ ENABLED <<y' = i>>_y
+    Both(A) == ENABLED (x' = 0 /\ y' = 1 /\ A)
     Can(A) == ENABLED A
     Apart == ENABLED (x' = 0 /\ y' = 1)
     Stays == ENABLED ([FALSE]_x /\ y' = 1)
@@ -188,6 +201,11 @@ test("the steps and ENABLED of an instance are those of the mapped states", () =
       <<Shift(1)!Sum, Shift(2)!Sum>> MEANS <<Succ(x) + y, Succ(x + 1) + y>>`,
   ];
   sweepValues(space, predicates, [PLAIN, MEMOISED, SCRATCH]);
+  const actions = list`
+    I1!Choice MEANS \E i \in 0..1 : y' = i /\ x' = y /\ x # i; I0!Choice MEANS \E i \in 0..1 : x' = i /\ y' = x /\ y # i;
+    Free /\ I3!Step9 MEANS x' = x /\ Free; I1!Step9 /\ Free MEANS y' = y /\ Free`;
+  sweepActions(space, actions, [PLAIN, MEMOISED, SCRATCH]);
+  expect(() => space.modelOf(["I2!Both(y' = 0) /\\ Free"])).toThrow("from outside");
 });
 
 test.each(["reference", "generated"] as const)("the %s engine has the counts and verdicts", async (engine) => {

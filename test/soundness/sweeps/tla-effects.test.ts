@@ -7,11 +7,11 @@ import { RecordedSystem } from "../../../src/tla/temporal/recorded-system.js";
 import { modelOf, statuses } from "../../tla/packed/modules.js";
 import { GRID } from "./tla-action-forms.js";
 import { inModes, MEMOISED, ON_LOG, PLAIN, Run, SCRATCH } from "./tla-engines.js";
-import { fill, list, Space } from "./tla-space.js";
+import { claimsOf, fill, list, Space } from "./tla-space.js";
 
 /* Evaluations of which more than the result counts: their effects, their draws, and what they record. */
 
-afterEach(() => void vi.restoreAllMocks());
+afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
 const DRAW = "RandomElement(1..1000000)";
 
@@ -26,7 +26,7 @@ test("a constant definition draws once, TLCCache once for each key, and any othe
       LET d == ${DRAW} IN {d, d}; {e \in Pair : e \in Pair \ {0}};
       LET S == {Fresh(x)} \cup (0..0) IN {e \in S : e \in S /\ e > 0};
       LET f == [i \in {0} |-> ${DRAW}] IN {f[0], f[0]}`,
-    2: list`{One, Other}; {Cached(i % 2) : i \in 1..4}; {OfState, OfState}; {TLCCache(x + i, 0) : i \in 1..2}`,
+    2: list`{One, Other}; {Cached(i % 2) : i \in 1..4}; {OfState, OfState}; {TLCCache(x + Fresh(i), 0) : i \in 1..2}; {TLCCache(x + i, 0) : i \in 1..2}`,
     4: list`
       {${DRAW} : i \in 1..4}; {Fresh(0) : i \in 1..4}; {LET d == ${DRAW} IN d : i \in 1..4};
       {{Fresh(x) : j \in {0}} : i \in 1..4}`,
@@ -35,7 +35,8 @@ test("a constant definition draws once, TLCCache once for each key, and any othe
   const expected = Object.entries(counts).flatMap(([count, sets]) => sets.map(() => count));
   const { spec } = space.modelOf([], [...sizes, "<<One, Other, Cached(x), Cached(x + 5)>>"]);
   const drawn = new Set<string>();
-  for (const mode of [PLAIN, MEMOISED]) {
+  for (const mode of [PLAIN, MEMOISED, SCRATCH]) {
+    vi.stubEnv("EVERYSTEP_FORCE", mode.forced ?? "");
     const run = new Run(space, spec, mode);
     const codeOf = (at: number) => run.machine.evaluator.value(run.formula(at));
     const codes = sizes.map((_, at) => codeOf(at));
@@ -167,4 +168,23 @@ test.each([
 ])("a PlusCal step that assigns nothing in `%s` %s", async (statement, status) => {
   const model = modelOf(`(* --algorithm A { variable x = 1; { L: ${statement} } } *)`, "");
   expect((await check(model, { engine: "reference" })).status).toBe(status);
+});
+
+test("liveness is undecided if a step predicate draws outside `Next`", async () => {
+  const body = String.raw`VARIABLE x  Init == x = 0  Next == x = 0 /\ x' = ${DRAW}  Again == []<><<x' # ${DRAW}>>_x`;
+  const result = await check(modelOf(body, "CHECK_DEADLOCK FALSE PROPERTY Again"));
+  expect(statuses(result).Again).toBe("undecided");
+});
+
+test.each(["reference", "generated"] as const)("the %s engine reads files and the environment", async (engine) => {
+  const files: Record<string, string> = { "1.json": "[3]", "2.json": "[4, 5]" };
+  const host = { read: (path: string) => files[path], write: () => true, environment: () => ({ LAST: "2.json" }) };
+  const units = 'First == JsonDeserialize("1.json")  Read(name) == JsonDeserialize(name)  Offset == RandomElement({1})';
+  const space = new Space({ variables: { x: "{0}" }, extended: "Json, IOUtils", units });
+  const actions = list`x = 0 /\ x' = First[1]; x = 3 /\ (\E i \in 1..2 : x' = Read(IOEnv.LAST)[i] + Offset)`;
+  const claims = list`x \in {0, 3, 5, 6} /\ "LAST" \in DOMAIN IOEnv; x # 6`;
+  const model = space.modelOf(actions, claims, claimsOf("INVARIANT", claims), { host });
+  const result = await check(model, { engine, continue: true });
+  expect(result).toMatchObject({ engine: { name: engine }, counts: { states: 4, steps: 3 } });
+  expect(statuses(result)).toMatchObject({ Formula0: "holds", Formula1: "fails" });
 });

@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { Patches } from "../../../src/tla/memo/patches.js";
 import { Selection } from "../../../src/tla/memo/selection.js";
-import { COUNTING, expectCall, MEMOISED, MOVING, PLAIN, RESTING, sweepActions, sweepValues } from "./tla-engines.js";
+import { COUNTING, expectCall, MEMOISED, MOVING, PLAIN, RESTING, SCRATCH, sweepActions, sweepValues } from "./tla-engines.js";
 import { fill, list, Space } from "./tla-space.js";
 
 /*
@@ -98,6 +98,23 @@ test.each([
   sweepActions(space, fill(fill(receivers, guards), sets.slice(0, 1), "$"), [MEMOISED, RESTING, COUNTING]);
 });
 
+test("instances of an action share a result only if their values agree", () => {
+  const definitions = String.raw`Count(k) == Cardinality({n \in v : n > k})  Larger == {n \in v : n > x}`;
+  const space = new Space({ variables: { v: "SUBSET (1..3)", x: "1..2" }, definitions });
+  const actions = list`
+    \E k \in 0..2 : x' = Count(k) /\ UNCHANGED v; v' = v \ {2} /\ x' = <<Count(1), Count(1)'>>; x' = 1 /\ v' = v /\ Larger' = Larger;
+    LET d == Larger \cup {x} IN (2 \in d /\ x' = 0 /\ v' = {}) \/ (x' = d /\ v' = v); v' = v \cup {2} /\ v' = {x, 2} /\ x' = 0;
+    v' = {1} /\ v' = v \ {x} /\ x' = 0; x' = 0 /\ (v' = v \cup {1} \/ v' = {} \/ UNCHANGED v \/ v' \in {{2}}); v' = x /\ x' = v;
+    (v' = v \ {x} /\ UNCHANGED x) \cdot (v' = v \cup {3} /\ UNCHANGED x); (v' = v \ {x} /\ x' = 1) \cdot (UNCHANGED v /\ x' = Larger)`;
+  sweepActions(space, actions, [MEMOISED, RESTING]);
+});
+
+test("large values pass to a scratch heap and back", () => {
+  const space = new Space({ variables: { v: "{[n \\in 1..70 |-> n * k] : k \\in 1..2}", x: "1..2" } });
+  const actions = list`x' \in 1..2 /\ v' = [v EXCEPT ![x'] = x]; x' = v[x] /\ UNCHANGED v`;
+  sweepActions(space, actions, [SCRATCH, MOVING]);
+});
+
 test("an action that moves to a scratch heap has each successor once", () => {
   const space = new Space({ variables: { v: "SUBSET (1..2)", x: "1..2" } });
   const choices = list`
@@ -111,5 +128,5 @@ test("an action that moves to a scratch heap has each successor once", () => {
     ...choices.slice(-2),
     ...list`\E p \in {<<5, 6>>, <<7>>} : x' \in 0..2 /\ v' = [i \in 0..9 |-> <<p, i, x, x'>>]`,
   ];
-  sweepActions(space, actions, [PLAIN, MOVING, { ...MOVING, memoises: true }, { ...MOVING, forced: "scratch" }]);
+  sweepActions(space, actions, [PLAIN, MOVING, { ...MOVING, memoises: true }, SCRATCH]);
 });

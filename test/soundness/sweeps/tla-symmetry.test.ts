@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import type { TermOf } from "../../../src/tla/evaluate/index.js";
+import { isSumOrUnion } from "../../../src/tla/evaluate/symmetry/folds.js";
+import { resolve } from "../../../src/tla/evaluate/unfold.js";
 import { tla } from "../../../src/tla/language.js";
 import { Instance, STATE } from "../../support/compiled.js";
-import { inModes, MEMOISED, orError, PLAIN, SCRATCH } from "./tla-engines.js";
+import { inModes, MEMOISED, orError, PLAIN, Run, SCRATCH } from "./tla-engines.js";
 import { evaluate } from "./tla-oracle.js";
 import { claimsOf, fill, list, Space, textOfState } from "./tla-space.js";
 import { NO_VALUE, renamed, textOf, type Value } from "./tla-values-oracle.js";
@@ -86,6 +89,7 @@ const BREAKING = [
       Larger(r, n[p]) + 0 * (1 \div (r + n[p]))`,
   ),
   ...list`
+    MapThenFoldSet(LAMBDA k, r : k, 0, LAMBDA p : n[p], LAMBDA S : SetToSeq(S)[1], P);
     n[b]; n[Leader]; Busy \cap {a, b}; \E p \in Busy : IsSecond[p]; \E p \in Busy : p = c;
     LET d == {b} IN Busy = d; Larger(n[a], 0); LET Has(S) == Busy = S IN Has({a} \cup {b}); Pick(Busy);
     Pick(Rows).load; (CHOOSE r \in Rows : TRUE).load; (CHOOSE r \in Rows : r.load = 1).id;
@@ -148,7 +152,7 @@ test("lowered code decides a claim only if it cannot tell the values apart", () 
     failed: list`
       Cardinality(Busy) # 2 \/ Pick(Busy) \in P; (CHOOSE r \in Rows : TRUE).load < 2;
       Cardinality(Busy) # 1 \/ Pick(Busy \cup {none}) # 0`,
-    refused: fill(['ToString(?) # ""'], list`Busy; n; <<Busy>>; <<P, Busy = {}>>; IF Busy = {} THEN 0 ELSE Busy`),
+    refused: fill(['ToString(?) # ""'], list`Busy; n; {<<n, 1>>}; <<Busy>>; <<P, Busy = {}>>; IF Busy = {} THEN 0 ELSE Busy`),
   };
   const formulas = Object.values(outcomes).flat();
   const model = space.modelOf(["UNCHANGED n"], formulas, claimsOf("INVARIANT", formulas));
@@ -175,4 +179,12 @@ test("lowered code decides a claim only if it cannot tell the values apart", () 
   };
   for (const [outcome, claims] of Object.entries(outcomes))
     for (const formula of claims) expect(outcomeOf(formula), formula).toBe(outcome);
+});
+
+test("a fold counts as a union only if it adds to its result without reading it", () => {
+  const folds = fill(list`FoldSet(LAMBDA p, r : ?, {}, Busy)`, list`r \cup {p}; {p} \cup r; {p} \ r; r \cup {r}; {p}`);
+  const run = new Run(space, space.modelOf([], folds).spec, PLAIN);
+  const context = run.machine.evaluator.plainContext();
+  const found = folds.map((_, at) => isSumOrUnion(resolve(run.formula(at), context) as TermOf<"native">, context));
+  expect(found).toEqual([true, true, false, false, false]);
 });
