@@ -14,6 +14,7 @@ export const DEFINITIONS = String.raw`
   Either(A, B) == A \/ B
   Some(Op(_)) == \E n \in 0..1 : Op(n)
   Free == x' \in 0..2 /\ y' \in 0..2
+  Smaller(m) == {n \in 0..m : n < x}
   Moved == x' # x
   RECURSIVE Below(_, _)
   Below(v, n) == IF n = 0 THEN v = 0 ELSE v = n \/ Below(v, n - 1)
@@ -33,7 +34,7 @@ export const BASIC = list`
 
 /** Predicates that need the values of both variables. */
 const TESTS = list`
-  x' < y; x' # y'; 1 = x'; Sum' = Sum; Sum' # 2; UNCHANGED Sum; UNCHANGED <<x % 2, y>>; ~UNCHANGED vars;
+  x' < y; Smaller(2)' # Smaller(2); x' # y'; 1 = x'; Sum' = Sum; Sum' # 2; UNCHANGED Sum; UNCHANGED <<x % 2, y>>; ~UNCHANGED vars;
   ~(x' = y); (x' = 1) <=> (y = 1); x' = 1 => y' = y; x' \notin {y, y'}; <<x, y>>' = <<y, x>>; vars'[2] = vars[1];
   Grows(x + y); IF x' > x THEN y = 1 ELSE y = 2; (CASE x' = 0 -> x = 0 [] y = 1 -> y' = 0 [] OTHER -> y = 2);
   x' > 0 \/ x' > x; \E i \in {x', y} : i = y'; \A i \in 1..x' : i # y; \E i \in 0..1 : (x + i)' = y + i;
@@ -48,7 +49,7 @@ export const ACTIONS = [
   ...BASIC,
   ...fill(["Free /\\ ?"], TESTS),
   ...list`
-    TRUE; FALSE; x' \in {}; UNCHANGED <<>>; UNCHANGED vars; UNCHANGED <<x, <<y, x>>>>; Set(x, y); Equal(y', x);
+    TRUE; FALSE; \A i \in 0..1 : \A j \in 0..(1 - i) : x' \in 0..(2 - j); \E i \in 0..2, j \in 0..1 : i # y /\ x' = i /\ y' = j; \E <<i, j>> \in (0..1) \X (0..1) : j = y /\ x' = i; x' \in {}; UNCHANGED <<>>; UNCHANGED vars; UNCHANGED <<x, <<y, x>>>>; Set(x, y); Equal(y', x);
     Keep(y); Below(x', y); x' = y /\ y' = Succ(x'); UNCHANGED x /\ y' = x'; x' = y /\ UNCHANGED <<x % 2, y>>;
     LET v == x IN v' = 2; LET d == Succ(y) IN x' = d /\ y' = d; Some(LAMBDA i : x' = i /\ i # y);
     LET d == Succ(x) IN d > 0 /\ (x' = d \/ y' = d); LET d == Succ(x') IN x' \in 0..1 /\ y' = d;

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
-import { LoopGuard } from "../../../src/tla/evaluate/loop-guards.js";
 import { Branches } from "../../../src/tla/memo/branches.js";
 import { Site } from "../../../src/tla/memo/site.js";
 import { compareLowered } from "../../tla/random/compare-lowered.js";
@@ -8,6 +7,7 @@ import { ACTIONS, BASIC, CONTEXTS, completed, DEFINITIONS, GRID, NESTED, PAIRS }
 import {
   COUNTING,
   expectCall,
+  expectNoFallback,
   inModes,
   MEMOISED,
   ON_LOG,
@@ -33,11 +33,12 @@ test("the oracle gives an action exactly the successors of which its formula is 
 });
 
 test("the successors of each form of action", () => {
-  expectCall(Branches.prototype, "runEach", () =>
-    expectCall(LoopGuard.prototype, "eachCase", () =>
-      sweepActions(GRID, completed(ALL), [PLAIN, MEMOISED, RESTING, COUNTING, SCRATCH, ON_LOG]),
-    ),
-  );
+  const sweep = () => sweepActions(GRID, completed(ACTIONS), [PLAIN, MEMOISED, RESTING, COUNTING, SCRATCH, ON_LOG]);
+  expectCall(Branches.prototype, "runEach", () => expectNoFallback(sweep));
+});
+
+test("the successors of each construct around an action", () => {
+  expectNoFallback(() => sweepActions(GRID, completed(NESTED), [PLAIN, MEMOISED, COUNTING]));
 });
 
 test("the successors of each pair of assignments", () => {
@@ -47,12 +48,12 @@ test("the successors of each pair of assignments", () => {
 test("a choice inside each construct has its own successors for each way to reach it", () => {
   const choices = list`\E i \in {x, 2} : x' = i \/ (i > y /\ y' = i)`;
   const disjuncts = fill(CONTEXTS, completed(choices)).filter((action) => /^(\\E|LET|Some|Id)/.test(action));
-  sweepActions(GRID, [...completed(fill(CONTEXTS, choices)), ...disjuncts], [MEMOISED, RESTING, ON_LOG]);
+  sweepActions(GRID, [...completed(fill(CONTEXTS, choices)), ...disjuncts], [MEMOISED, RESTING, SCRATCH, ON_LOG]);
 });
 
 test("an error follows the successors before it", () => {
   const actions = list`
-    y' = 0 /\ (x = 0 => x' = 0); x' = 0 /\ (y' = 0 \/ x = 1); (x = 1 => y' > 0) /\ Free;
+    \E S \in {{n \in Nat : n > x'}} : Free /\ (y = 0 => 1 \in S); y' = 0 /\ (x = 0 => x' = 0); x' = 0 /\ (y' = 0 \/ x = 1); (x = 1 => y' > 0) /\ Free;
     (x = 1 => x'[1] = 0) /\ Free; \E i \in 0..y : x' = 2 \div (i + x - 2) /\ y' = i;
     (CASE x = 0 -> Free [] y = 0 -> UNCHANGED vars); x' \in 0..1 /\ y' = (IF x' = y THEN Nat ELSE 0);
     x' = (IF y = 0 THEN "a" ELSE 0) /\ UNCHANGED vars; Free /\ x' = (IF y = 0 THEN {} ELSE 0);
@@ -113,8 +114,8 @@ test("ENABLED of each form of action", () => {
     LET can[n \in 0..2] == n = 0 \/ ENABLED (x' = n /\ can[n - 1] /\ x' = n /\ n # y) IN can[x]`;
   const formulas = [
     ...list`
-      y \in FoldSet(LAMBDA n, S : {k \in Nat : ENABLED (x' = k /\ k + 1 \in S /\ x' = k)}, {x + 2}, 1..2)`,
-    ...fill(list`ENABLED <<? /\ x' = 1 /\ y' \in {0, y}>>_vars`, [...ALL, ...PAIRS]),
+      y \in FoldSet(LAMBDA n, S : {k \in Nat : ENABLED (x' = k /\ k + 1 \in S /\ k = x')}, {x + 2}, 1..2)`,
+    ...fill(list`ENABLED <<? /\ x' = 1 /\ y' \in {0, y}>>_vars`, ALL),
     ...fill(["ENABLED ?"], ACTIONS),
     ...omissions,
   ];
@@ -141,7 +142,7 @@ test("the truth of each form of action on each step", () => {
 test("the last case of a long quantifier decides a step", () => {
   const space = new Space({ variables: { x: "0..1" } });
   const actionsOf = (size: number) => list`
-    (\E i \in 1..${size} : x' + i = ${size} + x) \/ (\E i \in {0} : x' = i + 5) MEANS x' >= x;
+    (\E i \in 1..${size} : x' + i = ${size} + x) \/ ((\E i \in 0..1 : x' = i) /\ x' = 5) MEANS x' >= x;
     ~\E i \in 1..${size} : x' + i = ${size} + x MEANS x' < x`;
   sweepSteps(space, [32, 33, 256, 257, 2048, 2049].flatMap(actionsOf), [ON_LOG], "claims");
   sweepSteps(
@@ -166,6 +167,7 @@ function instances(mappings: readonly string[]): Space {
     Apart == ENABLED (x' = 0 /\ y' = 1)
     Stays == ENABLED ([FALSE]_x /\ y' = 1)
     Twice == ENABLED ((x' = y /\ y' = 0) \cdot (x = 1 /\ x' = y))
+    Still == ENABLED (x' = y /\ y' = 0 /\ (ENABLED (UNCHANGED x /\ x' = 0))')
     Later == ENABLED (x' = y /\ y' = 0 /\ (ENABLED (x' = 1 /\ x' > x + y))')`;
   const units = mappings.map((mapping, at) => `I${at} == INSTANCE Inner WITH x <- ${mapping.replace(",", ", y <-")}`);
   return new Space({
@@ -194,6 +196,7 @@ test("the steps and ENABLED of an instance are those of the mapped states", () =
     ...usesOf("Apart", "TRUE"),
     ...usesOf("Stays", "TRUE"),
     ...usesOf("Twice", "y = 1"),
+    ...usesOf("Still", "y = 0"),
     ...usesOf("Later", "y = 0"),
     ...list`
       I1!Can(x' = y /\ I1!Step3) MEANS FALSE; I2!Can(x' = y /\ x' = 1) MEANS y = 1;

@@ -8,6 +8,7 @@ import { Machine } from "../../../src/tla/engine/machine.js";
 import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";
 import { Outcome, type Term } from "../../../src/tla/evaluate/index.js";
 import { Twin } from "../../../src/tla/evaluate/scratch/twin.js";
+import { Branches } from "../../../src/tla/memo/branches.js";
 import { Memo } from "../../../src/tla/memo/memo.js";
 import { type Site, ValueSite } from "../../../src/tla/memo/site.js";
 import { withData } from "../../../src/tla/modules/index.js";
@@ -50,6 +51,24 @@ export function expectCall<T extends object>(prototype: T, name: keyof T, run: (
     Object.assign(prototype, { [name]: method });
   }
   expect(isCalled, `a call of ${String(name)}`).toBe(true);
+}
+
+/** Asserts that no memoised action of `run` ends in an error, after which the plain code would hide a mistake. */
+export function expectNoFallback(run: () => void): void {
+  const { runWhole } = Branches.prototype;
+  let unfinished = 0;
+  Branches.prototype.runWhole = function (this: Branches, site, code, emit) {
+    unfinished += 1;
+    const goesOn = runWhole.call(this, site, code, emit);
+    unfinished -= 1;
+    return goesOn;
+  };
+  try {
+    run();
+  } finally {
+    Branches.prototype.runWhole = runWhole;
+  }
+  expect(unfinished, "actions that were left to the plain code").toBe(0);
 }
 
 /** In a long search, the site of a whole action rests after many misses, and the sites inside it stand in. */

@@ -155,7 +155,7 @@ test("functions, EXCEPT and patterns", () => {
 
 test("recursion, and infinite values that outlive the names that they use", () => {
   const formulas = list`
-    Even(2); Odd(1); Third(3); Even(x + 2); Odd(x + 1); Sum(s) + Sum({x}); Sum({Sum(s), x}); Path; Path[3];
+    LET Make(k) == LET f[n \in 0..1] == IF n = 0 THEN k ELSE {m \in Nat : m > f[0]} IN f[1] IN \E all \in {[k \in 0..2 |-> Make(k)]} : {k \in 0..2 : x \in all[k]} = {0}; Even(2); Odd(1); Third(3); Even(x + 2); Odd(x + 1); Sum(s) + Sum({x}); Sum({Sum(s), x}); Path; Path[3];
     Grid[2][x]; Grid[x]; Tree(x + 1); Rotate(x, -1, 1 \div 0, -2); Rotate(x, 1 \div 0, s, <<>>[1]);
     Rotate(x, x, s, vars); Rotate(2, 1 \div 0, 0, Rotate(x, 0, 1 \div 0, 5));
     Turns(LAMBDA n : n + x, LAMBDA n : n * 3, x + 1); Flip(LAMBDA m, n : m - n, x); Weave(Shifted, Square, 3);

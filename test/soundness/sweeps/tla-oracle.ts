@@ -3,6 +3,7 @@ import {
   asBoolean,
   asFunction,
   asSet,
+  built,
   combinations,
   fail,
   filterOf,
@@ -308,6 +309,6 @@ export class Solver {
 }
 
 function solutionsOf(relation: string, right: Value): readonly Value[] {
-  if (relation === "=") return [right];
+  if (relation === "=") return [built(right)];
   return relation === "\\in" ? asSet(right).items : subsetsOf(asSet(right)).items;
 }

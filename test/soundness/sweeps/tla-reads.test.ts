@@ -26,10 +26,10 @@ const FAMILIES = [
       v; Append(v, x); v \o <<x>>; <<x>> \o v; v @@ (x :> 3); (x :> 3) @@ v; v (+) (x :> 1); (x :> 1) (+) v;
       v (-) (x :> 1); (x :> 2) (-) v; [v EXCEPT ![x] = 1]; [v EXCEPT ![1] = @ + 1, ![x] = @ * 2];
       [k \in DOMAIN v \ {x} |-> v[k]]; [k \in DOMAIN v \ {x} |-> v[CHOOSE j \in DOMAIN v : TRUE]];
-      [k \in DOMAIN v \cap {x} |-> v[k]]; [k \in DOMAIN v \ {x} |-> Other[k]]; Append(v (-) (x :> 1), 3);
+      [k \in DOMAIN v \cap {x} |-> v[k]]; [k \in DOMAIN v \ {x} |-> Other[k]]; (v (-) <<1, 1>>) \o <<3, 4>>; [k \in DOMAIN Short \ {x} |-> v[k]];
       [k \in DOMAIN v \ {2} |-> v[k]] \o <<3>>; [Append(v, 3) EXCEPT ![x] = @ + 1];
       IF x = 1 THEN <<2>> ELSE (3 :> 1) @@ v`,
-    reads: list`?[1]; 2 \in DOMAIN ?; DOMAIN ?; Len(?)`,
+    reads: list`?[3 - x]; 2 \in DOMAIN ?; DOMAIN ?; Len(?)`,
   },
   {
     name: "a nested function",
@@ -45,7 +45,7 @@ const FAMILIES = [
 test.each(FAMILIES)("each read of $name after each update", ({ values, updates, reads }) => {
   const space = new Space({
     variables: { v: values, x: "1..2" },
-    definitions: "Other == <<7, 8, 9>>",
+    definitions: "Other == <<7, 8, 9>>  Short == <<7>>",
     extended: "Bags",
   });
   const uses = [

@@ -90,7 +90,7 @@ const BREAKING = [
   ),
   ...list`
     MapThenFoldSet(LAMBDA k, r : k, 0, LAMBDA p : n[p], LAMBDA S : SetToSeq(S)[1], P);
-    n[b]; n[Leader]; Busy \cap {a, b}; \E p \in Busy : IsSecond[p]; \E p \in Busy : p = c;
+    FoldSet(LAMBDA p, r : r + (2 * n[p] - 1) * 1800000000, -900000000, P); n[b]; n[Leader]; Busy \cap {a, b}; \E p \in Busy : IsSecond[p]; \E p \in Busy : p = c;
     LET d == {b} IN Busy = d; Larger(n[a], 0); LET Has(S) == Busy = S IN Has({a} \cup {b}); Pick(Busy);
     Pick(Rows).load; (CHOOSE r \in Rows : TRUE).load; (CHOOSE r \in Rows : r.load = 1).id;
     Pick({<<p>> : p \in Busy}); Pick(SUBSET Busy \ {{}}); CHOOSE p \in P : 1 \div n[p] = 1; SetToSeq(Busy);

@@ -134,6 +134,9 @@ export function renamed(value: Value, names: Readonly<Record<string, string>>): 
   return value instanceof TlaSet ? setOf(all(value.items)) : functionOf(all(value.domain.items), all(value.values));
 }
 
+/** Fails if a part of the value has an error or is infinite. */
+export const built = (value: Value): Value => renamed(value, {});
+
 function addBag(one: TlaFunction, other: TlaFunction, sign: number): TlaFunction {
   const countIn = (bag: TlaFunction, key: Value) => (bag.domain.has(key) ? asNumber(bag.at(key)) : 0);
   const count = (key: Value) => countIn(one, key) + sign * countIn(other, key);
