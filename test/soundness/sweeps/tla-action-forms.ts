@@ -34,23 +34,26 @@ export const BASIC = list`
 
 /** Predicates that need the values of both variables. */
 const TESTS = list`
-  x' < y; Smaller(2)' # Smaller(2); x' # y'; 1 = x'; Sum' = Sum; Sum' # 2; UNCHANGED Sum; UNCHANGED <<x % 2, y>>; ~UNCHANGED vars;
-  ~(x' = y); (x' = 1) <=> (y = 1); x' = 1 => y' = y; x' \notin {y, y'}; <<x, y>>' = <<y, x>>; vars'[2] = vars[1];
-  Grows(x + y); IF x' > x THEN y = 1 ELSE y = 2; (CASE x' = 0 -> x = 0 [] y = 1 -> y' = 0 [] OTHER -> y = 2);
-  x' > 0 \/ x' > x; \E i \in {x', y} : i = y'; \A i \in 1..x' : i # y; \E i \in 0..1 : (x + i)' = y + i;
-  \E i \in 0..2 : x' + i = y'; \E i \in 0..1 : UNCHANGED (i * x + y); \A i \in 0..1 : [x' = i]_<<i * x, y>>;
-  LET d == x + y IN d' = d + 1; \A i \in 0..2 : IF i = x THEN x' # 0 ELSE i # y;
-  \E i \in 0..2 : IF i = x THEN x' = 0 ELSE i < y; Gain(x, 2) > 0; Total(LAMBDA i : y' - i, 1) > 0;
-  Total(LAMBDA i : i, 1)' > Total(LAMBDA i : i * y, 1); (ENABLED (x > y /\ x' = 0))';
-  Moved /\ ENABLED (x' = 1 /\ ~Moved); LET d == x' + 1 IN d > 1 /\ ENABLED (x' = y /\ d = 1);
-  Cardinality({i \in 0..2 : i > x' /\ i # y}) = 1; y \in {i \in Nat : i > x'}; (x < y)' /\ x >= y`;
+  x' < y; Smaller(2)' # Smaller(2); x' # y'; 1 = x'; Sum' = Sum; Sum' # 2; UNCHANGED Sum; UNCHANGED <<x % 2, y>>;
+  ~UNCHANGED vars; ~(x' = y); (x' = 1) <=> (y = 1); x' = 1 => y' = y; x' \notin {y, y'}; <<x, y>>' = <<y, x>>;
+  vars'[2] = vars[1]; Grows(x + y); IF x' > x THEN y = 1 ELSE y = 2;
+  (CASE x' = 0 -> x = 0 [] y = 1 -> y' = 0 [] OTHER -> y = 2); x' > 0 \/ x' > x; \E i \in {x', y} : i = y';
+  \A i \in 1..x' : i # y; \E i \in 0..1 : (x + i)' = y + i; \E i \in 0..2 : x' + i = y';
+  \E i \in 0..1 : UNCHANGED (i * x + y); \A i \in 0..1 : [x' = i]_<<i * x, y>>; LET d == x + y IN d' = d + 1;
+  \A i \in 0..2 : IF i = x THEN x' # 0 ELSE i # y; \E i \in 0..2 : IF i = x THEN x' = 0 ELSE i < y;
+  Gain(x, 2) > 0; Total(LAMBDA i : y' - i, 1) > 0; Total(LAMBDA i : i, 1)' > Total(LAMBDA i : i * y, 1);
+  (ENABLED (x > y /\ x' = 0))'; Moved /\ ENABLED (x' = 1 /\ ~Moved);
+  LET d == x' + 1 IN d > 1 /\ ENABLED (x' = y /\ d = 1); Cardinality({i \in 0..2 : i > x' /\ i # y}) = 1;
+  y \in {i \in Nat : i > x'}; (x < y)' /\ x >= y`;
 
 export const ACTIONS = [
   ...BASIC,
   ...fill(["Free /\\ ?"], TESTS),
   ...list`
-    TRUE; FALSE; \A i \in 0..1 : \A j \in 0..(1 - i) : x' \in 0..(2 - j); \E i \in 0..2, j \in 0..1 : i # y /\ x' = i /\ y' = j; \E <<i, j>> \in (0..1) \X (0..1) : j = y /\ x' = i; x' \in {}; UNCHANGED <<>>; UNCHANGED vars; UNCHANGED <<x, <<y, x>>>>; Set(x, y); Equal(y', x);
-    Keep(y); Below(x', y); x' = y /\ y' = Succ(x'); UNCHANGED x /\ y' = x'; x' = y /\ UNCHANGED <<x % 2, y>>;
+    TRUE; FALSE; \A i \in 0..1 : \A j \in 0..(1 - i) : x' \in 0..(2 - j);
+    \E i \in 0..2, j \in 0..1 : i # y /\ x' = i /\ y' = j; \E <<i, j>> \in (0..1) \X (0..1) : j = y /\ x' = i;
+    x' \in {}; UNCHANGED <<>>; UNCHANGED vars; UNCHANGED <<x, <<y, x>>>>; Set(x, y); Equal(y', x); Keep(y);
+    Below(x', y); x' = y /\ y' = Succ(x'); UNCHANGED x /\ y' = x'; x' = y /\ UNCHANGED <<x % 2, y>>;
     LET v == x IN v' = 2; LET d == Succ(y) IN x' = d /\ y' = d; Some(LAMBDA i : x' = i /\ i # y);
     LET d == Succ(x) IN d > 0 /\ (x' = d \/ y' = d); LET d == Succ(x') IN x' \in 0..1 /\ y' = d;
     \E i \in 0..x : y' = i; \E i \in 0..x, j \in y..2 : x' = j /\ y' = i; \E i \in 0..2 : i >= x;

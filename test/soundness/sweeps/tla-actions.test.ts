@@ -26,8 +26,10 @@ const { states } = GRID;
 test("the oracle gives an action exactly the successors of which its formula is true", () => {
   const steps = states.flatMap((now) => states.map((next) => ({ now, next })));
   const texts = states.map(textOfState);
-  for (const action of completed(ALL)) {
-    const isReached = GRID.branchesOf(action).flatMap((branches) => texts.map((next) => branches.includes(next)));
+  for (const action of ALL) {
+    const isReached = GRID.branchesOf(`(${action}) /\\ Free`).flatMap((branches) =>
+      texts.map((next) => branches.includes(next)),
+    );
     expect(isReached.join(), action).toBe(GRID.valuesOf(action, steps).join());
   }
 });
@@ -53,11 +55,11 @@ test("a choice inside each construct has its own successors for each way to reac
 
 test("an error follows the successors before it", () => {
   const actions = list`
-    \E S \in {{n \in Nat : n > x'}} : Free /\ (y = 0 => 1 \in S); y' = 0 /\ (x = 0 => x' = 0); x' = 0 /\ (y' = 0 \/ x = 1); (x = 1 => y' > 0) /\ Free;
-    (x = 1 => x'[1] = 0) /\ Free; \E i \in 0..y : x' = 2 \div (i + x - 2) /\ y' = i;
-    (CASE x = 0 -> Free [] y = 0 -> UNCHANGED vars); x' \in 0..1 /\ y' = (IF x' = y THEN Nat ELSE 0);
-    x' = (IF y = 0 THEN "a" ELSE 0) /\ UNCHANGED vars; Free /\ x' = (IF y = 0 THEN {} ELSE 0);
-    [i \in 0..1 |-> x' = i /\ y' = y][x]; Free /\ (x > 0 \/ y);
+    \E S \in {{n \in Nat : n > x'}} : Free /\ (y = 0 => 1 \in S); y' = 0 /\ (x = 0 => x' = 0);
+    x' = 0 /\ (y' = 0 \/ x = 1); (x = 1 => y' > 0) /\ Free; (x = 1 => x'[1] = 0) /\ Free;
+    \E i \in 0..y : x' = 2 \div (i + x - 2) /\ y' = i; (CASE x = 0 -> Free [] y = 0 -> UNCHANGED vars);
+    x' \in 0..1 /\ y' = (IF x' = y THEN Nat ELSE 0); x' = (IF y = 0 THEN "a" ELSE 0) /\ UNCHANGED vars;
+    Free /\ x' = (IF y = 0 THEN {} ELSE 0); [i \in 0..1 |-> x' = i /\ y' = y][x]; Free /\ (x > 0 \/ y);
     (x' = 0 /\ (y > 0 => y' = y)) \cdot (UNCHANGED vars); x' \in (IF y = 0 THEN Nat ELSE {0}) /\ y' = y;
     (\E i \in 0..1 : i = 0 \/ 1 \div x = 1) /\ Free; (x > 0 \/ Assert(y > 0, "")) /\ Free;
     Free /\ (\E i \in 0..x : Assert(i < 2, "")); ENABLED ((\E i \in 0..x : Assert(i < 2, "")) /\ Free) /\ Free;
@@ -72,7 +74,8 @@ test("an error follows the successors before it", () => {
 
 test("a guard that applies a function or calls a recursive operator has one witness", () => {
   const guards = list`
-    [i \in 0..2 |-> i > 0 \/ y > 0][x] MEANS x + y > 0; Times(x > 0 \/ y > 0, 1) MEANS x + y > 0; Either(x > 0, y > 0)`;
+    [i \in 0..2 |-> i > 0 \/ y > 0][x] MEANS x + y > 0; Times(x > 0 \/ y > 0, 1) MEANS x + y > 0;
+    Either(x > 0, y > 0)`;
   sweepActions(GRID, completed(guards), [COUNTING, { ...COUNTING, memoises: false }]);
 });
 
@@ -114,6 +117,7 @@ test("ENABLED of each form of action", () => {
     LET can[n \in 0..2] == n = 0 \/ ENABLED (x' = n /\ can[n - 1] /\ x' = n /\ n # y) IN can[x]`;
   const formulas = [
     ...list`
+      LET g[n \in 0..1] == IF n = 0 THEN x = 1 ELSE ENABLED (x' = y /\ g[0]') IN g[1];
       y \in FoldSet(LAMBDA n, S : {k \in Nat : ENABLED (x' = k /\ k + 1 \in S /\ k = x')}, {x + 2}, 1..2)`,
     ...fill(list`ENABLED <<? /\ x' = 1 /\ y' \in {0, y}>>_vars`, ALL),
     ...fill(["ENABLED ?"], ACTIONS),
@@ -164,7 +168,7 @@ function instances(mappings: readonly string[]): Space {
     Choice == \E i \in 0..1 : x' = i /\ y' = x /\ ENABLED <<y' = i>>_y
     Both(A) == ENABLED (x' = 0 /\ y' = 1 /\ A)
     Can(A) == ENABLED A
-    Apart == ENABLED (x' = 0 /\ y' = 1)
+    Apart == ENABLED (x' = 0 /\ y' \in 0..2 /\ (y + 1)' = 3)
     Stays == ENABLED ([FALSE]_x /\ y' = 1)
     Twice == ENABLED ((x' = y /\ y' = 0) \cdot (x = 1 /\ x' = y))
     Still == ENABLED (x' = y /\ y' = 0 /\ (ENABLED (UNCHANGED x /\ x' = 0))')
@@ -205,8 +209,9 @@ test("the steps and ENABLED of an instance are those of the mapped states", () =
   ];
   sweepValues(space, predicates, [PLAIN, MEMOISED, SCRATCH]);
   const actions = list`
-    I1!Choice MEANS \E i \in 0..1 : y' = i /\ x' = y /\ x # i; I0!Choice MEANS \E i \in 0..1 : x' = i /\ y' = x /\ y # i;
-    Free /\ I3!Step9 MEANS x' = x /\ Free; I1!Step9 /\ Free MEANS y' = y /\ Free`;
+    I1!Choice MEANS \E i \in 0..1 : y' = i /\ x' = y /\ x # i;
+    I0!Choice MEANS \E i \in 0..1 : x' = i /\ y' = x /\ y # i; Free /\ I3!Step9 MEANS x' = x /\ Free;
+    I1!Step9 /\ Free MEANS y' = y /\ Free`;
   sweepActions(space, actions, [PLAIN, MEMOISED, SCRATCH]);
   expect(() => space.modelOf(["I2!Both(y' = 0) /\\ Free"])).toThrow("from outside");
 });

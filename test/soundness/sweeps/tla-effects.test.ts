@@ -26,7 +26,9 @@ test("a constant definition draws once, TLCCache once for each key, and any othe
       LET d == ${DRAW} IN {d, d}; {e \in Pair : e \in Pair \ {0}};
       LET S == {Fresh(x)} \cup (0..0) IN {e \in S : e \in S /\ e > 0};
       LET f == [i \in {0} |-> ${DRAW}] IN {f[0], f[0]}`,
-    2: list`{One, Other}; {Cached(i % 2) : i \in 1..4}; {OfState, OfState}; {TLCCache(x + Fresh(i), 0) : i \in 1..2}; {TLCCache(x + i, 0) : i \in 1..2}`,
+    2: list`
+      {One, Other}; {Cached(i % 2) : i \in 1..4}; {OfState, OfState}; {TLCCache(x + Fresh(i), 0) : i \in 1..2};
+      {TLCCache(x + i, 0) : i \in 1..2}`,
     4: list`
       {${DRAW} : i \in 1..4}; {Fresh(0) : i \in 1..4}; {LET d == ${DRAW} IN d : i \in 1..4};
       {{Fresh(x) : j \in {0}} : i \in 1..4}`,
@@ -140,7 +142,7 @@ test.each([false, true])(
     Goes == WF_x(Go) => []<><<Go>>_x
     Starts == <>ENABLED Go
     Levels == []<>(TLCGet("level") = x + 1)
-    Deepens == [][TLCGet("level")' = x + 2]_x`;
+    Deepens == [][LET level == TLCGet("level") IN level = x + 1 /\ level' = x + 2]_x`;
     const expected = {
       Arrives: "holds",
       Stops: "fails",

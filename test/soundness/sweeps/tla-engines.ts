@@ -106,6 +106,7 @@ export class Run {
   readonly states: readonly Int32Array[];
   /** The first one for each formula. */
   readonly differences = new Map<string, string>();
+  readonly #claim: () => boolean;
   readonly #texts = new Map<number, string>();
 
   constructor(
@@ -117,7 +118,8 @@ export class Run {
     const heap = Heap.create(spec.order);
     const orbits = Orbits.of({ spec, heap });
     this.machine = new Machine(spec, heap, mode, orbits && watchOf(orbits));
-    const { now } = this.machine;
+    const { now, evaluator } = this.machine;
+    this.#claim = evaluator.truth(this.#definition("Claim"));
     const initial = new Map<string, Int32Array>();
     this.machine.initial({ state: () => initial.set(this.textOfState(now), now.slice()).size > 0, fault: () => false });
     expect([...initial.keys()].sort()).toEqual(space.states.map(textOfState).sort());
@@ -137,8 +139,12 @@ export class Run {
   }
 
   formula(index: number): Term {
+    return this.#definition(`Formula${index}`);
+  }
+
+  #definition(name: string): Term {
     const { spec, evaluator } = this.machine;
-    return evaluator.term((spec.names.get(`Formula${index}`) as Definition).body);
+    return evaluator.term((spec.names.get(name) as Definition).body);
   }
 
   /** Loads each state. If results are kept, a second pass in reverse uses them. */
@@ -155,6 +161,8 @@ export class Run {
     const { machine } = this;
     const found = Array.from({ length: count }, (): string[] => []);
     const add = (branch: string): boolean => {
+      // A search checks claims while an action is in progress, and they share the scratch heap.
+      if (this.mode.forced) this.#claim();
       const name = present(machine.instances[machine.instance]?.path.find((each) => each.startsWith("Action")));
       const own = present(found[Number(name.slice("Action".length))]);
       return own.at(-1) === ERROR || own.push(branch) > 0;

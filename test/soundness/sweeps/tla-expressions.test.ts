@@ -22,6 +22,7 @@ const definitions = String.raw`
   Fib[n \in Nat] == IF n < 2 THEN n ELSE Fib[n - 1] + Fib[n - 2]
   Path[n \in 0..4] == IF n = 0 THEN <<x>> ELSE Append(Path[n - 1], Len(Path[n - 1]) + n)
   Grid[m \in 0..3] == [n \in 0..3 |-> IF m * n = 0 THEN m + x ELSE Grid[m - 1][n] + 2 * Grid[m][n - 1]]
+  Bound(k, S) == LET f[n \in 0..1] == IF n = 0 THEN k ELSE IF f[0] \in S THEN Above(f[0]) ELSE {} IN f[1]
   RECURSIVE Sum(_)
   Sum(S) == IF S = {} THEN 0 ELSE LET n == CHOOSE m \in S : TRUE IN n + Sum(S \ {n}) + n
   RECURSIVE Even(_) RECURSIVE Odd(_) RECURSIVE Third(_)
@@ -35,7 +36,7 @@ const definitions = String.raw`
   RECURSIVE Flip(_, _)
   Flip(Op(_, _), n) == IF n = 0 THEN Op(5, 1) ELSE Flip(LAMBDA u, v : Op(v, u), n - 1)
   RECURSIVE Tree(_)
-  Tree(n) == {<<m, Tree(m), m>> : m \in 0..(n - 1)}
+  Tree(n) == {<<n, Tree(m), m>> : m \in 0..(n - 1)}
   RECURSIVE Sieve(_, _)
   Sieve(S, n) == IF n < 2 THEN S ELSE Sieve({m \in S : m % n # 0}, n - 1)
   RECURSIVE Weave(_, _, _)
@@ -111,7 +112,8 @@ test("a test of one element has the errors that TLC finds in the others", () => 
     Parts; {{}} \cup Parts; [a |-> Parts].a; <<Parts>>[1]; Head(<<Parts>>); CHOOSE S \in {Parts} : TRUE;
     (1 :> Parts)[1]; UNION {Parts}; Append(<<>>, Parts)[1]; [<<{}>> EXCEPT ![1] = Parts][1];
     <<IF x > 0 THEN Parts \ {{1}} ELSE Parts>>[1]; {s, {}}; <<{s, {}}>>[1]; <<[m \in {1} |-> Parts]>>[1][1];
-    <<{{}} \cup Parts>>[1]; <<LET S == Parts IN S>>[1]; Rotate(1, {}, Parts, {}); <<{U \in Parts : U # {2}}>>[1]; Tail(<<{}, Parts>>)[1]; CHOOSE S \in {SUBSET U : U \in {s}} : TRUE`;
+    <<{{}} \cup Parts>>[1]; <<LET S == Parts IN S>>[1]; Rotate(1, {}, Parts, {}); <<{U \in Parts : U # {2}}>>[1];
+    Tail(<<{}, Parts>>)[1]; CHOOSE S \in {SUBSET U : U \in {s}} : TRUE`;
   const formulas = [
     ...fill(list`2 \in {n \in (0..2) \ s : ?}; x \in {n \in 0..2 : (?) /\ x < 3}`, conditions),
     ...fill(list`2 \in {n \in ? : 4 \div n > x}`, bases),
@@ -155,7 +157,11 @@ test("functions, EXCEPT and patterns", () => {
 
 test("recursion, and infinite values that outlive the names that they use", () => {
   const formulas = list`
-    LET Make(k) == LET f[n \in 0..1] == IF n = 0 THEN k ELSE {m \in Nat : m > f[0]} IN f[1] IN \E all \in {[k \in 0..2 |-> Make(k)]} : {k \in 0..2 : x \in all[k]} = {0}; Even(2); Odd(1); Third(3); Even(x + 2); Odd(x + 1); Sum(s) + Sum({x}); Sum({Sum(s), x}); Path; Path[3];
+    LET Make(k) == LET f[n \in 0..1] == IF n = 0 THEN k ELSE {m \in Nat : m > f[0]} IN f[1]
+      IN \E all \in {[k \in 0..2 |-> Make(k)]} : {k \in 0..2 : x \in all[k]} = {0};
+    x + 1 \in FoldSet(LAMBDA k, S : Bound(k, S), Nat, 1..2);
+    LET f[n \in 0..2] == IF n = 0 THEN x ELSE f[n - 1] + Cardinality({k \in 0..3 : k < f[n - 1]}) IN f[2];
+    Even(2); Odd(1); Third(3); Even(x + 2); Odd(x + 1); Sum(s) + Sum({x}); Sum({Sum(s), x}); Path; Path[3];
     Grid[2][x]; Grid[x]; Tree(x + 1); Rotate(x, -1, 1 \div 0, -2); Rotate(x, 1 \div 0, s, <<>>[1]);
     Rotate(x, x, s, vars); Rotate(2, 1 \div 0, 0, Rotate(x, 0, 1 \div 0, 5));
     Turns(LAMBDA n : n + x, LAMBDA n : n * 3, x + 1); Flip(LAMBDA m, n : m - n, x); Weave(Shifted, Square, 3);
@@ -192,7 +198,8 @@ test("calls of one operator share their results only if their arguments agree", 
 
 test("an infinite set can enter the code that tests it", () => {
   const loops = list`
-    k + 1 \in Inside(S); \E n \in s : n + k \in S /\ n # k /\ n >= x; Cardinality({n + k : n \in {m \in 0..2 : m + k \in S}}) > x`;
+    k + 1 \in Inside(S); \E n \in s : n + k \in S /\ n # k /\ n >= x;
+    Cardinality({n + k : n \in {m \in 0..2 : m + k \in S}}) > x`;
   const formulas = [
     ...fill(list`Inside(FoldSet(LAMBDA e, S : {k \in Nat : ? /\ k # e}, Above(x), 2..3))`, loops),
     ...list`\E S \in {{k \in Nat : \E T \in {Above(k)} : 2 \in Inside(T)}} : Inside(S) = {0, 1}`,
@@ -203,21 +210,31 @@ test("an infinite set can enter the code that tests it", () => {
 test("values and definitions that are large, long or infinite", () => {
   const chain = (start: string) => `${start}${" \\cup {5}".repeat(70)}`;
   const formulas = list`
-    ${chain("(1..x)")}; x \in ${chain("Evens")}; "a" \in STRING \ {ToString(x)} MEANS TRUE; x > 0 \/ Cardinality(Above(x)) = 0;
-    x > 0 \/ (\E n : n = 0) MEANS x > 0 \/ Error; \E S \in {Above(1)} : x \in S; [n \in 1..80 |-> <<n + x>>]; s \in Lazy; Lazy;
-    Cardinality({Square[n + x] - n * n : n \in 1..4100}) MEANS IF x = 0 THEN 1 ELSE 4100; x \in {n \in 0..2 : Table[n] > x};
-    x \in {n \in 1..2 : Table[n] > x}; x > 0 \/ <<x, 1>> \in {<<m, n>> \in {<<0, 1>>, <<x, 0>>} : 1 \div n = 1};
-    2 \in s \cap (IF x = 0 THEN {n \in Nat : 4 \div n > x} ELSE Nat); <<x>> \in [{1} -> s]; [a |-> x] \in [a : s];
-    LET RECURSIVE Op(_, _) Op(e, k) == IF k = 0 THEN 2 \in {n \in s : n = 2 \/ e > 0} ELSE Op(e, 0) IN Op(1 \div x, 1)`;
+    ${chain("(1..x)")}; x \in ${chain("Evens")}; "a" \in STRING \ {ToString(x)} MEANS TRUE;
+    x > 0 \/ Cardinality(Above(x)) = 0; x > 0 \/ (\E n : n = 0) MEANS x > 0 \/ Error;
+    \E S \in {Above(1)} : x \in S; [n \in 1..80 |-> <<n + x>>]; s \in Lazy; Lazy;
+    Cardinality({Square[n + x] - n * n : n \in 1..4100}) MEANS IF x = 0 THEN 1 ELSE 4100;
+    x \in {n \in 0..2 : Table[n] > x}; x \in {n \in 1..2 : Table[n] > x};
+    x > 0 \/ <<x, 1>> \in {<<m, n>> \in {<<0, 1>>, <<x, 0>>} : 1 \div n = 1};
+    2 \in s \cap (IF x = 0 THEN {n \in Nat : 4 \div n > x} ELSE Nat); <<x>> \in [{1} -> s];
+    [a |-> x] \in [a : s];
+    LET RECURSIVE Op(_, _) Op(e, k) == IF k = 0 THEN 2 \in {n \in s : n = 2 \/ e > 0} ELSE Op(e, 0)
+      IN Op(1 \div x, 1)`;
   const more = String.raw`Lazy == SUBSET (0..1)  Table == [n \in 1..2 |-> 3 - n]`;
   const variables = { x: "0..1", s: "{{0, 2}}" };
   sweepValues(new Space({ variables, definitions: `${definitions} ${more}` }), formulas, MODES);
 });
 
 test("a constant has the meaning that the configuration gives it", () => {
-  const units = String.raw`CONSTANTS Low, Op(_)  Two == 2  Down(n) == IF n = 0 THEN Low ELSE Op(n - 1) + n`;
-  const replaced = new Space({ variables: { x: "0..2" }, modelValues: ["none"], units, config: "CONSTANTS Low <- Two Op <- Down" });
-  const formulas = list`Op(x) MEANS <<2, 3, 5>>[x + 1]; {Op(k) + x : k \in 1..Low} MEANS {3 + x, 5 + x}; x # none; {x, none}`;
+  const units = "CONSTANTS Low, Op(_)  Two == 2  Down(n) == IF n = 0 THEN Low ELSE Op(n - 1) + n";
+  const replaced = new Space({
+    variables: { x: "0..2" },
+    modelValues: ["none"],
+    units,
+    config: "CONSTANTS Low <- Two Op <- Down",
+  });
+  const formulas = list`
+    Op(x) MEANS <<2, 3, 5>>[x + 1]; {Op(k) + x : k \in 1..Low} MEANS {3 + x, 5 + x}; x # none; {x, none}`;
   sweepValues(replaced, formulas, MODES);
 });
 

@@ -1,7 +1,17 @@
 import { test } from "vitest";
 import { Patches } from "../../../src/tla/memo/patches.js";
 import { Selection } from "../../../src/tla/memo/selection.js";
-import { COUNTING, expectCall, MEMOISED, MOVING, PLAIN, RESTING, SCRATCH, sweepActions, sweepValues } from "./tla-engines.js";
+import {
+  COUNTING,
+  expectCall,
+  MEMOISED,
+  MOVING,
+  PLAIN,
+  RESTING,
+  SCRATCH,
+  sweepActions,
+  sweepValues,
+} from "./tla-engines.js";
 import { fill, list, Space } from "./tla-space.js";
 
 /*
@@ -26,9 +36,9 @@ const FAMILIES = [
       v; Append(v, x); v \o <<x>>; <<x>> \o v; v @@ (x :> 3); (x :> 3) @@ v; v (+) (x :> 1); (x :> 1) (+) v;
       v (-) (x :> 1); (x :> 2) (-) v; [v EXCEPT ![x] = 1]; [v EXCEPT ![1] = @ + 1, ![x] = @ * 2];
       [k \in DOMAIN v \ {x} |-> v[k]]; [k \in DOMAIN v \ {x} |-> v[CHOOSE j \in DOMAIN v : TRUE]];
-      [k \in DOMAIN v \cap {x} |-> v[k]]; [k \in DOMAIN v \ {x} |-> Other[k]]; (v (-) <<1, 1>>) \o <<3, 4>>; [k \in DOMAIN Short \ {x} |-> v[k]];
-      [k \in DOMAIN v \ {2} |-> v[k]] \o <<3>>; [Append(v, 3) EXCEPT ![x] = @ + 1];
-      IF x = 1 THEN <<2>> ELSE (3 :> 1) @@ v`,
+      [k \in DOMAIN v \cap {x} |-> v[k]]; [k \in DOMAIN v \ {x} |-> Other[k]]; (v (-) <<1, 1>>) \o <<3, 4>>;
+      [k \in DOMAIN Short \ {x} |-> v[k]]; [k \in DOMAIN v \ {2} |-> v[k]] \o <<3>>;
+      [Append(v, 3) EXCEPT ![x] = @ + 1]; IF x = 1 THEN <<2>> ELSE (3 :> 1) @@ v`,
     reads: list`?[3 - x]; 2 \in DOMAIN ?; DOMAIN ?; Len(?)`,
   },
   {
@@ -98,14 +108,26 @@ test.each([
   sweepActions(space, fill(fill(receivers, guards), sets.slice(0, 1), "$"), [MEMOISED, RESTING, COUNTING]);
 });
 
+test("a guard compares an element with a part of another variable", () => {
+  const space = new Space({ variables: { v: "SUBSET (1..2)", x: "{<<1>>, <<1, 1>>, <<1, 2>>, <<2, 1>>}" } });
+  const guards = list`m = x[k]; x[2] = m; m = x[m]; k = x[m]; m = x[x[1]]; m = x[3 - m]; m = Len(x)`;
+  const actions = list`
+    \E k \in 1..2 : x' = {m \in v : ?} /\ v' = k;
+    \E k \in 1..2 : LET d == Len(x) IN \E m \in v : m <= d /\ ? /\ x' = m /\ v' = k`;
+  expectCall(Selection.prototype, "of", () => sweepActions(space, fill(actions, guards), [MEMOISED]));
+});
+
 test("instances of an action share a result only if their values agree", () => {
   const definitions = String.raw`Count(k) == Cardinality({n \in v : n > k})  Larger == {n \in v : n > x}`;
   const space = new Space({ variables: { v: "SUBSET (1..3)", x: "1..2" }, definitions });
   const actions = list`
-    \E k \in 0..2 : x' = Count(k) /\ UNCHANGED v; v' = v \ {2} /\ x' = <<Count(1), Count(1)'>>; x' = 1 /\ v' = v /\ Larger' = Larger;
-    LET d == Larger \cup {x} IN (2 \in d /\ x' = 0 /\ v' = {}) \/ (x' = d /\ v' = v); v' = v \cup {2} /\ v' = {x, 2} /\ x' = 0;
-    v' = {1} /\ v' = v \ {x} /\ x' = 0; x' = 0 /\ (v' = v \cup {1} \/ v' = {} \/ UNCHANGED v \/ v' \in {{2}}); v' = x /\ x' = v;
-    (v' = v \ {x} /\ UNCHANGED x) \cdot (v' = v \cup {3} /\ UNCHANGED x); (v' = v \ {x} /\ x' = 1) \cdot (UNCHANGED v /\ x' = Larger)`;
+    \E k \in 0..2 : x' = Count(k) /\ UNCHANGED v; v' = v \ {2} /\ x' = <<Count(1), Count(1)'>>;
+    x' = 1 /\ v' = v /\ Larger' = Larger;
+    LET d == Larger \cup {x} IN (2 \in d /\ x' = 0 /\ v' = {}) \/ (x' = d /\ v' = v);
+    v' = v \cup {2} /\ v' = {x, 2} /\ x' = 0; v' = {1} /\ v' = v \ {x} /\ x' = 0;
+    x' = 0 /\ (v' = v \cup {1} \/ v' = {} \/ UNCHANGED v \/ v' \in {{2}}); v' = x /\ x' = v;
+    (v' = v \ {x} /\ UNCHANGED x) \cdot (v' = v \cup {3} /\ UNCHANGED x);
+    (v' = v \ {x} /\ x' = 1) \cdot (UNCHANGED v /\ x' = Larger)`;
   sweepActions(space, actions, [MEMOISED, RESTING]);
 });
 

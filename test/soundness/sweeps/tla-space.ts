@@ -114,6 +114,7 @@ export class Space {
       definitions,
       units,
       ...actions.map((action, at) => `Action${at} == ${sidesOf(action)[0]}`),
+      `Claim == ${ranges[0]}`,
       `Init == ${ranges.join(" /\\ ")}`,
       `Next ==${actions.map((_, at) => `\n  \\/ Action${at}`).join("") || " FALSE"}`,
       ...formulas.map((formula, at) => `Formula${at} == ${sidesOf(formula)[0]}`),

@@ -31,7 +31,7 @@ const definitions = String.raw`
 
 const space = new Space({
   variables: { n: "[P -> 0..1]" },
-  modelValues: ["a", "b", "c", "none"],
+  modelValues: ["a", "b", "between", "c", "none"],
   definitions,
   extended: "FiniteSetsExt, SequencesExt, BagsExt, Apalache",
   units: "Perms == Permutations(P)",
@@ -90,11 +90,14 @@ const BREAKING = [
   ),
   ...list`
     MapThenFoldSet(LAMBDA k, r : k, 0, LAMBDA p : n[p], LAMBDA S : SetToSeq(S)[1], P);
-    FoldSet(LAMBDA p, r : r + (2 * n[p] - 1) * 1800000000, -900000000, P); n[b]; n[Leader]; Busy \cap {a, b}; \E p \in Busy : IsSecond[p]; \E p \in Busy : p = c;
-    LET d == {b} IN Busy = d; Larger(n[a], 0); LET Has(S) == Busy = S IN Has({a} \cup {b}); Pick(Busy);
-    Pick(Rows).load; (CHOOSE r \in Rows : TRUE).load; (CHOOSE r \in Rows : r.load = 1).id;
-    Pick({<<p>> : p \in Busy}); Pick(SUBSET Busy \ {{}}); CHOOSE p \in P : 1 \div n[p] = 1; SetToSeq(Busy);
-    {ToString(p) : p \in Busy}; FoldSet(LAMBDA p, r : p, none, Busy); Picks(Busy, P); Picks(P, {});
+    FoldSet(LAMBDA p, r : r + (2 * n[p] - 1) * 1800000000, -900000000, P);
+    LET d == {b} IN IF Cardinality(Busy) = 1 THEN Busy = d ELSE d \subseteq Busy; Pick(Busy \cup {between});
+    Busy \in {S : S \in IF Busy = {} THEN {} ELSE {T \in SUBSET P : b \in T}}; n[b]; n[Leader]; Busy \cap {a, b};
+    \E p \in Busy : IsSecond[p]; \E p \in Busy : p = c; LET d == {b} IN Busy = d; Larger(n[a], 0);
+    LET Has(S) == Busy = S IN Has({a} \cup {b}); Pick(Busy); Pick(Rows).load; (CHOOSE r \in Rows : TRUE).load;
+    (CHOOSE r \in Rows : r.load = 1).id; Pick({<<p>> : p \in Busy}); Pick(SUBSET Busy \ {{}});
+    CHOOSE p \in P : 1 \div n[p] = 1; SetToSeq(Busy); {ToString(p) : p \in Busy};
+    FoldSet(LAMBDA p, r : p, none, Busy); Picks(Busy, P); Picks(P, {});
     FoldFunctionOnSet(LAMBDA k, r : k + 1, 0, n, P); \E p \in Busy : <<p>> \in {q \in Seq(P) : q[1] # b};
     MapThenFoldSet(LAMBDA k, r : k, 0, LAMBDA p : n[p], LAMBDA S : CHOOSE p \in S : p # a \/ S = {a}, P);
     LET f[k \in 0..1] == IF k = 0 THEN n[b] ELSE f[0] IN f[1]; LET d == Pick(Busy) IN Reduce(LAMBDA p, r : d, P)`,
@@ -141,6 +144,18 @@ test("a kept truth repeats its event on each step", () => {
   });
 });
 
+test("an instance of an action that compares its argument with a name has an event in each state", () => {
+  const { spec } = space.modelOf(list`\E p \in P : p = b /\ n' = [n EXCEPT ![p] = 1]`);
+  inModes(space, spec, [PLAIN, MEMOISED], (run) => {
+    const watch = present(run.machine.watch);
+    run.forEachState(() => {
+      watch.events = 0;
+      expect(run.branches(1)[0]).toHaveLength(1);
+      expect(watch.events).toBeGreaterThan(0);
+    });
+  });
+});
+
 /** Lowered code cannot count events. It is refused, or fails in each state where it would have one. */
 test("lowered code decides a claim only if it cannot tell the values apart", () => {
   const outcomes = {
@@ -152,7 +167,10 @@ test("lowered code decides a claim only if it cannot tell the values apart", () 
     failed: list`
       Cardinality(Busy) # 2 \/ Pick(Busy) \in P; (CHOOSE r \in Rows : TRUE).load < 2;
       Cardinality(Busy) # 1 \/ Pick(Busy \cup {none}) # 0`,
-    refused: fill(['ToString(?) # ""'], list`Busy; n; {<<n, 1>>}; <<Busy>>; <<P, Busy = {}>>; IF Busy = {} THEN 0 ELSE Busy`),
+    refused: fill(
+      ['ToString(?) # ""'],
+      list`Busy; n; {<<n, 1>>}; <<Busy>>; <<P, Busy = {}>>; IF Busy = {} THEN 0 ELSE Busy`,
+    ),
   };
   const formulas = Object.values(outcomes).flat();
   const model = space.modelOf(["UNCHANGED n"], formulas, claimsOf("INVARIANT", formulas));

@@ -29,7 +29,7 @@ export class TlaSet {
 }
 
 export class TlaFunction {
-  readonly #known = new Map<string, Value>();
+  #values: readonly Value[] | undefined;
 
   constructor(
     readonly domain: TlaSet,
@@ -37,14 +37,12 @@ export class TlaFunction {
   ) {}
 
   at(key: Value): Value {
-    const text = textOf(key);
-    const value = this.#known.get(text) ?? (this.domain.has(key) ? this.compute(key) : fail());
-    this.#known.set(text, value);
-    return value;
+    return this.domain.has(key) ? this.compute(key) : fail();
   }
 
   get values(): readonly Value[] {
-    return this.domain.items.map((key) => this.at(key));
+    this.#values ??= this.domain.items.map((key) => this.compute(key));
+    return this.#values;
   }
 }
 
@@ -57,7 +55,7 @@ const isModelValue = (value: Value): boolean => typeof value === "string" && !va
 export function textOf(value: Value): string {
   if (typeof value !== "object") return String(value);
   if (value instanceof TlaSet) return `{${value.items.map(textOf)}}`;
-  return `(${value.domain.items.map((key) => `${textOf(key)}:${textOf(value.at(key))}`)})`;
+  return `(${value.domain.items.map((key, at) => `${textOf(key)}:${textOf(value.values[at] as Value)}`)})`;
 }
 
 /** The order of TLC, if names first occur in alphabetical order. Values of different kinds have none. */
@@ -87,7 +85,17 @@ export function functionOf(keys: readonly Value[], values: readonly Value[]): Tl
 }
 
 const range = (low: number, high: number): number[] => Array.from({ length: high - low + 1 }, (_, at) => low + at);
-export const tupleOf = (items: readonly Value[]): TlaFunction => functionOf(range(1, items.length), items);
+const intervals = new Map<string, TlaSet>();
+
+function intervalOf(low: number, high: number): TlaSet {
+  const key = `${low}..${high}`;
+  if (!intervals.has(key)) intervals.set(key, setOf(range(low, high)));
+  return intervals.get(key) as TlaSet;
+}
+
+export function tupleOf(items: readonly Value[]): TlaFunction {
+  return new TlaFunction(intervalOf(1, items.length), (key) => items[asNumber(key) - 1] as Value);
+}
 
 export function itemsOfTuple(value: Value): readonly Value[] {
   const { domain, values } = asFunction(value);
@@ -173,7 +181,7 @@ export const OPERATORS: Readonly<Record<string, Operator>> = {
   "*": on(asNumber, (one, other) => in32Bits(one * other)),
   "\\div": on(asNumber, (one, other) => in32Bits(Math.floor(one / other))),
   "%": on(asNumber, (one, other) => (other > 0 ? one - other * Math.floor(one / other) : fail())),
-  "..": on(asNumber, (low, high) => setOf(range(low, high))),
+  "..": on(asNumber, intervalOf),
   set: (...items) => setOf(items),
   "\\in": (element, set) => asSet(set).has(element),
   "\\notin": (element, set) => !asSet(set).has(element),
