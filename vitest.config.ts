@@ -129,7 +129,15 @@ export default defineConfig({
       {
         plugins: [builtModules],
         resolve: { alias: { everystep: fileURLToPath(new URL(".modules/index.js", import.meta.url)) } },
-        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"] },
+        test: {
+          ...shared,
+          name: "explorer",
+          // The files of one process share its browser.
+          isolate: false,
+          setupFiles: ["test/support/notation.ts"],
+          execArgv: forSmallSpecs,
+          include: ["explorer/test/**/*.test.ts"],
+        },
       },
     ],
   },

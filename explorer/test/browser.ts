@@ -38,7 +38,17 @@ const DISABLED_FEATURES = [
   ...["TcpPortRandomizationWin", "ThirdPartyStoragePartitioning"],
 ];
 
-export function launch(executablePath: string): Promise<Browser> {
-  const args = ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join()}`, ...QUIET_FLAGS];
+/** A page of a test lives for seconds. With these flags, V8 optimises later and collects garbage less often. */
+export const FOR_SHORT_VISITS = `--js-flags=${[
+  "--invocation-count-for-maglev=10000",
+  "--invocation-count-for-turbofan=100000",
+  "--wasm-tiering-budget=1000000000",
+  "--min-semi-space-size=16",
+  "--initial-old-space-size=256",
+  "--single-threaded-gc",
+].join(" ")}`;
+
+export function launch(executablePath: string, ...flags: readonly string[]): Promise<Browser> {
+  const args = ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join()}`, ...QUIET_FLAGS, ...flags];
   return chromium.launch({ executablePath, args });
 }

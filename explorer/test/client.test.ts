@@ -7,14 +7,13 @@ class SilentWorker extends EventTarget {
   readonly terminate = vi.fn();
 }
 
-const startWorker = vi.hoisted(() => vi.fn());
-vi.mock("../worker/start-worker.js", () => ({ startWorker }));
-
 it("replaces a worker that ignores an abort, and repeats the other calls", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const [stuck, fresh] = [new SilentWorker(), new SilentWorker()];
-  startWorker.mockReturnValueOnce(stuck).mockReturnValueOnce(fresh);
+  const workers = [stuck, fresh];
+  vi.stubGlobal("Worker", new Proxy(SilentWorker, { construct: () => workers.shift() ?? expect.unreachable() }));
+  onTestFinished(() => void vi.unstubAllGlobals());
   const client = new WorkerClient();
   const spec = { file: "a.steps", text: "", model: undefined, constants: {} };
   const controller = new AbortController();

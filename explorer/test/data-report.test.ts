@@ -26,7 +26,7 @@ describe.skipIf(chromium === undefined)("the report of a module with data", () =
     put("M.cfg", "SPECIFICATION Spec");
     put("log", '"ok"\n\n"<b>"');
     put("report.html", everystep(["check", "M.tla", "--format", "html"], { cwd }).stdout);
-    const page = await opened.browser.newPage();
+    const page = await opened.newPage();
     await visit(page, pathToFileURL(join(cwd, "report.html")).href);
     await expectVerdict(page).toContain("rejected at log:3");
     await expectText(page, ".rejection").toContain('is "<b>"');
@@ -40,7 +40,7 @@ describe.skipIf(chromium === undefined)("the report of a module with data", () =
     put("M.cfg", "SPECIFICATION Spec INVARIANT Empty");
     put("log.json", '"</script><b id=mine>"');
     put("report.html", everystep(["check", "M.tla", "--env", "LOG=log.json", "--format", "html"], { cwd }).stdout);
-    const page = await opened.browser.newPage();
+    const page = await opened.newPage();
     const expectCounterexample = async () => {
       await expectVerdict(page).toMatch(/^Fails/);
       await expectText(page, ".result").toContain("Data: log.json");

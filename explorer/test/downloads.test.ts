@@ -44,8 +44,7 @@ describe.skipIf(chromium === undefined)("a site with downloads", () => {
   const site = openBrowser("/");
 
   async function open(address: string) {
-    const page = await site.browser.newPage({ viewport: { width: 360, height: 800 } });
-    onTestFinished(() => page.close());
+    const page = await site.newPage({ viewport: { width: 360, height: 800 } });
     await page.goto(address);
     return page;
   }

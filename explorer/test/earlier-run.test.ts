@@ -4,7 +4,9 @@ import { Session } from "../page/session/session.js";
 import { calls } from "../worker/calls.js";
 import type { Client } from "../worker/client.js";
 
-vi.mock("../page/session/embedded.js", () => ({ isEmbedded: false }));
+// The page reads its address while it is imported.
+vi.hoisted(() => vi.stubGlobal("location", { search: "" }));
+vi.unstubAllGlobals();
 
 const text = `spec Climb
 const Most = 1

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { chromium, openBrowser, poll, TIMEOUT_MS } from "./open-browser.js";
+import { chromium, openBrowser, poll } from "./open-browser.js";
 
 const text = `spec Race
 type Proc = 1..2
@@ -28,8 +28,7 @@ describe.skipIf(chromium === undefined)("the explorer in another page", () => {
   const opened = openBrowser("/");
 
   it("shows the spec and trace of its host, and says where the processes are", async () => {
-    const page = await opened.browser.newPage({ viewport: { width: 900, height: 700 } });
-    page.setDefaultTimeout(TIMEOUT_MS);
+    const page = await opened.newPage({ viewport: { width: 900, height: 700 } });
     await page.route("**/host", (route) =>
       route.fulfill({ contentType: "text/html", body: `<iframe src="/?embedded" width="880" height="680"></iframe>` }),
     );
@@ -79,6 +78,5 @@ describe.skipIf(chromium === undefined)("the explorer in another page", () => {
     await open({ text: text.replace("inside + 1", "insde + 1") });
     await frame.getByRole("button", { name: "Line 5" }).click();
     await poll(latest).toEqual({ type: "everystep:line", line: 5 });
-    await page.close();
   });
 });

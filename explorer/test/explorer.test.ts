@@ -54,15 +54,14 @@ show Text says "${markup.replaceAll('"', "'")}"
 if (chromium === undefined) console.log("The tests of the explorer are skipped: there is no Chromium on the PATH.");
 
 describe.skipIf(chromium === undefined)("the explorer", () => {
-  const { open } = openBrowser("/any/path/");
+  const opened = openBrowser("/any/path/");
+  const { open } = opened;
 
   it("gives the first verdict without the scripts that its measured size leaves out", async () => {
-    const page = await open();
-    const address = page.url().replace(/#.*/, "");
-    await page.goto("about:blank");
+    const page = await opened.openInNewProfile("index.html");
     const held: Route[] = [];
     await page.context().route(EDITOR_SCRIPTS, (route) => void held.push(route));
-    await page.goto(`${address}#specs/bakery.steps`);
+    await page.goto(`${opened.address}explorer.html#specs/bakery.steps`);
     await page.waitForSelector(".verdict.good");
     const released: string[] = [];
     await poll(async () => {

@@ -64,7 +64,7 @@ describe.skipIf(chromium === undefined)("the front page", () => {
   });
 
   it("plays the counterexample until it is paused", async () => {
-    const page = await opened.open("");
+    const page = await opened.openInNewProfile("");
     await page.clock.install({ time: 0 });
     await page.clock.pauseAt(3_600_000);
     await page.reload();

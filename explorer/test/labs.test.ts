@@ -67,8 +67,9 @@ const answer = (page: Page, body: string) => replace(page, /def mayEnter = .*/, 
 describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
   const opened = openBrowser("/");
 
-  async function open(hash = linkTo(lab), headline = "Not started"): Promise<Page> {
-    const page = await opened.open(hash);
+  const open = async (hash = linkTo(lab), headline?: string) => waitForLab(await opened.open(hash), headline);
+
+  async function waitForLab(page: Page, headline = "Not started"): Promise<Page> {
     await expectHeadline(page).toBe(headline);
     await page.locator(".cm-content .token-keyword").first().waitFor();
     return page;
@@ -166,7 +167,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
   });
 
   it("gives up on an endless answer, and grades the next one", async () => {
-    const page = await open();
+    const page = await waitForLab(await opened.openInNewProfile(linkTo(lab)));
     await page.clock.install();
     await answer(page, "forall a in 1..9999, b in 1..9999, c in 1..9999: a + b + c > cars - 9");
     await expectHeadline(page).toBe("Checking …");

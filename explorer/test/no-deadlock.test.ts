@@ -21,8 +21,7 @@ describe.skipIf(chromium === undefined)("the report of a check with --no-deadloc
     const { stdout } = everystep(["check", file, "--no-deadlock", "--format", "html"], { cwd });
     const [, run = ""] = /id="run"[^>]*>(\{"spec".*?)<\/script>/s.exec(stdout) ?? [];
     const packed = deflateRawSync(JSON.stringify({ spec: JSON.parse(run).spec })).toString("base64url");
-    const page = await opened.browser.newPage();
-    await visit(page, `${opened.address}explorer.html#1.${packed}`);
+    const page = await opened.open(`explorer.html#1.${packed}`);
     await expectText(page, ".omitted").toContain("no deadlock");
     await page.getByRole("button", { name: "Check without --no-deadlock" }).click();
     await expectVerdict(page).toMatch(/^Fails.*deadlock/);
@@ -31,7 +30,7 @@ describe.skipIf(chromium === undefined)("the report of a check with --no-deadloc
   it("drops the option when another spec replaces the text", async () => {
     const spec = { file: "m.steps", text: FILES["m.steps"], checksDeadlock: false };
     const packed = deflateRawSync(JSON.stringify({ spec })).toString("base64url");
-    const page = await opened.browser.newPage();
+    const page = await opened.newPage();
     await visit(page, `${opened.address}explorer.html#1.${packed}`);
     await expectText(page, ".omitted").toContain("no deadlock");
     await page.locator(".cm-content").press("Control+a");

@@ -1,16 +1,18 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { setTimeout as sleep } from "node:timers/promises";
 import { deflateRawSync } from "node:zlib";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { needs } from "../../test/support/command.js";
-import { findChromium, launch } from "./browser.js";
-import { type Served, serve } from "./serve.js";
+import { FOR_SHORT_VISITS, findChromium, launch } from "./browser.js";
+import { serve } from "./serve.js";
+import { ONE_PROCESS_PER_PROFILE, UsedProfile } from "./used-profile.js";
 
-needs("explorer", "manual", "page");
-
-/** Generous, because other tests may take the processor. */
-export const TIMEOUT_MS = 60_000;
+/** A wait that hangs ends just before the `testTimeout` of Vitest, so that the failure says what it has waited for. */
+export const TIMEOUT_MS = 330_000;
+const MAX_POLL_PAUSE_MS = 500;
+const DESKTOP = { width: 1600, height: 900 };
 
 export const chromium = findChromium();
 
@@ -19,39 +21,75 @@ export interface Opened {
   /** The address of the page. */
   address: string;
   /**
-   * Opens the page with a new profile, until the test ends. An error in the page, a violation of its content security
-   * policy or a request to another host fails the test.
+   * Opens the page without stored data, until the test ends. An error in the page, a violation of its content security
+   * policy or a request to another host fails the test. Any option but `viewport` takes a new profile.
    */
   open(hash?: string, options?: BrowserContextOptions): Promise<Page>;
+  /** The same, for a test that needs empty caches, or changes the clock or the routes of its profile. */
+  openInNewProfile(hash?: string, options?: BrowserContextOptions): Promise<Page>;
+  /** Opens a blank page in a new profile, until the test ends. */
+  newPage(options?: BrowserContextOptions): Promise<Page>;
 }
 
-/** Serves the page under a path and starts a browser, for all tests of the `describe` that calls it. */
+/** The files that run in one process share a browser and a server. */
+const shared = test
+  .extend("executable", { scope: "worker" }, () => chromium ?? "")
+  .extend("site", { scope: "worker" }, async ({ executable }, { onCleanup }) => {
+    const browser = await launch(executable, FOR_SHORT_VISITS, ONE_PROCESS_PER_PROFILE);
+    const served = await serve("/", { mayCache: true });
+    onCleanup(() => browser.close().finally(served.close));
+    return { browser, served };
+  });
+
+const idleProfiles: UsedProfile[] = [];
+
+/** Serves the page under a path and provides a browser, for all tests of the `describe` that calls it. */
 export function openBrowser(path: string): Opened {
+  needs("explorer", "manual", "page");
   const opened = {} as Opened;
-  opened.open = async (hash = "explorer.html", options = {}) => {
-    const context = await opened.browser.newContext({ viewport: { width: 1600, height: 900 }, ...options });
+  opened.newPage = async (options = {}) => {
+    const context = await opened.browser.newContext(options);
     onTestFinished(() => context.close());
     context.setDefaultTimeout(TIMEOUT_MS);
-    const page = await context.newPage();
-    page.on("request", (request) => expect.soft(request.url()).toContain(opened.address));
-    page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
-    page.on("console", (message) => {
-      if (message.type() === "error") expect.soft(message.text()).toBe("");
-    });
-    await visit(page, opened.address + hash);
-    return page;
+    return context.newPage();
   };
-  let served: Served | undefined;
-  beforeAll(async () => {
-    served = await serve(path);
-    opened.address = served.address;
-    opened.browser = await launch(chromium ?? "");
-  });
-  afterAll(async () => {
-    await opened.browser?.close();
-    served?.close();
+  opened.openInNewProfile = async (hash, options) =>
+    visitStrictly(await opened.newPage({ viewport: DESKTOP, ...options }), opened.address, hash);
+  opened.open = async (hash, options = {}) => {
+    if (Object.keys(options).some((name) => name !== "viewport")) return opened.openInNewProfile(hash, options);
+    const page = await newPageInUsedProfile(opened);
+    await page.setViewportSize(options.viewport ?? DESKTOP);
+    return visitStrictly(page, opened.address, hash);
+  };
+  shared.beforeAll(({ site }) => {
+    opened.browser = site.browser;
+    opened.address = site.served.moveTo(path);
   });
   return opened;
+}
+
+async function newPageInUsedProfile({ browser, address }: Opened): Promise<Page> {
+  const profile = idleProfiles.pop() ?? (await UsedProfile.create(browser, address));
+  onTestFinished(async ({ task }) => {
+    if (task.result?.state === "fail") return profile.close();
+    await profile.clear();
+    idleProfiles.push(profile);
+  });
+  const page = await profile.newPage();
+  page.context().setDefaultTimeout(TIMEOUT_MS);
+  return page;
+}
+
+async function visitStrictly(page: Page, address: string, hash = "explorer.html"): Promise<Page> {
+  page.on("request", (request) => expect.soft(request.url()).toContain(address));
+  page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
+  page.on("console", (message) => {
+    if (message.type() === "error") expect.soft(message.text()).toBe("");
+  });
+  // Leaving the page aborts the scripts that it is still loading.
+  onTestFinished(() => void page.removeAllListeners("pageerror").removeAllListeners("console"));
+  await visit(page, address + hash);
+  return page;
 }
 
 /** Loads an address. If the front page forwards it, waits for the explorer. */
@@ -60,7 +98,17 @@ export async function visit(page: Page, address: string): Promise<void> {
   await page.waitForURL(({ pathname, search, hash }) => !pathname.endsWith("/") || search + hash === "");
 }
 
-export const poll = <Value>(value: () => Value) => expect.poll(value, { timeout: TIMEOUT_MS });
+/** Each attempt takes processor time from the page, so the pauses grow. */
+export function poll<Value>(value: () => Value) {
+  let attempts = 0;
+  const attempt = async (): Promise<Awaited<Value>> => {
+    if (attempts > 0) await sleep(Math.min(40 * attempts, MAX_POLL_PAUSE_MS));
+    attempts += 1;
+    return await value();
+  };
+  return expect.poll(attempt, { interval: 0, timeout: TIMEOUT_MS });
+}
+
 export const expectText = (page: Page, selector: string) => poll(() => page.locator(selector).textContent());
 export const expectState = (page: Page) => expectText(page, "#state-title");
 export const expectVerdict = (page: Page) => expectText(page, ".verdict strong");

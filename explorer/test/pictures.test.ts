@@ -59,15 +59,18 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
   let blank: Page;
   beforeAll(async () => {
     blank = await opened.browser.newPage();
+    return () => blank.close();
   });
 
   async function inspectSvg(svg: string): Promise<Inspection> {
-    await blank.evaluate((text) => {
+    const picture = await blank.evaluateHandle((text) => {
       const parsed = new DOMParser().parseFromString(text, "image/svg+xml");
       if (parsed.querySelector("parsererror") !== null) throw new Error("The picture is not well-formed XML.");
-      document.body.replaceChildren(parsed.documentElement);
+      const element = parsed.documentElement;
+      document.body.replaceChildren(element);
+      return element;
     }, svg);
-    return blank.locator("svg").evaluate(inspectDiagram);
+    return picture.evaluate(inspectDiagram);
   }
 
   async function openDiagram(link: string, width = 1440, height = 900): Promise<Page> {

@@ -25,11 +25,17 @@ export interface Served {
   readonly requests: readonly string[];
   /** Contents that a test serves in the place of files. Undefined removes a file. */
   readonly replaced: Map<string, string | Buffer | undefined>;
+  /** Serves the site under another path instead, and returns its address. */
+  moveTo(path: string): string;
   close(): void;
 }
 
-/** Serves the built site under a path, as any static host does: no special headers. */
-export async function serve(path: string): Promise<Served> {
+/**
+ * Serves the built site under a path, as any static host does: no special headers.
+ * With `mayCache`, a browser keeps the scripts and styles, whose names have a hash of their content.
+ */
+export async function serve(firstPath: string, { mayCache = false } = {}): Promise<Served> {
+  let path = firstPath;
   const requests: string[] = [];
   const replaced: Served["replaced"] = new Map();
   const read = (name: string) =>
@@ -39,11 +45,16 @@ export async function serve(path: string): Promise<Served> {
     const name = requested === path ? "index.html" : requested.slice(path.length);
     const file = requested.startsWith(path) ? await read(name) : undefined;
     requests.push(name);
+    if (mayCache && name.startsWith("assets/")) response.setHeader("cache-control", "max-age=86400");
     response.setHeader("content-length", Buffer.byteLength(file ?? ""));
     response.writeHead(file === undefined ? 404 : 200, { "content-type": types[extname(name)] ?? "text/plain" });
     response.end(file);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;
-  return { address: `http://127.0.0.1:${port}${path}`, requests, replaced, close: () => server.close() };
+  const moveTo = (next: string): string => {
+    path = next;
+    return `http://127.0.0.1:${port}${path}`;
+  };
+  return { address: moveTo(path), requests, replaced, moveTo, close: () => server.close() };
 }

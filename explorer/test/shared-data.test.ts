@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { deflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it } from "vitest";
 import { everystep } from "../../test/support/command.js";
 import { temporaryFolder } from "../../test/support/files.js";
 import { readLink, usableLinkTo } from "../page/session/link.js";
@@ -17,7 +17,6 @@ import {
   expectVerdict,
   openBrowser,
   poll,
-  TIMEOUT_MS,
   waitForOutcome,
 } from "./open-browser.js";
 
@@ -59,9 +58,7 @@ describe.skipIf(chromium === undefined)("sharing a module with data", () => {
   const MISSING = /no result.*shared without the data file \.{3}.log.json, and the variable LOG/;
 
   async function openFile(path: string): Promise<Page> {
-    const page = await site.browser.newPage();
-    onTestFinished(() => page.close());
-    page.setDefaultTimeout(TIMEOUT_MS);
+    const page = await site.newPage();
     await page.goto(pathToFileURL(path).href);
     return page;
   }

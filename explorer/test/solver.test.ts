@@ -2,7 +2,7 @@ import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { servePage } from "../../src/cli/page-server.js";
-import { chromium, expectText, linkTo, openBrowser, poll, TIMEOUT_MS, waitForVerdict } from "./open-browser.js";
+import { chromium, expectText, linkTo, openBrowser, poll, waitForVerdict } from "./open-browser.js";
 import { serve } from "./serve.js";
 
 const SPEC = "explorer.html#examples/08-neighbours.steps";
@@ -22,9 +22,7 @@ describe.skipIf(chromium === undefined)("Z3 in the page", () => {
   const site = openBrowser("/");
 
   async function open(address: string): Promise<Page> {
-    const page = await site.browser.newPage();
-    onTestFinished(() => page.close());
-    page.setDefaultTimeout(TIMEOUT_MS);
+    const page = await site.newPage();
     page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
     await page.goto(address);
     return page;

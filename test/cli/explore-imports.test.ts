@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { findChromium, launch } from "../../explorer/test/browser.js";
+import { FOR_SHORT_VISITS, findChromium, launch } from "../../explorer/test/browser.js";
 import {
   chooseFromMenu,
   expectState,
@@ -27,7 +27,7 @@ const chromium = findChromium();
 describe.skipIf(chromium === undefined)("the explorer with imported files", () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launch(chromium ?? "");
+    browser = await launch(chromium ?? "", FOR_SHORT_VISITS);
   });
   afterAll(() => browser?.close());
 

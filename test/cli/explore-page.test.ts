@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { findChromium, launch } from "../../explorer/test/browser.js";
+import { FOR_SHORT_VISITS, findChromium, launch } from "../../explorer/test/browser.js";
 import {
   chooseFromMenu,
   expectState,
@@ -80,7 +80,7 @@ const chromium = findChromium();
 describe.skipIf(chromium === undefined)("the page of `everystep explore`", () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launch(chromium ?? "");
+    browser = await launch(chromium ?? "", FOR_SHORT_VISITS);
   });
   // The pages close before their servers end, because they may still be loading scripts.
   afterEach(() => Promise.all(browser.contexts().map((profile) => profile.close())));

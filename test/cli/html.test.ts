@@ -2,7 +2,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
-import { findChromium, launch } from "../../explorer/test/browser.js";
+import { FOR_SHORT_VISITS, findChromium, launch } from "../../explorer/test/browser.js";
+import { expectState, TIMEOUT_MS } from "../../explorer/test/open-browser.js";
 import { everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
@@ -58,17 +59,17 @@ describe("--format html", () => {
     const folder = hostileFolder();
     const { stdout } = everystep(["check", file, "--format", "html"], { cwd: folder });
     writeFileSync(join(folder, "run.html"), stdout);
-    const browser = await launch(chromium);
+    const browser = await launch(chromium, FOR_SHORT_VISITS);
     try {
       const page = await (await browser.newContext({ offline: true })).newPage();
+      page.setDefaultTimeout(TIMEOUT_MS);
       page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
       page.on("console", (message) => expect.soft(message.text()).toBe(""));
       await page.goto(pathToFileURL(join(folder, "run.html")).href);
-      const title = page.locator("#state-title");
-      await expect.poll(() => title.textContent(), { timeout: 60_000 }).toBe("State 2 of 2");
+      await expectState(page).toBe("State 2 of 2");
       expect(await page.locator(".verdict strong").textContent()).toBe("Fails: Small.");
       await page.keyboard.press("1");
-      await expect.poll(() => title.textContent(), { timeout: 60_000 }).toBe("State 3 of 3");
+      await expectState(page).toBe("State 3 of 3");
       expect(await page.evaluate("window.hurt")).toBeUndefined();
       await page.getByRole("button", { name: "Menu" }).click();
       await page.getByRole("button", { name: "Keys" }).click();
