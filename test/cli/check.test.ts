@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { everystep, preloading } from "../support/command.js";
+import { COUNTING_CLOCK, PATIENT_SUPERVISOR, together, usePatientSupervisor } from "../support/command-clock.js";
 import { violations } from "../support/schema.js";
 import { bounded, climb, folderWith, letters, light, long, race } from "./specs.js";
 
@@ -170,6 +171,7 @@ Fails, as expected: Both.
   });
 
   it("exits with 3 when a limit cut the search off, and names it", () => {
+    usePatientSupervisor();
     const { status, stdout } = check(long, "--max-states", "1000");
     expect(status).toBe(3);
     expect(stdout).toMatch(/\nIncomplete: cut off at 1,000 states, with [\d,]+ states found but not explored\.\n/);
@@ -284,7 +286,8 @@ Fails, as expected: Both.
 
   it("shows its progress without a terminal only on request", () => {
     // Time passes only when it is read, so a time slice ends between 2 s and four fifths of the limit.
-    const env = preloading("command", "let now = 0; performance.now = () => (now += 10);");
+    const noRepeats = preloading("supervisor", "globalThis.setInterval = () => setTimeout(() => {});");
+    const env = together(COUNTING_CLOCK, PATIENT_SUPERVISOR, noRepeats);
     const options = { cwd: folderWith({ "a.steps": long }), env };
     const args = ["check", "a.steps", "--time", "3s", "--workers", "1"];
     expect(everystep(args, options).stderr).toBe("");

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { everystep, root } from "../support/command.js";
+import { usePatientSupervisor } from "../support/command-clock.js";
 import { bounded, climb, folderWith, light, race } from "./specs.js";
 
 const commands = ["check", "test", "induct", "simulate", "layout", "fmt", "explain", "trace", "new"];
@@ -201,6 +202,7 @@ describe("simulate", () => {
         property Back: always eventually n == 0`,
     });
     const simulate = (flags: string) => everystep(["simulate", "a.steps", ...flags.split(" ")], { cwd });
+    usePatientSupervisor();
     const timed = simulate("--claim Small --time 0.2s --workers 2");
     expect([timed.status, timed.stdout]).toEqual([0, expect.stringContaining("The time limit ended the simulation.")]);
     const named = simulate("--claim Back");

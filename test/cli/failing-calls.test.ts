@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { builtCommand, type Outcome, run } from "../support/command.js";
+import { usePatientSupervisor } from "../support/command-clock.js";
 import { folderWith, light } from "./specs.js";
 
 /*
@@ -101,6 +102,7 @@ invariant I: forall a in 1..1000000: a + x > 0
 `;
 
 test("check --checkpoint", () => {
+  usePatientSupervisor();
   const cwd = folderWith({ "a.steps": slow });
   const search = [
     "check",

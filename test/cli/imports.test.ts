@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { everystep } from "../support/command.js";
+import { usePatientSupervisor } from "../support/command-clock.js";
 import { temporaryFolder } from "../support/files.js";
 
 const LIBRARY = "spec Sizes\nconst N = 3\ntype Count = 0..N\ndef share(k) = 10 div (N - k)\n";
@@ -37,6 +38,7 @@ test("a saved run holds all files and the values of --const", () => {
 });
 
 test("a checkpoint is refused if an imported file has changed", () => {
+  usePatientSupervisor();
   const { write, run } = project();
   const options = ["--const", "S.N=900000000", "--checkpoint", "a.saved", "--time", "1ms", "--workers", "2"];
   expect(run("check", "main.steps", ...options).stdout).toContain("Incomplete");

@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import type * as Library from "../../src/index.js";
 import type * as ForNode from "../../src/node/index.js";
 import { builtCommand, everystep, needs, root, run } from "../support/command.js";
+import { usePatientSupervisor } from "../support/command-clock.js";
 import { folderWith } from "./specs.js";
 
 needs("library", "declarations", "validators");
@@ -222,6 +223,7 @@ describe("a checkpoint", () => {
     };
     require("node:module").syncBuiltinESMExports();`;
   const saved = () => {
+    usePatientSupervisor();
     const cwd = folderWith({ "a.steps": lamps.replace("17", "19"), "windows.cjs": windows, "b.steps": race });
     expect(everystep(["check", "a.steps", "--checkpoint", "a.saved", ...stop], { cwd }).status).toBe(3);
     return cwd;

@@ -2,8 +2,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { builtCommand, everystep } from "../support/command.js";
+import { usePatientSupervisor } from "../support/command-clock.js";
 import { folderWith, light, long } from "./specs.js";
 
 /* A check that is killed or stopped, and gone on with, comes to the same end as one that never was. */
@@ -120,7 +121,7 @@ describe("a check that is killed", () => {
     const time = performance.now() - begun;
     const chance = random(SEED);
     let [kills, whileWriting, resumed] = [0, 0, 0];
-    while (kills < 20) {
+    while (kills < 20 || whileWriting === 0 || resumed === 0) {
       if (existsSync(saved)) resumed += 1;
       const running = new Running(folder);
       if (chance() < 0.4) await running.writing();
@@ -137,8 +138,6 @@ describe("a check that is killed", () => {
     console.log(
       `seed ${SEED}: ${kills} kills, ${whileWriting} while a checkpoint was written, ${resumed} times gone on`,
     );
-    expect(whileWriting).toBeGreaterThan(0);
-    expect(resumed).toBeGreaterThan(0);
     expect(await new Running(folder).end()).toEqual(whole);
     expect(drafts(folder)).toEqual([]);
   });
@@ -165,6 +164,8 @@ function stopped(spec: string, ...more: string[]) {
 }
 
 describe("a check that is stopped", () => {
+  beforeEach(usePatientSupervisor);
+
   it("says how to go on, and does", () => {
     const { folder, status, stderr, goOn } = stopped(digits, "--continue");
     expect([status, stderr]).toEqual([3, "To resume the search: everystep check --resume a.saved\n"]);
@@ -310,6 +311,7 @@ action Up { when n < 9000000  n := n + 1 }
 invariant I: n < 300 or (forall a, b, c, d, e in 1..200: a + b + c + d + e > 0)
 `);
     expect(status).toBe(3);
+    vi.unstubAllEnvs();
     const saved = "To resume the search: everystep check --resume a.saved\n";
     expect(goOn("--time", "2s").stderr).toBe(saved);
     const again = ["check", "a.steps", "--checkpoint", "a.saved", "--time", "1s"];

@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import type * as ForNode from "../../src/node/index.js";
 import { builtCommand, everystep, needs, root, run } from "../support/command.js";
+import { usePatientSupervisor } from "../support/command-clock.js";
 import { temporaryFolder } from "../support/files.js";
 import { folderWith, light } from "./specs.js";
 
@@ -144,6 +145,7 @@ it("shows and replays a saved run without its files", () => {
 });
 
 it("names the file that has changed since a checkpoint", () => {
+  usePatientSupervisor();
   const long = files["Count.tla"].replace(/^ASSUME.*\n/m, "");
   const cwd = folderWith({ "Count.tla": long, "Count.cfg": config(2e9), "Limit.tla": limit(2e9) });
   const command = inFolder(cwd);

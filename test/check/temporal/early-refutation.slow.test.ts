@@ -9,9 +9,9 @@ import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { useCountingClock } from "../../support/clock.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { textOf } from "../../support/models.js";
-import { stopwatch } from "../../support/processor.js";
 import { modelOf } from "../../support/spec.js";
 
 const LARGE = `spec Large
@@ -74,11 +74,12 @@ test.each(FILES)("%s: the verdicts are the same if claims are examined while the
 
 test("a check can be stopped while claims are examined", async () => {
   const model = modelOf(LARGE.replace("eventually served", "always (turn == 1 => eventually turn == 2)"));
+  useCountingClock(1);
   for (const seconds of [0.5, 0.7, 0.9]) {
-    const passed = stopwatch();
     const result = await check(model, { seconds });
     expect([result.status, result.cut?.kind]).toEqual(["incomplete", "time"]);
-    expect(passed() / 1000).toBeLessThan(seconds + 6);
+    expect(result.seconds).toBeLessThan(seconds + 0.1);
+    expect(result.counts.states).toBeLessThan(1_000_000);
   }
 });
 

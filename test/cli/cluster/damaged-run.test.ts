@@ -4,7 +4,7 @@ import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { FolderStore } from "../../../src/cli/cluster/folder-store.js";
 import { createJson } from "../../../src/search/cluster/files.js";
-import { expectEnded, expectWholeGrid, PATIENT, Site, until } from "./processes.js";
+import { expectEnded, expectWholeGrid, Site, until } from "./processes.js";
 import { isMissing, type QueueServer, startQueue } from "./servers.js";
 
 const [ID, OTHER_ID, LINKED_ID] = ["0123456789abcdef", "aaaaaaaaaaaaaaaa", "bbbbbbbbbbbbbbbb"];
@@ -42,7 +42,7 @@ async function expectKept(site: Site, message: RegExp): Promise<void> {
   expect(site.stored()).toEqual(before);
 }
 
-describe("`cluster remove` with a damaged run.json", PATIENT, () => {
+describe("`cluster remove` with a damaged run.json", () => {
   it.for<[string, (text: string) => string]>([
     ["has the id of another folder", (text) => text.replace(ID, OTHER_ID)],
     ["is cut off", (text) => text.slice(0, 40)],

@@ -3,16 +3,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import {
-  expectEnded,
-  expectIncomplete,
-  expectWholeGrid,
-  gridCounts,
-  PATIENT,
-  type Running,
-  Site,
-  until,
-} from "./processes.js";
+import { expectEnded, expectIncomplete, expectWholeGrid, gridCounts, type Running, Site, until } from "./processes.js";
 import { isMissing, type QueueServer, startQueue } from "./servers.js";
 
 const takesOne = (workers: readonly Running[]) => Promise.all(workers.map((worker) => worker.says(/Takes 1 of 3/)));
@@ -27,7 +18,7 @@ function damage(path: string): () => void {
   return () => writeFileSync(path, bytes);
 }
 
-describe.skipIf(isMissing("queue")).concurrent("a search on a cluster", PATIENT, () => {
+describe.skipIf(isMissing("queue")).concurrent("a search on a cluster", () => {
   let queue: QueueServer;
   beforeAll(async () => {
     queue = await startQueue();

@@ -4,16 +4,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { builtCommand, needs, root } from "../../support/command.js";
-import {
-  expectEnded,
-  expectIncomplete,
-  expectWholeGrid,
-  PATIENT,
-  type Running,
-  resultOf,
-  Site,
-  until,
-} from "./processes.js";
+import { expectEnded, expectIncomplete, expectWholeGrid, type Running, resultOf, Site, until } from "./processes.js";
 import { isMissing, type QueueServer, startQueue, startS3 } from "./servers.js";
 
 needs("command", "library", "validators");
@@ -57,7 +48,7 @@ async function keysOf(url: string, pattern: string): Promise<string[]> {
   return redis.keys(pattern).finally(() => redis.disconnect());
 }
 
-describe.skipIf(isMissing("queue")).concurrent("a cluster", PATIENT, () => {
+describe.skipIf(isMissing("queue")).concurrent("a cluster", () => {
   let queue: QueueServer;
   beforeAll(async () => {
     queue = await startQueue({ password: PASSWORD });

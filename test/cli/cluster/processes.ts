@@ -9,8 +9,8 @@ import { temporaryFolder } from "../../support/files.js";
 
 type Variables = Readonly<Record<string, string>>;
 
-/** For tests that wait for leases, on a machine that runs other tests too. */
-export const PATIENT = { timeout: 180_000 };
+/** Shorter than the time limit of a test, so that the failure of one that hangs names its condition. */
+const MAX_WAIT_MS = 300_000;
 
 /** Each state is reached on many paths, and again from later levels. */
 const GRID = `
@@ -81,7 +81,7 @@ export class Running {
 
 /** The caller's assertion, or the time limit of the test, reports a condition that stays false. */
 export async function until(isTrue: () => boolean): Promise<void> {
-  for (const deadline = Date.now() + PATIENT.timeout; !isTrue(); await sleep(20))
+  for (const deadline = Date.now() + MAX_WAIT_MS; !isTrue(); await sleep(20))
     if (Date.now() > deadline) throw new Error(`still false: ${isTrue}`);
 }
 

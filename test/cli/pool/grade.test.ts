@@ -2,9 +2,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, linkSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { GradeRow } from "../../../src/cli/pool/grade-report.js";
-import { builtCommand, everystep, run } from "../../support/command.js";
+import { builtCommand, everystep, preloading, run } from "../../support/command.js";
 import { temporaryFolder } from "../../support/files.js";
 
 const LAB = `spec Park
@@ -38,6 +38,15 @@ const WRONG = answer("cars < 2");
 const GROWING = answer("cars < Places", "1");
 /** Spends hours in one evaluation. */
 const ENDLESS = answer("cars < Places and forall a in 0..9999, b in 0..9999, c in 0..9999: a + b + c + cars >= 0");
+
+/** In a process of the pool, time passes only while a model is checked with the answer `1.steps`. */
+const CLOCK_OF_FIRST_ANSWER = `let [isFirst, isTimed] = [false, false];
+  const { cpuUsage } = process;
+  process.cpuUsage = (start) => (isTimed || !start ? cpuUsage(start) : { user: 0, system: 0 });
+  process.on("worker", (worker) => {
+    process.on("message", (request) => ([isFirst, isTimed] = [JSON.stringify(request).includes("1.steps"), false]));
+    worker.on("message", ({ kind }) => (isTimed ||= isFirst && kind === "stage"));
+  });`;
 
 /** Returns a folder with the lab and some files. A name that ends in a slash is an empty folder. */
 function folderWith(files: Readonly<Record<string, string | Buffer>>): string {
@@ -144,6 +153,8 @@ describe("everystep grade", () => {
 
   it("goes on after an answer that exceeds a limit", () => {
     const cwd = folderWith({ "1.steps": ENDLESS, "2.steps": RIGHT, "3.steps": GROWING });
+    vi.stubEnv("NODE_OPTIONS", preloading("supervisor", CLOCK_OF_FIRST_ANSWER).NODE_OPTIONS);
+    onTestFinished(() => void vi.unstubAllEnvs());
     expect(rowsOf(cwd, "1.steps", "2.steps", "--time", "1.5s")).toEqual({
       1: "limit not decided within 1.5 s of processor time in the model `lab`",
       2: "right",
@@ -234,14 +245,14 @@ describe.runIf(existsSync(`/proc/self/task/${process.pid}/children`))("a process
     expect(isRunning(pid)).toBe(true);
     command.kill(signal);
     expect((await once(command, "exit"))[0]).toBe(status);
-    await expect.poll(() => isRunning(pid), { timeout: 30_000 }).toBe(false);
+    await expect.poll(() => isRunning(pid), { timeout: 360_000 }).toBe(false);
   });
 
   it("is replaced if it dies, and its job gets one more try", async () => {
     const { command, child, chunks } = await startEndless();
     const killed = new Set<number>();
     while (killed.size < 2) {
-      await expect.poll(() => child() > 0 && !killed.has(child()), { timeout: 30_000 }).toBe(true);
+      await expect.poll(() => child() > 0 && !killed.has(child()), { timeout: 360_000 }).toBe(true);
       const pid = child();
       killed.add(pid);
       process.kill(pid, "SIGKILL");

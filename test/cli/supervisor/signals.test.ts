@@ -1,9 +1,16 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { builtCommand, everystep, preloading, run } from "../../support/command.js";
+import {
+  EARLY_PROGRESS,
+  PATIENT_SUPERVISOR,
+  stuckAfter,
+  together,
+  usePatientSupervisor,
+} from "../../support/command-clock.js";
 import { folderWith, light, long } from "../specs.js";
 
 /** The command running on its own; ended with the test. */
@@ -54,7 +61,8 @@ invariant I: forall a, b, c, d, e in 1..200: a + b + c + d + e + n > 0
 
 describe("the first signal", () => {
   it.each(["SIGINT", "SIGTERM"] as const)("%s ends a search with what is known so far and status 3", async (signal) => {
-    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": long }));
+    const env = together(EARLY_PROGRESS, PATIENT_SUPERVISOR);
+    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": long }), env);
     const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
     await shows(stderr, SEARCHING);
     child.kill(signal);
@@ -123,12 +131,20 @@ describe("the first signal", () => {
   });
 
   it("SIGHUP is nothing to a command that prints elsewhere than to a terminal", async () => {
-    const child = start(["check", "a.steps", "--time", "6s", "--progress"], folderWith({ "a.steps": long }));
+    const clock = `const { existsSync } = await import("node:fs");
+      const now = performance.now.bind(performance);
+      performance.now = () => now() + (existsSync("late") ? 600_000 : 0);`;
+    const cwd = folderWith({ "a.steps": long });
+    const env = together(EARLY_PROGRESS, preloading("command", clock));
+    const child = start(["check", "a.steps", "--time", "10m", "--progress"], cwd, env);
     const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
     await shows(stderr, SEARCHING);
+    const closed = once(child, "close");
     child.kill("SIGHUP");
-    expect(await once(child, "close")).toEqual([3, null]);
-    expect(stdout()).toContain("Incomplete: cut off after 6 s");
+    await pause(1000);
+    writeFileSync(join(cwd, "late"), "");
+    expect(await closed).toEqual([3, null]);
+    expect(stdout()).toContain("Incomplete: cut off after 10 min");
   });
 });
 
@@ -154,7 +170,8 @@ model m { holds I }
 
   it("ends at the time limit, and a test goes on", () => {
     const cwd = folderWith({ "a.steps": spec, "b.steps": light });
-    const { status, stdout } = everystep(["test", "a.steps", "b.steps", "--time", "4s"], { cwd });
+    const env = stuckAfter("provisional", 1);
+    const { status, stdout } = everystep(["test", "a.steps", "b.steps", "--time", "4s"], { cwd, env });
     expect(stdout).toContain(unknown);
     expect([status, stdout]).toEqual([0, expect.stringContaining("3 passed")]);
   });
@@ -163,6 +180,7 @@ model m { holds I }
 it("a terminal that closes ends a search with a checkpoint and status 3", async (context) => {
   const hasTerminals = run("sh", ["-c", "script --version | grep util-linux"]).status === 0;
   if (!hasTerminals) context.skip("there is no `script` of util-linux, which makes a terminal");
+  usePatientSupervisor();
   const cwd = folderWith({ "a.steps": long });
   const check = `"${process.execPath}" "${builtCommand()}" check a.steps --checkpoint a.saved --memory 512m`;
   const terminal = spawn("script", ["-qec", `(trap "" HUP; ${check}; echo $? > ended); true`, "/dev/null"], { cwd });
@@ -210,7 +228,7 @@ invariant Slow: forall a in 1..10000: a + x > 0
 it("SIGTERM ends the reading of a long spec", async () => {
   const actions = Array.from({ length: 12_000 }, (_, at) => `action A${at} { when x == ${at % 3}  x := x + 1 }\n`);
   const cwd = folderWith({ "a.steps": `spec Many\nvar x: 0..3 = 0\n${actions.join("")}` });
-  const child = start(["check", "a.steps", "--progress", "--out", "a.run"], cwd);
+  const child = start(["check", "a.steps", "--progress", "--out", "a.run"], cwd, EARLY_PROGRESS);
   const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
   await shows(stderr, "a.steps, ");
   child.kill("SIGTERM");
@@ -223,30 +241,28 @@ describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
   it.each(["SIGINT", "SIGTERM"] as const)("%s reports and leaves whole files", async (signal) => {
     const cwd = folderWith({ "a.steps": spec });
     const files = ["--out", "a.run", "--checkpoint", "a.saved", "--every", "20ms"];
-    const child = start(["check", "a.steps", "--format", "json", "--progress", ...files], cwd);
+    const child = start(["check", "a.steps", "--format", "json", "--progress", ...files], cwd, EARLY_PROGRESS);
+    const closed = once(child, "close");
     const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
-    // A fast machine can reach the phase before the first line of progress.
-    const latest = Date.now() + 4000;
-    while (!begun.test(stderr()) && Date.now() < latest) await pause(50);
-    // A busy machine may not have begun the search by then.
-    while (child.exitCode === null && !existsSync(join(cwd, "a.saved"))) await pause(50);
+    const isReady = () => begun.test(stderr()) && existsSync(join(cwd, "a.saved"));
+    while (child.exitCode === null && !isReady()) await pause(50);
     // Without a terminal that closes, the command goes on.
     child.kill("SIGHUP");
     await pause(200);
     child.kill(signal);
-    expect(await once(child, "close")).toEqual([3, null]);
+    expect(await closed).toEqual([3, null]);
     expect(JSON.parse(stdout())).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" } });
     expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("Incomplete: interrupted");
     if (begun.test("Fails: I. Replaying the trace")) {
       // A time limit does not end a check whose verdict is known.
-      const decided = start(["check", "--resume", "a.saved", "--progress"], cwd);
+      const decided = start(["check", "--resume", "a.saved", "--progress"], cwd, EARLY_PROGRESS);
       await shows(textOf(decided.stderr), "Fails: I. Replaying the trace");
       decided.kill("SIGINT");
       expect(await once(decided, "close")).toEqual([3, null]);
       return;
     }
-    const resumed = everystep(["check", "--resume", "a.saved", "--time", "1s"], { cwd });
-    expect([resumed.status, resumed.stdout]).toEqual([3, expect.stringContaining("Incomplete: cut off after 1 s")]);
+    const resumed = everystep(["check", "--resume", "a.saved", "--time", "1ms"], { cwd });
+    expect([resumed.status, resumed.stdout]).toEqual([3, expect.stringContaining("Incomplete: cut off after 0.001 s")]);
   });
 });
 
@@ -259,7 +275,7 @@ describe("the second signal", () => {
         now += ${milliseconds};
         process.kill(process.pid, "SIGINT");
       }));`;
-    return preloading("supervisor", script);
+    return together(EARLY_PROGRESS, preloading("supervisor", script));
   }
 
   it("ends the process at once", async () => {
@@ -300,7 +316,7 @@ describe("a limit of time", () => {
     const stuck = `${busy["evaluating one claim"]}model m { holds I }\n`;
     const slow = `${long}model m { holds Low }\n`;
     const cwd = folderWith({ "a.steps": light, "b.steps": stuck, "c.steps": slow, "d.steps": stuck, "e.steps": light });
-    const { status, stdout } = everystep(["test", ".", "--time", "2s"], { cwd });
+    const { status, stdout } = everystep(["test", ".", "--time", "2s"], { cwd, env: stuckAfter("begun", 3, 5) });
     const failed = String.raw`.*\n {4}not decided within 2 s\n`;
     expect(stdout).toMatch(
       new RegExp(`✗ b\\.steps m${failed}✗ c\\.steps m${failed}✗ d\\.steps m${failed}✓ e\\.steps one`),

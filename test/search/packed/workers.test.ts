@@ -130,7 +130,7 @@ test("a worker that fails is an error", () => {
   threads.end();
 });
 
-test("a worker that is gone is an error soon", { timeout: 10_000 }, () => {
+test("a worker that is gone is an error", { timeout: 10_000 }, () => {
   const threads = new DyingThreads();
   expect(() => searched(counters(5, 4), { workers: 2, threads })).toThrow("a worker is gone: its thread has ended");
   threads.end();

@@ -6,7 +6,7 @@ import { plain } from "../../../src/report/style.js";
 import { compile } from "../../../src/steps/compile.js";
 import { root } from "../../support/command.js";
 import { mutated, nonsense, oneOf, type Random, seeded, vocabulary } from "../../support/mutations.js";
-import { stopwatch } from "../../support/processor.js";
+import { withParserWork } from "../../support/parser-work.js";
 
 /*
  * Whatever stands in a file: the compiler gives a model or says what is wrong, and soon. `SEED=…` chooses other texts; a failure
@@ -15,7 +15,8 @@ import { stopwatch } from "../../support/processor.js";
 
 const seed = Number(process.env.SEED ?? 20261122);
 const texts = 8000;
-const slowest = 1000;
+/** The parser takes one or two seconds for so much work. */
+const MAX_WORK = 1_000_000;
 
 const specs = ["specs", "test/specs/language", "examples"].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
@@ -32,7 +33,7 @@ const examples = ["docs/errors", "docs"].flatMap((folder) =>
 
 const words = vocabulary([...specs, ...examples]);
 
-test(`${texts} texts, seed ${seed}: a model or errors, and each within a second`, { timeout: 1_200_000 }, () => {
+test(`${texts} texts, seed ${seed}: a model or errors, and each after little work`, { timeout: 1_200_000 }, () => {
   console.log(`seed ${seed}`);
   expect(specs.length).toBeGreaterThan(10);
   expect(examples.length).toBeGreaterThan(100);
@@ -55,16 +56,14 @@ function textFor(kind: number, random: Random): string {
 
 /** Whether there is a model; throws, with the text, when there is none and nobody says why, or when it took too long. */
 function compiles(text: string): boolean {
-  const passed = stopwatch();
   try {
-    const { model, diagnostics, source } = compile(text, { name: "spec.steps" });
+    const [{ model, diagnostics, source }, work] = withParserWork(() => compile(text, { name: "spec.steps" }));
     const errors = diagnostics.filter(({ severity }) => severity === "error");
     if ((model === undefined) !== errors.length > 0) throw new Error("neither a model nor errors");
     formatDiagnostics(diagnostics, source, plain);
     const places = diagnostics.flatMap((each) => (each.span === undefined ? [] : [each.span]));
     if (places.some(({ start, end }) => start > end || end > source.text.length)) throw new Error("a place nowhere");
-    const took = passed();
-    if (took > slowest) throw new Error(`it took ${Math.round(took)} ms`);
+    if (work > MAX_WORK) throw new Error(`the parser's work was ${work}`);
     return model !== undefined;
   } catch (cause) {
     throw new Error(`seed ${seed}, this text: ${JSON.stringify(text)}`, { cause });

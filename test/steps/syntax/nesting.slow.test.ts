@@ -3,7 +3,7 @@ import { limits } from "../../../src/base/limits.js";
 import { Source } from "../../../src/base/source.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
 import { format } from "../../../src/steps/syntax/print.js";
-import { stopwatch } from "../../support/processor.js";
+import { withParserWork } from "../../support/parser-work.js";
 
 /** What is nested, and what the innermost is. */
 const NESTED: readonly (readonly [open: string, inner: string, close: string])[] = [
@@ -34,68 +34,70 @@ function define(open: string, inner: string, close: string, depth: number): stri
   return `spec S\ndef a = ${open.repeat(depth)}${inner}${close.repeat(depth)}\n`;
 }
 
-function timed(text: string): { readonly codes: readonly string[]; readonly milliseconds: number } {
-  const passed = stopwatch();
-  const { spec, diagnostics } = parse(new Source("nested", text));
+function parsed(text: string): { readonly codes: readonly string[]; readonly work: number } {
+  const [{ spec, diagnostics }, work] = withParserWork(() => parse(new Source("nested", text)));
   expect(spec !== undefined).toBe(diagnostics.length === 0);
-  return { codes: diagnostics.map(({ code }) => code), milliseconds: passed() };
+  return { codes: diagnostics.map(({ code }) => code), work };
 }
 
 /** Deeper than a person writes, and not so deep that a stack of the usual size would end. */
 const DEEP = 80;
 
+/** See `withParserWork`. */
+const MAX_WORK = 500_000;
+
 describe("nested deep", () => {
   test.each(NESTED)("%s%s%s", (open, inner, close) => {
-    expect(timed(define(open, inner, close, DEEP)).codes).toEqual([]);
+    expect(parsed(define(open, inner, close, DEEP)).codes).toEqual([]);
     expect(format(new Source("nested", define(open, inner, close, DEEP)))).toHaveProperty("text");
   });
 
   test.each(BLOCKS)("%s}", (open) => {
-    expect(timed(`spec S\naction A { ${open.repeat(DEEP)}${"}".repeat(DEEP)} }\n`).codes).toEqual([]);
+    expect(parsed(`spec S\naction A { ${open.repeat(DEEP)}${"}".repeat(DEEP)} }\n`).codes).toEqual([]);
   });
 
   test.each(TYPES)("type %s%s%s", (open, inner, close) => {
-    expect(timed(`spec S\nvar x: ${open.repeat(DEEP)}${inner}${close.repeat(DEEP)} = a\n`).codes).toEqual([]);
+    expect(parsed(`spec S\nvar x: ${open.repeat(DEEP)}${inner}${close.repeat(DEEP)} = a\n`).codes).toEqual([]);
   });
 });
 
 /** Reading it again for each level would take for ever. */
-describe("one level past the limit: refused within a second", () => {
+describe("one level past the limit: refused after little work", () => {
   const deeper = limits.nesting.value + 1;
 
   test.each(NESTED.filter(([open]) => open !== "not "))("%s%s%s", (open, inner, close) => {
     // The limit itself needs the stack of the command: see test/cli/limits.test.ts.
-    expect(timed(define(open, inner, close, 180)).codes).toEqual([]);
-    const { codes, milliseconds } = timed(define(open, inner, close, deeper));
+    expect(parsed(define(open, inner, close, 180)).codes).toEqual([]);
+    const { codes, work } = parsed(define(open, inner, close, deeper));
     expect(codes).toEqual(["E0105"]);
-    expect(milliseconds).toBeLessThan(1000);
+    expect(work).toBeLessThan(MAX_WORK);
   });
 
   test.each(BLOCKS)("%s}", (open) => {
-    const { codes, milliseconds } = timed(`spec S\naction A { ${open.repeat(deeper)}${"}".repeat(deeper)} }\n`);
+    const { codes, work } = parsed(`spec S\naction A { ${open.repeat(deeper)}${"}".repeat(deeper)} }\n`);
     expect(codes).toEqual(["E0105"]);
-    expect(milliseconds).toBeLessThan(1000);
+    expect(work).toBeLessThan(MAX_WORK);
   });
 
   test.each(TYPES)("type %s%s%s", (open, inner, close) => {
     const text = `spec S\nvar x: ${open.repeat(deeper)}${inner}${close.repeat(deeper)} = a\n`;
-    expect(timed(text).codes).toEqual(["E0105"]);
+    expect(parsed(text).codes).toEqual(["E0105"]);
   });
 });
 
 describe("ten thousand deep: refused, not overflown", () => {
   test.each(NESTED)("%s%s%s", (open, inner, close) => {
-    const { codes, milliseconds } = timed(define(open, inner, close, 10_000));
+    const { codes, work } = parsed(define(open, inner, close, 10_000));
     expect(codes).toEqual(["E0105"]);
-    expect(milliseconds).toBeLessThan(5000);
+    expect(work).toBeLessThan(MAX_WORK);
   });
 
   test.each(["(", "[", "{", "if a { ", "{x: ", "L: "])("%s and nothing else", (open) => {
-    expect(timed(`spec S\naction A { x := ${open.repeat(10_000)}`).codes.length).toBeGreaterThan(0);
+    expect(parsed(`spec S\naction A { x := ${open.repeat(10_000)}`).codes.length).toBeGreaterThan(0);
   });
 
   test.each(["-", "*", "=>"])("and so is a row of %s", (operator) => {
-    expect(timed(`spec S\ndef a = ${`1 ${operator} `.repeat(10_000)}1\n`).codes).toEqual(["E0105"]);
+    expect(parsed(`spec S\ndef a = ${`1 ${operator} `.repeat(10_000)}1\n`).codes).toEqual(["E0105"]);
   });
 });
 
@@ -103,20 +105,20 @@ test.each(["and", "or", "+", "++", "union", "intersect"])(
   "a row of ten thousand operands of %s is a list",
   (operator) => {
     const text = `spec S\n\ndef a =\n  1${`\n  ${operator} 1`.repeat(10_000)}\n`;
-    expect(timed(text).codes).toEqual([]);
+    expect(parsed(text).codes).toEqual([]);
     expect(format(new Source("row", text))).toEqual({ text });
   },
 );
 
 test.each(["if a then b else ", "let x = a: "])("a chain of %s is not nested", (link) => {
-  expect(timed(define(link, "c", "", limits.levels.value - 10)).codes).toEqual([]);
-  expect(timed(define(link, "c", "", limits.levels.value)).codes).toEqual(["E0105"]);
+  expect(parsed(define(link, "c", "", limits.levels.value - 10)).codes).toEqual([]);
+  expect(parsed(define(link, "c", "", limits.levels.value)).codes).toEqual(["E0105"]);
 });
 
 test("brackets that do not fit take no longer than others", () => {
   const openers = ["(", "[", "{", "{x in ", "[x in S: ", "if a then ", "f("];
   const text = `spec S\ndef a = ${openers.join("").repeat(12)}\nvar x: int = 0\n`;
-  const { codes, milliseconds } = timed(text);
+  const { codes, work } = parsed(text);
   expect(codes).toContain("E0111");
-  expect(milliseconds).toBeLessThan(2000);
+  expect(work).toBeLessThan(MAX_WORK);
 });
