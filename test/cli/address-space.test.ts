@@ -8,7 +8,7 @@ function limited(kilobytes: number, ...args: readonly string[]): readonly string
   return ["-c", `ulimit -v ${kilobytes} && exec "$@"`, "sh", process.execPath, builtCommand(), ...args];
 }
 
-describe("with a limit on the address space", { timeout: 120_000 }, () => {
+describe("with a limit on the address space", () => {
   beforeEach((context) => {
     if (process.platform !== "linux") context.skip("only Linux observes `ulimit -v`");
   });

@@ -135,7 +135,7 @@ describe("--memory", () => {
     [["check", "Wide.tla", "--memory", "200m"], "160,000 states"],
     [["tlc", "-Xmx200m", "Wide"], "160000 distinct states found, 0 states left"],
     [["check", "wide.steps", "--memory", "200m"], "160,000 states"],
-  ])("bounds %j, whose values go to disk", { timeout: 120_000 }, (args, count) => {
+  ])("bounds %j, whose values go to disk", (args, count) => {
     const cwd = folderWith({
       "Wide.tla": `---- MODULE Wide ----\nEXTENDS Naturals VARIABLE row Init == row = [i \\in 1..250 |-> 0]
         Next == \\E i \\in 1..2 : row' = [row EXCEPT ![i] = (@ + 1) % 400]\nSeen == <<row>>\n====\n`,

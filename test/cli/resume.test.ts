@@ -113,7 +113,7 @@ class Running {
 }
 
 describe("a check that is killed", () => {
-  it("at twenty random moments ends as if nothing had been", { timeout: 300_000 }, async () => {
+  it("at twenty random moments ends as if nothing had been", async () => {
     const folder = folderWith({ "a.steps": digits });
     const saved = join(folder, "a.saved");
     const begun = performance.now();
@@ -265,7 +265,7 @@ describe("a check that is stopped", () => {
     expect([existsSync(saved), drafts(folder)]).toEqual([false, []]);
   });
 
-  it("keeps its checkpoint whole if the same command runs twice at once", { timeout: 60_000 }, async () => {
+  it("keeps its checkpoint whole if the same command runs twice at once", async () => {
     const folder = folderWith({ "a.steps": long });
     const args = ["check", "a.steps", "--checkpoint", "a.saved", "--every", "1ms", "--time", "2s", "--memory", "512m"];
     const both = [0, 1].map(() => spawn(process.execPath, [builtCommand(), ...args], { cwd: folder, stdio: "ignore" }));
@@ -304,7 +304,7 @@ describe("a check that is stopped", () => {
     expect([anew.status, anew.stderr]).toEqual([3, "To resume the search: everystep check --resume b.saved\n"]);
   });
 
-  it("is still saved if it is ended in the middle of one evaluation", { timeout: 60_000 }, () => {
+  it("is still saved if it is ended in the middle of one evaluation", () => {
     const { folder, status, goOn } = stopped(`spec Late
 var n: 0..9000000 = 0
 action Up { when n < 9000000  n := n + 1 }

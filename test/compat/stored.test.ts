@@ -300,7 +300,7 @@ describe.each(folders)("what is stored in %s", (name) => {
 describe.each(releases)("the release %s", (release) => {
   const folder = join(here, release);
 
-  it("a program for its library compiles and prints the same", { timeout: 240_000 }, () => {
+  it("a program for its library compiles and prints the same", () => {
     const place = temporaryFolder();
     mkdirSync(join(place, "node_modules"));
     symlinkSync(root, join(place, "node_modules/everystep"), "junction");

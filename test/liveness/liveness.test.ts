@@ -275,7 +275,7 @@ test("random formulas over random graphs with random fairness: what is found ref
   expect(outcomes.longer).toBeLessThanOrEqual(outcomes.compared / 100);
   expect(outcomes.refuted).toBeGreaterThan(count / 10);
   expect(outcomes.holds).toBeGreaterThan(count / 10);
-}, 60_000);
+});
 
 test("random fairness is fair to something from every state on, whatever came before: it contradicts no graph", {
   tags: "slow",

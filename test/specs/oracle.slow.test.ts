@@ -6,7 +6,7 @@ import { modelsOf, runModel, specsIn } from "../support/models.js";
  * project's code, found for the same algorithms: states, steps, depth, and the lengths of the shortest counterexamples.
  */
 
-it.each(modelsOf(specsIn("test/specs/oracle")))("$file, model $name", { timeout: 60_000 }, async ({ file, name }) => {
+it.each(modelsOf(specsIn("test/specs/oracle")))("$file, model $name", async ({ file, name }) => {
   const { outcomes } = await runModel(file, name);
   expect(outcomes.filter(({ passed }) => !passed)).toEqual([]);
   const stated = outcomes.map(({ text }) => text);

@@ -14,7 +14,7 @@ describe.each(files)("%s", (file) => {
 /** `everystep test specs`, a part of `npm run test:all`, checks the models of specs/. */
 const models = modelsOf(specsIn("examples"));
 
-it.each(models)("$file: model $name comes out as it says", { timeout: 300_000 }, async ({ file, name }) => {
+it.each(models)("$file: model $name comes out as it says", async ({ file, name }) => {
   const { outcomes } = await runModel(file, name);
   expect(outcomes.length).toBeGreaterThan(0);
   expect(outcomes.filter(({ passed }) => !passed)).toEqual([]);

@@ -30,7 +30,7 @@ describe("the table of what must hold", { tags: "slow" }, () => {
   test.each([
     ["two", 2],
     ["three", 3],
-  ])("Dijkstra's algorithm, %s processes: no deadlock, but starvation", { timeout: 60_000 }, async (model, n) => {
+  ])("Dijkstra's algorithm, %s processes: no deadlock, but starvation", async (model, n) => {
     const result = await checked(textOf("specs/dijkstra.steps"), ["DeadlockFree", "StarvationFree"], model);
     const asked = statuses(result).filter((each) => !each.endsWith("not selected"));
     expect(asked).toEqual(["DeadlockFree holds", "StarvationFree fails"]);

@@ -136,4 +136,4 @@ it("keeps each step in its lane if a range of identifiers moves from 1..2 to 11.
   }
   expect([...moved]).toEqual(expect.arrayContaining(["Payments.OrderId", "Payments.ServerId"]));
   expect(moved.size).toBeGreaterThan(21);
-}, 120_000);
+});

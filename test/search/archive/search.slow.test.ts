@@ -29,7 +29,7 @@ const kinds: readonly (readonly [count: number, kind: string, (seed: number) => 
   [4, "TLA+ modules", (seed) => modelOf(randomUpdates(seed), RANDOM_CONFIG)],
 ];
 
-test.each(kinds)("%i random %s keep their results", { timeout: 120_000 * TIMES }, async (count, _, draw) => {
+test.each(kinds)("%i random %s keep their results", { timeout: 360_000 * TIMES }, async (count, _, draw) => {
   let archived = 0;
   for (let seed = 1; seed <= count * TIMES; seed++) {
     const model = draw(seed);

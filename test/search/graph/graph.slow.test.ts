@@ -177,7 +177,7 @@ property Near: (g == 3) ~> (g' - g < 9 or 7 div (g' - 5) > 0)`);
 const SEED = Number(process.env.SEED ?? 20_261_122);
 const SPECS = Number(process.env.SPECS ?? 60);
 
-test(`of ${SPECS} random specs (seed ${SEED})`, { timeout: 120_000 }, () => {
+test(`of ${SPECS} random specs (seed ${SEED})`, () => {
   let graphs = 0;
   const compared: Compared = { states: 0, steps: 0 };
   for (let at = 0; at < SPECS; at++) {

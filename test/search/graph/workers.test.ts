@@ -132,7 +132,7 @@ test.each([
   ["of packed states", grid("")],
   ["with states outside a constraint", grid("constraint Near: x + y < 150")],
   ["with interned values and actors", `${words}\nfair action Keep(s in {said[1..min(2, len(said))]}) { said := s }`],
-])("%s", { timeout: 60_000 }, (_, text) => {
+])("%s", (_, text) => {
   const model = modelOf(text);
   const alone = summary(model, 1);
   expect(alone.helpers).toBe(0);

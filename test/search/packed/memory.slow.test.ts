@@ -40,7 +40,7 @@ class Shelf implements Disk {
 const MiB = 2 ** 20;
 
 describe("a search with little memory", () => {
-  it("has its queues on disk, and finds the same", { timeout: 60_000 }, () => {
+  it("has its queues on disk, and finds the same", () => {
     const model = counters(6, 5);
     const whole = searched(model);
     const disk = new Shelf();
@@ -99,7 +99,7 @@ describe("a search that is handed over", () => {
     ["from memory to memory", false, false],
     ["from disk to disk", true, true],
     ["from memory to disk and back", false, true],
-  ])("%s again and again comes to the same end", { timeout: 60_000 }, (_, first, second) => {
+  ])("%s again and again comes to the same end", (_, first, second) => {
     const whole = searched(model);
     let batches = 0;
     const spillNow = (): boolean => batches++ % 5 === 0;
@@ -121,7 +121,7 @@ describe("a search that is handed over", () => {
     expect([search.taken[0], search.changed[0]]).toEqual([1, 1]);
   });
 
-  it("to other code with less memory has its states on disk", { timeout: 60_000 }, () => {
+  it("to other code with less memory has its states on disk", () => {
     const spec = modelOf(
       `spec T
        var c: 1..6 -> 0..9 = [i in 1..6: 0]

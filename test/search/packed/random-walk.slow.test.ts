@@ -15,7 +15,7 @@ async function same(model: Model, options: SimulateOptions) {
 
 const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
 
-test("random behaviours of all specs", { timeout: 240_000 }, async () => {
+test("random behaviours of all specs", async () => {
   const endings = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
   for (const [at, file] of files.entries()) {
     const { model } = compileSpec(file);

@@ -119,13 +119,13 @@ invariant Full: not (forall i in 1..4: digits[i] == 4)
 reachable Even: forall i in Place: digits[i] == 4
 `);
 
-test("a search that is on disk", { timeout: 120_000 }, async () => {
+test("a search that is on disk", async () => {
   const disk = new Shelf();
   expect(await survives(digits, { continue: true, disk }, 300)).toBe(true);
   expect(disk.written).toBeGreaterThan(100_000);
 });
 
-test("a search that other code goes on with twice reports each error once", { timeout: 120_000 }, async () => {
+test("a search that other code goes on with twice reports each error once", async () => {
   const { result: whole } = await run(digits, { continue: true });
   let from: Checkpoint | undefined;
   for (const batches of [100, 300, 500, Number.POSITIVE_INFINITY]) {
@@ -137,7 +137,7 @@ test("a search that other code goes on with twice reports each error once", { ti
   expect([whole.faults.length, layouts.other]).toEqual([1, false]);
 });
 
-test("a snapshot with any wrong byte is refused", { timeout: 120_000 }, async () => {
+test("a snapshot with any wrong byte is refused", async () => {
   const { saved } = await run(digits, { continue: true }, 300);
   if (saved === undefined) throw new Error("it has come to its end");
   for (const part of [0, 0.01, 0.2, 0.5, 0.8, 0.999]) {

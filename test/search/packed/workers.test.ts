@@ -57,7 +57,7 @@ const models = files.flatMap((file) => {
   return compiled.model === undefined ? [] : [{ file, model: monitoredModel(compiled.model, undefined) as Model }];
 });
 
-test("the models of the specs, with any number of workers", { timeout: 240_000 }, async () => {
+test("the models of the specs, with any number of workers", async () => {
   let shared = 0;
   for (const [at, { model }] of models.entries()) {
     const options = { continue: at % 2 === 0, maxStates: 700 };
@@ -130,7 +130,7 @@ test("a worker that fails is an error", () => {
   threads.end();
 });
 
-test("a worker that is gone is an error", { timeout: 10_000 }, () => {
+test("a worker that is gone is an error", () => {
   const threads = new DyingThreads();
   expect(() => searched(counters(5, 4), { workers: 2, threads })).toThrow("a worker is gone: its thread has ended");
   threads.end();

@@ -86,7 +86,7 @@ test("threads without mail, and a disk without handles, leave the runs to the fi
   expect(await checked({}, { ...onDisk(23), disk: new Shelf() })).toBe(expected);
 });
 
-test.each([4, 32])("large batches keep their order, with %i bits a counter", { timeout: 60_000 }, (bits) => {
+test.each([4, 32])("large batches keep their order, with %i bits a counter", (bits) => {
   const summaryOf = (search: PackedSearch) => ({
     ...search.counters,
     paths: Array.from({ length: 1000 }, (_, at) => search.path(1001 * at).join()),

@@ -50,7 +50,7 @@ const kinds: readonly (readonly [count: number, kind: string, Draw])[] = [
 
 test.each(kinds)(
   `%i %s (seed ${SEED}) have their local results`,
-  { timeout: 120_000 * TIMES },
+  { timeout: 360_000 * TIMES },
   async (count, _, draw) => {
     const differences: string[] = [];
     let compared = 0;

@@ -23,40 +23,36 @@ ${going} action Go { when next != none  t := next  next := none }
 done when true
 ${more} refines Whole from "whole.steps" with { s = t }`;
 
-test.each(["", "step"])(
-  "random refinements (%s) come out as their edges say",
-  async (kind) => {
-    const seed = Number(process.env.EVERYSTEP_SEED ?? 1991);
-    console.log(`refinement: seed ${seed}`);
-    const random = new Random(seed);
-    const draw = (): Edges => Array.from({ length: 1 + random.below(6) }, () => [random.below(4), random.below(4)]);
-    const outcomes = { holds: 0, fails: 0 };
-    for (let run = 0; run < Number(process.env.EVERYSTEP_RUNS ?? 200); run++) {
-      const there = draw();
-      const here = random.below(2) === 0 ? there.filter(() => random.below(4) > 0) : draw();
-      if (here.length === 0) continue;
-      const reached = new Set([0]);
-      for (const at of reached) for (const [from, to] of here) if (from === at) reached.add(to);
-      const seen = here.filter(([from, to]) => reached.has(from) && from !== to);
-      const isRefinement = seen.every(([from, to]) => there.some(([p, q]) => p === from && q === to));
-      const expected = isRefinement ? "holds" : "fails";
-      // Only the steps count for `step refines`, whatever is fair.
-      const [ours, theirs] = kind === "" ? ["", ""] : [STRENGTHS[random.below(3)], STRENGTHS[random.below(3)]];
-      const [spec, abstract] = [halves(here, ours, "", kind), graph(there, theirs)];
-      const { status } = await refined(spec, abstract, run % 5 === 0 ? {} : { engine: "reference" });
-      expect([run, status]).toEqual([run, expected]);
-      outcomes[expected] += 1;
-      if (kind === "" || run % 5 !== 0) continue;
-      // Both engines find the same up to a limit.
-      const limit = random.below(2) === 0 ? { maxDepth: 1 + random.below(6) } : { maxStates: 1 + random.below(12) };
-      const limited = await refined(spec, abstract, limit);
-      expect([run, isRefinement && limited.status === "fails"]).toEqual([run, false]);
-      if (limited.status === "holds") expect([run, isRefinement]).toEqual([run, true]);
-    }
-    expect(Math.min(outcomes.holds, outcomes.fails)).toBeGreaterThan(30);
-  },
-  60_000,
-);
+test.each(["", "step"])("random refinements (%s) come out as their edges say", async (kind) => {
+  const seed = Number(process.env.EVERYSTEP_SEED ?? 1991);
+  console.log(`refinement: seed ${seed}`);
+  const random = new Random(seed);
+  const draw = (): Edges => Array.from({ length: 1 + random.below(6) }, () => [random.below(4), random.below(4)]);
+  const outcomes = { holds: 0, fails: 0 };
+  for (let run = 0; run < Number(process.env.EVERYSTEP_RUNS ?? 200); run++) {
+    const there = draw();
+    const here = random.below(2) === 0 ? there.filter(() => random.below(4) > 0) : draw();
+    if (here.length === 0) continue;
+    const reached = new Set([0]);
+    for (const at of reached) for (const [from, to] of here) if (from === at) reached.add(to);
+    const seen = here.filter(([from, to]) => reached.has(from) && from !== to);
+    const isRefinement = seen.every(([from, to]) => there.some(([p, q]) => p === from && q === to));
+    const expected = isRefinement ? "holds" : "fails";
+    // Only the steps count for `step refines`, whatever is fair.
+    const [ours, theirs] = kind === "" ? ["", ""] : [STRENGTHS[random.below(3)], STRENGTHS[random.below(3)]];
+    const [spec, abstract] = [halves(here, ours, "", kind), graph(there, theirs)];
+    const { status } = await refined(spec, abstract, run % 5 === 0 ? {} : { engine: "reference" });
+    expect([run, status]).toEqual([run, expected]);
+    outcomes[expected] += 1;
+    if (kind === "" || run % 5 !== 0) continue;
+    // Both engines find the same up to a limit.
+    const limit = random.below(2) === 0 ? { maxDepth: 1 + random.below(6) } : { maxStates: 1 + random.below(12) };
+    const limited = await refined(spec, abstract, limit);
+    expect([run, isRefinement && limited.status === "fails"]).toEqual([run, false]);
+    if (limited.status === "holds") expect([run, isRefinement]).toEqual([run, true]);
+  }
+  expect(Math.min(outcomes.holds, outcomes.fails)).toBeGreaterThan(30);
+});
 
 /** A state of the halves, and the group of the step out of it: the edge that is chosen, or `go`; undefined: none any more. */
 interface Moment {
@@ -143,4 +139,4 @@ test("random refinements with fairness: what is found wrong is, and where nothin
     outcomes[isViolated ? "fails" : "holds"] += 1;
   }
   expect(Math.min(outcomes.holds, outcomes.fails)).toBeGreaterThan(count / 10);
-}, 60_000);
+});

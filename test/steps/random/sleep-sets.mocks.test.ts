@@ -180,7 +180,7 @@ async function prey(at: number): Promise<Prey> {
 
 const all: Prey[] = [];
 
-test(`${SPECS} crowds (seed ${SEED}) come out the same from both engines`, { timeout: 300_000 }, async () => {
+test(`${SPECS} crowds (seed ${SEED}) come out the same from both engines`, async () => {
   let states = 0;
   for (let at = 0; at < SPECS; at++) {
     const { model, mayContinue, reference } = await prey(at);

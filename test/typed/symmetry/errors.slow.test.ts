@@ -170,9 +170,7 @@ it("goes on with the second search from its checkpoint", async () => {
 const SEED = Number(process.env.SEED ?? 1);
 const SPECS = Number(process.env.SPECS ?? 60);
 
-it(`${SPECS} random specs with possible and real errors come out as without reduction (seed ${SEED})`, {
-  timeout: 300_000,
-}, async () => {
+it(`${SPECS} random specs with possible and real errors come out as without reduction (seed ${SEED})`, async () => {
   let [reduced, again] = [0, 0];
   for (let seed = SEED; seed < SEED + SPECS; seed++) {
     const text = partialSpec(seeded(seed));

@@ -84,7 +84,7 @@ function verdict({ status, claims, counts, faults, findings }: CheckResult) {
 }
 
 describe(`${SPECS} random symmetric specs (seed ${SEED})`, () => {
-  it("are visited orbit by orbit, each once", { timeout: 300_000 }, () => {
+  it("are visited orbit by orbit, each once", () => {
     for (const each of draw()) {
       const program = programOf(each.model);
       const found = flaw(each, (state) => representative(state, each.exchange, program));
@@ -92,7 +92,7 @@ describe(`${SPECS} random symmetric specs (seed ${SEED})`, () => {
     }
   });
 
-  it("come out the same from both engines, and as without reduction", { timeout: 300_000 }, async () => {
+  it("come out the same from both engines, and as without reduction", async () => {
     let reduced = 0;
     for (const [at, { seed, text, model }] of draw().entries()) {
       const reference = await byReference(model, true);
@@ -108,7 +108,7 @@ describe(`${SPECS} random symmetric specs (seed ${SEED})`, () => {
     expect(reduced).toBeGreaterThan(SPECS / 2);
   });
 
-  it("come out the same if the labelling search selects the representatives", { timeout: 300_000 }, async () => {
+  it("come out the same if the labelling search selects the representatives", async () => {
     for (const [at, { seed, text, model }] of draw().entries()) {
       const labelled = modelOf(text + MANY_PERMUTATIONS);
       const [found, tried] = [await check(labelled, { continue: true }), await check(model, { continue: true })];
@@ -132,7 +132,7 @@ describe(`${SPECS} random symmetric specs (seed ${SEED})`, () => {
       (e) => ({ ...e, undetermined: [], marks: e.types.map(() => []) }),
       "an orbit was visited twice",
     ],
-  ])("show a representative that %s", { timeout: 300_000 }, (_, broken, expected) => {
+  ])("show a representative that %s", (_, broken, expected) => {
     const flaws: string[] = [];
     for (const each of draw()) {
       const program = programOf(each.model);
@@ -143,7 +143,7 @@ describe(`${SPECS} random symmetric specs (seed ${SEED})`, () => {
   });
 });
 
-it(`random loops over two keys come out as without reduction (seed ${SEED})`, { timeout: 300_000 }, async () => {
+it(`random loops over two keys come out as without reduction (seed ${SEED})`, async () => {
   const reductions = new Set<boolean>();
   const random = seeded(SEED);
   for (let at = 0; at < 2 * SPECS + 12; at++) {

@@ -49,7 +49,7 @@ const SITUATIONS = [
 ];
 
 describe("a random spec is linearizable if some order explains each of its histories", () => {
-  it("with chosen seeds, which meet each situation", { timeout: 60_000 }, async () => {
+  it("with chosen seeds, which meet each situation", async () => {
     const seen: string[] = [];
     for (const seed of REVEALING) seen.push(...situationsOf(await compareSeed(seed)));
     expect(SITUATIONS.filter((situation) => !seen.includes(situation))).toEqual([]);
