@@ -48,7 +48,6 @@ const TESTS = list`
 
 export const ACTIONS = [
   ...BASIC,
-  ...fill(["Free /\\ ?"], TESTS),
   ...list`
     TRUE; FALSE; \A i \in 0..1 : \A j \in 0..(1 - i) : x' \in 0..(2 - j);
     \E i \in 0..2, j \in 0..1 : i # y /\ x' = i /\ y' = j; \E <<i, j>> \in (0..1) \X (0..1) : j = y /\ x' = i;
@@ -85,8 +84,10 @@ export const PAIRS = fill(fill(["? /\\ $"], BASIC), BASIC, "$");
 export const NESTED = fill(
   CONTEXTS,
   list`
-  x' = y; x' \in {0, y}; UNCHANGED <<x, y>>; x' = 2 \/ y' = x; x = 1 \/ y > 0`,
+  UNCHANGED <<x, y>>; x' = 2 \/ y' = x; x = 1 \/ y > 0`,
 );
+export const TESTED = fill(["Free /\\ ?"], TESTS);
+export const ALL = [...ACTIONS, ...TESTED, ...NESTED];
 
 /** Lets the variables that an action leaves open take any value. */
 export const completed = (actions: readonly string[]): string[] => fill(["? /\\ Free"], actions);

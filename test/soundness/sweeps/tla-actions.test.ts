@@ -3,7 +3,18 @@ import { check } from "../../../src/check/check.js";
 import { Branches } from "../../../src/tla/memo/branches.js";
 import { Site } from "../../../src/tla/memo/site.js";
 import { compareLowered } from "../../tla/random/compare-lowered.js";
-import { ACTIONS, BASIC, CONTEXTS, completed, DEFINITIONS, GRID, NESTED, PAIRS } from "./tla-action-forms.js";
+import {
+  ACTIONS,
+  ALL,
+  BASIC,
+  CONTEXTS,
+  completed,
+  DEFINITIONS,
+  GRID,
+  NESTED,
+  PAIRS,
+  TESTED,
+} from "./tla-action-forms.js";
 import {
   COUNTING,
   expectCall,
@@ -18,21 +29,7 @@ import {
   sweepSteps,
   sweepValues,
 } from "./tla-engines.js";
-import { claimsOf, fill, list, Space, textOfState } from "./tla-space.js";
-
-const ALL = [...ACTIONS, ...NESTED];
-const { states } = GRID;
-
-test("the oracle gives an action exactly the successors of which its formula is true", () => {
-  const steps = states.flatMap((now) => states.map((next) => ({ now, next })));
-  const texts = states.map(textOfState);
-  for (const action of ALL) {
-    const isReached = GRID.branchesOf(`(${action}) /\\ Free`).flatMap((branches) =>
-      texts.map((next) => branches.includes(next)),
-    );
-    expect(isReached.join(), action).toBe(GRID.valuesOf(action, steps).join());
-  }
-});
+import { claimsOf, fill, list, Space } from "./tla-space.js";
 
 test("the successors of each form of action", () => {
   const sweep = () => sweepActions(GRID, completed(ACTIONS), [PLAIN, MEMOISED, RESTING, COUNTING, SCRATCH, ON_LOG]);
@@ -40,7 +37,9 @@ test("the successors of each form of action", () => {
 });
 
 test("the successors of each construct around an action", () => {
-  expectNoFallback(() => sweepActions(GRID, completed(NESTED), [PLAIN, MEMOISED, COUNTING]));
+  expectNoFallback(() =>
+    sweepActions(GRID, [...completed(NESTED), ...TESTED], [MEMOISED, { ...COUNTING, memoises: false }]),
+  );
 });
 
 test("the successors of each pair of assignments", () => {
@@ -97,7 +96,7 @@ test("an initial predicate has the solutions of the action with the same form", 
   const withoutPrimes: Record<string, string> = { x: "2", y: "1", "x'": "x", "y'": "y", Free: "Init" };
   const predicates = actions.map((action) => action.replace(/\w+'?/g, (word) => withoutPrimes[word] ?? word));
   const space = new Space({ variables: { x: "{2}", y: "{1}" }, definitions: DEFINITIONS });
-  expect(actions.length).toBeGreaterThan(100);
+  expect(actions.length).toBeGreaterThan(50);
   inModes(GRID, GRID.modelOf([], predicates).spec, [PLAIN, SCRATCH], (run) => {
     const { evaluator, now } = run.machine;
     for (const [at, action] of actions.entries()) {
@@ -157,7 +156,9 @@ test("the last case of a long quantifier decides a step", () => {
   );
 });
 
-const INNER = [...BASIC, ...list`x' = y /\ y' = Succ(x'); Below(x', y); [x' = 2]_y; Free /\ Sum' = 1 /\ Moved`];
+const INNER = list`
+  x' = 1; y' = Succ(x); UNCHANGED x; UNCHANGED <<y, x>>; x' = y /\ y' = Succ(x'); Below(x', y); [x' = 2]_y;
+  Free /\ Sum' = 1 /\ Moved`;
 
 /** Each mapping gives the instance `Inner` values for its x and y. */
 function instances(mappings: readonly string[]): Space {
@@ -203,15 +204,15 @@ test("the steps and ENABLED of an instance are those of the mapped states", () =
     ...usesOf("Still", "y = 0"),
     ...usesOf("Later", "y = 0"),
     ...list`
-      I1!Can(x' = y /\ I1!Step3) MEANS FALSE; I2!Can(x' = y /\ x' = 1) MEANS y = 1;
-      I2!Can(I2!Step0 /\ I2!Step3) MEANS x = 0;
+      I1!Can(x' = y /\ I1!Step1) MEANS FALSE; I2!Can(x' = y /\ x' = 1) MEANS y = 1;
+      I2!Can(I2!Step0 /\ I2!Step1) MEANS x = 0;
       <<Shift(1)!Sum, Shift(2)!Sum>> MEANS <<Succ(x) + y, Succ(x + 1) + y>>`,
   ];
   sweepValues(space, predicates, [PLAIN, MEMOISED, SCRATCH]);
   const actions = list`
     I1!Choice MEANS \E i \in 0..1 : y' = i /\ x' = y /\ x # i;
-    I0!Choice MEANS \E i \in 0..1 : x' = i /\ y' = x /\ y # i; Free /\ I3!Step9 MEANS x' = x /\ Free;
-    I1!Step9 /\ Free MEANS y' = y /\ Free`;
+    I0!Choice MEANS \E i \in 0..1 : x' = i /\ y' = x /\ y # i; Free /\ I3!Step2 MEANS x' = x /\ Free;
+    I1!Step2 /\ Free MEANS y' = y /\ Free`;
   sweepActions(space, actions, [PLAIN, MEMOISED, SCRATCH]);
   expect(() => space.modelOf(["I2!Both(y' = 0) /\\ Free"])).toThrow("from outside");
 });

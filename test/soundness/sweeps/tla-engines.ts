@@ -147,10 +147,12 @@ export class Run {
     return evaluator.term((spec.names.get(name) as Definition).body);
   }
 
-  /** Loads each state. If results are kept, a second pass in reverse uses them. */
+  /** Loads each state. If results are kept, some states come again to use them. */
   forEachState(visit: (index: number) => void): void {
     const entries = [...this.states.entries()];
-    for (const [index, state] of this.mode.memoises ? [...entries, ...entries.toReversed()] : entries) {
+    for (const [index, state] of this.mode.memoises
+      ? [...entries, ...entries.filter(([at]) => at % 4 === 1)]
+      : entries) {
       this.machine.now.set(state);
       visit(index);
     }

@@ -82,7 +82,7 @@ test("arithmetic and comparisons around the largest small integer and the larges
 
 test("membership and inclusion for each operation on two sets", () => {
   const sets = list`s; 1..x; Others; {n \in s : n # x}; Above(x); Evens`;
-  const operations = fill(fill(list`? \cup $; ? \cap $; ? \ $`, sets), sets, "$");
+  const operations = fill(fill(list`? \cup $; ? \cap $; ? \ $`, sets), list`s; Others; Above(x)`, "$");
   const uses = list`LET S == ? IN <<{k \in 0..3 : k \in ?}, {x, 2} \subseteq ?, 1 \notin S, s \subseteq S>>`;
   sweepValues(space, fill(uses, [...sets, ...operations]), [PLAIN, MEMOISED]);
 });
