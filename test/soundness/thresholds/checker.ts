@@ -13,14 +13,16 @@ import type { ThreadSetup } from "../../../src/search/serve-thread.js";
 import { compile } from "../../../src/steps/compile.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
 
-/* All that thresholds.test.ts needs of src/. It is loaded twice: as it is, and through shrink.ts. */
+/* All that these tests need of src/. It is loaded as it is, and through edited-checker.ts. */
 
 export { simulate } from "../../../src/check/simulate.js";
 export { SpillFiles } from "../../../src/node/spill-files.js";
 export { stepLogSizes } from "../../../src/search/packed/step-log.js";
 export { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 export { GraphMemory } from "../../../src/search/storage/graph-memory.js";
+export { InlineThreads } from "../../support/inline-threads.js";
 export { checkOnLocalCluster } from "../../support/local-cluster.js";
+export { SHORTCUTS } from "../../support/shortcut-methods.js";
 
 /** Texts by file name. The root is `m.steps`, or `M.tla` with `M.cfg`. */
 export type Files = Readonly<Record<string, string>>;

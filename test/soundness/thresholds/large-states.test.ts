@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { requireShortcuts } from "../../support/shortcuts.js";
 import { checkOnLocalCluster, modelOf } from "./checker.js";
 import { moduleOf } from "./models.js";
 
@@ -48,11 +49,14 @@ test.each([
   ["MAX_PATH and MAX_CHILDREN", alone, reads, [256, 257, 4097]],
   ["MAX_COPIED and MAX_SMALL", onCluster, keptNumbers, [30, 33]],
 ])("%s", async (_, search, bodyOf, sizes) => {
+  requireShortcuts([search === alone ? "memo" : "cluster"]);
   for (const size of sizes) {
     const body = String.raw`${bodyOf(size)}
 Next == step < ${STEPS} /\ step' = step + 1 /\ Change`;
     const model = modelOf(moduleOf(body, "INIT Init NEXT Next INVARIANT Right CHECK_DEADLOCK FALSE"));
-    const { claims, counts } = await search(model);
+    const { claims, counts, engine } = await search(model);
+    // A check that notices a wrong memoised result starts again without the memo.
+    expect(engine).toEqual({ name: "generated" });
     expect([size, claims.at(-1)?.status, counts.states]).toEqual([size, "holds", STEPS + 1]);
   }
 });

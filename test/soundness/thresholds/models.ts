@@ -119,7 +119,7 @@ Proper == \A l \in links : l.from # l.to
 Spread == \A p \in P : Cardinality({l \in links : l.to = p}) < 3`;
 const LINKS_CONFIG = "INIT Init NEXT Next CONSTANT P = {a, b, c, d} SYMMETRY Perms INVARIANT Proper Spread";
 
-/** States of one word, with sleep sets and caches. */
+/** States of one word, with a constraint. */
 const dials = {
   "m.steps": `spec Dials
 var left: 0..6 = 0
@@ -138,6 +138,21 @@ property Round: left == 0 ~> left == 6
 property Moves: always eventually left' > left
 property Other: (laps == 4 and right == 3) ~> right == 4
 always possible Home: left == 0 or laps == 5`,
+};
+
+/** Independent steps with small footprints, so that there are sleep sets, and cached steps and truths. */
+const gears = {
+  "m.steps": `spec Gears
+var a: 0..5 = 0
+var b: 0..5 = 0
+var c: 0..4 = 0
+fair action A { a := (a + 1) mod 6 }
+action B { pick n in 1..2 { b := (b + n) mod 6 } }
+action C { when a >= b  c := c + 1 }
+constraint Slow: c < 4
+invariant Loose: a + c < 9
+property Turns: a == 1 ~> a == 0
+property Follows: b == 5 ~> b == 0`,
 };
 
 const POOL = `spec Pool
@@ -205,6 +220,31 @@ Rises == v0 = 2 ~> v32 = 2`,
   "SPECIFICATION Spec INVARIANT Partial PROPERTY Stays Flips Rises",
 );
 
+/** Labels, choices in sequence, calls, loops, literals and wide values, for the thresholds of the compiler. */
+const relay = {
+  "m.steps": `spec Relay
+var slots: 0..2 -> int = [k in 0..2: 0]
+var seen: set of int = {}
+def weight(k) = sum(slots[j] * (j + k) for j in 0..2)
+def isLow(k) = forall e in seen: e <= 1000 * k
+fair process P(i in 0..1) {
+  choose: let old = slots[i]
+          either { slots[i] := 1 } or { when i == 1  slots[2] := 1 }
+          either { when old == 0 } or { when isLow(i)  slots[2] := 0 }
+          pick pair in {(0, true), (1, false), (1, true)} { when pair != (i, true) }
+          either { when weight(i) > old } or { when weight(1) == 0 }
+  note: seen := {1000 * ((n * n + i + slots[2]) mod 3) for n in 0..6 + slots[0]}
+  add: pick n in 0..2 + slots[0] { seen := seen union {1000 * n}  when n == i }
+  clear: slots := [k in 0..2: 0]
+}
+fair action Forget(e in seen) { seen := seen \\ {e} }
+done when true
+invariant Light: weight(2) < 9 and isLow(2)
+invariant Few: size(seen) < 3 or slots[1] == 0 or isLow(1)
+property Empties: eventually always seen == {}
+property Fills: eventually size(seen) == 3`,
+};
+
 export const MODELS = {
   mail,
   wide,
@@ -213,7 +253,9 @@ export const MODELS = {
   orbits: moduleOf(LINKS, LINKS_CONFIG),
   view: moduleOf(LINKS, `${LINKS_CONFIG} VIEW Seen`),
   dials,
+  gears,
   pool,
   twins,
   long,
+  relay,
 };

@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { diskIfForced } from "../../support/forced-archive.js";
+import { requireShortcuts } from "../../support/shortcuts.js";
 import { checkWithBoth } from "../../support/statuses.js";
 import { checkOnLocalCluster, modelOf, simulate } from "./checker.js";
 import { moduleOf } from "./models.js";
@@ -49,6 +50,8 @@ test.each([
   ["the least element of a large union", "", LARGE_UNION, "INIT Init NEXT Next INVARIANT Even"],
 ])("%s", async (_, forced, body, config) => {
   vi.stubEnv("EVERYSTEP_FORCE", forced);
+  if (forced !== "") requireShortcuts([forced === "scratch" ? "scratch heap" : "dropped values"]);
+  if (config.startsWith("SPECIFICATION")) requireShortcuts(["step log"]);
   const { claims, engine } = await check(modelOf(moduleOf(body, `${config} CHECK_DEADLOCK FALSE`)), diskIfForced());
   expect([claims.at(-1)?.status, engine]).toEqual(["fails", { name: "generated" }]);
 });

@@ -1,24 +1,29 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import { setEnvironmentData } from "node:worker_threads";
-import { rolldown } from "rolldown";
-import { afterAll, onTestFinished } from "vitest";
+import { onTestFinished } from "vitest";
+import { editedChecker } from "./edited-checker.js";
 
 /**
  * Constants of src/ on which no result may depend, each with a value that small models exceed. Tables then collide,
  * grow and are emptied, and lists have many pieces.
  */
-const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  "check/temporal/early-refutation": { FIRST_PAUSE: 8 },
+const SMALL: Readonly<Record<string, Readonly<Record<string, number | string>>>> = {
+  "check/temporal/early-refutation": { FIRST_PAUSE: 8, FIRST_PAUSE_OF_REFINEMENTS: 8 },
+  "engine/abi/flat-form": { CACHE_BITS: 4, CACHED_BYTES: 1024, MAX_LOOP: 8 },
+  "engine/abi/node-store": { FIRST_UNITS: 16_384 },
+  "liveness/formula-groups": { MAX_CASES: 2 },
+  "liveness/persistence": { MAX_KEPT_PARTS: 2 },
+  "liveness/reachability": { MAX_SWEEPS: 1 },
+  "liveness/reachable-part": { MAX_SWEEPS: 2 },
+  "liveness/starvation": { MIN_STATES_PER_MAPPED: 2, SLICE: 8, MAX_SWEEPS: 2 },
   "search/archive/flat-queue": { PIECE: 4, PIECE_BYTES: 128 },
-  "search/archive/index-runs": { BLOCK: 4 },
+  "search/archive/index-runs": { BLOCK: 4, PIECE: 8 },
   "search/archive/key-adder": { BUFFER_WORDS: 64 },
   "search/archive/key-set": { PIECE_WORDS: 64, MIN_ADDED: 8 },
   "search/caches/transition-cache": { CACHE_BYTES: 4096, MAX_DEBT: 512 },
+  "search/cluster/expander-code": { BATCH_BYTES: 1024, RECORDS_BYTES: 256, FRONT_BYTES: 128 },
   "search/cluster/job": { MAX_STAGED_WORDS: 64 },
   "search/cluster/least-states": { FIRST_SLOTS: 4, CHUNK_WORDS: 32 },
-  "search/cluster/out-files": { SMALL_BYTES: 256 },
+  "search/cluster/out-files": { SMALL_BYTES: 256, READS_AHEAD: 1 },
   "search/cluster/visited-states": { MAX_RECORDS: 8, PAGE_BITS: 6, FIRST_SLOTS: 4 },
   "search/graph/batch-code": { BLOCK: 16, BRANCHES: 42, LATEST_BITS: 2, TARGET_CLASSES: 4 },
   "search/graph/build-graph": { BLOCKS_PER_INSERT: 2 },
@@ -32,21 +37,27 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   "search/packed/found-states": { ROWS_AT_ONCE: 16 },
   "search/packed/initial-search": { PIECE: 4 },
   "search/packed/narrow-levels": { MAX_NARROW: 8, MAX_STEPS: 32 },
+  "search/packed/rebuild": { BLOCK: 8 },
   "search/packed/slow-path": { HOSTED_PIECE: 8, MEASURED_PIECE: 4, HOSTED_BRANCHES: 2 },
   "search/packed/step-log": { WINDOW: 16 },
+  "search/packed/value-budget": { FLAT_BATCH: "{ bytes: 1024, share: 1 }" },
+  "search/packed/worker/memory-map": { FRONT: 8, STAGE_BYTES: 256 },
   "search/packed/worker/worker-code": { CHECKED_BITS: 2 },
-  "search/packed/workers": { MIN_SHARED_TIME: 0, MIN_LINKING_WORKERS: 2 },
+  "search/packed/workers": { MIN_SHARED_TIME: 0, MIN_LINKING_WORKERS: 2, WIDE_LEVELS_PER_GRAPH: 1 },
   "search/path": { FIRST_WINDOW: 4, MAX_WINDOW: 16 },
   "search/storage/cached-rows": { PAGE: 64 },
+  "search/storage/checksum": { PIECE: 64 },
   "search/storage/page-pool": { PAGE_BITS: 8 },
   "search/storage/row-file": { CHUNK: 1024, FILE: 2 },
   "search/visited-set": { INITIAL_SIZE: 4 },
   "search/visited/growth": { INITIAL_SLOTS: 64 },
+  "search/visited/memory-map": { CHUNK: 8 },
   "search/visited/run-file": { BLOCK: 64, READ: 16 },
   "search/visited/shard": { SLOTS_PER_MOVE: 16 },
   "search/walk/compiled-walker": { GARBAGE_BYTES: 256, GARBAGE_STEPS: 1 },
   "search/walk/simulation": { DRAWS_ALONE: 16 },
   "search/walk/walk-code": { STORED_BRANCHES: 4 },
+  "search/walk/walks-ahead": { LOGGED_WALKS: 8 },
   "tla/engine/actions": { MAX_INSTANCES: 40 },
   "tla/engine/candidates": { MIN_STORED: 2, MAX_WORDS: 16, SLOT_BITS: 1 },
   "tla/engine/image-hashes": { MAX_ROWS: 32, FIRST_BITS: 4, MIN_LARGE: 2, LOOKAHEAD: 2, FIXED_ENTRIES: 2 },
@@ -84,10 +95,32 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   "tla/values/scalars": { MAX_CACHED_TEXTS: 2, CHUNK_LENGTH: 2 },
   "tla/values/set-operations": { MAX_EAGER_INTERVAL: 2, MAX_UNION_DEPTH: 1 },
   "tla/values/sets": { MAX_SCANNED: 2, MAX_INSERTION_SORT: 3 },
+  "typed/compiler/context/function-context": { MAX_COPIED_WORDS: 2, MANY_LOCALS: 8 },
+  "typed/compiler/context/module-context": { BUFFER_BYTES: 65_536, MIN_SAVED_BYTES: 65_536 },
+  "typed/compiler/expressions/access": { MAX_CONSTANT_KEYS: 2 },
+  "typed/compiler/expressions/calls": { INLINE_LIMIT: 256 },
+  "typed/compiler/expressions/comprehensions": { MAX_UNROLLED: 16 },
+  "typed/compiler/expressions/iterate-sets": { MAX_TABLE: 2 },
+  "typed/compiler/expressions/literals": { LONG_LITERAL_NODES: 4 },
+  "typed/compiler/expressions/memoize-loops": { ENTRIES: 2, CALL_ENTRIES: 2 },
+  "typed/compiler/refinement": { ENTRIES: 2 },
+  "typed/compiler/steps/actor-numbers": { MAX_RANKED: 512 },
+  "typed/compiler/steps/join-points": { DUPLICATE_LIMIT: 256, MAX_CHOICES: 2 },
+  "typed/compiler/steps/sleep-sets": { MAX_COLUMNS: 2 },
+  "typed/compiler/steps/successors": { MAX_TARGETS: 2, MAX_FUNCTIONS: 4 },
+  "typed/compiler/values/intern": { EXTRA_PAGES: 1 },
+  "typed/compiler/values/memoize": { CHANGE_ENTRIES: 2, MAX_MISSES: 8, PERIOD: 16 },
+  "typed/compiler/values/passes": { KEPT_BYTES: 16 },
+  "typed/compiler/values/places": { MAX_COPIED_WORDS: 2 },
+  "typed/compiler/values/set-builder": { FIRST_SORT_BYTES: 16 },
 };
 
-/** paged-list.ts repeats `PAGE_BITS` in literals. */
+/** This file repeats `PAGE_BITS` in literals. */
+const PAGED_LIST = "search/storage/paged-list";
 const PAGE_LITERALS: Readonly<Record<string, string>> = { 12: "6", "0xfff": "0x3f", 14: "8", "0x3fff": "0xff" };
+
+/** A worker gives up a block with more than `BRANCHES`, so the blocks of these files are smaller still. */
+const GRAPH_WORKERS = ["search/graph/worker", "search/graph/workers"];
 
 /** An expression of each hash of states, with the sign after it, and a replacement that leaves two hash values. */
 const WEAK_HASHES: Readonly<Record<string, readonly [usual: string, weak: string]>> = {
@@ -100,7 +133,9 @@ const WEAK_HASHES: Readonly<Record<string, readonly [usual: string, weak: string
   "search/visited/kernel": ["kernels,", "new Map()"],
 };
 
-const root = fileURLToPath(new URL("../../../", import.meta.url));
+function withSmallPages(text: string): string {
+  return text.replace(/(?<=index (>>>|&) )\w+/g, (literal) => PAGE_LITERALS[literal] ?? literal);
+}
 
 function shrink(text: string, file: string): string {
   return Object.entries(SMALL[file] ?? {}).reduce((before, [name, value]) => {
@@ -125,24 +160,9 @@ export function weakenHashes(): void {
 }
 
 /** Returns checker.ts with a copy of src/ that has the small constants. */
-export async function shrunkChecker(): Promise<typeof import("./checker.js")> {
-  const unseen = new Set(Object.keys({ ...SMALL, ...WEAK_HASHES }));
-  const transform = (text: string, path: string): string | undefined => {
-    const file = path.slice(join(root, "src/").length, -".ts".length).replaceAll("\\", "/");
-    if (file === "search/storage/paged-list")
-      return text.replace(/(?<=index (>>>|&) )\w+/g, (literal) => PAGE_LITERALS[literal] ?? literal);
-    return unseen.delete(file) ? withWeakHash(shrink(text, file), file) : undefined;
-  };
-  const bundle = await rolldown({
-    input: [fileURLToPath(new URL("checker.ts", import.meta.url)), join(root, "src/node/search-thread.ts")],
-    platform: "node",
-    external: /^[@a-z][\w-]/,
-    plugins: [{ name: "shrink", transform }],
-    logLevel: "silent",
+export function shrunkChecker() {
+  return editedChecker([PAGED_LIST, ...GRAPH_WORKERS, ...Object.keys({ ...SMALL, ...WEAK_HASHES })], (text, file) => {
+    if (GRAPH_WORKERS.includes(file)) return `const BLOCK = 4;\n${text.replace("import { BLOCK, ", "import { ")}`;
+    return file === PAGED_LIST ? withSmallPages(text) : withWeakHash(shrink(text, file), file);
   });
-  const dir = mkdtempSync(join(root, ".modules/shrunk-"));
-  afterAll(() => rmSync(dir, { recursive: true, force: true }));
-  await bundle.write({ dir }).finally(() => bundle.close());
-  if (unseen.size > 0) throw new Error(`src/ lacks ${[...unseen].join(", ")}`);
-  return import(pathToFileURL(join(dir, "checker.js")).href);
 }

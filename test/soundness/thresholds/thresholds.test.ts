@@ -2,11 +2,13 @@ import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
+import { requireShortcuts, type Shortcut } from "../../support/shortcuts.js";
 import { comparable } from "../../tla/packed/modules.js";
 import * as usual from "./checker.js";
 import { MODELS } from "./models.js";
@@ -23,6 +25,14 @@ type Name = keyof typeof MODELS;
 
 const ALL_BUT_SYMMETRY = "compiler,scratch,candidates,element-ranks,hash-differences,key-parts";
 
+const stepsModels = new Map<string, Outline>();
+
+/** Parsing `.steps` is slow. A model of TLA+ cannot be reused, because its evaluator has read the switches. */
+function modelOf(checker: typeof usual, name: Name, options?: Parameters<typeof usual.modelOf>[1]): Outline {
+  const compile = () => checker.modelOf(MODELS[name], options);
+  return "m.steps" in MODELS[name] ? cached(stepsModels, `${name} ${checker === usual}`, compile) : compile();
+}
+
 const plainChecks = new Map<string, ReturnType<typeof usual.checkWithGraph>>();
 
 function checkPlainly(name: Name, { claims, continue: goesOn = true, maxStates }: CheckOptions = {}) {
@@ -30,14 +40,14 @@ function checkPlainly(name: Name, { claims, continue: goesOn = true, maxStates }
   return cached(plainChecks, JSON.stringify([name, options]), () => {
     // Without symmetry, the counts would differ.
     vi.stubEnv("EVERYSTEP_OFF", name === "orbits" || name === "view" ? ALL_BUT_SYMMETRY : "all");
-    return usual.checkWithGraph(usual.modelOf(MODELS[name]), options).finally(() => vi.unstubAllEnvs());
+    return usual.checkWithGraph(modelOf(usual, name), options).finally(() => vi.unstubAllEnvs());
   });
 }
 
 /** The states of some models collide, so that only a comparison of all their bits tells them apart. */
 function shrunkModel(name: Name, options?: Parameters<typeof shrunk.modelOf>[1]) {
   if (name === "twins" || name === "long") weakenHashes();
-  return shrunk.modelOf(MODELS[name], options);
+  return modelOf(shrunk, name, options);
 }
 
 function checkShrunk(name: Name, forced: string, options: CheckOptions, packed?: PackedOptions) {
@@ -52,6 +62,11 @@ async function expectSame(name: Name, forced: string, options: CheckOptions = {}
   expect(result.engine).toEqual({ name: "generated", ...(forced === "lowering" && { isLowered: true }) });
   expect(comparable(result)).toEqual(comparable(expected.result));
   expect(graph).toEqual(expected.graph);
+}
+
+/** The test fails unless the shrunk checker takes all of these shortcuts from now on. */
+function requireTaken(...wanted: Shortcut[]): void {
+  requireShortcuts(wanted, shrunk.SHORTCUTS);
 }
 
 function everyThirdTime(): () => boolean {
@@ -80,12 +95,22 @@ test.each<[Name, string]>([
   ["orbits", "Spread"],
   ["view", "Spread"],
   ["dials", "Apart Other"],
+  ["gears", "Loose Follows"],
   ["pool", "Roomy Slow Rests Eager"],
   ["twins", "Partial Stays Rises"],
   ["long", "Partial Stays Rises"],
+  ["relay", "Few Fills"],
 ])("in memory: %s", async (name, violated) => {
+  if (name === "gears") requireTaken("sleep sets", "cached transitions");
   await expectSame(name, "");
   expect(failing((await checkPlainly(name)).result).join(" ")).toBe(violated);
+});
+
+test.each<Name>(["dials", "values"])("in the reference interpreter: %s", async (name) => {
+  const expected = await checkPlainly(name);
+  const { result, graph } = await checkShrunk(name, "", { engine: "reference" });
+  expect([result.engine.name, result.counts.outside > 0]).toEqual(["reference", name === "dials"]);
+  expect([comparable(result), graph]).toEqual([comparable(expected.result), expected.graph]);
 });
 
 test("operators have the same values", () => {
@@ -103,42 +128,61 @@ test.each<[string, Name]>([
   ["archive", "grid"],
   ["archive", "values"],
   ["archive", "long"],
-])("with forced %s: %s", (forced, name) => expectSame(name, forced, { disk: new Shelf() }));
+])("with forced %s: %s", (forced, name) => {
+  requireTaken(forced === "archive" ? "dropped values" : "scratch heap");
+  return expectSame(name, forced, { disk: new Shelf() });
+});
 
 test.each<Name>(["mail", "dials", "twins", "long"])("with the visited set and the graph on disk: %s", async (name) => {
   const memory = shrunk.GraphMemory.prototype;
   vi.spyOn(memory, "room", "get").mockReturnValue(0);
-  vi.spyOn(memory, "take").mockImplementation((held) => (held === 0 ? new Uint8Array(8192) : undefined));
-  const disk = new Shelf();
-  await expectSame(name, "", { disk }, { shards: 2, spillNow: everyThirdTime() });
-  expect(disk.written).toBeGreaterThan(0);
+  vi.spyOn(memory, "take").mockImplementation((held) =>
+    held === 0 ? new Uint8Array(name === "twins" ? 2048 : 8192) : undefined,
+  );
+  requireTaken("delayed duplicates", "joined states", "evicted pages");
+  await expectSame(name, "", { disk: new Shelf() }, { shards: 2, spillNow: everyThirdTime() });
 });
 
-test.each([{ continue: false }, { maxStates: 220 }])("a search on disk ends early: %o", (limits) =>
-  expectSame("dials", "", { ...limits, claims: ["Apart"], disk: new Shelf() }, { spillNow: everyThirdTime() }),
-);
+test.each([{ continue: false }, { maxStates: 220 }])("a search on disk ends early: %o", (limits) => {
+  requireTaken("delayed duplicates");
+  return expectSame("dials", "", { ...limits, claims: ["Apart"], disk: new Shelf() }, { spillNow: everyThirdTime() });
+});
 
 test.each<[Name, string[]]>([
   ["wide", ["Returns"]],
   ["dials", ["Round", "Moves", "Home"]],
   ["pool", ["Handled", "Pool"]],
-])("the graph grows during the search: %s", (name, claims) => expectSame(name, "", { claims, continue: false }));
+])("the graph grows during the search: %s", (name, claims) => {
+  requireTaken("growing graph");
+  return expectSame(name, "", { claims, continue: false });
+});
 
 test("the log has room for only some of the steps", async () => {
-  vi.spyOn(shrunk.stepLogSizes, "worker", "get").mockReturnValue(256);
+  vi.spyOn(shrunk.stepLogSizes, "worker", "get").mockReturnValue(512);
+  requireTaken("step log", "steps taken again");
   await expectSame("wide", "");
 });
 
-test.each<[Name, string]>([
-  ["dials", "threads"],
-  ["pool", "threads,archive"],
-  ["grid", "threads"],
-  ["twins", "threads"],
-])("with two workers: %s, %s", (name, forced) => {
+// One worker builds the graph if the states are archived, or if the log has their steps.
+test.each<[Name, string, Shortcut]>([
+  ["dials", "threads", "graph workers"],
+  ["pool", "threads,archive", "shared archive"],
+  ["grid", "threads", "step log"],
+  ["twins", "threads", "graph workers"],
+])("with two workers: %s, %s", (name, forced, shortcut) => {
+  requireTaken("shared batches", shortcut);
   // Threads share only real files.
   const disk = new shrunk.SpillFiles();
   onTestFinished(() => disk.close());
   return expectSame(name, forced, { ...twoWorkers(), disk }, { spillNow: everyThirdTime() });
+});
+
+test.each<Name>(["grid", "relay"])("two workers build a graph with interned values: %s", (name) => {
+  vi.spyOn(shrunk.stepLogSizes, "worker", "get").mockReturnValue(0);
+  requireTaken("graph workers");
+  const threads = new shrunk.InlineThreads();
+  onTestFinished(() => threads.end());
+  return expectSame(name, "", { workers: 2, threads });
 });
 
 test.each<[Name, string]>([
@@ -152,10 +196,14 @@ test.each<[Name, string]>([
   const keep = ({ head, pieces }: Snapshot): void => {
     saved = { head: structuredClone(head), bytes: Buffer.concat(Array.from(pieces(), (piece) => piece.slice())) };
   };
+  requireTaken(forced === "archive" ? "loaded archive" : "states on disk");
   let batches = name === "dials" ? 9 : 4;
   const packed = { stop: () => --batches <= 0, spillNow: everyThirdTime() };
   await checkShrunk(name, forced, { disk: new Shelf(), keeper: { due: () => false, keep } }, packed);
-  await expectSame(name, forced, { disk: new Shelf(), from: restored(present(saved)) });
+  const from = restored(present(saved));
+  const end = vi.spyOn(from, "end");
+  await expectSame(name, forced, { disk: new Shelf(), from });
+  expect(end).toHaveBeenCalled();
 });
 
 test.each<[Name, string[]]>([
@@ -181,12 +229,15 @@ test.each<Name>(["wide", "orbits", "view", "long"])("depth first, with the keys 
   const model = shrunkModel(name, { isNewestFirst: true, symmetry: "trusted", hasFlatKeys: true });
   const { result } = await shrunk.checkWithGraph(model, { continue: true });
   const { result: expected } = await checkPlainly(name);
+  expect(result.engine.refused).toMatch(/depth/);
   expect([result.counts.states, failing(result)]).toEqual([expected.counts.states, failing(expected)]);
 });
 
 test.each<Name>(["grid", "pool"])("walks: %s", async (name) => {
   const options = { runs: 16, steps: 12 };
-  const expected = await usual.simulate(usual.modelOf(MODELS[name]), { ...options, engine: "reference" });
+  const expected = await usual.simulate(modelOf(usual, name), { ...options, engine: "reference" });
+  requireTaken("compiled walks");
+  if (name === "pool") requireTaken("walks ahead");
   const compiled = { ...options, engine: "generated", ...(name === "pool" && twoWorkers()) } as const;
-  expect(await shrunk.simulate(shrunk.modelOf(MODELS[name]), compiled)).toEqual(expected);
+  expect(await shrunk.simulate(shrunkModel(name), compiled)).toEqual(expected);
 });
