@@ -1,5 +1,6 @@
 import { describe, test } from "vitest";
 import { expectOutcome } from "../support/outcome.js";
+import { requireShortcuts } from "../support/shortcuts.js";
 
 /* `Clock` makes each footprint recur in many states before `late` changes, so the caches have entries for them. */
 
@@ -21,5 +22,9 @@ describe("a cached step or truth is used only where all that it depends on is eq
     ["action A { when late }  invariant I: not enabled A", "fails"],
     ["invariant I: x != 0", "fails"],
     ["invariant I: isLate => 1 div x > 0", "division error"],
-  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+  ])("%s: %s", (text, expected) => {
+    // A step invariant has to see each step, so then only the truths in states are cached.
+    requireShortcuts([text.includes("step invariant") ? "masked cache" : "cached transitions"]);
+    return expectOutcome(`${declared}\n${text}`, expected);
+  });
 });

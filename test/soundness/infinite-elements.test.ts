@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import { compileTla } from "../../src/tla/compile.js";
+import { requireShortcuts } from "../support/shortcuts.js";
 
 /* Infinite elements sort by their ids, which a restart or a scratch heap would change. */
 
@@ -9,6 +10,7 @@ afterEach(() => vi.unstubAllEnvs());
 
 async function statesWith(step: string, forced: string): Promise<number> {
   vi.stubEnv("EVERYSTEP_FORCE", forced);
+  requireShortcuts(["scratch heap"]);
   const text = String.raw`---- MODULE M ----
     EXTENDS Integers, Sequences, TLC
     VARIABLE x

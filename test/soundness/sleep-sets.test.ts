@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { check } from "../../src/index.js";
+import { watchShortcuts } from "../support/shortcuts.js";
 import { modelOf } from "../support/spec.js";
 
 /* `A` comes first, so it would be asleep after `B`. Each claim fails only if `A` follows `B`. */
@@ -44,9 +45,13 @@ test.each([
      invariant I: not (A(1) at done and B(1) at done and f[1] == 1)`,
   ],
 ])("no step is asleep if %s", async (_, text) => {
-  const model = modelOf(`spec T  var a: bool = false  var b: bool = false  ${text}  done when true`);
+  const taken = watchShortcuts(["sleep sets"]);
+  // A search has sleep sets only if some step is independent of another.
+  const other = "var other: bool = false  action Other { other := true }";
+  const model = modelOf(`spec T  var a: bool = false  var b: bool = false  ${text}  ${other}  done when true`);
   const reference = await check(model, { engine: "reference", continue: true });
   const compiled = await check(model, { engine: "generated", continue: true });
   expect(compiled.claims.at(-1)?.status).toBe("fails");
   expect(compiled.counts).toEqual(reference.counts);
+  expect(taken.has("sleep sets")).toBe(!text.includes("step invariant"));
 });

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { Shelf } from "../../support/shelf.js";
+import { requireShortcuts } from "../../support/shortcuts.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 
 const BODY = `VARIABLE s  Init == s = <<>>  Next == s' = <<>> \\/ \\E n \\in 1..2 : s' = Append(s, n)
@@ -16,5 +17,6 @@ test("an archive reaches the blocks of a graph after a shared memory has grown",
   const expected = comparable(await checkWithTwoWorkers());
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv("EVERYSTEP_FORCE", "archive");
+  requireShortcuts(["dropped values"]);
   expect(comparable(await checkWithTwoWorkers())).toEqual(expected);
 });
