@@ -70,7 +70,9 @@ const MARKS: Readonly<Record<string, readonly [file: string, statement: string, 
 const CHANNEL = "everystep-caches";
 
 function withMarks(text: string, file: string): string {
-  let marked = `import { channel } from "node:diagnostics_channel";\nconst usedCaches = channel("${CHANNEL}");\n${text}`;
+  let marked = `import { channel } from "node:diagnostics_channel";
+const usedCaches = channel("${CHANNEL}");
+${text}`;
   for (const [cache, [own, statement, condition = "true"]] of Object.entries(MARKS)) {
     if (own !== file) continue;
     if (!text.includes(statement)) throw new Error(`src/${file}.ts lacks ${statement}`);

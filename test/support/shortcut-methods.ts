@@ -3,7 +3,7 @@ import { KeySet } from "../../src/search/archive/key-set.js";
 import { MaskedCache } from "../../src/search/caches/masked-cache.js";
 import { TransitionCache } from "../../src/search/caches/transition-cache.js";
 import { Expander } from "../../src/search/cluster/expander.js";
-import { Block } from "../../src/search/graph/batch.js";
+import { Block, GraphBlock } from "../../src/search/graph/batch.js";
 import { GraphBuilder } from "../../src/search/graph/build-graph.js";
 import { StateJoin } from "../../src/search/graph/state-join.js";
 import { EdgeBuffer } from "../../src/search/graph/worker.js";
@@ -52,6 +52,7 @@ export const SHORTCUTS = {
   memo: callOf(Memo, "record"),
   "narrow levels": callOf(Shard, "probeFew"),
   "parked records": callOf(ValueBudget, "relieveInBatch"),
+  "restarted code": { prototype: GraphBlock.prototype, name: "clearHeap", needsResult: false },
   "scratch heap": callOf(Border, "term"),
   "shared archive": callOf(FlatQueue, "appendForms"),
   "shared batches": resultOf(Workers, "shareIfWide"),

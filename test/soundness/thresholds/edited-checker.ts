@@ -23,6 +23,9 @@ export async function editedChecker(
     input: [fileURLToPath(new URL("checker.ts", import.meta.url)), pathOf("node/search-thread")],
     platform: "node",
     external: /^[@a-z][\w-]/,
+    // These take nearly half of the time.
+    treeshake: false,
+    tsconfig: false,
     plugins: [plugin],
     logLevel: "silent",
   });

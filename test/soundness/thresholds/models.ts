@@ -140,7 +140,7 @@ property Other: (laps == 4 and right == 3) ~> right == 4
 always possible Home: left == 0 or laps == 5`,
 };
 
-/** Independent steps with small footprints, so that there are sleep sets, and cached steps and truths. */
+/** Independent steps with small footprints, for sleep sets and caches. Only the code of the graph interns values. */
 const gears = {
   "m.steps": `spec Gears
 var a: 0..5 = 0
@@ -148,10 +148,11 @@ var b: 0..5 = 0
 var c: 0..4 = 0
 fair action A { a := (a + 1) mod 6 }
 action B { pick n in 1..2 { b := (b + n) mod 6 } }
-action C { when a >= b  c := c + 1 }
+action C { when a >= 2  c := c + 1 }
 constraint Slow: c < 4
 invariant Loose: a + c < 9
 property Turns: a == 1 ~> a == 0
+property Meets: size({1000 * a, 1000 * b}) == 2 ~> size({1000 * a', 1000 * a}) == 2
 property Follows: b == 5 ~> b == 0`,
 };
 

@@ -31,6 +31,7 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number | string>>>>
   "search/graph/mapped-steps": { STEPS: 2, GROUP: 8 },
   "search/graph/sparse-actors": { MAX_LOGGED: 4 },
   "search/graph/state-join": { STATES_PER_READ: 16 },
+  "search/graph/until-drop": { ownHeap: "{ maxBytes: 0 }" },
   "search/packed/archived-states": { STATES_PER_SLICE: 16 },
   "search/packed/batch": { BLOCK: 4, MIN_NARROW_DEPTH: 2 },
   "search/packed/copier": { PIECE: 64, MIN_SHARED: 64 },

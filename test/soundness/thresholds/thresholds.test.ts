@@ -101,7 +101,7 @@ test.each<[Name, string]>([
   ["long", "Partial Stays Rises"],
   ["relay", "Few Fills"],
 ])("in memory: %s", async (name, violated) => {
-  if (name === "gears") requireTaken("sleep sets", "cached transitions");
+  if (name === "gears") requireTaken("sleep sets", "cached transitions", "restarted code");
   await expectSame(name, "");
   expect(failing((await checkPlainly(name)).result).join(" ")).toBe(violated);
 });
