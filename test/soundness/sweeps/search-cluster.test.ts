@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { expectRightOnCluster, nameOf, searchOnCluster } from "./search-cluster-runs.js";
 import { EVENTS, layered, MEDIUM, SMALL, withAllEvents } from "./search-graphs.js";
-import { OracleSearch } from "./search-oracle.js";
+import { OracleSearch, range } from "./search-oracle.js";
 import { compiledOf } from "./search-tables.js";
 
 /* A cluster has the counts and events of the oracle, each with a shortest path. */
@@ -30,6 +30,17 @@ test("long paths share their beginnings, and crashes do not prevent a deadlock",
     invariants: [31, 33, 38, 39].map((at) => (node: number) => node !== at),
     hasCrashes: true,
     mayTerminate: (node: number) => node < 9,
+  };
+  await expectRightOnCluster(graph, compiledOf(graph, 1), { partitions: 1 });
+});
+
+test.each(range(6))("the claim %i is decided before the five others", async (first) => {
+  const claim = (at: number, usual: boolean) => (node: number) => (node >= (at === first ? 0 : 6) ? !usual : usual);
+  const graph = {
+    ...layered([2, 2, 2, 2, 2]),
+    invariants: [claim(0, true), claim(1, true)],
+    reachables: [claim(2, false), claim(3, false)],
+    stepInvariants: [claim(4, true), claim(5, true)],
   };
   await expectRightOnCluster(graph, compiledOf(graph, 1), { partitions: 1 });
 });

@@ -11,14 +11,14 @@ export type Dial = readonly [type: string, ...values: string[]];
 const positionsOf = (node: number) => [node & 3, (node >> 2) & 3, (node >> 4) & 3, node >> 6] as const;
 
 function branchesOf(node: number): Branch[] {
-  const [a, b, c, d] = positionsOf(node);
+  const [a, , c, d] = positionsOf(node);
   const turned = [a < 3 || c < 3, a < 3, c < 3, c < 3].flatMap((isEnabled, by) => {
     const position = (node >> (2 * by)) & 3;
     return isEnabled ? [{ to: node + (((position + 1) % 4) - position) * 4 ** by, by }] : [];
   });
-  // The transition cache has room for five branches.
-  const five = a === 1 && b === 2 ? [d, d, 1, d, 3].map((to) => ({ to: node + 64 * (to - d), by: 4 })) : [];
-  const six = a === 2 && b === 0 ? [c, c, c, c, c, 2].map((to) => ({ to: node + 16 * (to - c), by: 5 })) : [];
+  // The transition cache has room for five branches. No step reads more than two dials, so most states hit it.
+  const five = a === 1 ? [d, d, 1, d, 3].map((to) => ({ to: node + 64 * (to - d), by: 4 })) : [];
+  const six = a === 2 ? [c, c, c, c, c, 2].map((to) => ({ to: node + 16 * (to - c), by: 5 })) : [];
   return [...turned, ...five, ...six];
 }
 
@@ -52,8 +52,8 @@ action A { when a != a3 or c != c3  ${turn("a")} }
 action B { when a != a3  ${turn("b")} }
 action C { when c != c3  ${turn("c")} }
 action D { when c != c3  ${turn("d")} }
-action Five { when a == a1 and b == b2  pick n in 1..5 { if n == 3 { d := d1 } else if n == 5 { d := d3 } } }
-action Six { when a == a2 and b == b0  pick n in 1..6 { if n == 6 { c := c2 } } }
+action Five { when a == a1  pick n in 1..5 { if n == 3 { d := d1 } else if n == 5 { d := d3 } } }
+action Six { when a == a2  pick n in 1..6 { if n == 6 { c := c2 } } }
 invariant Apart: a != a3 or b != b3 or d != d2
 constraint Inside: b != b1 or d != d2
 done when b != b3 or d != d3`;
@@ -79,8 +79,8 @@ A == ~(a = a3 /\ c = c3) /\ ${turn("a")}
 B == a # a3 /\ ${turn("b")}
 C == c # c3 /\ ${turn("c")}
 D == c # c3 /\ ${turn("d")}
-Five == a = a1 /\ b = b2 /\ \E n \in 1..5 : ${set("d", "<<d, d, d1, d, d3>>[n]")}
-Six == a = a2 /\ b = b0 /\ \E n \in 1..6 : ${set("c", "IF n = 6 THEN c2 ELSE c")}
+Five == a = a1 /\ \E n \in 1..5 : ${set("d", "<<d, d, d1, d, d3>>[n]")}
+Six == a = a2 /\ \E n \in 1..6 : ${set("c", "IF n = 6 THEN c2 ELSE c")}
 Next == A \/ B \/ C \/ D \/ Five \/ Six
 Apart == a # a3 \/ b # b3 \/ d # d2
 Seen == <<a, b, c, d>>`;

@@ -75,6 +75,19 @@ test.each(["in memory", "on disk"] as const)("each limit of states, %s", (setup)
   expect(new Set(ends)).toEqual(new Set(["max-states", "exhausted"]));
 });
 
+test.each(["in memory", "on disk"])("a search ends %s in a batch with states outside a constraint", (place) => {
+  if (place === "on disk") requireShortcuts(["delayed duplicates"]);
+  const branchesTo = (...nodes: number[]) => nodes.map((node) => ({ to: node % 24, by: 0 }));
+  const branches = range(24).map((node) => branchesTo(node + 5, node + 6));
+  const graph = { ...SMALL, initial: branchesTo(...range(6)), branches, constraints: [(node: number) => node % 2 > 0] };
+  for (const maxStates of [6, 7, 8]) {
+    let batches = 0;
+    const spillNow = (): boolean => place === "on disk" && ++batches === 2;
+    const { outcome } = runOf(graph, 1, { sizes, maxStates, disk: new Shelf(), spillNow }).expectRight();
+    expect(outcome.end).toBe("max-states");
+  }
+});
+
 test("each limit of depth", () => {
   const graph = { ...SMALL, constraints: [(node: number) => node < 25] };
   const ends = range(12).map((at) => runOf(graph, 1, { sizes, maxDepth: at + 1 }).expectRight().outcome.end);

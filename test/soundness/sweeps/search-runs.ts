@@ -16,9 +16,14 @@ import { claimIndexOf } from "./search-tables.js";
 
 /* Runs the searches of src/ on a graph, and describes their results in the terms of the oracle. */
 
-/** Like `toEqual`, and many times faster on long lists. */
-export function expectSame(actual: unknown, expected: unknown, label?: string): void {
-  if (JSON.stringify(actual) !== JSON.stringify(expected)) expect(actual, label).toEqual(expected);
+/** Like `toEqual`, and many times faster on long lists. It shows only the first item that differs. */
+export function expectSame(actual: unknown, expected: unknown, label = ""): void {
+  if (JSON.stringify(actual) === JSON.stringify(expected)) return;
+  if (Array.isArray(actual) && Array.isArray(expected)) {
+    for (const at of range(Math.max(actual.length, expected.length)))
+      expectSame(actual[at], expected[at], `${label}[${at}]`);
+  }
+  expect(actual, label).toEqual(expected);
 }
 
 export function expectOutcome(actual: Outcome, expected: Outcome, label: string): void {
