@@ -56,7 +56,8 @@ function channelOf(name: string, options: string, hasKeys: boolean) {
   const isLossy = options.includes("lossy");
   const rows: Row<Mail>[] = [
     [`send x to ${mailbox}`, send],
-    [`receive m from ${mailbox}  x := m`, receive],
+    // After an assignment, the step already has its copy of the state.
+    [`${hasKeys ? "" : "k := k  "}receive m from ${mailbox}  x := m`, receive],
   ];
   const holding = (messages: readonly Value[]) =>
     hasKeys

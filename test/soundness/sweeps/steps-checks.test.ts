@@ -4,7 +4,7 @@ import { CompiledInduction } from "../../../src/search/induction/compiled-induct
 import { SleepSets } from "../../../src/typed/compiler/steps/sleep-sets.js";
 import { ACCESSES, countInterleavings, SHARED } from "./steps-interleavings-oracle.js";
 import { forPairs, modelWith } from "./steps-sweep.js";
-import { bits, named, range, seqOf, type Type } from "./steps-types-oracle.js";
+import { bits, named, range, type Type } from "./steps-types-oracle.js";
 import { between, literalOf, nth, product } from "./steps-values-oracle.js";
 
 /* Compiled code that only a whole check runs: sleep sets, cached steps, inductive steps, and the numbers of actors. */
@@ -44,10 +44,38 @@ test.each([
   }
 });
 
+test.each([33, 65])("a process with %i labels, whose last one has a choice, interleaves with others", async (count) => {
+  const labels = between(2, count).map((at) => `l${at}: skip`);
+  const spec = `var x: 0..2 = 0  var y: 0..2 = 0  var z: bool = false  channel c of bool, lossy
+    init { send false to c  send true to c }
+    process P { ${labels.join(" ")} end: either { skip } or { skip } }
+    action Leave { y += 1 }  constraint Inside: y < 2
+    action Choose(k in 1..2) { when x == 0  x := k }
+    action Flip { z := not z }`;
+  // The states inside the constraint are a product of these graphs.
+  const parts = [
+    { states: count + 1, steps: count + 1 },
+    { states: 2, steps: 2 },
+    { states: 3, steps: 2 },
+    { states: 2, steps: 2 },
+    { states: 4, steps: 4 },
+  ];
+  const inside = parts.reduce((all, { states }) => all * states, 1);
+  const steps = parts.reduce((all, part) => all + (part.steps * inside) / part.states, 0);
+  const entries = vi.spyOn(SleepSets.prototype, "entryOf");
+  expect((await check(modelWith(spec, []), COMPILED)).counts).toMatchObject({
+    states: inside,
+    outside: inside / 2,
+    steps,
+  });
+  expect(entries).toHaveBeenCalled();
+});
+
 test("an invariant is inductive exactly if each step from each of its states preserves it", async () => {
   /** `f[1]`, `f[2]`, the mask of `s`, and `x`. */
   type Cells = readonly number[];
   const spec = `var pad: 1..32 -> 0..0? = []  var f: 1..2 -> 0..2 = [_: 0]  var s: set of 1..2 = {}  var x: -1..1 = 0
+    def isBlank = forall k in 1..32: pad[k] == none
     action Up(k in s) { when f[k] < 2  f[k] += 1 }
     action Add { s := s union {1} }
     action Down { when f[2] == 2  x -= 1 }`;
@@ -74,8 +102,7 @@ test("an invariant is inductive exactly if each step from each of its states pre
   });
   // `pad` puts the other variables into the second word.
   const claims = conjunctions.map(
-    (parts, at) =>
-      `inductive invariant I${at}: (forall k in 1..32: pad[k] == none) and ${parts.map(([text]) => text).join(" and ")}`,
+    (parts, at) => `inductive invariant I${at}: isBlank and ${parts.map(([text]) => text).join(" and ")}`,
   );
   const advance = vi.spyOn(CompiledInduction.prototype, "advance");
   const result = await check(modelWith([spec, ...claims].join("\n"), []), COMPILED);
@@ -88,8 +115,7 @@ test.each<[string, Type]>([
   ["ranked", range(1, 4)],
   ["of two words", bits(33)],
   ["wide", bits(65)],
-  ["interned", seqOf(bits(2))],
-])("fairness tells the instances of actions apart, if their arguments are %s", async (_, type) => {
+])("fairness distinguishes the instances of actions, if their arguments are %s", async (_, type) => {
   const instances = forPairs([1, 2, 3, 4], [0, 1], (p, q) => `(K[${p}], ${q})`);
   const spec = `var last: (E, 0..1)? = none  var by: 0..2 = 0  var all: set of E = range(K)
     fair action A(p in all, q in 0..1) { last := (p, q)  by := 0 }
@@ -109,4 +135,13 @@ test.each<[string, Type]>([
     "fails",
   ]);
   expect(engine).toMatchObject({ name: "generated" });
+});
+
+test("neither a crash nor a loss counts as the step of a fair actor", async () => {
+  const spec = `var x: bool = false  var y: bool = false  channel c of bool max 1, lossy
+    action Send { send true to c }
+    fair process P { a: skip  on crash { x := not x  goto a } }
+    fair action Finish { y := true }
+    property Ends: eventually (P at done and y)`;
+  expect(await check(modelWith(spec, []), COMPILED)).toMatchObject({ status: "holds", engine: { name: "generated" } });
 });

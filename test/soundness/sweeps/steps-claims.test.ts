@@ -77,19 +77,22 @@ describe("a process with the members 1 and 3", () => {
     ["P(3) at b", (world) => labelOf(world, 3) === "b"],
     ["P(x) at {a, done}", (world) => labelOf(world, world.x) !== "b"],
     ["P(x).v > 0", (world) => localOf(world, world.x) > 0],
+    ["x < 2 or P(1 + 1).v > 0", ({ x }) => x < 2 || fail()],
+    ["x > 2 or P(2) at a", ({ x }) => x > 2 || fail()],
     ["enabled P(x)", (world) => isEnabled(world, world.x)],
     ["enabled P(_)", (world) => MEMBERS.some((member) => isEnabled(world, member))],
     ["enabled A(_, P(3).v)", (world) => world.x === 0 && localOf(world, 3) > 1],
     ["enabled A(P(1).v, 2)", (world) => world.x === 0 && localOf(world, 1) === 0],
-    ["exists k in {x, 99}: P(1) at a and k > 3", (world) => labelOf(world, 1) === "a"],
+    ["exists k in {x} union {99}: P(1) at a and k > 3", (world) => labelOf(world, 1) === "a"],
   ];
   const OF_STEPS: Claim<[World, World]>[] = [
     ["x' >= x", (before, after) => after.x >= before.x],
     ["P(x).v' == x", (before, after) => localOf(after, after.x) === before.x],
+    ["[x, 2]'[1] == x", (before, after) => after.x === before.x],
     ["(enabled P(1))'", (_, after) => isEnabled(after, 1)],
     ["taken P(3)", (before, after) => isAmong(after, stepsOf(before, 3))],
     ["taken A(0, x')", (before, after) => isAmong(after, actionsOf(before).slice(0, 2))],
-    ["exists k in {x, 99}: k == x'", (before, after) => after.x === before.x],
+    ["exists k in {x} union {99}: k == x'", (before, after) => after.x === before.x],
   ];
   const CLAIMS = [
     ...OF_STATES.map(([text], at) => `invariant I${at}: ${text}`),
@@ -156,6 +159,13 @@ test("each member runs the code of its label, if there are too many for one tabl
   }
 });
 
+test("an error within `enabled` leaves nothing in the set around it", () => {
+  const text = `var x: 0..2 = 0  action A { when {500, 600 div x} != {} }
+    invariant I: {99, if enabled A then x else 0} == {99, x}  invariant J: enabled A`;
+  const machine = new Machine(modelWith(text, []));
+  expect([0, 1, 2].map((x) => machine.check({ x }).verdicts)).toEqual([{ "0.1": false }, {}, {}]);
+});
+
 test("a crash is no way out of a deadlock, but a loss and an error are", () => {
   const text = `var x: 0..2 = 0  channel c of bool max 1, lossy
     process P { a: when false  on crash { goto a } }  action A { assert x != 1  when x == 2 }`;
@@ -164,15 +174,36 @@ test("a crash is no way out of a deadlock, but a loss and an error are", () => {
   expect(found).toEqual([true, true, false, true, true, true]);
 });
 
+function refining(text: string, abstract: string): Machine {
+  const model = present(compile(text, { read: () => abstract }).model);
+  const refinements = refinementChecks(interpret(model, []), [0]).map(({ mapping: { spec } }) => spec);
+  return new Machine(model, { refinements } as CompileProgramOptions);
+}
+
+test("a mapping gives each member of an abstract process its own local", () => {
+  const machine = refining(
+    `spec C  var x: 0..2 = 0  var y: 0..2 = 0  action Jump(i, j in 0..2) { x := i  y := j }
+     step refines A from "a.steps" with { P(i) at = a, P(i).v = if i == 1 then x else y }`,
+    "spec A  process P(i in {1, 3}) { var v: 0..1 = 0  a: v := i div 2  goto a }",
+  );
+  const states = forPairs(between(0, 2), between(0, 2), (x, y) => ({ x, y }));
+  for (const { x, y } of states) {
+    const truths = states.map((next) => {
+      if ([x, y, next.x, next.y].includes(2)) return "error";
+      return (next.x === x && next.y >= y) || (next.y === y && next.x === 0);
+    });
+    expect(machine.successors({ x, y }).map(({ verdicts }) => verdicts["3.0"] ?? true)).toEqual(truths);
+  }
+});
+
 test.each([2, 3, 9])("a step refines a spec of %i words exactly if that has its mapped step", (words) => {
   const declarations = `const N = ${words}  var f: 1..N -> int = [_: 0]`;
   const abstract = `spec A  ${declarations}  action Up(k in {1, N}) { assert k == N or f[N] != 1  f[k] += 1 }`;
+  const mapped = "[k in 1..N: if k == 1 then x else if k == N then y + 0 div (3 - y) else 0]";
   const text = `spec C  const N = ${words}  var x: int = 0  var y: int = 0
     action Jump(i in 0..2, j in 0..3) { x := i  y := j }
-    step refines A from "a.steps" with { f = [k in 1..N: if k == 1 then x else if k == N then y + 0 div (3 - y) else 0] }`;
-  const model = present(compile(text, { read: () => abstract }).model);
-  const refinements = refinementChecks(interpret(model, []), [0]).map(({ mapping: { spec } }) => spec);
-  const machine = new Machine(model, { refinements } as CompileProgramOptions);
+    step refines A from "a.steps" with { f = ${mapped} }`;
+  const machine = refining(text, abstract);
   const states = forPairs(between(0, 2), between(0, 3), (x, y) => ({ x, y }));
   // The second round finds the abstract steps in the cache.
   for (const { x, y } of [...states, ...states.toSorted((one, other) => one.y - other.y)]) {

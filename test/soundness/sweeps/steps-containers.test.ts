@@ -1,5 +1,5 @@
 import { describe, test } from "vitest";
-import { compileAsIfLarge, forPairs, type Row, sweep, titled } from "./steps-sweep.js";
+import { forPairs, type Row, sweep, titled } from "./steps-sweep.js";
 import {
   bits,
   bool,
@@ -141,10 +141,6 @@ describe("sets", () => {
   const nodes = [range(1, 65), bits(33), bits(63), optionOf(bits(64)), seqOf(setOf(int), 3), ...UNORDERED];
   test.each(titled([...masks, ...nodes].map((type): [Type] => [type])))("of %s", sweepSets(BASIC));
   test.each(titled<[Type]>([[bits(6)], [int], [bits(64)], [WIDE]]))("of %s, with loops", sweepSets(ALL));
-  test.each(titled<[Type]>([[WIDE], [seqOf(int)]]))("of %s, with loops that free each pass", (title, type) => {
-    compileAsIfLarge();
-    sweepSets(ALL)(title, type);
-  });
 });
 
 describe("sequences", () => {

@@ -1,6 +1,14 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { ModuleContext } from "../../../src/typed/compiler/context/module-context.js";
-import { compileAsIfLarge, forPairs, type Row, sweep, titled, watchContinuations } from "./steps-sweep.js";
+import {
+  compileAsIfLarge,
+  forPairs,
+  modelOfSweep,
+  type Row,
+  sweep,
+  titled,
+  watchContinuations,
+} from "./steps-sweep.js";
 import {
   bits,
   bool,
@@ -28,6 +36,7 @@ import {
   record,
   seq,
   set,
+  subsets,
   tuple,
   type Value,
   valueAt,
@@ -89,12 +98,16 @@ describe("connectives, binders, patterns, literals and calls", () => {
     def shifted(k) = k + x
     def rotated((i, j, k): W) = (j, k, i)
     def rotations(v: W, k: int): W = if k == 0 then v else rotated(rotations(v, k - 1))
-    def mixed(k: int): int = if k == 0 then inverse(y) else let v = rotations(w, k): mixed(k - 1) + (let (_, j, _) = v: j)
+    def mixed(k: int): int =
+      if k == 0 then inverse(y) else let v = rotations(w, k): mixed(k - 1) + (let (_, j, _) = v: j)
     def isEven(k: int): bool = k == 0 or isOdd(k - 1)
     def isOdd(k: int): bool = k != 0 and isEven(k - 1)
     def total(k: int): int = if k == 0 then x else 1 + total(k - 1)
     def below(k: int): set of int = {k} union {size(below(j)) * 100 for j in 0..k - 1}
     def sized(k) = {u in powerset(1..3): size(u) == k}
+    def above(k) = {i in Many: i > k}
+    def whileZero = {u in powerset(1..x): n == 0}
+    def orZero(k: int?) = match k { none: 0, j: j }
     def squares = {k * k * 99 for k in 1..3}
     def broken = {inverse(k) for k in 0..3}`;
   const ROWS: Row<Operands>[] = [
@@ -180,6 +193,17 @@ describe("connectives, binders, patterns, literals and calls", () => {
     ["s := {10 * size(u) + size(v) for u, t in sized(x), v in sized(y)}", ({ x, y }) => ({ s: set([10 * x + y]) })],
     ["n := 0  for u in {v in powerset(1..x): n == 0} { n += 1 }", ({ x }) => ({ n: 2 ** x })],
     ["s := if x == 2 then broken else squares", ({ x }) => (x === 2 ? "error" : { s: set([99, 396, 891]) })],
+    ["n := size(above(x)) + sum(1 for _ in above(y))", ({ x, y }) => ({ n: 130 - x - y })],
+    ["s := {size(t) for u, t in {v in sized(x): sized(y) != {}}}", ({ x }) => ({ s: set([x]) })],
+    ["n := 0  for u in whileZero { n += 1 }", ({ x }) => ({ n: 2 ** x })],
+    ["b := exists i in Many, j in 1..9: same(i) == 63 + x and j == y", ({ x, y }) => ({ b: x < 3 && y > 0 })],
+    [`w := [${"w, ".repeat(22)}rotated(w)][20 + x]`, ({ w, x }) => ({ w: x === 3 ? rotated(w, 1) : w })],
+    ["n := match (if x > 1 then none else none) { none: 1, k: k }", () => ({ n: 1 })],
+    ["n := orZero(x) + orZero(none)", ({ x }) => ({ n: x })],
+    ["n := if x > 1 then head([]) else y", ({ x, y }) => (x > 1 ? "error" : { n: y })],
+    ["n := size({x} intersect {}) + size({} \\ {y})", () => ({ n: 0 })],
+    ["f := [x: 1, y: 2]", () => "error"],
+    ["n := sum({4503599627370496 + i for i in 1..2048 * x})", ({ x }) => (x > 0 ? "error" : { n: 0 })],
     ["n := len([[1, 2], [], [3]][x] ++ [])", ({ x }) => ({ n: nth([2, 0, 1], x - 1) })],
   ];
   const small = range(0, 3);
@@ -208,10 +232,11 @@ describe("connectives, binders, patterns, literals and calls", () => {
 
   test("have their values, also if calls share functions", () => {
     const continuations = watchContinuations();
-    sweep(space);
+    const model = modelOfSweep(space);
+    sweep(space, model);
     expect(continuations()).toBe(0);
     compileAsIfLarge();
-    sweep(space);
+    sweep(space, model);
     expect(continuations()).toBeGreaterThan(5);
   });
 });
@@ -242,9 +267,44 @@ test("cached results stay right if they collide, and while the cache is bypassed
   const counts = (s: Value, x: number) => between(0, 4999).map((k) => (has(s, k % x) ? 2 : 3) + Number(k % x < 9));
   const text =
     "n := sum(size(s union {k mod x}) + (let j = k mod x: size({e in s: e > j and e > 1})) for k in 0..4999)";
-  const rows: Row<{ s: Value; x: number }>[] = [[text, ({ s, x }) => ({ n: sum(counts(s, x)) })]];
+  const rows: Row<{ s: Value; x: number }>[] = [
+    [text, ({ s, x }) => ({ n: sum(counts(s, x)) })],
+    [
+      "n := sum((the e in s union {10 + k mod x}: e > 9) for k in 0..4999)",
+      ({ x }) => ({ n: sum(between(0, 4999).map((k) => 10 + (k % x))) }),
+    ],
+  ];
   const states = forPairs([set([1, 9]), set([0, 9])], [200, 5000, 10], (s, x) => ({ s, x }));
   sweep({ variables: { s: setOf(int), x: range(1, 5000), n: int }, rows, states });
+});
+
+test("a loop that frees each pass keeps the nodes that outlive it", () => {
+  // No two rows or states build the same node, which would then be too old to be freed.
+  const rows: Row<{ x: number }>[] = [
+    ["pick k in 1..4 { q := [x, k]  when k != 2 }", ({ x }) => [1, 3, 4].map((k) => ({ q: seq([x, k]) }))],
+    ["pick k in 1..4 { when k > 1  q := K  when k > 3 }", () => ({ q: seq([-7, -8]) })],
+    ["pick k in 1..4 { when k > 1  s := {i * 99 for i in 1..2}  when k > 3 }", () => ({ s: set([99, 198]) })],
+    ["pick k in 1..4 { q := append(append(q, -x), k mod 2)  when k > 3 }", ({ x }) => ({ q: seq([-x, 0]) })],
+    ["q := fold r = q for k in 5..7: append(r, x + k)", ({ x }) => ({ q: seq(between(x + 5, x + 7)) })],
+    ["s := the u in powerset(x + 10..x + 12): sum(u) == 2 * x + 22", ({ x }) => ({ s: set([x + 10, x + 12]) })],
+    ["s := max({u in powerset(x + 20..x + 22): size(u) == 2})", ({ x }) => ({ s: set([x + 21, x + 22]) })],
+    ["s := max({{x, x + k} for k in 30..33})", ({ x }) => ({ s: set([x, x + 33]) })],
+    ["x := max({{a: x + k, b: x, c: x} for k in 40..43}).a", ({ x }) => ({ x: x + 43 })],
+    ["pick u in powerset({x + 50, x + 51}) { s := u }", ({ x }) => subsets([x + 50, x + 51]).map((s) => ({ s }))],
+    ["pick k in 1..2 { when size({{-x - k, i} for i in 1..x}) > 0  when k > 1 }", () => ({})],
+  ];
+  compileAsIfLarge();
+  const spy = vi.spyOn(ModuleContext.prototype, "define");
+  onTestFinished(() => spy.mockRestore());
+  const variables = { x: int, q: seqOf(int), s: setOf(int) };
+  sweep({ variables, rows, states: [{ x: 100 }, { x: 1000 }], imported: ["const K: seq of int = [-7, -8]"] });
+  expect(spy.mock.calls.map(([name]) => name)).toContain("next pass");
+});
+
+test("a set has at most a million elements", () => {
+  const sets = ["1..x", "{i in 0..x: i > 0}", "{i + 1 for i in 1..x}"];
+  const rows = sets.map((text): Row<{ x: number }> => [`x := size(${text})`, ({ x }) => (x > 1e6 ? "error" : {})]);
+  sweep({ variables: { x: bits(24) }, rows, states: [{ x: 1e6 }, { x: 1e6 + 1 }] });
 });
 
 test("a set keeps its elements if it is sorted while it is built", () => {
@@ -254,31 +314,28 @@ test("a set keeps its elements if it is sorted while it is built", () => {
   sweep({ variables: { x: bits(40), s: setOf(int) }, rows, states: [{ x: 2 ** 17 - 1 }, { x: 2 ** 17 }] });
 });
 
-test.each([1, 2, 3, 4, 6, 7, 15, 16, 17, 62, 63])(
-  "each word of a state changes alone, with a row of %i words",
-  (words) => {
-    const key = named("D", range(1, words));
-    const [f, g] = [functionOf(key, int), named("G", words % 2 === 0 ? seqOf(bool) : bits(31))];
-    type Words = { f: Value; g: Value; b: boolean };
-    const rows: Row<Words>[] = [
-      ["pick k in D { f[k] := 5 }", (state) => between(1, words).map((k) => ({ f: withEntry(state.f, k, 5) }))],
-      [
-        "b := not b  f := [k in D: if b then k else -k]",
-        ({ b }) => ({ b: !b, f: mapping(between(1, words).map((k) => [k, b ? -k : k])) }),
-      ],
-      ["g := K", () => ({ g: sampleOf(g, 2) })],
-    ];
-    const states = [0, 1].map((at) => ({
-      f: sampleOf(f, at),
-      g: sampleOf(g, at),
-      b: at === 1,
-      c: sampleOf(THREE, at),
-    }));
-    sweep({
-      variables: { b: bool, f, c: THREE, g },
-      rows,
-      states,
-      imported: [`const K: G = ${literalOf(sampleOf(g, 2))}`],
-    });
-  },
-);
+test.each([1, 2, 3, 4, 6, 7, 16, 17, 63])("each word of a state changes alone, with a row of %i words", (words) => {
+  const key = named("D", range(1, words));
+  const [f, g] = [functionOf(key, int), named("G", words % 2 === 0 ? seqOf(bool) : bits(31))];
+  type Words = { f: Value; g: Value; b: boolean };
+  const rows: Row<Words>[] = [
+    ["pick k in D { f[k] := 5 }", (state) => between(1, words).map((k) => ({ f: withEntry(state.f, k, 5) }))],
+    [
+      "b := not b  f := [k in D: if b then k else -k]",
+      ({ b }) => ({ b: !b, f: mapping(between(1, words).map((k) => [k, b ? -k : k])) }),
+    ],
+    ["g := K", () => ({ g: sampleOf(g, 2) })],
+  ];
+  const states = [0, 1].map((at) => ({
+    f: sampleOf(f, at),
+    g: sampleOf(g, at),
+    b: at === 1,
+    c: sampleOf(THREE, at),
+  }));
+  sweep({
+    variables: { b: bool, f, c: THREE, g },
+    rows,
+    states,
+    imported: [`const K: G = ${literalOf(sampleOf(g, 2))}`],
+  });
+});

@@ -6,6 +6,7 @@ interface Shared {
   readonly f: readonly number[];
   readonly g: number;
   readonly bag: readonly number[];
+  readonly slot: readonly number[];
   readonly queue: readonly number[];
 }
 
@@ -16,7 +17,7 @@ type Effect = Partial<Shared> & { readonly v?: number };
 export type Access = readonly [text: string, branches: (shared: Shared, i: number) => readonly Effect[]];
 
 export const SHARED = `var f: 0..1 -> 0..2 = [_: 0]  var g: 0..2 = 0
-  channel bag of 0..1  channel queue of 0..1 max 2, fifo  done when true`;
+  channel bag of 0..1  channel slot of 0..1 max 1  channel queue of 0..1, fifo  done when true`;
 
 export const ACCESSES: readonly Access[] = [
   ["v := f[1 - i]", ({ f }, i) => [{ v: nth(f, 1 - i) }]],
@@ -32,8 +33,9 @@ export const ACCESSES: readonly Access[] = [
     "receive m from bag  v := m",
     ({ bag }) => [...new Set(bag)].map((v) => ({ v, bag: bag.toSpliced(bag.indexOf(v), 1) })),
   ],
-  ["send i to queue", ({ queue }, i) => (queue.length < 2 ? [{ queue: [...queue, i] }] : [])],
-  ["send 0 to queue  send 1 to queue  send i to queue", () => []],
+  ["send i to queue", ({ queue }, i) => [{ queue: [...queue, i] }]],
+  ["send i to slot", ({ slot }, i) => (slot.length === 0 ? [{ slot: [i] }] : [])],
+  ["f[i] := f[1 - i]", ({ f }, i) => [{ f: f.with(i, nth(f, 1 - i)) }]],
   ["receive m from queue  v := m", ({ queue }) => queue.slice(0, 1).map((v) => ({ v, queue: queue.slice(1) }))],
 ];
 
@@ -47,7 +49,7 @@ export function countInterleavings(members: readonly number[], accesses: readonl
   const states = new Map<string, readonly [Shared, readonly Thread[]]>();
   const add = (...state: [Shared, readonly Thread[]]) => states.set(JSON.stringify(state), state);
   add(
-    { f: [0, 0], g: 0, bag: [], queue: [] },
+    { f: [0, 0], g: 0, bag: [], slot: [], queue: [] },
     members.map(() => ({})),
   );
   let steps = 0;

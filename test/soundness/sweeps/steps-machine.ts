@@ -5,7 +5,7 @@ import type { Nodes } from "../../../src/engine/abi/stored-layout.js";
 import { type Datum, partsOf } from "../../../src/engine/datum.js";
 import type { Model } from "../../../src/steps/model.js";
 import { type CompileProgramOptions, compileModel } from "../../../src/typed/compiler/compile.js";
-import { decode, formOf, imageOfWords, storageOf, unpack } from "../../../src/typed/compiler/layout/decode-states.js";
+import { decode, formOf, imageOfWords, storageOf } from "../../../src/typed/compiler/layout/decode-states.js";
 import { isScratch, keysOf, layoutOf, packChunks } from "../../../src/typed/compiler/layout/state-layout.js";
 import { imageOf, wordsOfImage } from "../../../src/typed/compiler/layout/value-encoding.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
@@ -74,6 +74,7 @@ export class Machine implements Nodes {
   readonly #variables;
   readonly #unusedBits: bigint;
   readonly #exports;
+  readonly #chunks = new Map<number, bigint>();
   #emitted: { transition: number; packed: Uint32Array | undefined; verdicts: Verdicts }[] = [];
   #verdicts: Verdicts = {};
   #limit = 0;
@@ -183,7 +184,12 @@ export class Machine implements Nodes {
   }
 
   #decode(packed: Uint32Array): State {
-    const image = imageOfWords(unpack(packed, this.#storage.layout, this));
+    const { chunks } = this.#layout;
+    let image = imageOfWords(packed.subarray(chunks.length));
+    for (let at = chunks.length - 1; at >= 0; at--) {
+      const chunk = cached(this.#chunks, present(packed[at]), (node) => imageOfWords(this.words(node)));
+      image = (image << BigInt(32 * present(chunks[at]).words)) | chunk;
+    }
     if ((image & this.#unusedBits) !== 0n) throw new Error("a bit outside all variables is set");
     const state: Record<string, Value> = {};
     for (const { name, read } of this.#variables) state[name] = read(image);

@@ -100,5 +100,20 @@ export const LEAVES: readonly Block[] = [
     anyOf(skip, anyOf(skip, skip, note(2)), inTurn(note(1), anyOf(skip, skip, note(2)))),
   ],
   ["for i in powerset({x}) { pick j in 0..size(i) { Note(j) } }", inTurn(note(0), anyOf(note(0), note(1)))],
+  [
+    "Note(1) send 2 to c receive i from c Note(i)",
+    inTurn(note(1), (state) => receiving(skip)({ ...state, c: seq([...itemsOf(state.c), 2]) })),
+  ],
+  [
+    "send 2 to c send 2 to c",
+    (state) => (itemsOf(state.c).length > 2 ? [] : [{ ...state, c: seq([...itemsOf(state.c), 2, 2]) }]),
+  ],
+  [
+    "pick i in 1..2 { Note(i) } let old = wide pick j in 1..2 { Note(j) } Note(old.c)",
+    inTurn(
+      anyOf(note(1), note(2)),
+      reading(({ h }) => inTurn(anyOf(note(1), note(2)), note(h))),
+    ),
+  ],
   ["pick i in 0..1, j in 1..2 div i { Note(j) }", anyOf(failing, note(1), note(2))],
 ];

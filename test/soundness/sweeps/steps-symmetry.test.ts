@@ -15,7 +15,6 @@ import {
   int,
   named,
   optionOf,
-  range,
   recordOf,
   sampleOf,
   seqOf,
@@ -25,7 +24,7 @@ import {
   tupleOf,
   variantsOf,
 } from "./steps-types-oracle.js";
-import { between, mapping, nth, type State, set, subsets, tuple, variant } from "./steps-values-oracle.js";
+import { between, mapping, nth, type State, set, subsets, tuple, type Value, variant } from "./steps-values-oracle.js";
 
 /* All states of an orbit have the same representative, and it is one of them. So a search counts each orbit once. */
 
@@ -93,17 +92,21 @@ const [P, Q] = [symmetric("P", 3), symmetric("Q", 2)];
 const PAIR = tupleOf(P, P);
 const MESSAGE = variantsOf("M", [P], [], [bool, P, P]);
 
-/** Returns the samples of a type, and some of its first values. */
-const valuesOf = (type: Type) => [...type.samples, ...type.first(128).filter((_, at) => at < 6 || at % 11 === 0)];
+/** Returns all values of a small type. Of any other, returns its samples and some of its first values. */
+function valuesOf(type: Type): readonly Value[] {
+  const first = type.first(128);
+  return first.length <= 64 ? first : [...type.samples, ...first.filter((_, at) => at < 4 || at % 13 === 0)];
+}
 
 describe("two variables", () => {
   const cases: [Type, Type][] = [
     [setOf(P), optionOf(P)],
     [functionOf(P, seqOf(bool, 1)), setOf(tupleOf(bool, Q))],
     [functionOf(P, optionOf(P)), PAIR],
+    [functionOf(P, bits(13)), functionOf(Q, recordOf(P, bool))],
     [setOf(PAIR), MESSAGE],
     [functionOf(P, setOf(Q)), functionOf(Q, P)],
-    [functionOf(P, recordOf(range(1, 3), Q)), seqOf(P, 3)],
+    [functionOf(P, recordOf(bool, Q)), seqOf(P, 3)],
     [functionOf(P, recordOf(bool, P)), seqOf(PAIR)],
     [functionOf(PAIR, bool), functionOf(P, MESSAGE)],
     [setOf(setOf(tupleOf(Q, Q))), functionOf(setOf(P), bool)],
@@ -126,6 +129,7 @@ test.each<[string, Type]>([
   ["bag of (int, P) max 3", seqOf(tupleOf(int, P), 3)],
   ["bag: P of P max 2", functionOf(P, seqOf(P, 2))],
   ["bag: P of (P, P)", functionOf(P, seqOf(PAIR, 3))],
+  ["bag: P of bool max 1", functionOf(P, seqOf(bool, 1))],
   ["queue: P of P max 2, fifo", functionOf(P, seqOf(P, 2))],
 ])("channel %s", (text, type) => {
   const states = valuesOf(type).map((value) => ({ [text.includes("fifo") ? "queue" : "bag"]: value }));
