@@ -3,7 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { refinementChecks } from "../../../src/check/temporal/refinement.js";
 import { compile } from "../../../src/steps/compile.js";
 import { interpret } from "../../../src/steps/engine.js";
-import type { CompileProgramOptions } from "../../../src/typed/compiler/compile.js";
+import type { RefinedModel } from "../../../src/typed/program/atoms.js";
 import { Machine, type Verdicts } from "./steps-machine.js";
 import { forPairs, modelWith, outcomeText } from "./steps-sweep.js";
 import {
@@ -176,8 +176,8 @@ test("a crash is no way out of a deadlock, but a loss and an error are", () => {
 
 function refining(text: string, abstract: string): Machine {
   const model = present(compile(text, { read: () => abstract }).model);
-  const refinements = refinementChecks(interpret(model, []), [0]).map(({ mapping: { spec } }) => spec);
-  return new Machine(model, { refinements } as CompileProgramOptions);
+  const refinements = refinementChecks(interpret(model, []), [0]).map(({ mapping: { spec } }) => spec as RefinedModel);
+  return new Machine(model, { refinements });
 }
 
 test("a mapping gives each member of an abstract process its own local", () => {
