@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { builtCommand, type Outcome, run } from "../support/command.js";
 import { usePatientSupervisor } from "../support/command-clock.js";
@@ -42,11 +43,10 @@ function failingOnce(
   for (let number = 1; ; number++) {
     const cwd = folderWith(files);
     const own = folderWith({ "failing.mjs": FAILING });
-    const env = { FAILING_CALL: String(number), FAILED_CALL: join(own, "failed") };
-    const outcome = run(process.execPath, ["--import", join(own, "failing.mjs"), builtCommand(), ...args], {
-      cwd,
-      env,
-    });
+    // With a flag of Node among its arguments, the command would not use its bytecode.
+    const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --import=${pathToFileURL(join(own, "failing.mjs"))}`;
+    const env = { NODE_OPTIONS, FAILING_CALL: String(number), FAILED_CALL: join(own, "failed") };
+    const outcome = run(process.execPath, [builtCommand(), ...args], { cwd, env });
     const call = existsSync(env.FAILED_CALL) ? readFileSync(env.FAILED_CALL, "utf8") : undefined;
     look(outcome, cwd, call);
     expect(readdirSync(cwd).filter((name) => name.endsWith(".tmp"))).toEqual([]);

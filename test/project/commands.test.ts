@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { applyDiff, picturesOf } from "../../scripts/manual/blocks.mjs";
 import { builtCommand, needs, root, run } from "../support/command.js";
+import { PATIENT_SUPERVISOR } from "../support/command-clock.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
 import { type Exchange, isNotRun, readDocument, shows, withOutputs } from "../support/transcript.js";
 import { withTable } from "./table.js";
@@ -44,7 +45,8 @@ function play(block: readonly Exchange[], cwd: string): [Exchange, string[]][] {
     .filter(({ command }) => !isNotRun(command))
     .map((exchange) => {
       const script = `${prelude}(exit ${status})\n${exchange.command.replace(/^npm ci && /, "")}`;
-      const ended = run("bash", ["-c", script], { cwd, env: { EVERYSTEP: builtCommand() } });
+      const clock = exchange.command.includes("--checkpoint") ? PATIENT_SUPERVISOR : {};
+      const ended = run("bash", ["-c", script], { cwd, env: { EVERYSTEP: builtCommand(), ...clock } });
       status = ended.status ?? 1;
       return [
         exchange,

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, type TestContext } from "vitest";
 import { builtCommand, type Outcome, root } from "../../support/command.js";
+import { PATIENT_SUPERVISOR } from "../../support/command-clock.js";
 import { temporaryFolder } from "../../support/files.js";
 
 type Variables = Readonly<Record<string, string>>;
@@ -116,7 +117,7 @@ export class Site {
   }
 
   everystep(...args: string[]): Running {
-    return this.start([process.execPath, builtCommand(), ...args]);
+    return this.start([process.execPath, builtCommand(), ...args], args.includes("--time") ? PATIENT_SUPERVISOR : {});
   }
 
   check(spec = "grid.steps", ...flags: string[]): Running {
@@ -124,9 +125,11 @@ export class Site {
   }
 
   worker(...flags: string[]): Running {
-    const node = [process.execPath, "--require", join(root, "test/cli/cluster/faults.cjs"), builtCommand()];
+    const node = [process.execPath, builtCommand()];
     const command = [...node, "worker", ...this.#places, "--workers", "1", "--lease", "2s", ...flags];
-    return this.start(command, { FAULTS: this.path("faults") });
+    // With a flag of Node among its arguments, the command would not use its bytecode.
+    const NODE_OPTIONS = `--require ${JSON.stringify(join(root, "test/cli/cluster/faults.cjs"))}`;
+    return this.start(command, { NODE_OPTIONS, FAULTS: this.path("faults") });
   }
 
   /** See faults.cjs. */

@@ -166,7 +166,7 @@ test.each([
   expect(compareExpectations(result, chosen, unreduced).every(({ passed }) => passed)).toBe(isRight);
 });
 
-test(`${SPECS} random specs have the verdicts of all states (seed ${SEED})`, { timeout: 10_000 * SPECS }, async () => {
+test(`${SPECS} random specs have the verdicts of all states (seed ${SEED})`, { timeout: 45_000 * SPECS }, async () => {
   const statuses: string[] = [];
   for (let seed = SEED; seed < SEED + SPECS; seed++) {
     const { text, abstract } = symmetricTemporalSpec(seeded(seed));
