@@ -10,7 +10,7 @@ const matchesIn = (path: string, pattern: RegExp): string[] =>
 
 it("the parts of CI run each project of tests once", () => {
   const inParts = ["unit", ...matchesIn(".ci/run", /projects\+=\((.*)\)/g)];
-  expect(inParts.sort()).toEqual(matchesIn("vitest.config.ts", /\bname: "(\w+)"/g).sort());
+  expect(inParts.sort()).toEqual(matchesIn("vitest.config.ts", /(?<!\[\{ )\bname: "(\w+)"/g).sort());
 });
 
 it("CI refuses an unknown part", () => {
