@@ -1,8 +1,9 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { Workers } from "../../../src/search/packed/workers.js";
 import { Runs } from "../../../src/search/visited/disk-runs.js";
 import { Shard } from "../../../src/search/visited/shard.js";
+import { useCountingClock } from "../../support/clock.js";
 import { Shelf } from "../../support/shelf.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { EVENTS, layered, MEDIUM, SMALL, withAllEvents, withoutPredicates, withView } from "./search-graphs.js";
@@ -11,6 +12,9 @@ import { everyNthTime, expectSame, PackedRun, type RunOptions, sharedShelf, team
 import { compiledOf } from "./search-tables.js";
 
 /* The packed search finds the states of the oracle, in its order, and ends where it ends. */
+
+// A slow batch would make the next one smaller.
+beforeEach(() => useCountingClock(0.001));
 
 const sizes = { wave: 64, records: 512, wide: 4 };
 

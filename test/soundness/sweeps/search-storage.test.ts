@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { FlatIndex } from "../../../src/search/archive/flat-index.js";
+import { visitedStates } from "../../../src/search/cluster/visited-states.js";
+import { Words } from "../../../src/search/runtime/word-list.js";
 import { CachedRows } from "../../../src/search/storage/cached-rows.js";
 import { Checksum } from "../../../src/search/storage/checksum.js";
 import { Predecessors } from "../../../src/search/storage/predecessors.js";
@@ -44,6 +46,18 @@ test("a state on disk is found at each end of a block, and of a byte of the note
       shard.batch(0).set(record);
       expectSame([isOnDisk, shard.unmarked(1) === 0], [stored.includes(at), stored.includes(at)], `${at} of ${stored}`);
     }
+  }
+});
+
+test.each([63, 64, 65])("a partition finds flat states of %i words on each of its pages", (size) => {
+  const visited = visitedStates({ width: 0, isKeyed: false }, 2 ** 30, undefined);
+  for (const count of [700, 1400, 2100]) {
+    const [records, fresh] = [new Words(), new Words()];
+    for (const state of range(count)) {
+      records.reserve(size + 2).set([size, state], records.length);
+      records.length += size + 2;
+    }
+    expect([visited.add(records, count, fresh), fresh.length]).toEqual([true, 700 * (size + 2)]);
   }
 });
 

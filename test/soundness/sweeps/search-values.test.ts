@@ -1,7 +1,8 @@
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { languageOf } from "../../../src/languages.js";
+import { useCountingClock } from "../../support/clock.js";
 import { Shelf } from "../../support/shelf.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { modelOf } from "../thresholds/checker.js";
@@ -11,6 +12,9 @@ import { DIALS, type Dial, stepsOf, tlaOf } from "./search-dials.js";
 import { everyNthTime, PackedRun, sharedShelf, teamOf } from "./search-runs.js";
 
 /* Caches, archives, checkpoints and clusters keep the graph of a spec, whichever values its states have. */
+
+// A slow batch would make the next one smaller.
+beforeEach(() => useCountingClock(0.001));
 
 const compiledOf = (model: Outline) => languageOf(model).compile(model, [...model.claims.keys()]);
 const sizes = { wave: 16, records: 256, wide: 4 };

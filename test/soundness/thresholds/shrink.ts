@@ -32,6 +32,8 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number | string>>>>
   "search/graph/sparse-actors": { MAX_LOGGED: 4 },
   "search/graph/state-join": { STATES_PER_READ: 16 },
   "search/graph/until-drop": { ownHeap: "{ maxBytes: 0 }" },
+  // The blocks that another worker gets must not depend on the time.
+  "search/graph/workers": { MAX_BLOCKS: 2, MIN_DURATION: Infinity },
   "search/packed/archived-states": { STATES_PER_SLICE: 16 },
   "search/packed/batch": { BLOCK: 4, MIN_NARROW_DEPTH: 2 },
   "search/packed/copier": { PIECE: 64, MIN_SHARED: 64 },
@@ -163,7 +165,8 @@ export function weakenHashes(): void {
 /** Returns checker.ts with a copy of src/ that has the small constants. */
 export function shrunkChecker() {
   return editedChecker([PAGED_LIST, ...GRAPH_WORKERS, ...Object.keys({ ...SMALL, ...WEAK_HASHES })], (text, file) => {
-    if (GRAPH_WORKERS.includes(file)) return `const BLOCK = 4;\n${text.replace("import { BLOCK, ", "import { ")}`;
-    return file === PAGED_LIST ? withSmallPages(text) : withWeakHash(shrink(text, file), file);
+    const small = withWeakHash(shrink(text, file), file);
+    if (GRAPH_WORKERS.includes(file)) return `const BLOCK = 4;\n${small.replace("import { BLOCK, ", "import { ")}`;
+    return file === PAGED_LIST ? withSmallPages(small) : small;
   });
 }
