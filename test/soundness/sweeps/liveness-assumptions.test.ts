@@ -1,0 +1,164 @@
+import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { AssumedBehaviours } from "../../../src/liveness/assumptions.js";
+import { resultOf } from "../../liveness/graphs.js";
+import { oneOf, type Random, seeded } from "../../support/mutations.js";
+import { confirmedVerdict, Translation, withGraph } from "./liveness-graphs.js";
+import { type Group, isOfStates, range, type System, verdictOf } from "./liveness-oracle.js";
+import {
+  drawPlaces,
+  drawShape,
+  drawSystem,
+  drawTruths,
+  GROUPS,
+  Outcomes,
+  STATE_CLAIMS,
+  TAKEN_CLAIMS,
+} from "./liveness-systems.js";
+
+/* Fairness as formulas, as in TLA+. The atoms `s1` and `t1` say that group 1 is enabled, and that it is taken. */
+
+const translation = new Translation("tla");
+const CLAIMS = [...STATE_CLAIMS, ...TAKEN_CLAIMS];
+
+/** Formulas that are fair groups, and others that nearly are. */
+const ASSUMPTIONS = [
+  ...["[]<>r", "[]<>u", "[]<>(r | t | u)", "[]<>(r | s | u)", "[]<>(r & u)", "[]<>(r | []s)", "[]<>r & []<>u"],
+  ...["<>[]r", "<>[]~u", "<>[](r & ~u)", "<>[](r | ~u)", "<>[]r & <>[]s", "<>[]~t & <>[]~u", "<>r & <>s", "<>u"],
+  ...["<>[]r | []<>u", "[]<>t | <>[]r | []<>u", "<>[]r | []<>s", "<>[]r | []<>(s | u)", "<>[]r | <>[]s"],
+  ...["<>[]r | <>[]s | []<>u", "<>[]~t | []<>u", "<>[]r | []<>u | s", "<>[]r | <>u", "r ~> s", "[]r", "s => []<>u"],
+];
+
+/** An actor decides the atoms of its steps. A group may be enabled without a step, and taken while disabled. */
+function drawAssumed(random: Random): System {
+  const system = drawSystem(random, drawShape(random, 3 + random(3), random(8) === 0));
+  const truthOf = drawTruths(random);
+  const groups = system.groups.map((group): Group => {
+    const flipped = random(4 * system.states);
+    return { ...group, isEnabled: (state) => group.isEnabled(state) !== (state === flipped) };
+  });
+  const isTrue: System["isTrue"] = (atom, state, step) => {
+    if (atom.length === 1)
+      return isOfStates(atom) ? truthOf(atom, state) : step !== undefined && truthOf(atom, step.actor);
+    const group = groups[Number(atom.slice(1))];
+    return (
+      group !== undefined && (isOfStates(atom) ? group.isEnabled(state) : step !== undefined && group.isTaken(step))
+    );
+  };
+  return { ...system, groups, isTrue };
+}
+
+function fairnessOf({ groups }: System, places: readonly number[]): string[] {
+  return range(Math.max(...places) + 1).map((place) => {
+    const group = places.includes(place) ? places.indexOf(place) : GROUPS + place;
+    return groups[group]?.strength === "strong" ? `([]<>s${group} => []<>t${group})` : `[]<>(s${group} => t${group})`;
+  });
+}
+
+function withBehaviours<T>(system: System, assumed: readonly string[], use: (behaviours: AssumedBehaviours) => T): T {
+  const conjuncts = assumed.map((text) => ({
+    formula: translation.formulaOf(text),
+    span: { start: 0, end: 0 },
+    name: /\d/.test(text) ? text : undefined,
+  }));
+  const truthOfActor = (atom: number, actor: number): boolean => {
+    const step = present(system.steps.find((each) => each.actor === actor));
+    return system.isTrue(present(translation.atoms[atom]), step.from, step);
+  };
+  return withGraph(system, (graph) => {
+    const hasTables = system.steps.length % 2 === 0 && assumed.length < 8;
+    const truths = translation.truthsOf(system, graph.arena, hasTables ? () => true : undefined);
+    const behaviours = new AssumedBehaviours(
+      graph,
+      translation.formulas,
+      { name: "", conjuncts, truthOfActor },
+      truths,
+    );
+    resultOf(behaviours.prepare());
+    return use(behaviours);
+  });
+}
+
+class Sweep extends Outcomes {
+  /** `meaning`: the claim for the oracle, which already has the groups of the system. */
+  check(system: System, assumed: readonly string[], claim: string, meaning = claim, allowsPrefix = true): void {
+    const formula = translation.formulaOf(claim);
+    const lasso = withBehaviours(system, assumed, (behaviours) => resultOf(behaviours.refute(formula, allowsPrefix)));
+    const verdict = verdictOf(system, meaning);
+    const isIgnored = verdict === "prefix" && (!allowsPrefix || assumed.length > 0 || meaning !== claim);
+    this.compare(confirmedVerdict(lasso, system, meaning), isIgnored ? "holds" : verdict, { claim, assumed, system });
+  }
+}
+
+test.each([
+  { name: "each form of claim", claims: CLAIMS, inClaims: [0, 0, 1, 3], isWide: false },
+  { name: "up to 65 groups", claims: range(12).map(() => "[]<>p"), inClaims: [0, 1, 1, 2, 34], isWide: true },
+])("$name, with fairness in the spec and in the claim", ({ claims, inClaims, isWide }) => {
+  const [sweep, random] = [new Sweep(), seeded(1)];
+  for (const claim of claims) {
+    for (const moved of inClaims) {
+      const system = drawAssumed(random);
+      const assumed = fairnessOf(system, isWide ? drawPlaces(random) : range(GROUPS));
+      const inClaim = assumed.splice(Math.max(0, assumed.length - moved));
+      sweep.check(system, assumed, [...inClaim, claim].join(" => "), claim);
+    }
+  }
+  expect(sweep.seen).toEqual(["holds", "lasso"]);
+});
+
+test("each form of assumption, in the spec and in the claim", () => {
+  const [sweep, random] = [new Sweep(), seeded(2)];
+  for (const assumption of ASSUMPTIONS) {
+    for (const round of range(12)) {
+      const claim = ["<>p", "[]p", "[]<>p"][round] ?? "p & ~p";
+      const system = drawAssumed(random);
+      const [fairness, meaning] = [fairnessOf(system, range(GROUPS)), `(${assumption}) => ${claim}`];
+      if (round % 3 === 0) sweep.check(system, [assumption, ...fairness], claim, meaning);
+      else sweep.check(system, fairness, meaning);
+    }
+  }
+  expect(sweep.seen).toEqual(["holds", "lasso"]);
+});
+
+test("a bad prefix counts only if nothing is assumed", () => {
+  const [sweep, random] = [new Sweep(), seeded(3)];
+  const steps = [0, 1].map((from) => ({ from, to: from + 1, actor: from }));
+  for (const claim of ["[]p", "[]~t", "[]p & <>q", "<>q & []p", "[]p & []q", "[]<>q => []p", "[](q => []p)"]) {
+    for (const round of range(8)) {
+      const truthOf = drawTruths(random);
+      const isTrue: System["isTrue"] = (atom, state, step) =>
+        atom === "t" ? step?.actor === 1 : atom === "p" ? state < 2 : truthOf(atom, state);
+      const system = { states: 3, initial: [0], steps, groups: [], isOpen: (state: number) => state === 2, isTrue };
+      sweep.check(system, [], claim, claim, round > 1);
+      sweep.check(system, ["[]<>r"], claim, `[]<>r => ${claim}`);
+    }
+  }
+  expect(sweep.seen).toEqual(["holds", "lasso", "prefix"]);
+});
+
+test("a claim has more cases than are multiplied out", () => {
+  const [sweep, random] = [new Sweep(), seeded(4)];
+  const idle = range(6).map((at) => `(${at % 2 ? "<>p" : "<>~p"} | ~s${GROUPS + at})`);
+  for (const _ of range(4)) {
+    const system = drawAssumed(random);
+    sweep.check(system, fairnessOf(system, range(GROUPS)), [...idle, "<>q & <>r"].join(" => "));
+  }
+  expect(sweep.seen).toEqual(["holds", "lasso"]);
+});
+
+test("assumptions without a behaviour, and groups that are never enabled or taken, are found", () => {
+  const [outcomes, random] = [new Outcomes(), seeded(5)];
+  for (const _ of range(40)) {
+    const [system, places, assumption] = [drawAssumed(random), drawPlaces(random, 3), oneOf(random, ASSUMPTIONS)];
+    const expanded = range(system.states).filter((state) => !system.isOpen(state));
+    const steps = system.steps.filter(({ to }) => !system.isOpen(to));
+    withBehaviours(system, [assumption, ...fairnessOf(system, places)], (behaviours) => {
+      const hasBehaviour = verdictOf(system, `~(${assumption})`) === "lasso";
+      outcomes.compare(`${resultOf(behaviours.exist())}`, `${hasBehaviour}`, { assumption, system });
+      expect(places.map((place) => [behaviours.isEverEnabled(place), behaviours.isEverTaken(place)])).toEqual(
+        system.groups.map(({ isEnabled, isTaken }) => [expanded.some(isEnabled), steps.some(isTaken)]),
+      );
+    });
+  }
+  expect(outcomes.seen).toEqual(["false", "true"]);
+});
