@@ -11,6 +11,7 @@ import {
   drawSystem,
   drawTruths,
   GROUPS,
+  lineOf,
   Outcomes,
   STATE_CLAIMS,
   TAKEN_CLAIMS,
@@ -24,9 +25,18 @@ const CLAIMS = [...STATE_CLAIMS, ...TAKEN_CLAIMS];
 /** Formulas that are fair groups, and others that nearly are. */
 const ASSUMPTIONS = [
   ...["[]<>r", "[]<>u", "[]<>(r | t | u)", "[]<>(r | s | u)", "[]<>(r & u)", "[]<>(r | []s)", "[]<>r & []<>u"],
-  ...["<>[]r", "<>[]~u", "<>[](r & ~u)", "<>[](r | ~u)", "<>[]r & <>[]s", "<>[]~t & <>[]~u", "<>r & <>s", "<>u"],
+  ...["<>[]r", "<>[]~u", "<>[](r & ~u)", "<>[](r | ~u)", "<>[]r & <>[]s & <>r", "<>[]~t & <>[]~u", "<>r & <>s", "<>u"],
   ...["<>[]r | []<>u", "[]<>t | <>[]r | []<>u", "<>[]r | []<>s", "<>[]r | []<>(s | u)", "<>[]r | <>[]s"],
-  ...["<>[]r | <>[]s | []<>u", "<>[]~t | []<>u", "<>[]r | []<>u | s", "<>[]r | <>u", "r ~> s", "[]r", "s => []<>u"],
+  ...[
+    "<>[]r | <>[]s | []<>u",
+    "<>[]~t | []<>u",
+    "<>[]r | []<>u | s",
+    "<>[]r | <>u",
+    "[]r | []s",
+    "r ~> s",
+    "[]r",
+    "s => []<>u",
+  ],
 ];
 
 /** An actor decides the atoms of its steps. A group may be enabled without a step, and taken while disabled. */
@@ -69,7 +79,7 @@ function withBehaviours<T>(system: System, assumed: readonly string[], use: (beh
     const hasTables = system.steps.length % 2 === 0 && assumed.length < 8;
     const truths = translation.truthsOf(system, graph.arena, hasTables ? () => true : undefined);
     const behaviours = new AssumedBehaviours(
-      graph,
+      { ...graph, growth: { finished: graph.states, arena: graph.arena, parts: new Map() } },
       translation.formulas,
       { name: "", conjuncts, truthOfActor },
       truths,
@@ -91,7 +101,7 @@ class Sweep extends Outcomes {
 }
 
 test.each([
-  { name: "each form of claim", claims: CLAIMS, inClaims: [0, 0, 1, 3], isWide: false },
+  { name: "each form of claim", claims: CLAIMS, inClaims: [0, 1, 3], isWide: false },
   { name: "up to 65 groups", claims: range(12).map(() => "[]<>p"), inClaims: [0, 1, 1, 2, 34], isWide: true },
 ])("$name, with fairness in the spec and in the claim", ({ claims, inClaims, isWide }) => {
   const [sweep, random] = [new Sweep(), seeded(1)];
@@ -109,14 +119,61 @@ test.each([
 test("each form of assumption, in the spec and in the claim", () => {
   const [sweep, random] = [new Sweep(), seeded(2)];
   for (const assumption of ASSUMPTIONS) {
-    for (const round of range(12)) {
-      const claim = ["<>p", "[]p", "[]<>p"][round] ?? "p & ~p";
+    for (const round of range(3)) {
+      const claim = oneOf(random, ["<>p", "[]p", "[]<>p"]);
       const system = drawAssumed(random);
       const [fairness, meaning] = [fairnessOf(system, range(GROUPS)), `(${assumption}) => ${claim}`];
-      if (round % 3 === 0) sweep.check(system, [assumption, ...fairness], claim, meaning);
+      if (round > 0) sweep.check(system, [assumption, ...fairness], claim, meaning);
       else sweep.check(system, fairness, meaning);
     }
   }
+  expect(sweep.seen).toEqual(["holds", "lasso"]);
+});
+
+/** Returns a loop of two states, for each choice of the truths of the atoms up to the order of the states. */
+function allLoops(atoms: readonly string[]): System[] {
+  return range(2 ** atoms.length).flatMap((second) =>
+    range(second + 1).map((first): System => {
+      const line = lineOf(
+        2,
+        0,
+        (atom, state) => /^.0$/.test(atom) || (((state ? second : first) >> atoms.indexOf(atom)) & 1) === 1,
+      );
+      return {
+        ...line,
+        isTrue: (atom, state, step) => (isOfStates(atom) || step !== undefined) && line.isTrue(atom, state),
+      };
+    }),
+  );
+}
+
+test("each form of assumption, on all loops of two states", () => {
+  const sweep = new Sweep();
+  for (const assumption of ASSUMPTIONS)
+    for (const system of allLoops([...new Set(assumption.match(/[a-z]/g))]))
+      sweep.check(system, ["[]<>t0"], `~(${assumption})`);
+  expect(sweep.seen).toEqual(["holds", "lasso"]);
+});
+
+test("a single group at a word boundary forbids a stop", () => {
+  const sweep = new Sweep();
+  const truthOf = (atom: string, state: number) => (atom === "p" ? state === 1 : /^.0$/.test(atom) && state === 0);
+  const system = lineOf(2, "stop", truthOf);
+  for (const place of [30, 31, 32, 63, 64]) {
+    for (const claim of ["<>p", "[]<>~p"]) sweep.check(system, fairnessOf(system, [place]), claim);
+    expect(withBehaviours(system, [...fairnessOf(system, [place]), "[]<>~p"], (all) => resultOf(all.exist()))).toBe(
+      false,
+    );
+  }
+  expect(sweep.seen).toEqual(["holds", "lasso"]);
+});
+
+test("assumptions that are no groups join the automaton one after another", () => {
+  const sweep = new Sweep();
+  const system = { ...lineOf(3, "stop", (atom, state) => atom === "pqr".charAt(state)), groups: [] };
+  const assumptions = ["<>q", "<>r", "[]~q", "[]~r", "q ~> r"];
+  for (const one of assumptions)
+    for (const other of assumptions) sweep.check(system, [one, other], "<>s", `(${one}) => (${other}) => <>s`);
   expect(sweep.seen).toEqual(["holds", "lasso"]);
 });
 
@@ -137,12 +194,14 @@ test("a bad prefix counts only if nothing is assumed", () => {
 });
 
 test("a claim has more cases than are multiplied out", () => {
-  const [sweep, random] = [new Sweep(), seeded(4)];
-  const idle = range(6).map((at) => `(${at % 2 ? "<>p" : "<>~p"} | ~s${GROUPS + at})`);
-  for (const _ of range(4)) {
-    const system = drawAssumed(random);
-    sweep.check(system, fairnessOf(system, range(GROUPS)), [...idle, "<>q & <>r"].join(" => "));
-  }
+  const sweep = new Sweep();
+  const claim = [...range(6).map((at) => `(s${at} | <>p)`), "<>q & <>r"].join(" => ");
+  for (const missing of ["q", "r", ""])
+    sweep.check(
+      lineOf(2, 0, (atom) => atom !== missing),
+      ["[]<>t0"],
+      claim,
+    );
   expect(sweep.seen).toEqual(["holds", "lasso"]);
 });
 

@@ -5,6 +5,7 @@ import { enabledIn } from "../../../src/liveness/fairness.js";
 import { type Random, seeded } from "../../support/mutations.js";
 import { type checkAndKeepGraph, confirmedStatus } from "./liveness-checks.js";
 import { closureOf, type Group, range, type Step, type System, verdictOf } from "./liveness-oracle.js";
+import { preferring } from "./liveness-systems.js";
 
 /*
  * Puts many small systems into one spec. The first variable, `g`, selects a *mode*, and never changes. A mode has one
@@ -87,12 +88,15 @@ function systemOf(targets: readonly number[], { groups, strength, foreign = [], 
 
 /** Draws a few graphs, and prefers one with all states and the wanted verdict. */
 function drawMode(random: Random, declaration: Declaration, meaning: string, shouldHold: boolean) {
-  for (let left = 12; ; left--) {
+  const draw = () => {
     const targets = range(16).map(() => Math.min(random(6), NO_TARGET));
-    const system = systemOf(targets, declaration);
-    const isWanted = closureOf([0], system.steps).size === 4 && (verdictOf(system, meaning) === "holds") === shouldHold;
-    if (isWanted || left === 0) return { targets, system };
-  }
+    return { targets, system: systemOf(targets, declaration) };
+  };
+  return preferring(
+    13,
+    draw,
+    ({ system }) => closureOf([0], system.steps).size === 4 && (verdictOf(system, meaning) === "holds") === shouldHold,
+  );
 }
 
 export function drawModes(declarations: readonly Declaration[], claims: readonly string[]): Mode[] {

@@ -20,7 +20,7 @@ import {
   permuteState,
   representativeOf,
 } from "./liveness-symmetric.js";
-import { CLAIMS, Outcomes } from "./liveness-systems.js";
+import { CLAIMS, Outcomes, preferring, STRENGTHS } from "./liveness-systems.js";
 
 /* The search among orbits has the verdict that the oracle finds among all states. */
 
@@ -103,25 +103,60 @@ function verdictAmongOrbits(system: System, claim: string, idle: number): string
 const COMPOUND_CLAIMS = [
   ...["p# ~> q%", "(p# & p%) ~> q#", "[]<>p# | []<>p%", "<>p0 | <>p1 | <>p2", "[](<>p# & <>q%)", "<>([]p# & []q#)"],
   ...["r# | <>p# & <>q#", "(<>p# & q#) | (<>r# & s#)", "<>p# & <>~p#", "<>p# & []p#", "<>p# & <>q#"],
-  ...["(p# ~> q#) & (p# ~> q%)", "~(p# U <>q# | <>r#)", "[]p# & []<>q#"],
+  ...["(p# ~> q#) & (p# ~> q%)", "~(p# U <>q# | <>r#)", "~(p# U q#)", "[]p# & []<>q#"],
 ];
 
 test.each([
-  { name: "each form of claim", claims: CLAIMS.map((claim) => claim.replace(/[a-z]/g, "$&#")), rounds: 3 },
+  { name: "each form of claim", claims: CLAIMS.map((claim) => claim.replace(/[a-z]/g, "$&#")), rounds: 2 },
   { name: "claims about several members", claims: COMPOUND_CLAIMS, rounds: 7 },
-  { name: "claims that fairness decides", claims: ["<>p#", "[]<>p#", "[]<>a#", "[]p#"], rounds: 70 },
+  { name: "claims that fairness decides", claims: ["<>p#", "[]<>p#", "[]<>a#", "[]p#"], rounds: 30 },
 ])("$name, with the groups around a word boundary", ({ claims, rounds }) => {
   const [outcomes, random] = [new Outcomes(), seeded(1)];
   for (const claim of claims) {
     const cases = casesOf(claim);
-    for (const _ of range(rounds)) {
-      const [system, idle] = [drawSymmetric(random), oneOf(random, [0, 0, 28, 31, 62])];
+    const draw = () => {
+      const system = drawSymmetric(random);
       // All cases have the same verdict.
-      const expected = verdictOf(system, present(cases[0]));
+      return { system, expected: verdictOf(system, present(cases[0])) };
+    };
+    for (const round of range(rounds)) {
+      const { system, expected } = preferring(3, draw, (drawn) => (drawn.expected === "holds") === (round % 2 === 1));
+      const idle = oneOf(random, [0, 0, 28, 31, 62]);
       outcomes.compare(verdictAmongOrbits(system, cases.join(" & "), idle), expected, { claim, system, idle });
     }
   }
   expect(outcomes.seen).toEqual(["holds", "lasso", "prefix"]);
+});
+
+test("one member takes one step, to a stop or to an open state, with all truths of two atoms", () => {
+  const outcomes = new Outcomes();
+  const drawn = drawSymmetric(seeded(3), { used: [1, 2], links: [{ from: 0, to: 1, actor: 0 }] });
+  for (const claim of ["[]p#", "[](p# | a#)", "~(p# U q#)", "p# U q#"].map((each) => casesOf(each).join(" & "))) {
+    for (const bits of range(32)) {
+      const isEnd = (state: number): boolean => representativeOf(state) === 2;
+      const isTrue = (atom: string, state: number): boolean =>
+        ((bits >> ((atom.startsWith("p") ? 0 : 2) + Number(isEnd(state)))) & 1) === 1;
+      const system = { ...drawn, initial: [1, 3, 9], isTrue, isOpen: (state: number) => bits >= 16 && isEnd(state) };
+      outcomes.compare(verdictAmongOrbits(system, claim, 0), verdictOf(system, claim), { claim, bits });
+    }
+  }
+  expect(outcomes.seen).toEqual(["holds", "lasso", "prefix"]);
+});
+
+test("strong fairness removes some orbits from a chain of three, and the others may keep a loop", () => {
+  const [outcomes, random] = [new Outcomes(), seeded(2)];
+  const chain = [0, 1].flatMap((at) => [
+    { from: at, to: at + 1, actor: 0 },
+    { from: at + 1, to: at, actor: 0 },
+  ]);
+  for (const round of range(100)) {
+    const used = [oneOf(random, [1, 4]), oneOf(random, [2, 8]), oneOf(random, [14, 17, 5]), 0];
+    const strong = [3, random(4)].slice(0, 1 + (round % 2)).map((to) => ({ from: random(3), to, actor: 1 }));
+    const drawn = drawSymmetric(random, { used, links: [...chain, ...strong] }, STRENGTHS);
+    const system: System = { ...drawn, isOpen: () => false, isTrue: (_, state) => state === 0 };
+    outcomes.compare(verdictAmongOrbits(system, "<>p", round % 5 === 0 ? 28 : 0), verdictOf(system, "<>p"), system);
+  }
+  expect(outcomes.seen).toEqual(["holds", "lasso"]);
 });
 
 test("a claim has no orbits if an atom lacks an image, or if it has too many instances", () => {

@@ -18,8 +18,10 @@ import {
   drawPlaces,
   drawShape,
   drawSystem,
+  lineOf,
   Outcomes,
   PERSISTENCE_CLAIMS,
+  preferring,
 } from "./liveness-systems.js";
 
 const translation = new Translation();
@@ -36,9 +38,14 @@ afterEach(() => {
 class Sweep extends Outcomes {
   readonly random: Random = seeded(1);
 
+  /** @param odds see `drawPlaces` */
+  constructor(readonly odds = 8) {
+    super();
+  }
+
   /** Compares the verdict, and returns it. The numbers of the groups and the form of the predicates are drawn. */
   check(system: System, claim: string, growth?: Growth): string {
-    const places = drawPlaces(this.random, 5);
+    const places = drawPlaces(this.random, this.odds);
     const isListed = [undefined, () => true, () => true, (state: number) => state % 3 !== 1][this.random(4)];
     const expected = verdictOf(system, claim);
     const formula = translation.formulaOf(claim);
@@ -98,7 +105,7 @@ test.each(["pq", "at"])("all claims with one binary operator over the atoms %s",
 });
 
 test.each([
-  { name: "with pretests", off: "", hasLoops: false, rounds: 12 },
+  { name: "with pretests", off: "", hasLoops: false, rounds: 5 },
   { name: "without pretests", off: "pretests", hasLoops: false, rounds: 2 },
   { name: "with steps back to their own state", off: "", hasLoops: true, rounds: 2 },
 ])("each form of claim, $name", ({ off, hasLoops, rounds }) => {
@@ -107,6 +114,28 @@ test.each([
   for (const claim of CLAIMS)
     for (const round of range(rounds)) sweep.check(sweep.draw(3 + (round % 5), hasLoops), claim);
   expect(sweep.seen).toEqual(expect.arrayContaining(["holds", "lasso"]));
+});
+
+test("each form of claim, on single behaviours whose last state decides", () => {
+  const sweep = new Sweep(32);
+  for (const claim of CLAIMS) {
+    for (const [states, end] of [
+      [1, "stop"],
+      [2, "stop"],
+      [2, "open"],
+      [2, 0],
+      [3, 1],
+      [3, 1],
+    ] as const) {
+      // Each state has a bit for each atom.
+      const lineWith = (bits: number): System =>
+        lineOf(states, end, (atom, state) => ((bits >> (8 * state + "pqrsabtu".indexOf(atom))) & 1) === 1);
+      const isRefuted = (bits: number): boolean => verdictOf(lineWith(bits), claim) !== "holds";
+      const isClose = (bits: number): boolean => isRefuted(bits) && !isRefuted(bits ^ (255 << (8 * states - 8)));
+      sweep.check(lineWith(preferring(10, () => sweep.random(1 << 24), isClose)), claim);
+    }
+  }
+  expect(sweep.seen).toEqual(VERDICTS);
 });
 
 /** Returns the part of a system that a search has found after it has expanded the first states. */
@@ -120,7 +149,7 @@ test("a growing graph has a counterexample as soon as the oracle has one, also b
   const sweep = new Sweep();
   const pages = new Arena();
   const continued = new Set<string>();
-  for (const round of range(36)) {
+  for (const round of range(24)) {
     Object.assign(sweepSizes, round % 3 === 0 ? usualSizes : { block: 2, window: 4 * (round % 3) });
     const system = sweep.draw(6 + (round % 9));
     const growth: Omit<Growth, "finished"> = { arena: new Arena(pages), parts: new Map() };
@@ -137,15 +166,86 @@ test("a growing graph has a counterexample as soon as the oracle has one, also b
   expect([...continued].sort()).toEqual(["ReachablePart", "ReachedNodes"]);
 });
 
-test("a new state leads back to a loop of old states", () => {
-  const sweep = new Sweep();
-  const steps = stepsOf(7, (from) => [[1, 2], [3], [4], [1], [5], [6], [3]][from] ?? []);
-  for (const claim of ["p ~> q", "<>p => []<>q", "(p ~> q) & []~r", "p ~> t", "p ~> []q"]) {
-    for (const first of range(7)) {
-      const system = fairSystem(steps, { p: [2, first], q: [0, 4], t: [0, 4] });
-      const growth = { arena: new Arena(), parts: new Map() };
-      [4, 5, 7].every((finished) => sweep.check(partOf(system, finished), claim, { ...growth, finished }) === "holds");
+function ordersOf(items: readonly number[]): number[][] {
+  if (items.length === 0) return [[]];
+  return items.flatMap((first) => ordersOf(items.filter((each) => each !== first)).map((rest) => [first, ...rest]));
+}
+
+/**
+ * Returns a system whose only bad behaviour follows a path, and then goes to `end` or stops. The goal, state 0, leads
+ * to all states. States 1 and 2 form an unfair loop. If `p` is true there, ranks cannot prove that there is no cycle.
+ */
+function pathSystem(path: readonly number[], end: readonly number[], p: readonly number[]): System {
+  const others = range(3 + path.length).slice(1);
+  const along = (from: number) => (from === path.at(-1) ? end : path.filter((_, at) => path[at - 1] === from));
+  const fair = stepsOf(3 + path.length, (from) => [others, [0], [0]][from] ?? along(from));
+  const unfair = [1, 2].map((from) => ({ from, to: 3 - from, actor: 0 }));
+  const steps = [...fair, ...unfair].sort((one, other) => one.from - other.from);
+  return { ...fairSystem(fair, { p, q: [0], t: [0] }), steps };
+}
+
+test.each(["p ~> q", "(p ~> q) & []~r", "p ~> t", "p => <>q"])(
+  "%s, along a growing path in each order of its states",
+  (claim) => {
+    const sweep = new Sweep();
+    const arena = new Arena();
+    for (const path of ordersOf([3, 4, 5])) {
+      for (const end of [[], [0], path.slice(0, 1), path.slice(1, 2)]) {
+        for (const p of [path.slice(0, 1), [1, ...path.slice(0, 1)], path]) {
+          const system = { ...pathSystem(path, end, p), initial: range(claim.includes("~>") ? 1 : 6) };
+          const growth = { arena: new Arena(arena), parts: new Map() };
+          for (const finished of p === path ? [4, 5, 6] : [5, 6])
+            if (sweep.check(partOf(system, finished), claim, { ...growth, finished }) !== "holds") break;
+          growth.arena.release();
+        }
+      }
     }
+    expect(sweep.seen).toEqual(["holds", "lasso"]);
+  },
+);
+
+test("each of more states than a time slice counts, if a later state leads to them", () => {
+  const sweep = new Sweep();
+  const last = 259;
+  for (const stop of [255, 256, 257, last]) {
+    const after = (from: number) => (from % last === 0 ? range(last + 1).filter((to) => to > 0 && to !== from) : [0]);
+    const steps = stepsOf(last + 1, after).filter(({ from }) => from !== stop || from === last);
+    sweep.check(fairSystem(steps, { p: [last], t: [0] }), "p ~> t");
+  }
+  expect(sweep.seen).toEqual(["holds", "lasso"]);
+});
+
+test("strong fairness removes one end after another from two components, of which one may keep a loop", () => {
+  const sweep = new Sweep(1);
+  /** Group 1 leaves a chain from its last state. Group 2 is enabled in the third, and perhaps the second. */
+  const chainOf = ([a, b, c, d]: readonly number[], hasLoop: boolean) => [
+    ...[
+      [a, b],
+      [b, a],
+      [b, c],
+      [c, b],
+      [d, c],
+    ].map((step) => [...step, 1]),
+    [d, 9, 2],
+    [c, d, 4],
+    [b, d, hasLoop ? 0 : 4],
+  ];
+  for (const [at, order] of ordersOf([1, 2, 3, 4]).entries()) {
+    const second = order.map((state) => state + 4);
+    const steps = [
+      ...range(9).map((to) => [0, to + 1, 1]),
+      ...chainOf(order, at % 3 === 0),
+      ...chainOf(second, at % 3 === 1),
+    ]
+      .map(([from = 0, to = 0, actor = 0]) => ({ from, to, actor }))
+      .sort((one, other) => one.from - other.from);
+    const groups = [1, 2, 4].map((own) =>
+      groupOf(
+        own === 1 ? "weak" : "strong",
+        steps.filter(({ actor }) => actor === own),
+      ),
+    );
+    sweep.check({ ...fairSystem(steps, { p: [9] }), groups }, "<>p");
   }
   expect(sweep.seen).toEqual(["holds", "lasso"]);
 });

@@ -18,7 +18,7 @@ import {
   tableOf,
 } from "./liveness-modes.js";
 import { parseClaim, range, type System, verdictOf } from "./liveness-oracle.js";
-import { casesOf, digitOf, drawSymmetric, permuteState, STATES } from "./liveness-symmetric.js";
+import { casesOf, digitOf, drawPlan, drawSymmetric, permuteState, STATES } from "./liveness-symmetric.js";
 import { STRENGTHS } from "./liveness-systems.js";
 
 /* Fairness and temporal claims of `.steps`, through whole checks. */
@@ -152,7 +152,7 @@ function symmetricWith(claim: string, verdict: string, seed: number): System {
   };
   for (const random = seeded(seed); ; ) {
     const system = {
-      ...drawSymmetric(random, [...STRENGTHS]),
+      ...drawSymmetric(random, drawPlan(random), STRENGTHS),
       initial: [5, 7, 11, 15, 19, 21],
       isOpen: () => false,
       isTrue,
@@ -163,7 +163,7 @@ function symmetricWith(claim: string, verdict: string, seed: number): System {
 }
 
 test("the graph of orbits has the verdicts of all states", async () => {
-  const modes = ["[]<>(p# => a#)", "p# ~> q#", "[]<>a#"].flatMap((claim, at) =>
+  const modes = ["[]<>(p# => a#)", "q# ~> a#"].flatMap((claim, at) =>
     ["holds", "lasso"].map((verdict) => ({ claim, verdict, system: symmetricWith(claim, verdict, at) })),
   );
   // A rule is a step of member 0. The spec applies it to all orders of the members.

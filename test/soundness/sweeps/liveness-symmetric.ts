@@ -1,5 +1,13 @@
 import { oneOf, type Random } from "../../support/mutations.js";
-import { groupOf, isEvaluatedAtStop, isOfStates, range, type Step, type System } from "./liveness-oracle.js";
+import {
+  type Group,
+  groupOf,
+  isEvaluatedAtStop,
+  isOfStates,
+  range,
+  type Step,
+  type System,
+} from "./liveness-oracle.js";
 import { drawTruths, STRENGTHS } from "./liveness-systems.js";
 
 /*
@@ -41,16 +49,35 @@ export function casesOf(claim: string): string[] {
   return [...new Set(cases)];
 }
 
-export function drawSymmetric(random: Random, strengths = range(2).map(() => oneOf(random, STRENGTHS))): System {
+/** Some states, and for steps between their orbits two indices and an action. */
+export interface Plan {
+  readonly used: readonly number[];
+  readonly links: readonly Step[];
+}
+
+export function drawPlan(random: Random): Plan {
   const used = range(1 + random(4)).map(() => random(STATES));
+  const links = used.flatMap((_, from) =>
+    range(1 + random(2)).map((at) => ({ from, to: random(used.length), actor: random(2 + at) })),
+  );
+  return { used, links };
+}
+
+export function drawSymmetric(
+  random: Random,
+  { used, links } = drawPlan(random),
+  strengths: readonly Group["strength"][] = range(2).map(() => oneOf(random, STRENGTHS)),
+): System {
   const found = new Map<number, Step>();
-  for (const source of used) {
-    for (const at of range(1 + random(2))) {
-      const [target, taker] = [oneOf(random, orbitOf(oneOf(random, used))), random(at === 0 ? FAIR_ACTORS : 9)];
-      for (const by of ALL_PERMUTATIONS) {
-        const [from, to, actor] = [permuteState(source, by), permuteState(target, by), permuteActor(taker, by)];
-        if (from !== to) found.set((actor * STATES + from) * STATES + to, { from, to, actor });
-      }
+  for (const link of links) {
+    const [source = 0, target, taker] = [
+      used[link.from],
+      oneOf(random, orbitOf(used[link.to] ?? 0)),
+      3 * link.actor + random(3),
+    ];
+    for (const by of ALL_PERMUTATIONS) {
+      const [from, to, actor] = [permuteState(source, by), permuteState(target, by), permuteActor(taker, by)];
+      if (from !== to) found.set((actor * STATES + from) * STATES + to, { from, to, actor });
     }
   }
   const steps = [...found.values()];

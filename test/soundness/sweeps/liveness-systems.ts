@@ -15,7 +15,15 @@ export const PERSISTENCE_CLAIMS = [
 /** The claims about states that both languages have. */
 export const STATE_CLAIMS = [
   ...PERSISTENCE_CLAIMS,
-  ...["[]p", "[](p | q & r)", "[]<>p => []<>q", "<>[]p => []<>q", "[]<>p | <>[]q | <>[]r", "[]<>p | <>q"],
+  ...[
+    "[]p",
+    "[](p | q & r)",
+    "[]<>p => []<>q",
+    "<>[]p => []<>q",
+    "[]<>p | <>[]q | <>[]r",
+    "[]<>p | <>q",
+    "<>[]p | []<>q",
+  ],
   ...["(p ~> q) | []<>r", "[](p => []q)", "<>(p & <>q)", "<>(p & []q)", "<>p => <>q", "<>p <=> []<>q", "[]p | []q"],
   ...["[]<>p => q ~> r", "(p ~> q) => <>[]r", "<>p & []<>q", "p ~> (q & <>r)"],
 ];
@@ -29,7 +37,20 @@ export const TAKEN_CLAIMS = [
 /** The claims that TLA+ lacks. */
 export const STEPS_CLAIMS = [
   ...["p U q", "~(p U q)", "[](p => q U r)", "(p U q) U r", "p U q U r", "p U []q", "a U p", "p U a", "~(a U b)"],
-  ...["[]a", "<>~a", "[]<>a", "<>[]a", "a ~> b", "[](p & a)", "[](a | p)", "[]t", "<>~t", "[]<>~t", "<>[]t"],
+  ...[
+    "[]a",
+    "<>~a",
+    "[]<>a",
+    "<>[]a",
+    "a ~> b",
+    "[](p & a)",
+    "[](a | p)",
+    "[](t & p)",
+    "[]t",
+    "<>~t",
+    "[]<>~t",
+    "<>[]t",
+  ],
 ];
 
 export const CLAIMS = [...STATE_CLAIMS, ...TAKEN_CLAIMS, ...STEPS_CLAIMS];
@@ -100,6 +121,24 @@ export function drawSystem(random: Random, shape: Shape, mayBeOpen = true): Syst
   const isTrue: System["isTrue"] = (atom, state, step) =>
     truthOf(atom, isOfStates(atom) ? state : 5 * state + (step?.to ?? state));
   return { ...ordered, groups, isTrue };
+}
+
+/** Returns a system with one fair behaviour. Its last state stops, is open, or leads back to a state. */
+export function lineOf(
+  states: number,
+  end: "stop" | "open" | number,
+  truthOf: (atom: string, state: number) => boolean,
+): System {
+  const targets = [...range(states).slice(1), ...(typeof end === "number" ? [end] : [])];
+  const steps = targets.map((to, from) => ({ from, to, actor: 1 + (from << GROUPS) }));
+  const isOpen = (state: number): boolean => end === "open" && state === states - 1;
+  return { states, initial: [0], steps, groups: [groupOf("weak", steps)], isOpen, isTrue: truthOf };
+}
+
+/** Returns the first wanted one of some draws, or else the last. */
+export function preferring<T>(draws: number, draw: () => T, isWanted: (drawn: T) => boolean): T {
+  const drawn = draw();
+  return draws === 1 || isWanted(drawn) ? drawn : preferring(draws - 1, draw, isWanted);
 }
 
 /** Returns ascending numbers for the groups. Once in `odds`, they leave room for many groups that are never enabled. */
