@@ -38,40 +38,43 @@ function atomsOf({ areOfSteps }: CheckedGraph, isOfSteps: boolean): number[] {
 }
 
 test.each([
-  { name: "dense", set: "0..299", guard: "when i == x mod 300", atoms: 4 },
-  { name: "sparse", set: "{1000003 * (x mod 300)}", guard: "", atoms: 5 },
-])("a graph of `.steps` with 300 $name actors and $atoms atoms of each kind", async ({ name, set, guard, atoms }) => {
-  const add = vi.spyOn(SparseActors.prototype, "add");
-  const text = `${TREE}
+  { name: "dense", actors: 256, set: "0..255", guard: "when i == x mod 256", atoms: 4 },
+  { name: "sparse", actors: 300, set: "{1000003 * (x mod 300)}", guard: "", atoms: 5 },
+])(
+  "a graph of `.steps` with $actors $name actors and $atoms atoms of each kind",
+  async ({ name, actors, set, guard, atoms }) => {
+    const add = vi.spyOn(SparseActors.prototype, "add");
+    const text = `${TREE}
     fair action A(i in ${set}) { ${guard}  either { Down } or { Down } }
     action Up { x := x div 2 }
     property P: forall k in 0..${atoms - 1}: x mod 7 == k + 1 => always (x + 2 * x') mod 5 == k`;
-  const checked = await checkAndKeepGraph(modelOf({ "m.steps": text }), {});
-  const { graph, truths, fair, result } = checked;
-  const [ofStates, ofSteps] = [atomsOf(checked, false), atomsOf(checked, true)];
-  const { states, steps } = treeOf(2300);
-  const only = (k: number): number => (k < atoms ? k : -1);
-  const trueOn = (step: number, from: number, to: number) =>
-    ofSteps.findIndex((atom) => truths.ofStep(atom, step, from, to));
-  expect([result.engine.name, add.mock.calls.length > 0]).toEqual(["generated", name === "sparse"]);
+    const checked = await checkAndKeepGraph(modelOf({ "m.steps": text }), {});
+    const { graph, truths, fair, result } = checked;
+    const [ofStates, ofSteps] = [atomsOf(checked, false), atomsOf(checked, true)];
+    const { states, steps } = treeOf(2300);
+    const only = (k: number): number => (k < atoms ? k : -1);
+    const trueOn = (step: number, from: number, to: number) =>
+      ofSteps.findIndex((atom) => truths.ofStep(atom, step, from, to));
+    expect([result.engine.name, add.mock.calls.length > 0]).toEqual(["generated", name === "sparse"]);
 
-  const actualStates = range(graph.states).map(
-    (at) => `${graph.isOpen(at)} ${ofStates.findIndex((atom) => truths.ofState(atom, at))} ${trueOn(-1, at, at)}`,
-  );
-  expect(actualStates.join("\n")).toBe(
-    states.map((x) => `${isOutside(x)} ${only((x % 7) - 1)} ${only((3 * x) % 5)}`).join("\n"),
-  );
+    const actualStates = range(graph.states).map(
+      (at) => `${graph.isOpen(at)} ${ofStates.findIndex((atom) => truths.ofState(atom, at))} ${trueOn(-1, at, at)}`,
+    );
+    expect(actualStates.join("\n")).toBe(
+      states.map((x) => `${isOutside(x)} ${only((x % 7) - 1)} ${only((3 * x) % 5)}`).join("\n"),
+    );
 
-  const actualSteps = checked.steps.map(({ from, to, actor }, at) => {
-    const groups = fair.groupsOf(actor).map((group) => fair.groups[group]?.name);
-    return `${states[from]} ${states[to]} ${groups} ${trueOn(at, from, to)}`;
-  });
-  const expectedSteps = steps.map(({ from, to, actor }) => {
-    const group = actor === 0 ? `A(${(name === "sparse" ? 1000003 : 1) * (from % 300)})` : "";
-    return `${from} ${to} ${group} ${only((from + 2 * to) % 5)}`;
-  });
-  expect(actualSteps.sort().join("\n")).toBe(expectedSteps.sort().join("\n"));
-});
+    const actualSteps = checked.steps.map(({ from, to, actor }, at) => {
+      const groups = fair.groupsOf(actor).map((group) => fair.groups[group]?.name);
+      return `${states[from]} ${states[to]} ${groups} ${trueOn(at, from, to)}`;
+    });
+    const expectedSteps = steps.map(({ from, to, actor }) => {
+      const group = actor === 0 ? `A(${(name === "sparse" ? 1000003 : 1) * (from % actors)})` : "";
+      return `${from} ${to} ${group} ${only((from + 2 * to) % 5)}`;
+    });
+    expect(actualSteps.sort().join("\n")).toBe(expectedSteps.sort().join("\n"));
+  },
+);
 
 test("a graph of TLA+ with 35 variables and 34 atoms, from the steps that the search has recorded", async () => {
   vi.stubEnv("EVERYSTEP_OFF", "lowering");

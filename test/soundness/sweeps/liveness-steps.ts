@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Datum } from "../../../src/engine/datum.js";
+import type { EngineUsed } from "../../../src/engine/result.js";
 import { seeded } from "../../support/mutations.js";
 import { modelOf } from "../thresholds/checker.js";
 import { checkAndKeepGraph, confirmedStatus, textOf } from "./liveness-checks.js";
@@ -22,8 +23,6 @@ import { casesOf, digitOf, drawPlan, drawSymmetric, permuteState, STATES } from 
 import { STRENGTHS } from "./liveness-systems.js";
 
 /* Fairness and temporal claims of `.steps`, through whole checks. */
-
-const ENGINES = ["reference", "generated"] as const;
 
 /** `#` stands for the number of the declaration. */
 const ACTION = "action A#(i in 0..1) { Move(#, i) }";
@@ -114,34 +113,30 @@ function modelWith(declarations: typeof DECLARATIONS, modes: readonly Mode[], co
   return modelOf(files);
 }
 
-test("each form of fairness has its groups, and each form of claim its verdict", async () => {
+export async function sweepSteps(engine: EngineUsed["name"]): Promise<void> {
   const claims = [
     ...[...REFINEMENTS, ...REFINEMENTS, "<>p", "[]<>p", "<>[]q", "p ~> q", "[]<>p => []<>q", "<>p <=> []<>r"],
     ...["[]<>t", "t ~> u", "<>[]~u", "[](t => p)", "[]<>~t", "[](p => q U r)", "a U p", "a ~> b"],
   ];
   const modes = drawModes(DECLARATIONS, claims);
   const model = modelWith(DECLARATIONS, modes, "");
-  for (const engine of ENGINES) {
-    const checked = await checkAndKeepGraph(model, { engine });
-    expect(checked.result.engine.name).toBe(engine);
-    expectGroups(checked, modes);
-    expectVerdicts(checked, modes, {});
-  }
-});
+  const checked = await checkAndKeepGraph(model, { engine });
+  expect(checked.result.engine.name).toBe(engine);
+  expectGroups(checked, modes);
+  expectVerdicts(checked, modes, {});
+}
 
-test("a state outside a constraint ends a bad prefix, and is in no loop", async () => {
+export async function sweepStepsWithConstraint(engine: EngineUsed["name"]): Promise<void> {
   const declarations = DECLARATIONS.slice(0, 2);
   const claims = ["[]~(q & ~p)", "[]<>p", "[]a", "<>[]~q", "s U p"].flatMap((claim) => [claim, claim]);
   const modes = constrained(drawModes(declarations, claims));
   const model = modelWith(declarations, modes, "constraint Bound: g mod 2 == 0 or x != 3");
   expect(modes.map(({ system, meaning }) => verdictOf(system, meaning))).toContain("prefix");
-  for (const engine of ENGINES) {
-    const checked = await checkAndKeepGraph(model, { engine });
-    expect(checked.result.engine.name).toBe(engine);
-    expectGroups(checked, modes);
-    expectVerdicts(checked, modes, { holds: "undecided" });
-  }
-});
+  const checked = await checkAndKeepGraph(model, { engine });
+  expect(checked.result.engine.name).toBe(engine);
+  expectGroups(checked, modes);
+  expectVerdicts(checked, modes, { holds: "undecided" });
+}
 
 /** Returns a symmetric system of more than a few steps, in which the claim has the wanted verdict. */
 function symmetricWith(claim: string, verdict: string, seed: number): System {
@@ -162,7 +157,7 @@ function symmetricWith(claim: string, verdict: string, seed: number): System {
   }
 }
 
-test("the graph of orbits has the verdicts of all states", async () => {
+export async function sweepStepsWithSymmetry(engine: EngineUsed["name"]): Promise<void> {
   const modes = ["[]<>(p# => a#)", "q# ~> a#"].flatMap((claim, at) =>
     ["holds", "lasso"].map((verdict) => ({ claim, verdict, system: symmetricWith(claim, verdict, at) })),
   );
@@ -211,17 +206,15 @@ test("the graph of orbits has the verdicts of all states", async () => {
       (higher, [, digit]) => 3 * higher + Number(digit),
       0,
     );
-  for (const engine of ENGINES) {
-    const result = await check(model, { engine, continue: true });
-    expect(result).toMatchObject({ engine: { name: engine }, symmetry: { permutations: 6, unreduced: undefined } });
-    const actual = modes.map(({ system, claim }, g) =>
-      confirmedStatus(
-        present(result.claims.find(({ name }) => name === `P${g}`)),
-        system,
-        casesOf(claim).join(" & "),
-        stateOf,
-      ),
-    );
-    expect(actual).toEqual(modes.map(({ verdict }) => verdict));
-  }
-});
+  const result = await check(model, { engine, continue: true });
+  expect(result).toMatchObject({ engine: { name: engine }, symmetry: { permutations: 6, unreduced: undefined } });
+  const actual = modes.map(({ system, claim }, g) =>
+    confirmedStatus(
+      present(result.claims.find(({ name }) => name === `P${g}`)),
+      system,
+      casesOf(claim).join(" & "),
+      stateOf,
+    ),
+  );
+  expect(actual).toEqual(modes.map(({ verdict }) => verdict));
+}

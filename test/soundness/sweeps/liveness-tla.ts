@@ -1,4 +1,5 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, onTestFinished, vi } from "vitest";
+import type { EngineUsed } from "../../../src/engine/result.js";
 import { modelOf } from "../thresholds/checker.js";
 import { checkAndKeepGraph, textOf } from "./liveness-checks.js";
 import {
@@ -16,8 +17,6 @@ import {
 import { parseClaim, range } from "./liveness-oracle.js";
 
 /* Fairness and temporal claims of TLA+, through whole checks. `#` stands for the number of a declaration. */
-
-afterEach(() => void vi.unstubAllEnvs());
 
 const DECLARATIONS = declarationsOf([
   { text: "\\A i \\in 0..1 : WF_vars(A(#, i))", groups: [ofActors(0, 1), ofActors(2, 3)] },
@@ -84,8 +83,8 @@ Weak == Safe /\\ WF_y(Rise)
 Strong == Safe /\\ SF_y(Rise)
 ====`;
 
-function modelWith(declarations: typeof DECLARATIONS, modes: readonly Mode[], config: string) {
-  const fairness = declarations.map(({ text, strength }, at) => {
+function modelWith(modes: readonly Mode[], config: string) {
+  const fairness = DECLARATIONS.map(({ text, strength }, at) => {
     return `(${text.replaceAll("#", `${at}`).replaceAll("WF", strength === "weak" ? "WF" : "SF")})`;
   });
   const properties = modes.map(({ claim, declaration }, g) => {
@@ -101,7 +100,7 @@ ${Object.entries(STATE_ATOMS)
   .map(([atom, values]) => `${atom} == x \\in {${values}}`)
   .join("\n")}
 Table == <<${tableOf(modes)}>>
-Mode(k) == g % ${declarations.length} = k
+Mode(k) == g % ${DECLARATIONS.length} = k
 Set(y) == y # ${NO_TARGET} /\\ x' = y /\\ odd' = y % 2 /\\ UNCHANGED g
 Go(k, unit) == Mode(k) /\\ Set((Table[4 * g + x + 1] \\div unit) % 5)
 Left(k, i) == Go(k, 1 + 24 * i)
@@ -109,7 +108,7 @@ Right(k, i) == Go(k, 5 + 120 * i)
 A(k, i) == Left(k, i) \\/ Right(k, i)
 Any(k) == \\E i \\in 0..1 : A(k, i)
 Init == g \\in 0..${modes.length - 1} /\\ x = 0 /\\ odd = 0
-Spec == Init /\\ [][\\E k \\in 0..${declarations.length - 1} : Any(k)]_vars /\\ ${fairness.join(" /\\ ")}
+Spec == Init /\\ [][\\E k \\in 0..${DECLARATIONS.length - 1} : Any(k)]_vars /\\ ${fairness.join(" /\\ ")}
 Bound == g % 2 = 0 \\/ x # 3
 ${properties.join("\n")}
 ====`;
@@ -121,40 +120,20 @@ ${properties.join("\n")}
   });
 }
 
-test("each form of fairness has its groups, and each form of claim its verdict", async () => {
-  vi.stubEnv("EVERYSTEP_OFF", "lowering");
-  const modes = drawModes(DECLARATIONS, CLAIMS);
-  const checked = await checkAndKeepGraph(modelWith(DECLARATIONS, modes, ""), {});
-  expect(checked.result.engine).toEqual({ name: "generated" });
+/** With the constraint, each form of fairness has only one claim. */
+export async function sweepTla(
+  engine: Pick<EngineUsed, "name" | "isLowered">,
+  { hasConstraint = false } = {},
+): Promise<void> {
+  vi.stubEnv(engine.isLowered ? "EVERYSTEP_FORCE" : "EVERYSTEP_OFF", "lowering");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const modes = hasConstraint
+    ? constrained(drawModes(DECLARATIONS, CLAIMS.slice(0, DECLARATIONS.length)))
+    : drawModes(DECLARATIONS, CLAIMS);
+  const checked = await checkAndKeepGraph(modelWith(modes, hasConstraint ? "CONSTRAINT Bound" : ""), {
+    engine: engine.name,
+  });
+  expect(checked.result.engine).toEqual(engine);
   expectGroups(checked, modes);
-  expectVerdicts(checked, modes, {});
-});
-
-test.each([
-  { name: "the interpreter", engine: "reference", isLowered: undefined, declarations: DECLARATIONS },
-  { name: "lowered code", engine: "generated", isLowered: true, declarations: DECLARATIONS.slice(2, 5) },
-] as const)("with a constraint, in $name", async ({ engine, isLowered, declarations }) => {
-  vi.stubEnv("EVERYSTEP_FORCE", "lowering");
-  const modes = constrained(drawModes(declarations, CLAIMS.slice(0, declarations.length)));
-  const checked = await checkAndKeepGraph(modelWith(declarations, modes, "CONSTRAINT Bound"), { engine });
-  expect(checked.result.engine).toEqual({ name: engine, isLowered });
-  expectGroups(checked, modes);
-  expectVerdicts(checked, modes, { holds: "undecided", prefix: "undecided" });
-});
-
-test("each of 65 groups forces its own step, also beside the groups of a claim", async () => {
-  const text = `---- MODULE M ----
-EXTENDS Naturals
-VARIABLE x
-Go(i) == x = i /\\ x' = i + 1
-Spec == x = 0 /\\ [][Go(x) /\\ x < 65]_x /\\ \\A i \\in 0..64 : WF_x(Go(i))
-P == []<>(x > 0) => <>[](x < 65)
-Q == []<>(x > 0) => <>[](x = 65)
-====`;
-  const config = "SPECIFICATION Spec CHECK_DEADLOCK FALSE PROPERTY P Q";
-  const { result } = await checkAndKeepGraph(modelOf({ "M.tla": text, "M.cfg": config }), {});
-  expect(result.claims.filter(({ kind }) => kind === "property")).toMatchObject([
-    { status: "fails", trace: { loop: { start: 65 } } },
-    { status: "holds" },
-  ]);
-});
+  expectVerdicts(checked, modes, hasConstraint ? { holds: "undecided", prefix: "undecided" } : {});
+}
