@@ -19,7 +19,7 @@ import {
   tableOf,
 } from "./liveness-modes.js";
 import { parseClaim, range, type System, verdictOf } from "./liveness-oracle.js";
-import { casesOf, digitOf, drawPlan, drawSymmetric, permuteState, STATES } from "./liveness-symmetric.js";
+import { casesOf, digitOf, drawSymmetric, permuteState, STATES } from "./liveness-symmetric.js";
 import { STRENGTHS } from "./liveness-systems.js";
 
 /* Fairness and temporal claims of `.steps`, through whole checks. */
@@ -138,28 +138,28 @@ export async function sweepStepsWithConstraint(engine: EngineUsed["name"]): Prom
   expectVerdicts(checked, modes, { holds: "undecided" });
 }
 
-/** Returns a symmetric system of more than a few steps, in which the claim has the wanted verdict. */
-function symmetricWith(claim: string, verdict: string, seed: number): System {
+/**
+ * Returns a system of one orbit, so that only labels distinguish its steps. The claim holds with action 0 alone, and
+ * has the wanted verdict with a second action.
+ */
+function symmetricWith(claim: string, verdict: string, second: number): System {
   const isTrue: System["isTrue"] = (atom, state, step) => {
     const digit = digitOf(state, Number(atom.charAt(1)));
     if (atom.startsWith("a")) return digitOf(step?.to ?? state, Number(atom.charAt(1))) !== digit;
     return digit === (atom.startsWith("p") ? 1 : 2);
   };
-  for (const random = seeded(seed); ; ) {
-    const system = {
-      ...drawSymmetric(random, drawPlan(random), STRENGTHS),
-      initial: [5, 7, 11, 15, 19, 21],
-      isOpen: () => false,
-      isTrue,
-    };
-    const isBusy = system.steps.filter(({ from }) => from === 5).length > 1;
-    if (isBusy && verdictOf(system, present(casesOf(claim)[0])) === verdict) return system;
+  const plan = { used: [5], links: [0, second].map((actor) => ({ from: 0, to: 0, actor })) };
+  const first = present(casesOf(claim)[0]);
+  for (const random = seeded(second); ; ) {
+    const system = { ...drawSymmetric(random, plan, STRENGTHS), isTrue };
+    const weak = { ...system, steps: system.steps.filter(({ actor }) => actor < 3), groups: system.groups.slice(0, 3) };
+    if (verdictOf(weak, first) === "holds" && verdictOf(system, first) === verdict) return system;
   }
 }
 
 export async function sweepStepsWithSymmetry(engine: EngineUsed["name"]): Promise<void> {
   const modes = ["[]<>(p# => a#)", "q# ~> a#"].flatMap((claim, at) =>
-    ["holds", "lasso"].map((verdict) => ({ claim, verdict, system: symmetricWith(claim, verdict, at) })),
+    ["holds", "lasso"].map((verdict) => ({ claim, verdict, system: symmetricWith(claim, verdict, at + 1) })),
   );
   // A rule is a step of member 0. The spec applies it to all orders of the members.
   const rules = modes.flatMap(({ system }) =>

@@ -50,12 +50,12 @@ export function casesOf(claim: string): string[] {
 }
 
 /** Some states, and for steps between their orbits two indices and an action. */
-export interface Plan {
+interface Plan {
   readonly used: readonly number[];
   readonly links: readonly Step[];
 }
 
-export function drawPlan(random: Random): Plan {
+function drawPlan(random: Random): Plan {
   const used = range(1 + random(4)).map(() => random(STATES));
   const links = used.flatMap((_, from) =>
     range(1 + random(2)).map((at) => ({ from, to: random(used.length), actor: random(2 + at) })),
