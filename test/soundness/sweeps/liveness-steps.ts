@@ -158,7 +158,7 @@ function symmetricWith(claim: string, verdict: string, second: number): System {
 }
 
 export async function sweepStepsWithSymmetry(engine: EngineUsed["name"]): Promise<void> {
-  const modes = ["[]<>(p# => a#)", "q# ~> a#"].flatMap((claim, at) =>
+  const modes = ["[]<>p# => []<>(p# & a#)", "q# ~> a#"].flatMap((claim, at) =>
     ["holds", "lasso"].map((verdict) => ({ claim, verdict, system: symmetricWith(claim, verdict, at + 1) })),
   );
   // A rule is a step of member 0. The spec applies it to all orders of the members.
@@ -177,7 +177,7 @@ export async function sweepStepsWithSymmetry(engine: EngineUsed["name"]): Promis
   });
   const abstract = `type M = symmetric 3  var y: set of M = any
     action Jump { pick some in powerset(M) { y := some } }
-    fairness weak(m in M): Jump when m in y and m not in y'`;
+    fairness strong(m in M): Jump when m in y and m not in y'`;
   const model = modelOf({
     "p0.steps": `spec P0 ${abstract}`,
     "p1.steps": `spec P1 ${abstract}`,
