@@ -18,6 +18,8 @@ const SHOWN_FILES = 15;
 const records = join(root, "coverage/records");
 const status = runTests();
 const executed = readRecords();
+for (const name of readdirSync(join(root, ".modules")).filter((each) => each.startsWith("shrunk-")))
+  rmSync(join(root, ".modules", name), { recursive: true });
 if (executed.size > 0) report(FOLDERS.map((name) => [name, filesIn(`src/${name}`, /\.ts$/).map(coverageOf)]));
 process.exitCode = status ?? 1;
 

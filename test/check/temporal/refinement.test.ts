@@ -207,7 +207,7 @@ describe("step refines", () => {
   const stepwise = (spec: string) => spec.replace("\nrefines", "\nstep refines");
   const broken = stepwise(lock("", right).replace("when lock == none\n", "skip\n"));
 
-  test("checks initial states and steps, and no fairness", async () => {
+  test("checks initial states and steps, and no fairness", { tags: "slow" }, async () => {
     const spec = lock("", right);
     expect((await refined(spec, fairly)).status).toBe("fails");
     expect(await refined(stepwise(spec), fairly)).toMatchObject({ kind: "step refines", status: "holds" });

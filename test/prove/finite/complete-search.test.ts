@@ -88,7 +88,9 @@ describe("a complete search of a spec", () => {
     ]);
   });
 
-  it("refutes no claim with an `enabled` that overflows, also if it is too costly to evaluate again", async () => {
+  it("refutes no claim with an `enabled` that overflows, also if it is too costly to evaluate again", {
+    tags: "slow",
+  }, async () => {
     const body = "var x: int = 1000000000\naction A { when x * 100000000 > 0 }";
     const claim = "invariant Inv: (forall i in 1..1000: forall k in 1..1000: i + k + x > 0) and enabled A";
     const { model } = new Problem({ text: `spec S\n${body}\n${claim}` });
@@ -109,16 +111,20 @@ describe("a complete search of a spec", () => {
     expect([outcomeOf(found), outcomeOf(found, "Live.1")]).toEqual(["open", 2]);
   });
 
-  it.each([1, 30000])("refutes no refinement because an abstract step overflows, behind %i others", async (count) => {
-    const text = `spec A  var y: int = 1000000000  action Many(i in 1..${count}) { y := i }
+  it.each([1, 30000])(
+    "refutes no refinement because an abstract step overflows, behind %i others",
+    { tags: "slow" },
+    async (count) => {
+      const text = `spec A  var y: int = 1000000000  action Many(i in 1..${count}) { y := i }
       action Go { when y * y > 0  y := 0 }`;
-    const body =
-      'var x: int = 1000000000\naction Go { when x > 0  x := 0 }\nstep refines Inv from "a.steps" with { y = x }';
-    expect(outcomeOf(await search(body, { files: [{ path: "a.steps", text }] }))).toBe("open");
-  });
+      const body =
+        'var x: int = 1000000000\naction Go { when x > 0  x := 0 }\nstep refines Inv from "a.steps" with { y = x }';
+      expect(outcomeOf(await search(body, { files: [{ path: "a.steps", text }] }))).toBe("open");
+    },
+  );
 });
 
-describe("a complete search of a module", () => {
+describe("a complete search of a module", { tags: "slow" }, () => {
   const search = (body: string, entries?: string, claims = ["Inv"]) =>
     searchOf(unboundedModule(compileInput(moduleOf(body, entries)).spec, claims), claims);
   const RING = "Init == x = 0\nNext == x' = (x + 1) % 10";
@@ -230,7 +236,7 @@ describe("a complete search of a module", () => {
   });
 });
 
-describe("a complete search evaluates what TLC evaluates", () => {
+describe("a complete search evaluates what TLC evaluates", { tags: "slow" }, () => {
   it.each(SKIPPED_BY_CHECK)("in %s", async (guard, isError) => {
     const { spec } = compileInput(moduleOf(guardedBy(guard)));
     expect(outcomeOf(await searchOf(unboundedModule(spec, ["Inv"])))).toBe(isError ? "error" : 3);

@@ -30,7 +30,9 @@ export async function editedChecker(
     logLevel: "silent",
   });
   const dir = mkdtempSync(join(root, ".modules/shrunk-"));
-  afterAll(() => rmSync(dir, { recursive: true, force: true }));
-  await bundle.write({ dir, minify: false }).finally(() => bundle.close());
+  // scripts/coverage.mjs reads the bundle after the tests, and then deletes it.
+  const sourcemap = process.env.EVERYSTEP_COVERAGE !== undefined;
+  if (!sourcemap) afterAll(() => rmSync(dir, { recursive: true, force: true }));
+  await bundle.write({ dir, minify: false, sourcemap }).finally(() => bundle.close());
   return import(pathToFileURL(join(dir, "checker.js")).href);
 }

@@ -153,7 +153,7 @@ function withWeakHash(text: string, file: string): string {
   const [usual, weak] = WEAK_HASHES[file];
   if (!text.includes(usual)) throw new Error(`src/${file}.ts lacks ${usual}`);
   const either = `(getEnvironmentData("hasWeakHashes") ? ${weak} : ${usual.slice(0, -1)})${usual.at(-1)}`;
-  return `import { getEnvironmentData } from "node:worker_threads";\n${text.replaceAll(usual, either)}`;
+  return `import { getEnvironmentData } from "node:worker_threads"; ${text.replaceAll(usual, either)}`;
 }
 
 /** Makes states collide until the test ends, also in the threads that it starts. */
@@ -166,7 +166,7 @@ export function weakenHashes(): void {
 export function shrunkChecker() {
   return editedChecker([PAGED_LIST, ...GRAPH_WORKERS, ...Object.keys({ ...SMALL, ...WEAK_HASHES })], (text, file) => {
     const small = withWeakHash(shrink(text, file), file);
-    if (GRAPH_WORKERS.includes(file)) return `const BLOCK = 4;\n${small.replace("import { BLOCK, ", "import { ")}`;
+    if (GRAPH_WORKERS.includes(file)) return `const BLOCK = 4; ${small.replace("import { BLOCK, ", "import { ")}`;
     return file === PAGED_LIST ? withSmallPages(small) : small;
   });
 }

@@ -80,7 +80,7 @@ test.each([
   ["composed actions as a test", "Flip /\\ y' = IF (x' = 0 /\\ y' = 0) \\cdot (x' = <<0, 0>>) THEN 1 ELSE 0"],
   ["a key that only some values have", "y' = 0 /\\ (x' = [x EXCEPT ![3] = 1] \\/ (Len(x) = 2 /\\ x' = Append(x, 0)))"],
   ["a change that fails in a dead branch", "(y' = 0 /\\ x' = {}) \\/ (x' = Append(x, 0) /\\ y' = 0 /\\ y = 7)"],
-])("%s is read again", (_, action) => {
+])("%s is read again", { tags: "slow" }, (_, action) => {
   const body = `VARIABLES x, y
 Init == x \\in {0, 1} \\X {0, 1} /\\ y \\in 0..2
 Flip == \\E i \\in 1..2 : x' = [x EXCEPT ![i] = 1 - @]
@@ -118,7 +118,7 @@ Claim == ${claim}`;
   expect(compare(body, config)).toBe(6);
 });
 
-test("an action is skipped only for the values that disable it", () => {
+test("an action is skipped only for the values that disable it", { tags: "slow" }, () => {
   // More actions than a word has bits. Each is disabled by x alone, by y alone, or by both.
   const body = `VARIABLES x, y
 Init == x = <<0, 0>> /\\ y = 0
@@ -135,7 +135,7 @@ test("results stay the same if the trees are dropped often", { tags: "slow" }, (
   expect(compare(randomUpdates(1), RANDOM_CONFIG, false, 1 << 16)).toBeGreaterThan(1);
 });
 
-test("a loop skips only the elements that its reads disable", () => {
+test("a loop skips only the elements that its reads disable", { tags: "slow" }, () => {
   // Each action reads y first, which is new in each state. So its site soon rests, and leaves the work to the loop.
   const guards = [
     "b[m] > 0",
@@ -182,7 +182,7 @@ Next == \\/ y = 0 /\\ b' = ${changed} /\\ y' = b'[2]
   expect(compare(body, "")).toBeGreaterThan(6);
 });
 
-test("each read of two changes in a row has its own result", () => {
+test("each read of two changes in a row has its own result", { tags: "slow" }, () => {
   const changes = ["[$ EXCEPT ![1] = 2]", "(3 :> 1) @@ $", "$ (-) (2 :> 1)", "$ (+) (2 :> 1)", "BagRemove($, 1)"];
   const reads = [
     "Cardinality(DOMAIN b')",

@@ -150,7 +150,7 @@ describe("a linearizable claim", () => {
   });
 });
 
-describe("the monitor", { tags: "slow" }, () => {
+describe("the monitor", () => {
   it("accepts a queue that has no refinement mapping", async () => {
     const result = await check(fileModel("queue.steps", "right"));
     expect([result.status, result.counts.states, result.findings]).toEqual(["holds", 6403, []]);

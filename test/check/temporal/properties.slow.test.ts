@@ -26,7 +26,7 @@ function told({ status, trace }: ClaimResult): string {
 
 const statuses = ({ claims }: CheckResult) => claims.slice(1).map(({ name, status }) => `${name} ${status}`);
 
-describe("the table of what must hold", { tags: "slow" }, () => {
+describe("the table of what must hold", () => {
   test.each([
     ["two", 2],
     ["three", 3],
@@ -178,7 +178,7 @@ describe("formulas", () => {
   });
 });
 
-describe("findings", { tags: "slow" }, () => {
+describe("findings", () => {
   const found = async (property: string) =>
     (await checked(clock(property))).findings.flatMap((finding) =>
       "text" in finding ? [`${finding.kind}: ${finding.text}`] : [],

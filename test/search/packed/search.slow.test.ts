@@ -177,7 +177,7 @@ const limits = fc.record({
   maxDepth: fc.option(fc.integer({ min: 1, max: 6 }), { nil: undefined }),
 });
 
-describe("the search over packed states and the one over values", { tags: "slow" }, () => {
+describe("the search over packed states and the one over values", () => {
   it(`agree on random graphs (seed ${SEED})`, async () => {
     const property = fc.asyncProperty(
       drawnModel,

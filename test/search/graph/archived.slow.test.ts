@@ -150,17 +150,17 @@ test.each([
   ["a constraint", network("fair", `${HANDLED}\nconstraint Few: size(msgs) < 3`), "undecided"],
   ["symmetry", QUEUE, "holds fails"],
   ["an action constraint", post("ACTION_CONSTRAINT Calm"), "holds within holds within"],
-])("the result with an archive is that in memory: %s", { tags: "slow" }, async (_, model, statuses) => {
+])("the result with an archive is that in memory: %s", async (_, model, statuses) => {
   expect(await checkAllWays(model)).toBe(statuses);
   await checkAllWays(model, { maxStates: 20 });
 });
 
-test("random modules have the same result with an archive", { tags: "slow" }, async () => {
+test("random modules have the same result with an archive", async () => {
   for (let seed = 0; seed < Number(process.env.SPECS ?? 6); seed++)
     await checkAllWays(() => randomModule(seed), { continue: false });
 });
 
-test("lowered code has the same result with an archive", { tags: "slow" }, async () => {
+test("lowered code has the same result with an archive", async () => {
   const body = `VARIABLES s, wide Init == s = <<>> /\\ wide = [k \\in 1..150 |-> 0]
       Add == Len(s) < 3 /\\ \\E n \\in 1..3 : s' = Append(s, n) /\\ wide' = [k \\in 1..150 |-> 1000 * n + k]
       Next == Add \\/ (s # <<>> /\\ s' = Tail(s) /\\ UNCHANGED wide)
@@ -173,25 +173,21 @@ test("lowered code has the same result with an archive", { tags: "slow" }, async
   expect([comparable(result), result.engine.isLowered, drop.mock.calls.length > 0]).toEqual([expected, true, true]);
 });
 
-test.each(["1..2", "symmetric 2"])(
-  "a heap that no state refers to can be emptied: %s",
-  { tags: "slow" },
-  async (type) => {
-    const model = steps(`spec Dials
+test.each(["1..2", "symmetric 2"])("a heap that no state refers to can be emptied: %s", async (type) => {
+  const model = steps(`spec Dials
 type Dial = ${type}
 var at: Dial -> 0..79 = [d in Dial: 0]
 fair action Turn(d in Dial) { when at[d] < 79  at[d] := at[d] + 1 }
 property Round: forall d in Dial: always eventually {at[d], 1000} == {79, 1000}
 property Rests: forall d in Dial: eventually always {at'[d], 1000} == {at[d], 1000}`);
-    const expected = comparable(await checkOnDisk(model()));
-    const before = { ...ownHeap };
-    onTestFinished(() => void Object.assign(ownHeap, before));
-    ownHeap.maxBytes = 0;
-    expect(comparable(await checkOnDisk(model()))).toEqual(expected);
-  },
-);
+  const expected = comparable(await checkOnDisk(model()));
+  const before = { ...ownHeap };
+  onTestFinished(() => void Object.assign(ownHeap, before));
+  ownHeap.maxBytes = 0;
+  expect(comparable(await checkOnDisk(model()))).toEqual(expected);
+});
 
-test("mapped states move to disk although no state has interned values", { tags: "slow" }, async () => {
+test("mapped states move to disk although no state has interned values", async () => {
   const grid = (name: string, strength: string) => `spec ${name}
 var x: 0..349 = 0
 var y: 0..349 = 0
@@ -209,7 +205,7 @@ ${strength} action Y { when y < 349  y := y + 1 }`;
 describe.each([
   ["TLA+", post("VIEW Seen")],
   [".steps", network("", `${ANY}${HANDLED}\n${REFINES}`)],
-])("in %s", { tags: "slow" }, (_, model) => {
+])("in %s", (_, model) => {
   test.each(Object.entries(OPENINGS))("a checkpoint resumes if the archive opens %s", async (_, open) => {
     const expected = comparable(await checkOnDisk(model()));
     open();

@@ -41,7 +41,7 @@ describe("the verification of a lowered SYMMETRY", () => {
     ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
     ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
     ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
-  ])("allows %s", { tags: "slow" }, async (_, definitions) => {
+  ])("allows %s", async (_, definitions) => {
     const { engine, counts } = await checkLowered(counters(definitions));
     expect([engine.isLowered, counts.states]).toEqual([true, 20]);
   });
@@ -55,7 +55,7 @@ describe("the verification of a lowered SYMMETRY", () => {
     ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4"],
     ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
     ["the text of a value", 'Inv == ToString(n) # ""'],
-  ])("leaves %s to the evaluator", { tags: "slow" }, async (_, definitions) => {
+  ])("leaves %s to the evaluator", async (_, definitions) => {
     const { notLowered, counts } = await checkLowered(counters(definitions));
     expect([notLowered, counts.states]).toEqual([expect.stringContaining("`SYMMETRY`"), 20]);
   });
@@ -78,9 +78,8 @@ describe("the verification of a lowered SYMMETRY", () => {
     ["a constraint", "Low == ~Alone(b)", "CONSTRAINT Low"],
     ["a claim about steps", "Still == [][~Alone(b)']_n", "PROPERTY Still"],
   ];
-  const QUICK = ["a name", "a CHOOSE", "a number in a field of a CHOOSE"];
   for (const [name, definitions, config = ""] of BREAKING)
-    test(`finds it broken by ${name}`, { tags: QUICK.includes(name) ? [] : "slow" }, async () => {
+    test(`finds it broken by ${name}`, async () => {
       const { findings } = await checkLowered(counters(`${ALONE} ${definitions}`), config);
       expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
     });

@@ -128,7 +128,7 @@ fair action Turn { when x != 9  x := (x + 1) mod 5 }
   });
 });
 
-describe("a true violation stays one, and prints once", { tags: "slow" }, () => {
+describe("a true violation stays one, and prints once", () => {
   const PAIR = String.raw`CONSTANT P VARIABLES x, last
 ASSUME TLCSet(1, 0)
 Next == \E p \in P : x' = (x + 1) % 6 /\ last' = {p}

@@ -76,7 +76,7 @@ function compareFreed(seed: number): void {
 }
 
 test.each(SEEDS.slice(0, 6))("freeing at every chance changes no value of the module of seed %i", compareFreed);
-test.each(SEEDS.slice(6))("nor of the module of seed %i", { tags: "slow" }, compareFreed);
+test.each(SEEDS.slice(6))("nor of the module of seed %i", compareFreed);
 
 function moduleWith({ init = "x = 0", next = "UNCHANGED x", inv = "TRUE" }): string {
   return String.raw`---- MODULE M ----
@@ -127,7 +127,7 @@ test.each([
   [{ inv: String.raw`{<<f[1], k>> : f \in Big, k \in {x, 1}} = (1..5) \X {0, 1}` }, 3],
   [{ inv: "Leaves(<<x>>) + Leaves(<<1>>) = 32768" }, 3],
   [{ init: String.raw`x \in 1..2000`, inv: String.raw`Len([i \in 1..60 |-> <<i, x>>]) = 60` }, 3 * 2000],
-])("%o leaves little in the main heap", { tags: "slow" }, (parts, lines) => {
+])("%o leaves little in the main heap", (parts, lines) => {
   const machine = machineFor(moduleWith(parts), CONFIG, { memoises: true });
   const found = branchesOf(machine);
   expect(found).toHaveLength(lines);
@@ -135,7 +135,7 @@ test.each([
   expect(machine.heap.bytes).toBeLessThan(2.5 * MIB);
 });
 
-test("a set that is too large for any heap leaves a part of the memory free", { tags: "slow" }, () => {
+test("a set that is too large for any heap leaves a part of the memory free", () => {
   const machine = machineFor(moduleWith({ inv: String.raw`{[i \in 1..400 |-> f] : f \in Big} # {x}` }), CONFIG, {
     memoises: true,
   });
@@ -145,7 +145,6 @@ test("a set that is too large for any heap leaves a part of the memory free", { 
 
 test.each(SEEDS.slice(0, SEEDS.length / 4))(
   "nor does it change the check of the instances of seed %i",
-  { tags: "slow" },
   async (seed) => {
     const outcomeWith = async (mode: Parameters<typeof use>[0]) => {
       use(mode);
