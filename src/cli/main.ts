@@ -3,6 +3,7 @@ import { setPriority } from "node:os";
 import { attempt } from "../node/attempt.js";
 import { isAddressSpaceTooSmall, isRestarted, isRestartNeeded, restartWithFewerAddresses } from "./address-space.js";
 import { launch } from "./bytecode-cache.js";
+import { COMMAND_THREAD } from "./entry-points.js";
 import { status } from "./exit-status.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import { runPoolProcess } from "./pool/pool-process.js";
@@ -29,9 +30,9 @@ if (process.versions.bun !== undefined) {
 } else if (isRestartNeeded()) {
   void restartWithFewerAddresses();
 } else if (isInPool) {
-  runPoolProcess(new URL("./command-thread.js", import.meta.url));
+  runPoolProcess(COMMAND_THREAD);
 } else if (isSupervised) {
-  supervise(new URL("./command-thread.js", import.meta.url));
+  supervise(COMMAND_THREAD);
 } else {
   launch(new URL("./command.cjs", import.meta.url));
 }

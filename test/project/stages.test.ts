@@ -86,6 +86,15 @@ describe("npm run dev", () => {
     expect(dev("trace", saved, "--format", "html").stdout.slice(0, 15)).toBe("<!doctype html>");
   });
 
+  test("starts the processes of a pool", () => {
+    const spec = join(temporaryFolder(), "flip.steps");
+    writeFileSync(spec, "spec Flip  var x: 0..2 = 0  action Flip { x := 1 - x }  invariant Low: x < 2");
+    const args = ["mutate", spec, "--workers", "1"];
+    const { status, stdout } = node("dist/cli/main.js", ...args);
+    expect(stdout).toContain("x := 1 - x");
+    expect(dev(...args)).toMatchObject({ status, stdout });
+  });
+
   test("runs the edited source in the user's folder, and builds only the modules", () => {
     edit("src/cli/command.ts", (text) => `console.error("edited");\n${text}`);
     const outcome = run("npm", ["run", "-s", "dev", "--", "check", "bakery_bounded.steps"], {

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import type { Resources } from "../../node/resource-limits.js";
 import type { JobRequest } from "../../search/cluster/job.js";
+import { COMMAND_THREAD } from "../entry-points.js";
 import { STACK_MIB } from "../supervisor/supervise.js";
 import type { CommandMessage } from "../supervisor/supervisor-messages.js";
 import { CLUSTER_THREAD } from "./commands.js";
@@ -29,8 +30,12 @@ class Thread {
     const { port1, port2: port } = new MessageChannel();
     const workerData = { isTerminal: { stdout: false, stderr: false }, setup: { ...setup, port } };
     const resourceLimits = { stackSizeMb: STACK_MIB, maxYoungGenerationSizeMb: 8 };
-    const script = new URL("./command-thread.js", import.meta.url);
-    this.#worker = new Worker(script, { argv: [CLUSTER_THREAD], workerData, transferList: [port], resourceLimits })
+    this.#worker = new Worker(COMMAND_THREAD, {
+      argv: [CLUSTER_THREAD],
+      workerData,
+      transferList: [port],
+      resourceLimits,
+    })
       .on(
         "message",
         (message: CommandMessage) => message.kind === "print" && process[message.stream].write(message.text),

@@ -1,10 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { countCores } from "../../node/free-memory.js";
+import { MAIN } from "../entry-points.js";
 import { type CheckReport, EDITOR_CHECK } from "./protocol.js";
-
-/** The command, beside the bundle of the server. */
-const MAIN = new URL("./main.js", import.meta.url);
 
 /** Milliseconds for a cancelled check to end by itself. */
 const PATIENCE = 5000;

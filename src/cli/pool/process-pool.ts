@@ -1,11 +1,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { countCores, measureFreeMemory } from "../../node/free-memory.js";
+import { MAIN } from "../entry-points.js";
 import { POOL_FLAGS } from "../supervisor/optimiser.js";
 import { type JobLimits, type JobOutcome, POOL_PROCESS, type PoolRequest } from "./pool-protocol.js";
-
-/** The command, beside its bundle. */
-const MAIN = new URL("./main.js", import.meta.url);
 
 /** Characters of standard error that are kept to explain a crash. */
 const MAX_ERRORS = 8000;
