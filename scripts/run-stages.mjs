@@ -77,5 +77,7 @@ function install(stage, folder) {
   const leftOver = isIncremental ? [] : outputs().filter((path) => !written.has(path));
   for (const path of leftOver) rmSync(join(root, path), { force: true });
   mkdirSync(dirname(stamp), { recursive: true });
-  writeFileSync(stamp, stampOf(stage));
+  // After an edit during the stage, its outputs can belong to either text.
+  const now = outdatedStages([stage.name]).find(({ name }) => name === stage.name);
+  if (now?.digest === stage.digest) writeFileSync(stamp, stampOf(stage));
 }

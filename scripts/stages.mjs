@@ -32,7 +32,7 @@ export const STAGES = {
   modules: {
     needs: "parser",
     inputs: sources,
-    outputs: () => filesIn(".modules", /^\.modules\/(?!site|shrunk).*\.c?js$/),
+    outputs: () => filesIn(".modules", /^\.modules\/(?!site).*\.c?js$/),
     isIncremental: true,
   },
   declarations: { needs: "parser", inputs: sources, outputs: () => filesIn("dist", /^dist\/(?!site\/).*\.d\.ts$/) },
@@ -101,7 +101,8 @@ export function filesIn(folder, pattern = /./, base = root) {
   const entries = readdirSync(join(base, folder), { withFileTypes: true });
   const paths = entries.flatMap((entry) => {
     const path = posix.join(folder, entry.name);
-    if (entry.name === "node_modules") return [];
+    // Tests create and delete the folders `shrunk-*` at any time.
+    if (/^(node_modules$|shrunk-)/.test(entry.name)) return [];
     if (entry.isDirectory()) return filesIn(path, pattern, base);
     return pattern.test(path) ? [path] : [];
   });

@@ -1,2 +1,1 @@
-export function trimLibrary(dist: string): void;
 export function minify(script: string): string;
