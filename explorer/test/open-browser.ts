@@ -6,8 +6,8 @@ import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-c
 import { expect, onTestFinished, test } from "vitest";
 import { needs } from "../../test/support/command.js";
 import { FOR_SHORT_VISITS, findChromium, launch } from "./browser.js";
+import { ONE_PROCESS_PER_PROFILE, UsedProfile } from "./profile/used-profile.js";
 import { serve } from "./serve.js";
-import { ONE_PROCESS_PER_PROFILE, UsedProfile } from "./used-profile.js";
 
 /** A wait that hangs ends just before the `testTimeout` of Vitest, so that the failure says what it has waited for. */
 export const TIMEOUT_MS = 330_000;

@@ -65,7 +65,7 @@ const OF_PROCEDURES = /^([Pp]rocedure|Call_empty$|Statement_(var|result|return|e
 /** Likewise in ../linearizable/random/. `armWord` only looks ahead. */
 const OF_OBJECTS = /^(Linearizable(Head)?|OperationArm|Becomes|Returns|Pending(Bound)?|armWord)$/;
 
-/** ../syntax/short-forms.test.ts tests these forms. */
+/** ../syntax/short-forms.slow.test.ts tests these forms. */
 const SHORT_FORMS = /^(Tail_notAt|Postfix_suffix|(Says|Other)?Reason|ReasonCondition)$/;
 
 test("random specs use every rule of the grammar", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { chromium, openBrowser, TIMEOUT_MS } from "./open-browser.js";
-import { serve } from "./serve.js";
+import { chromium, openBrowser, TIMEOUT_MS } from "../open-browser.js";
+import { serve } from "../serve.js";
 import { UsedProfile } from "./used-profile.js";
 
 describe.skipIf(chromium === undefined)("a used profile", () => {
