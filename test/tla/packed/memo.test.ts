@@ -80,7 +80,7 @@ test.each([
   ["composed actions as a test", "Flip /\\ y' = IF (x' = 0 /\\ y' = 0) \\cdot (x' = <<0, 0>>) THEN 1 ELSE 0"],
   ["a key that only some values have", "y' = 0 /\\ (x' = [x EXCEPT ![3] = 1] \\/ (Len(x) = 2 /\\ x' = Append(x, 0)))"],
   ["a change that fails in a dead branch", "(y' = 0 /\\ x' = {}) \\/ (x' = Append(x, 0) /\\ y' = 0 /\\ y = 7)"],
-])("%s is read again", { tags: "slow" }, (_, action) => {
+])("%s is read again", (_, action) => {
   const body = `VARIABLES x, y
 Init == x \\in {0, 1} \\X {0, 1} /\\ y \\in 0..2
 Flip == \\E i \\in 1..2 : x' = [x EXCEPT ![i] = 1 - @]
@@ -182,7 +182,7 @@ Next == \\/ y = 0 /\\ b' = ${changed} /\\ y' = b'[2]
   expect(compare(body, "")).toBeGreaterThan(6);
 });
 
-test("each read of two changes in a row has its own result", { tags: "slow" }, () => {
+test("each read of two changes in a row has its own result", () => {
   const changes = ["[$ EXCEPT ![1] = 2]", "(3 :> 1) @@ $", "$ (-) (2 :> 1)", "$ (+) (2 :> 1)", "BagRemove($, 1)"];
   const reads = [
     "Cardinality(DOMAIN b')",
