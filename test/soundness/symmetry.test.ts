@@ -88,7 +88,7 @@ describe("a `for` over symmetric values", () => {
       "Each({{who: a} for a in A}, {who: me})",
       "k",
     ],
-  ])("prevents the reduction if it %s", { tags: "slow" }, async (_, declarations, loop, outcome) => {
+  ])("prevents the reduction if it %s", async (_, declarations, loop, outcome) => {
     const model = loopOf(declarations, loop, outcome);
     expect(symmetryOf(model).obstacle).toContain("so their order matters");
     await expectFailures(model, "Yes", "No");
@@ -137,7 +137,7 @@ describe("a generic `fold` over symmetric values", () => {
       "a test of the sum",
       `def d(S, y) = fold t = 0 for x in S: if t == 0 or x == y then t + 1 else t  ${both("d(A, me) == 1")}`,
     ],
-  ])("prevents the reduction with %s", { tags: "slow" }, (_, text) => expectFailures(specOf(text), "Yes", "No"));
+  ])("prevents the reduction with %s", (_, text) => expectFailures(specOf(text), "Yes", "No"));
 
   describe.each(["==", "!="])("compared by %s", (is) => {
     const step = `var x: bool = false  action Go(a in A) { when a ${is} me  x := true }`;
@@ -154,12 +154,12 @@ describe("a generic `fold` over symmetric values", () => {
          process P(i in {j in B: j == choose(B)}) { go: x := i ${is} b }  invariant I: not x`,
         "I",
       ],
-    ])("prevents the reduction in %s", { tags: "slow" }, (_, text, claim) => expectFailures(specOf(text), claim));
+    ])("prevents the reduction in %s", (_, text, claim) => expectFailures(specOf(text), claim));
 
     it.each([
       ["an abstract spec", `me ${is} choose(A)`, "x"],
       ["a mapping", "false", `x and me ${is} choose(A)`],
-    ])("prevents the reduction in %s", { tags: "slow" }, async (_, guard, mapped) => {
+    ])("prevents the reduction in %s", async (_, guard, mapped) => {
       const read = () => `${PRELUDE}  var y: bool = false  action Go { when ${guard}  y := true }  invariant I: true`;
       const { model } = compile(`${PRELUDE} ${step} refines Spec from "s.steps" with { y = ${mapped} }`, { read });
       await expectFailures(present(model), "Spec");
@@ -219,7 +219,7 @@ describe.each(["==", "!="])("an error that a member %s `me` hides", (is) => {
       "var g: 0..1 -> bool = [i in 0..1: true]  def d(h: 0..3 -> bool) = h[k]",
       "d(g)",
     ],
-  ])("is found in a quantifier with %s", { tags: "slow" }, (_, declarations, failing) =>
+  ])("is found in a quantifier with %s", (_, declarations, failing) =>
     expectError(`${declarations}  invariant I: exists a in A: a ${is} me or ${failing}`),
   );
 
@@ -241,11 +241,8 @@ describe.each(["==", "!="])("an error that a member %s `me` hides", (is) => {
     ["a name for it", "bool -> 0..1", "bool -> 0..3 = [b in bool: 3]", "g[w[true]]"],
     ["an element of a field", "{s: set of 0..1}", "{s: set of 0..3} = {s: {3}}", "forall j in v.s: g[j]"],
     ["the keys of a part", "{f: 0..3 -> bool}", "{f: 0..1 -> bool} = {f: g}", "v.f[k]"],
-  ])(
-    "is found if an argument that is passed by name has other bounds in %s",
-    { tags: "slow" },
-    (_, parameter, argument, failing) =>
-      expectError(`var g: 0..1 -> bool = [i in 0..1: true]  var n: ${argument}
+  ])("is found if an argument that is passed by name has other bounds in %s", (_, parameter, argument, failing) =>
+    expectError(`var g: 0..1 -> bool = [i in 0..1: true]  var n: ${argument}
       var other: ${parameter} = any  var isOver: bool = false
       def stays(v: ${parameter}) = v' == v and let w = v: exists a in A: a ${is} me or ${failing}
       action Go { isOver := true }
