@@ -55,9 +55,10 @@ async function firstFailure(copy, filters, interrupt) {
   interrupt.onabort = null;
   interrupt.throwIfAborted();
   if (status === 0) return undefined;
+  if (status === null) return { file: "a test that does not end", message: `stopped after ${MAX_MINUTES} minutes` };
   const { testResults = [] } = existsSync(report) ? JSON.parse(readFileSync(report, "utf8")) : {};
   const failed = testResults.find((each) => each.status === "failed");
-  if (failed === undefined) throw new Error("the tests did not start, or did not end");
+  if (failed === undefined) throw new Error("the tests did not start, or one of their processes died");
   const [message = failed.message] = failed.assertionResults.flatMap((each) => each.failureMessages);
   return { file: relative(copy, failed.name), message };
 }
