@@ -1,9 +1,11 @@
 import { copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { basename, extname, join } from "node:path";
-import { describe, expect, it } from "vitest";
-import { everystep, needs, root, run } from "../support/command.js";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { everystep, needs, type Outcome, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+import { SHORT_RUN_FLAGS } from "../support/short-runs.js";
 import { casesOf, missingFacts, withoutFound } from "./facts.js";
+import { traceInProcess } from "./trace-in-process.js";
 
 /* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
 
@@ -217,22 +219,23 @@ describe.each(folders)("what is stored in %s", (name) => {
 
   describe.each(stored(join(folder, "runs"), ".run"))("the run %s", (name) => {
     const path = join(folder, "runs", name);
-    const trace = (...options: string[]) => everystep(["trace", `${path}.run`, ...options]);
+    // Only the first test starts the built command, because a start takes far longer than a report.
+    const trace = (...options: string[]) => traceInProcess(`${path}.run`, options);
 
     it("has all its facts", () => {
-      const { status, stdout, stderr } = trace("--format", "json");
+      const { status, stdout, stderr } = everystep(["trace", `${path}.run`, "--format", "json"]);
       expect([status, stderr]).toEqual([0, ""]);
       expect(missingFacts(read(`${path}.json`), JSON.parse(stdout))).toEqual([]);
     });
 
-    it.each([[[]], [["--full"]]])("is shown as text %j", (options) => {
-      const { status, stdout, stderr } = trace(...options);
+    it.each([[[]], [["--full"]]])("is shown as text %j", async (options) => {
+      const { status, stdout, stderr } = await trace(...options);
       expect([status, stderr]).toEqual([0, ""]);
       expect(stdout).toContain(read(`${path}.json`).spec);
     });
 
-    it("is drawn if it has a trace", () => {
-      const [itf, mermaid] = [trace("--format", "itf"), trace("--format", "mermaid")];
+    it("is drawn if it has a trace", async () => {
+      const [itf, mermaid] = [await trace("--format", "itf"), await trace("--format", "mermaid")];
       if (existsSync(`${path}.itf`)) {
         expect([itf.status, itf.stderr, mermaid.status, mermaid.stderr]).toEqual([0, "", 0, ""]);
         expect(JSON.parse(itf.stdout).states).toHaveLength(read(`${path}.itf`).states.length);
@@ -265,7 +268,8 @@ describe.each(folders)("what is stored in %s", (name) => {
 
   it.each(stored(join(folder, "commands"), ".json"))("the command %s has the same status and facts", (name) => {
     const { args, ...then } = read(join(folder, "commands", `${name}.json`));
-    const { status, stdout } = everystep([...args, "--format", "json"], { cwd: specs, env });
+    const limit = args[0] === "prove" && !args.includes("--time") ? ["--time", "30m"] : [];
+    const { status, stdout } = everystep([...args, ...limit, "--format", "json"], { cwd: specs, env });
     const mayFindOthers = args[0] === "prove" || ["simulate_shortened", "check_walks"].includes(name);
     const factsOf = (all: unknown) => (mayFindOthers ? withoutFound(all) : all);
     expect(missingFacts(factsOf(then), factsOf({ status, output: JSON.parse(stdout) }))).toEqual([]);
@@ -297,25 +301,30 @@ describe.each(folders)("what is stored in %s", (name) => {
   });
 });
 
-describe.each(releases)("the release %s", (release) => {
-  const folder = join(here, release);
+describe("the programs for the libraries of the releases", () => {
+  const place = temporaryFolder(afterAll);
+  let compiled: Outcome | undefined;
 
-  it("a program for its library compiles and prints the same", () => {
-    const place = temporaryFolder();
+  beforeAll(() => {
     mkdirSync(join(place, "node_modules"));
     symlinkSync(root, join(place, "node_modules/everystep"), "junction");
     symlinkSync(join(root, "node_modules/@types"), join(place, "node_modules/@types"), "junction");
-    copyFileSync(join(folder, "api.ts"), join(place, "api.mts"));
-    const hasTypes = existsSync(join(folder, "types.ts"));
-    if (hasTypes) copyFileSync(join(folder, "types.ts"), join(place, "types.mts"));
-    const programs = hasTypes ? ["api.mts", "types.mts"] : ["api.mts"];
+    const names = releases.flatMap((release) => stored(join(here, release), ".ts").map((name) => join(release, name)));
+    for (const name of names) cpSync(join(here, `${name}.ts`), join(place, `${name}.mts`));
+    const programs = names.map((name) => `${name}.mts`);
     const strict = ["--strict", "--exactOptionalPropertyTypes", "--module", "nodenext", "--target", "es2023"];
     const compiler = join(root, "node_modules/typescript/bin/tsc");
-    const compiled = run(process.execPath, [compiler, ...strict, "--types", "node", ...programs], { cwd: place });
-    expect([compiled.status, compiled.stdout]).toEqual([0, ""]);
-    const { stdout, stderr } = run(process.execPath, ["api.mjs"], { cwd: place });
+    compiled = run(process.execPath, [compiler, ...strict, "--types", "node", ...programs], { cwd: place });
+  });
+
+  it("compile", () => {
+    expect(compiled).toMatchObject({ status: 0, stdout: "" });
+  });
+
+  it.each(releases)("print the same as with %s", (release) => {
+    const { stdout, stderr } = run(process.execPath, [...SHORT_RUN_FLAGS, "api.mjs"], { cwd: join(place, release) });
     expect(stderr).toBe("");
-    expect(stdout).toBe(readFileSync(join(folder, "api.txt"), "utf8"));
+    expect(stdout).toBe(readFileSync(join(here, release, "api.txt"), "utf8"));
   });
 });
 
