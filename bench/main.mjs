@@ -9,7 +9,6 @@ import { checkExample, examples, inPairs, missingFile, pairsTable } from "./exam
 import { checkIndustrial, industrial, industrialTables, runIndustrial } from "./industrial.mjs";
 import { missingSource } from "./industrial-models.mjs";
 import { models, reducedModels } from "./models.mjs";
-import { largestModule } from "./modules.mjs";
 import { ours } from "./ours.mjs";
 import { clear, isInstalled, peers } from "./peers.mjs";
 import { inTurns } from "./rounds.mjs";
@@ -122,7 +121,8 @@ async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: ja
     results.push({ model, outcomes: await inTurns(model, contenders, rounds, report) });
     clear();
   }
-  const module = only.length === 0 ? await largestModule(root, "specs") : undefined;
+  // Only this figure needs the library, which takes a second to load.
+  const module = only.length === 0 ? await (await import("./modules.mjs")).largestModule(root, "specs") : undefined;
   const parts = [table(results), numbers(results), ...(module === undefined ? [] : [moduleLine(module)])];
   return { parts, results, module };
 }

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { builtCommand, needs, root, run } from "../support/command.js";
+import { SHORT_RUN_FLAGS } from "../support/short-runs.js";
 
 needs("command", "library");
 
@@ -106,9 +107,13 @@ describe("the benchmark", () => {
     const java = `#!/bin/sh
       [ -f ticket.tla ] && [ -f mutex.tla ] && cat ticket.cfg >> "$0.log"
       if grep -qs Served ticket.cfg; then echo "Error: Temporal properties were violated."; exit 13; fi
-      echo "3507137 states generated, 1753608 distinct states found, 0 states left on queue."`;
+      echo "172 states generated, 93 distinct states found, 0 states left on queue."`;
     writeFileSync(join(folder, "java"), java, { mode: 0o755 });
-    const args = ["bench/main.mjs", "--only", "ticket", "--runs", "1", "--tlc", join(folder, "java")];
+    const shrink = `import { models } from "${new URL("../../bench/models.mjs", import.meta.url)}";
+      const ticket = models.find(({ name }) => name.startsWith("ticket"));
+      Object.assign(ticket, { constants: { N: 3 }, states: 93, steps: 171, depth: 11 });`;
+    const preload = `--import=data:text/javascript,${encodeURIComponent(shrink)}`;
+    const args = [preload, "bench/main.mjs", "--only", "ticket", "--runs", "1", "--tlc", join(folder, "java")];
     const env = { PATH: folder + delimiter + process.env.PATH };
     const { stdout } = run(process.execPath, args, { cwd: root, env });
     const timed = [...stdout.matchAll(/\| (TLC, )?1 worker, with `(.*)` \| \d/g)].map(([, by = "", kind]) => by + kind);
@@ -116,7 +121,7 @@ describe("the benchmark", () => {
     expect(timed).toEqual([...kinds, "TLC, step invariant", "TLC, refines"]);
     expect(stdout).toContain("| TLC, 1 worker, with `property` | Error: Temporal properties were violated. |");
     expect(readFileSync(join(folder, "java.log"), "utf8")).toContain(
-      "CONSTANT N = 8\nSPECIFICATION Spec\nINVARIANT Exclusive\nPROPERTY Mutex\n",
+      "CONSTANT N = 3\nSPECIFICATION Spec\nINVARIANT Exclusive\nPROPERTY Mutex\n",
     );
   });
 
@@ -206,7 +211,9 @@ describe("the benchmark", () => {
 describe("the benchmark of the language service", () => {
   it("measures each request, also in a text with errors", () => {
     builtCommand();
-    const { stdout, stderr } = run(process.execPath, ["bench/editor.mjs", "--quick"], { cwd: root });
+    const { stdout, stderr } = run(process.execPath, [...SHORT_RUN_FLAGS, "bench/editor.mjs", "--quick"], {
+      cwd: root,
+    });
     const rows = [...stdout.matchAll(/^\| \d+ \| (\w+) \| \d+ ms \| \d+ ms \| \d+ ms \|$/gm)];
     expect([stderr, rows.map(([, text]) => text)]).toEqual(["", ["correct", "broken", "correct", "broken"]]);
   });

@@ -8,9 +8,10 @@ import { formatJson } from "../../src/report/formats/json.js";
 import { root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { violations } from "../support/schema.js";
+import { SHORT_RUN_FLAGS } from "../support/short-runs.js";
 
 it.each(["check", "diagnostics"])("docs/%s.schema.json agrees with the types: `npm run schema` writes it", (name) => {
-  const { stdout, stderr } = run(process.execPath, ["scripts/schema.mjs", name]);
+  const { stdout, stderr } = run(process.execPath, [...SHORT_RUN_FLAGS, "scripts/schema.mjs", name]);
   expect(stderr).toBe("");
   expect(JSON.parse(readFileSync(join(root, `docs/${name}.schema.json`), "utf8"))).toEqual(JSON.parse(stdout));
 });
