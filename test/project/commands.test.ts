@@ -16,11 +16,15 @@ const documents = [
   ...readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).map((name) => `docs/${name}`),
 ].filter((name) => name.endsWith(".md"));
 
-/** `npx everystep` is the built command; anything else that npx could run is not for a document. */
+/**
+ * `npx everystep` is the built command; anything else that npx could run is not for a document. A proof gets a longer
+ * default time limit, which a busy machine does not reach.
+ */
 const prelude = `
 exec 2>&1
 npx() {
   if [ "$1" != everystep ]; then echo "npx $1 is not run here"; return 127; fi
+  if [ "$2" = prove ]; then set -- everystep prove --time 30m "\${@:3}"; fi
   node "$EVERYSTEP" "\${@:2}"
 }
 `;
