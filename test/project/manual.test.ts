@@ -1,22 +1,9 @@
-import { readFileSync } from "node:fs";
-import { join, posix } from "node:path";
+import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { picturesOf } from "../../scripts/manual/blocks.mjs";
 import { declaredModels } from "../../src/steps/compile.js";
-import { root, run } from "../support/command.js";
 import { projectFiles } from "../support/files.js";
-
-const read = (path: string): string => readFileSync(join(root, path), "utf8");
-const readProse = (path: string): string => read(path).replace(/^```.*?^```$/gms, "");
-
-/** Returns the relative links of a page, with paths from the root of the package. */
-function linksOf(page: string): { page: string; path: string; anchor: string | undefined }[] {
-  return [...readProse(page).matchAll(/\]\((?![a-z]+:)([^)#\s]*)(?:#([^)]+))?\)/g)].map(([, path, anchor]) => ({
-    page,
-    path: path ? posix.join(posix.dirname(page), path).replace(/\/$/, "") : page,
-    anchor,
-  }));
-}
+import { linksOf, read, readProse } from "./pages.js";
 
 /** Returns the anchors that GitHub gives to the headings of a page. */
 function anchorsOf(page: string): string[] {
@@ -32,18 +19,6 @@ const wordsOf = (page: string): number => read(page).trim().split(/\s+/).length;
 describe("the manual", () => {
   const files = projectFiles();
   const pages = files.filter((path) => /^(README|CHANGELOG|docs\/.*)\.md$/.test(path));
-
-  it("links only to files of the package", () => {
-    const { stdout } = run("npm", ["pack", "--dry-run", "--json", "--ignore-scripts"], { cwd: root });
-    const [packed]: [{ files: { path: string }[] }] = JSON.parse(stdout);
-    const paths = packed.files.map(({ path }) => path);
-    const links = paths.filter((path) => path.endsWith(".md")).flatMap(linksOf);
-    expect(links.length).toBeGreaterThan(500);
-    const dead = links.filter(({ path }) => !paths.some((file) => file === path || file.startsWith(`${path}/`)));
-    // README is also the front page of the repository, and shows the way into the source.
-    const others = dead.filter(({ page, path }) => page !== "README.md" || !path.startsWith("src/"));
-    expect(others, "write these paths in backquotes, without a link").toEqual([]);
-  });
 
   it("links only to headings that exist", () => {
     const links = pages.flatMap(linksOf).filter(({ path, anchor }) => path.endsWith(".md") && anchor !== undefined);

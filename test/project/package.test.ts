@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it, type TestContext } from "vitest";
 import { needs, type Outcome, root, run } from "../support/command.js";
 import { projectCopy, projectFiles, temporaryFolder } from "../support/files.js";
+import { linksOf } from "./pages.js";
 
 needs("explorer", "manual");
 
@@ -102,6 +103,7 @@ describe("a clone of the project, with the settings of Git for Windows", () => {
     const elsewhere = temporaryFolder(afterAll);
     const write = (name: string, text: string) => writeFileSync(join(elsewhere, name), text);
     let installed = false;
+    let paths: string[] = [];
 
     /** Each of these tests stands on the first, and is skipped with it. */
     const needsPackage = (context: TestContext) => {
@@ -116,7 +118,7 @@ describe("a clone of the project, with the settings of Git for Windows", () => {
       const packed: [{ filename: string; unpackedSize: number; files: { path: string }[] }] = JSON.parse(
         succeed(context, clone, "npm", "pack", "--json", "--ignore-scripts"),
       );
-      const paths = packed[0].files.map((file) => file.path);
+      paths = packed[0].files.map((file) => file.path);
       const tops = new Set(paths.map((path) => path.split("/")[0]));
       expect([...tops].sort()).toEqual(
         ["CHANGELOG.md", "LICENSE", "README.md", "dist", "docs", "examples", "grammar", "package.json", "specs"].sort(),
@@ -130,6 +132,16 @@ describe("a clone of the project, with the settings of Git for Windows", () => {
       succeed(context, elsewhere, "npm", "install", ...fromCache, join(clone, packed[0].filename));
       installed = true;
       expect(readdirSync(join(elsewhere, "node_modules")).filter((name) => /bullmq|redis/.test(name))).toEqual([]);
+    });
+
+    it("has each file that its pages link to", (context) => {
+      needsPackage(context);
+      const links = paths.filter((path) => path.endsWith(".md")).flatMap(linksOf);
+      expect(links.length).toBeGreaterThan(500);
+      const dead = links.filter(({ path }) => !paths.some((file) => file === path || file.startsWith(`${path}/`)));
+      // README is also the front page of the repository, and shows the way into the source.
+      const others = dead.filter(({ page, path }) => page !== "README.md" || !path.startsWith("src/"));
+      expect(others, "write these paths in backquotes, without a link").toEqual([]);
     });
 
     it("checks a spec", (context) => {
