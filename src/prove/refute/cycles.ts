@@ -159,11 +159,13 @@ function candidatesOf(explorer: Explorer): Candidate[] {
   const found = new Map<string, Candidate>();
   for (const last of explorer.spread(explorer.starts.slice(0, 8), NEAR_STATES)) {
     const path = pathOf(last).slice(-MAX_CYCLE_LENGTH);
-    for (const [at, start] of path.slice(0, -1).entries()) {
-      const moves = movesOf(path.slice(at + 1));
-      const names = moves.map(({ actor, branch }) => `${actors.indexOf(actor)}.${branch}`);
-      const key = names.sort().join();
-      if (!found.has(key)) found.set(key, { start, moves });
+    const moves = movesOf(path.slice(1));
+    const names = moves.map(({ actor, branch }) => `${actors.indexOf(actor)}.${branch}`);
+    const remaining = names.toSorted();
+    for (const [at, name] of names.entries()) {
+      const key = remaining.join();
+      if (!found.has(key)) found.set(key, { start: present(path[at]), moves: moves.slice(at) });
+      remaining.splice(remaining.indexOf(name), 1);
     }
   }
   return [...found.values()].sort((a, b) => a.moves.length - b.moves.length).slice(0, MAX_TRIALS);

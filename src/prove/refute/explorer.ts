@@ -39,7 +39,7 @@ export function pathOf(last: Visit): Visit[] {
 }
 
 export function movesOf(visits: readonly Visit[]): Move[] {
-  return visits.flatMap(({ move }) => move ?? []);
+  return visits.map(({ move }) => move).filter((move) => move !== undefined);
 }
 
 /** Estimates the work for the claims, which often compare all pairs of a growing set. It is 1 for a small state. */
