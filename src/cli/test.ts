@@ -302,7 +302,7 @@ async function runSearch(
 async function addProofs(
   searched: ModelResult,
   model: Outline,
-  { time }: TestCommand,
+  { time, memory }: TestCommand,
   signal: AbortSignal,
   renewed?: FileCompilation["renewed"],
 ): Promise<ModelResult> {
@@ -310,7 +310,7 @@ async function addProofs(
   // The main thread must not apply the time limit of the search to the proofs.
   send({ kind: "decided" });
   const { testProofs } = await import("./prove/expected-proofs.js");
-  const proofs = await testProofs(model, { seconds: time, signal }, renewed);
+  const proofs = await testProofs(model, { seconds: time, signal, mayKeepThread: memory === undefined }, renewed);
   const caveats = [...new Set([...(searched.caveats ?? []), ...proofs.caveats])];
   return { ...searched, ...proofs, caveats, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
 }

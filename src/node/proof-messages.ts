@@ -4,7 +4,7 @@ import type { ProofInput } from "../prove/problem.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
 import type { SpecInput } from "../tla/core.js";
 
-/** The data with which the thread of a proof starts. */
+/** The data with which the thread of a proof starts. Further jobs are messages. */
 export interface ProofJob {
   readonly input: ProofInput | SpecInput;
   readonly options: Omit<ProverOptions, "onProgress">;
@@ -12,7 +12,7 @@ export interface ProofJob {
   readonly startTime: number;
 }
 
-/** The last message of the thread. The sources of diagnostics arrive without their methods. */
+/** The last message about a job. The sources of diagnostics arrive without their methods. */
 export type ProofAnswer =
   | { readonly kind: "result"; readonly result: ProofResult }
   | { readonly kind: "refused"; readonly diagnostics: readonly Diagnostic[] }

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { ProofRefused } from "../prove/problem.js";
 import { prove } from "../prove/prove.js";
@@ -27,3 +28,7 @@ async function answer({ input, options, startTime }: ProofJob): Promise<ProofAns
 }
 
 send(await answer(workerData));
+while (parentPort !== null) {
+  const [job] = await once(parentPort, "message");
+  send(await answer(job));
+}

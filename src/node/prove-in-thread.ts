@@ -11,6 +11,7 @@ import type { Spec } from "../tla/core.js";
 import { SpecError } from "./check-file.js";
 import { refuseUnknownClaims, type SpecOptions } from "./compile-file.js";
 import { isOutOfMemory, solverMissing } from "./errors.js";
+import { measureFreeMemory, readAddressLimit } from "./free-memory.js";
 import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
 
 /* A call of the solver blocks its thread. Only the end of that thread stops a proof at any moment. */
@@ -22,6 +23,11 @@ export interface ThreadProofOptions extends ProofOptions, Pick<SpecOptions, "con
   readonly why?: boolean | undefined;
 }
 
+export interface SerialProofOptions extends ThreadProofOptions {
+  /** Lets the thread wait for a further proof, which then need not load and optimise the prover and Z3 again. */
+  readonly mayKeepThread?: boolean | undefined;
+}
+
 /** The encoder and the solver recurse over deep terms. Unused pages take no memory. */
 const STACK_MIB = 256;
 
@@ -29,6 +35,11 @@ const STACK_MIB = 256;
 const OVERTIME = 0.5;
 
 const MAX_TIMER_MS = 2 ** 31 - 1;
+
+/** The memory of an idle thread is lost to searches. So it waits only briefly, and only in a small process. */
+const IDLE_LIMITS = { milliseconds: 10_000, bytes: 1.5 * 2 ** 30, shareOfFreeMemory: 1 / 4 };
+
+let idle: { readonly worker: Worker; readonly script: URL; readonly timer: NodeJS.Timeout } | undefined;
 
 /**
  * Proves the claims of a model that was compiled with `options.constants`.
@@ -39,10 +50,10 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
  */
 export async function proveInThread(
   model: Outline,
-  options: ThreadProofOptions,
+  options: SerialProofOptions,
   script = new URL("../node/proof-thread.js", import.meta.url),
 ): Promise<ProofResult> {
-  const { constants, signal, onProgress, why, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
+  const { constants, signal, onProgress, why, mayKeepThread, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
   refuseUnknownClaims(model, options.claims ?? []);
   if (model.dataError !== undefined) throw model.dataError;
   const { source, chosen } = model;
@@ -53,7 +64,7 @@ export async function proveInThread(
   let known = emptyResult(model, options.claims);
   const spareSeconds = why ? Number.POSITIVE_INFINITY : undefined;
   const job = { input, options: { ...others, seconds, spareSeconds }, startTime: Date.now() };
-  const end = await runThread(script, job, signal, (progress) => {
+  const end = await runThread(script, job, { signal, mayKeepThread }, (progress) => {
     known = progress.result;
     onProgress?.(progress);
   });
@@ -66,16 +77,16 @@ export async function proveInThread(
 async function runThread(
   script: URL,
   job: ProofJob & { readonly options: { readonly seconds: number } },
-  signal: AbortSignal | undefined,
+  { signal, mayKeepThread }: SerialProofOptions,
   onProgress: (progress: ProofProgress) => void,
 ): Promise<ProofAnswer | Cut> {
   if (signal?.aborted) return { kind: "interrupted" };
   const { seconds } = job.options;
-  // Some options of the program, such as `--input-type`, are errors in a thread.
-  const worker = new Worker(script, { workerData: job, execArgv: [], resourceLimits: { stackSizeMb: STACK_MIB } });
+  const worker = startJob(script, job);
+  let end: ProofAnswer | Cut | undefined;
   let release = (): void => undefined;
   try {
-    return await new Promise<ProofAnswer | Cut>((resolve, reject) => {
+    end = await new Promise<ProofAnswer | Cut>((resolve, reject) => {
       const delay = Math.min(MAX_TIMER_MS, 1000 * (seconds + OVERTIME));
       const timer = setTimeout(() => resolve({ kind: "time", seconds }), delay);
       const interrupt = (): void => resolve({ kind: "interrupted" });
@@ -96,11 +107,50 @@ async function runThread(
       worker.on("error", (error) => (isOutOfMemory(error) ? resolve({ kind: "memory" }) : reject(error)));
       worker.on("exit", (status) => reject(new Error(`the thread of the proof ended with status ${status}`)));
     });
+    return end;
   } finally {
     release();
     worker.removeAllListeners("message");
-    void worker.terminate();
+    // Any other end can leave the thread at work, or its solver in the middle of a query.
+    const isProved = end?.kind === "result" && end.result.status === "proved" && end.result.cut === undefined;
+    if (mayKeepThread && isProved && hasSpareMemory()) keepIdle(worker, script);
+    else void worker.terminate();
   }
+}
+
+function startJob(script: URL, job: ProofJob): Worker {
+  const worker = idle?.script.href === script.href ? takeIdle() : undefined;
+  if (worker === undefined) {
+    // Some options of the program, such as `--input-type`, are errors in a thread.
+    return new Worker(script, { workerData: job, execArgv: [], resourceLimits: { stackSizeMb: STACK_MIB } });
+  }
+  for (const event of ["messageerror", "error", "exit"]) worker.removeAllListeners(event);
+  worker.ref();
+  worker.postMessage(job);
+  return worker;
+}
+
+function hasSpareMemory(): boolean {
+  const most = Math.min(IDLE_LIMITS.bytes, IDLE_LIMITS.shareOfFreeMemory * measureFreeMemory().bytes);
+  return process.memoryUsage.rss() <= most && readAddressLimit() === Number.POSITIVE_INFINITY;
+}
+
+function keepIdle(worker: Worker, script: URL): void {
+  endIdle();
+  worker.unref();
+  idle = { worker, script, timer: setTimeout(endIdle, IDLE_LIMITS.milliseconds).unref() };
+}
+
+function takeIdle(): Worker | undefined {
+  const worker = idle?.worker;
+  clearTimeout(idle?.timer);
+  idle = undefined;
+  const hasEnded = worker?.threadId === -1;
+  return hasEnded ? undefined : worker;
+}
+
+function endIdle(): void {
+  void takeIdle()?.terminate();
 }
 
 function restoreDiagnostic(diagnostic: Diagnostic): Diagnostic {

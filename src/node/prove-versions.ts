@@ -5,7 +5,7 @@ import { DEFAULT_PROOF_SECONDS } from "../prove/options.js";
 import { seeksOnlyLemmas } from "../prove/report/partial-result.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
 import type { FileCompilation } from "./compile-file.js";
-import { proveInThread, type ThreadProofOptions } from "./prove-in-thread.js";
+import { proveInThread, type SerialProofOptions } from "./prove-in-thread.js";
 
 const VERDICTS = { proved: "holds", undecided: "incomplete", fails: "fails" } as const;
 const WORST_LAST = Object.keys(VERDICTS);
@@ -24,7 +24,7 @@ export interface ProvedVersion {
  */
 export async function proveVersions(
   { model, renewed }: Pick<FileCompilation<Outline>, "model" | "renewed">,
-  options: ThreadProofOptions,
+  options: SerialProofOptions,
   onSettled?: (result: ProofResult) => void,
 ): Promise<ProvedVersion> {
   const prove = async (version: Outline, seconds: number, report: typeof onSettled) => {

@@ -1,8 +1,9 @@
-import { expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { proveInThread, type ThreadProofOptions } from "../../src/node/prove-in-thread.js";
+import { proveInThread, type SerialProofOptions } from "../../src/node/prove-in-thread.js";
 import { emptyResult } from "../../src/prove/report/partial-result.js";
 import { compile } from "../../src/steps/compile.js";
+import { AMPLE_SECONDS } from "./support.js";
 
 const text = "spec S\nvar x: int = 0\naction Up { x := x + 1 }\ninvariant A: x >= 0\ninvariant B: x != -1\n";
 const model = present(compile(text).model);
@@ -10,7 +11,7 @@ const empty = emptyResult(model, ["A", "B"]);
 const partial = { ...empty, claims: [{ ...empty.claims[0], status: "proved" }, empty.claims[1]] };
 
 /** Runs a thread that reports A as proved, and then does `rest`. */
-function proveUntil(rest: string, options: ThreadProofOptions = {}) {
+function proveUntil(rest: string, options: SerialProofOptions = {}) {
   const script = `import { parentPort, workerData } from "node:worker_threads";
     parentPort.postMessage(${JSON.stringify({ kind: "progress", progress: { activity: "", result: partial } })});
     ${rest}`;
@@ -48,4 +49,58 @@ it("throws a refusal with its place", async () => {
     const diagnostic = { code: "E1301", severity: "error", message: "no", notes: [], span: { start: 7, end: 10 } };
     parentPort.postMessage({ kind: "refused", diagnostics: [{ ...diagnostic, source }] });`;
   await expect(proveUntil(refuse)).rejects.toThrow("s.steps:2:1");
+});
+
+describe("a series of proofs", () => {
+  const kept = { mayKeepThread: true, seconds: AMPLE_SECONDS };
+  const started = vi.fn();
+
+  beforeEach(() => {
+    started.mockClear();
+    process.on("worker", started);
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    vi.spyOn(process.memoryUsage, "rss").mockReturnValue(0);
+  });
+
+  afterEach(() => {
+    vi.runAllTimers();
+    vi.useRealTimers();
+    vi.restoreAllMocks();
+    process.off("worker", started);
+  });
+
+  function answering(result: object): string {
+    const message = JSON.stringify({ kind: "result", result });
+    return `const answer = () => parentPort.postMessage(${message}); answer(); parentPort.on("message", answer);`;
+  }
+
+  it("has one thread, in which no proof affects the next", async () => {
+    const first = await proveInThread(model, kept);
+    expect(first.status).toBe("proved");
+    expect(await proveInThread(model, kept)).toEqual({ ...first, seconds: expect.any(Number) });
+    const wrong = present(compile(text.replace("x + 1", "x - 1")).model);
+    expect((await proveInThread(wrong, kept)).claims).toMatchObject([{ status: "fails" }, { status: "fails" }]);
+    expect(started).toHaveBeenCalledTimes(1);
+  });
+
+  it.each([
+    [1, { status: "proved" }, kept],
+    [2, { status: "proved" }, {}],
+    [2, { status: "proved", cut: { kind: "time" } }, kept],
+    [2, { status: "undecided" }, kept],
+  ])("has %i threads for two results %j with %j", async (threads, result, options) => {
+    await proveUntil(answering(result), options);
+    await proveUntil(answering(result), options);
+    expect(started).toHaveBeenCalledTimes(threads);
+  });
+
+  it("keeps no thread for long, or in a large process", async () => {
+    const script = answering({ status: "proved" });
+    await proveUntil(script, kept);
+    vi.runAllTimers();
+    vi.mocked(process.memoryUsage.rss).mockReturnValue(2 ** 31);
+    await proveUntil(script, kept);
+    await proveUntil(script, kept);
+    expect(started).toHaveBeenCalledTimes(3);
+  });
 });

@@ -1,7 +1,7 @@
 import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation } from "../../node/compile-file.js";
-import type { ThreadProofOptions } from "../../node/prove-in-thread.js";
+import type { SerialProofOptions } from "../../node/prove-in-thread.js";
 import { proveVersions } from "../../node/prove-versions.js";
 import { describeSearch, describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
 import { describeCrashCaveat } from "../../report/advice/crashes.js";
@@ -22,12 +22,12 @@ export interface TestedProofs {
   readonly seconds: number;
 }
 
-type Limits = Pick<ThreadProofOptions, "seconds" | "signal">;
+type Limits = Pick<SerialProofOptions, "seconds" | "signal" | "mayKeepThread">;
 
 /** Tests the `proved` expectations of a model. The time limit applies to each group. */
 export async function testProofs(
   model: Outline,
-  { seconds = TEST_SECONDS, signal }: Limits,
+  { seconds = TEST_SECONDS, ...limits }: Limits,
   renewed?: FileCompilation["renewed"],
 ): Promise<TestedProofs> {
   const start = performance.now();
@@ -40,7 +40,7 @@ export async function testProofs(
     const unmet = await listUnmet(
       { model, ...(renewed && { renewed }) },
       group,
-      { seconds, signal },
+      { seconds, ...limits },
       { ranges, unconfirmed, caveats },
     );
     proved += group.claims.length - unmet.length;
