@@ -1,41 +1,55 @@
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { inspect } from "node:util";
-import { filesIn } from "../../scripts/stages.mjs";
 import type { Model } from "../../src/steps/model.js";
 import { root } from "../support/command.js";
 import { textOf } from "../support/models.js";
+import { importedFiles, withoutTypeImports } from "./import-rules.js";
 
 /*
- * Digests of the results on which both engines have agreed. A digest covers the results, the texts of the spec, and all
- * code on which a result of the reference interpreter can depend. So the results of the compiled engine have a stored
- * digest only if the interpreter would return them again. An outdated digest matches nothing, and only costs time.
+ * Digests of the results on which both engines have agreed. A digest covers the results, the spec with its typed model,
+ * and the code of the reference interpreter and its search. So the interpreter runs again if its input or its code has
+ * changed, or if the compiled engine returns another result. Code that both engines share counts only by its effect on
+ * that result. An outdated digest matches nothing, and only costs time.
  */
 
 const FILE = "test/project/agreements.json";
 
-/** Folders of src/ that play no part if the reference interpreter checks a `.steps` spec. */
-const UNRELATED = [
-  ...["cli", "conformance", "lab", "mutate", "node", "pictures", "prove", "steps/service", "tla"],
-  ...["typed/compiler", "search/archive", "search/caches", "search/cluster", "search/packed", "search/visited"],
-  // The grammar stands for the parser.
-  "steps/syntax/generated",
+const INTERPRETER = [
+  "src/typed/interpreter/semantics/interpreter.ts",
+  "src/typed/interpreter/semantics/canonicalize.ts",
+  "src/typed/interpreter/temporal/semantics.ts",
+  "src/search/orbit-system.ts",
+  "src/check/reference-search.ts",
 ];
 
-const isUnrelated = (path: string): boolean => UNRELATED.some((folder) => path.startsWith(`src/${folder}/`));
+/** These connect the interpreter to a check. They count without their imports, which are most of src/. */
+const CALLERS = ["src/steps/engine.ts", "src/check/choose-engine.ts"];
+
+function withImports(files: readonly string[]): readonly string[] {
+  const loaded = new Set(files);
+  for (const file of loaded) for (const next of importedFiles(file, withoutTypeImports(textOf(file)))) loaded.add(next);
+  return [...loaded];
+}
+
+export const interpreterFiles = [...withImports(INTERPRETER), ...CALLERS];
+
 const digestOf = (text: string): string => createHash("sha1").update(text).digest("hex");
 
-const sources = filesIn("src").filter((path) => path.endsWith(".ts") && !isUnrelated(path));
-const inputs = [...sources, "grammar/everystep.ohm", "test/project/corpus.test.ts"];
+const inputs = [...interpreterFiles, "test/project/corpus.test.ts"];
 const code = digestOf(JSON.stringify([inputs.map(textOf), JSON.parse(textOf("package.json")).dependencies]));
 
 /** By the names of a file and a model. */
 export const agreements: Readonly<Record<string, string>> = JSON.parse(textOf(FILE));
 
-export function agreementOf({ source, tree }: Model, results: readonly object[]): string {
-  const whole = { depth: null, maxArrayLength: null, maxStringLength: null, sorted: true, getters: true };
-  return digestOf(inspect([code, source.text, tree.files, results], whole));
+/** Keeps what JSON would lose. */
+function toPlain(_: string, value: unknown): unknown {
+  if (value instanceof Map || value instanceof Set) return [...value];
+  return typeof value === "number" && !Number.isFinite(value) ? String(value) : value;
+}
+
+export function agreementOf(model: Model, results: readonly object[]): string {
+  return digestOf(JSON.stringify([code, model, results], toPlain));
 }
 
 export function storeAgreements(digests: Readonly<Record<string, string | undefined>>): void {
