@@ -48,6 +48,13 @@ export const FOR_SHORT_VISITS = `--js-flags=${[
   "--single-threaded-gc",
 ].join(" ")}`;
 
+/** The services for drawing and for the network run as threads of the browser. That saves about 5 %. */
+export const FEWER_PROCESSES = [
+  "--in-process-gpu",
+  // This replaces the list of Playwright, so it repeats that. Without the last one, Chromium contacts its maker.
+  "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies",
+];
+
 export function launch(executablePath: string, ...flags: readonly string[]): Promise<Browser> {
   const args = ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join()}`, ...QUIET_FLAGS, ...flags];
   return chromium.launch({ executablePath, args });

@@ -7,16 +7,23 @@ export interface Inspection {
   readonly rows: readonly string[];
 }
 
+/** A plain copy of a `DOMRect`, whose getters are too slow for comparing all pairs. */
+type Box = Pick<DOMRect, "left" | "right" | "top" | "bottom" | "width">;
+type Point = Pick<DOMPoint, "x" | "y">;
+
 /** Measures the boxes and paths of the diagram in an element. It runs in the browser, so it uses nothing outside. */
 export function inspectDiagram(root: Element): Inspection {
   const flaws = new Set<string>();
   const all = <Found extends Element>(selector: string, within = root) => [...within.querySelectorAll<Found>(selector)];
-  const boxOf = (element: Element | Range): DOMRect => element.getBoundingClientRect();
+  const boxOf = (element: Element | Range): Box => {
+    const { left, right, top, bottom, width } = element.getBoundingClientRect();
+    return { left, right, top, bottom, width };
+  };
   const squeeze = (element: Element): string => (element.textContent ?? "").replace(/\s/g, "");
-  const distance = ({ left, right, top, bottom }: DOMRect, { x, y }: DOMPoint): number =>
+  const distance = ({ left, right, top, bottom }: Box, { x, y }: Point): number =>
     Math.max(left - x, x - right, top - y, y - bottom);
-  const contains = (outer: DOMRect, { left, right, top, bottom }: DOMRect): boolean =>
-    distance(outer, new DOMPoint(left, top)) < 1 && distance(outer, new DOMPoint(right, bottom)) < 1;
+  const contains = (outer: Box, { left, right, top, bottom }: Box): boolean =>
+    distance(outer, { x: left, y: top }) < 1 && distance(outer, { x: right, y: bottom }) < 1;
 
   const texts = all("text").map((element) => ({ element, box: boxOf(element) }));
   for (const { element, box } of texts) {
@@ -45,7 +52,10 @@ export function inspectDiagram(root: Element): Inspection {
     const [path] = all<SVGPathElement>(".line", arrow);
     if (path === undefined) throw new Error("an arrow without a line");
     const [length, matrix, own] = [path.getTotalLength(), path.getScreenCTM() ?? undefined, boxOf(path)];
-    const pointAt = (at: number): DOMPoint => DOMPoint.fromPoint(path.getPointAtLength(at)).matrixTransform(matrix);
+    const pointAt = (at: number): Point => {
+      const { x, y } = DOMPoint.fromPoint(path.getPointAtLength(at)).matrixTransform(matrix);
+      return { x, y };
+    };
     const near = solids.filter(({ box }) => box.bottom > own.top && box.top < own.bottom);
     for (let at = 0; at < length; at += 5) {
       const point = pointAt(at);

@@ -4,8 +4,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { deflateRawSync } from "node:zlib";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
+import { z3Files } from "../../src/node/z3-files.js";
 import { needs } from "../../test/support/command.js";
-import { FOR_SHORT_VISITS, findChromium, launch } from "./browser.js";
+import { FEWER_PROCESSES, FOR_SHORT_VISITS, findChromium, launch } from "./browser.js";
 import { ONE_PROCESS_PER_PROFILE, UsedProfile } from "./profile/used-profile.js";
 import { serve } from "./serve.js";
 
@@ -35,8 +36,10 @@ export interface Opened {
 const shared = test
   .extend("executable", { scope: "worker" }, () => chromium ?? "")
   .extend("site", { scope: "worker" }, async ({ executable }, { onCleanup }) => {
-    const browser = await launch(executable, FOR_SHORT_VISITS, ONE_PROCESS_PER_PROFILE);
+    const browser = await launch(executable, FOR_SHORT_VISITS, ONE_PROCESS_PER_PROFILE, ...FEWER_PROCESSES);
     const served = await serve("/", { mayCache: true });
+    // As `everystep explore` serves it. Unpacking takes each tab most of a second, and solver.test.ts covers that.
+    for (const [name, read] of z3Files()) served.replaced.set(name, read());
     onCleanup(() => browser.close().finally(served.close));
     return { browser, served };
   });

@@ -50,7 +50,7 @@ export class UsedProfile {
   /** While a module of WebAssembly is alive, V8 uses its machine code for each module with the same bytes. */
   async #keepCompiled(address: string): Promise<void> {
     await this.keeper.evaluate(`window.z3 ??= fetch(${JSON.stringify(address)})
-      .then(({ body }) => new Response(body.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer())
+      .then((response) => response.arrayBuffer())
       .then(WebAssembly.compile)`);
   }
 }
