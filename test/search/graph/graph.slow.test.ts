@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { InterpretedPredicates } from "../../../src/check/temporal/interpreted-predicates.js";
@@ -100,6 +101,11 @@ function graphsOf(model: Model, workers = 1) {
   return { claims, behaviours, theirs, delivered, explored };
 }
 
+/** `toEqual` is slow, so it only sees the values that Node finds different. */
+function expectEqual(actual: unknown, expected: unknown): void {
+  if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
+}
+
 interface Compared {
   states: number;
   steps: number;
@@ -110,13 +116,13 @@ function agree(model: Model, compared: Compared): boolean {
   const graphs = graphsOf(model);
   if (graphs === undefined) return false;
   const { claims, behaviours, theirs, delivered, explored } = graphs;
-  expect(summary(delivered.graph, behaviours.fairness.groups)).toEqual(summary(explored, theirs.fairness.groups));
+  expectEqual(summary(delivered.graph, behaviours.fairness.groups), summary(explored, theirs.fairness.groups));
   const interpreted = new InterpretedPredicates(theirs, explored);
   for (const claim of claims) {
     const { states } = explored;
     if (model.claims[claim]?.kind === "always possible") {
       for (let state = 0; state < states; state++, compared.states++) {
-        expect(delivered.predicates.holdsIn(claim, state)).toEqual(interpreted.holdsIn(claim, state));
+        expectEqual(delivered.predicates.holdsIn(claim, state), interpreted.holdsIn(claim, state));
       }
       continue;
     }
@@ -125,7 +131,7 @@ function agree(model: Model, compared: Compared): boolean {
     for (let atom = 0; property !== undefined && mine !== undefined && atom < property.atoms.length; atom++) {
       const isStep = property.isStep(atom);
       const reference = truthsOf(interpreted.tableFor(claim, property), atom, isStep, explored);
-      expect(truthsOf(mine, atom, isStep, explored)).toEqual(reference);
+      expectEqual(truthsOf(mine, atom, isStep, explored), reference);
       compared[isStep ? "steps" : "states"] += reference.flat().length;
     }
   }

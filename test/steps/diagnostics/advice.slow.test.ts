@@ -201,7 +201,10 @@ test("each hint with code has a row", async () => {
   );
   const messages = followed.flat();
   const missing = [...inSource, ...inTables]
-    .filter((parts) => !messages.some((message) => patternOf(parts).test(message)))
+    .filter((parts) => {
+      const pattern = patternOf(parts);
+      return !messages.some((message) => pattern.test(message));
+    })
     .map((parts) => parts.join("…"));
   const untested = missing.filter((hint) => !WITHOUT_ROW.some((words) => hint.includes(words)));
   expect(untested, untested.join("\n")).toEqual([]);

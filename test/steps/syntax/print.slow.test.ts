@@ -40,12 +40,16 @@ function formatted(text: string): string {
 
 const seed = Number(process.env.SEED ?? 20_261_122);
 
-describe("printing a tree", () => {
-  test.each(corpus)("%s is read again as it was", (_name, text) => {
-    const spec = specOf(text);
-    expect(withoutSpans(specOf(print(spec)))).toEqual(withoutSpans(spec));
-  });
+test.each(corpus)("%s keeps its tree and comments if it is printed or formatted, and stays formatted", (_, text) => {
+  const spec = specOf(text);
+  expect(withoutSpans(specOf(print(spec)))).toEqual(withoutSpans(spec));
+  const once = formatted(text);
+  if (once === text) return;
+  expect(withoutSpans(specOf(once))).toEqual(withoutSpans(spec));
+  expect(formatted(once)).toBe(once);
+});
 
+describe("printing a tree", () => {
   test("random trees are read again as they were", () => {
     const property = fc.property(fc.integer(), (start) => {
       const spec = new Grower(start).spec();
@@ -57,15 +61,6 @@ describe("printing a tree", () => {
 });
 
 describe("formatting", () => {
-  test.each(corpus)("%s means what it meant, with all its comments", (_name, text) => {
-    expect(withoutSpans(specOf(formatted(text)))).toEqual(withoutSpans(specOf(text)));
-  });
-
-  test.each(corpus)("%s is left alone the second time", (_name, text) => {
-    const once = formatted(text);
-    expect(formatted(once)).toBe(once);
-  });
-
   test("a text with errors gets its diagnostics", () => {
     const result = format(new Source("spec.steps", "spec S\nvar x int = 0\n"));
     expect("diagnostics" in result && result.diagnostics.map(({ code }) => code)).toEqual(["E0114"]);
