@@ -52,7 +52,8 @@ export function parse(source: Source, around?: SurroundingNames): Parsed {
   if (tree === undefined) return { spec: undefined, diagnostics, repaired: undefined };
   if (diagnostics.length > 0)
     return { spec: undefined, diagnostics, repaired: repairedSpec(tree, tracedText(source.text), diagnostics) };
-  return { spec: attachComments(tree, scan(source.text).comments, source), diagnostics, repaired: undefined };
+  const comments = source.text.includes("//") ? scan(source.text).comments : [];
+  return { spec: attachComments(tree, comments, source), diagnostics, repaired: undefined };
 }
 
 /** Returns the tree of a spec without documentation and comments; undefined if the text has a syntax error. */

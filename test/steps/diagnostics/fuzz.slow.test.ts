@@ -16,7 +16,7 @@ import { withParserWork } from "../../support/parser-work.js";
 const seed = Number(process.env.SEED ?? 20261122);
 const texts = 8000;
 /** The parser takes one or two seconds for so much work. */
-const MAX_WORK = 1_000_000;
+const MAX_WORK = 500_000;
 
 const specs = ["specs", "test/specs/language", "examples"].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { grammar, type MatchResult } from "ohm-js";
 import { expect, test } from "vitest";
 import { addFastPaths } from "../../../src/steps/syntax/fast-paths.js";
-import { oneOf, seeded, vocabulary } from "../../support/mutations.js";
+import { mutated, oneOf, seeded, vocabulary } from "../../support/mutations.js";
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 
@@ -44,6 +44,16 @@ test("the fast paths change no tree and no failure, while a text is edited", () 
   }
   for (const kind of ["number", "string"])
     expect([...outcomes].filter((outcome) => typeof outcome === kind).length).toBeGreaterThan(40);
+});
+
+test("they change nothing in the examples of the manual, whole or mutated", () => {
+  const random = seeded(2);
+  const blocks = [...read("docs/language.md").matchAll(/^```steps.*?\n(.*?)^```/gms)];
+  const examples = blocks.map(([, text = ""]) => (/^spec /m.test(text) ? text : `spec S\n${text}`));
+  expect(examples.length).toBeGreaterThan(10);
+  for (const example of examples)
+    for (const text of [example, mutated(random, example, examples)])
+      expect(outcomeOf(fast.match(text)), text).toBe(outcomeOf(plain.match(text)));
 });
 
 test("a second slash makes a comment of what has failed", () => {

@@ -44,7 +44,7 @@ function parsed(text: string): { readonly codes: readonly string[]; readonly wor
 const DEEP = 80;
 
 /** See `withParserWork`. */
-const MAX_WORK = 500_000;
+const MAX_WORK = 250_000;
 
 describe("nested deep", () => {
   test.each(NESTED)("%s%s%s", (open, inner, close) => {
@@ -67,7 +67,8 @@ describe("one level past the limit: refused after little work", () => {
 
   test.each(NESTED.filter(([open]) => open !== "not "))("%s%s%s", (open, inner, close) => {
     // The limit itself needs the stack of the command: see test/cli/limits.test.ts.
-    expect(parsed(define(open, inner, close, 180)).codes).toEqual([]);
+    // This depth fits the usual stack even before V8 optimises the parser.
+    expect(parsed(define(open, inner, close, 150)).codes).toEqual([]);
     const { codes, work } = parsed(define(open, inner, close, deeper));
     expect(codes).toEqual(["E0105"]);
     expect(work).toBeLessThan(MAX_WORK);
