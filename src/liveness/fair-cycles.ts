@@ -127,7 +127,8 @@ export function* eachFair(
     if (result === "fair") onFound(component);
     else if (result !== "none") {
       bounds.push(remaining.length);
-      component.copyTo(remaining, result);
+      const rest = component.copyTo(remaining, result);
+      if (rest.length === component.length) throw new Error("internal error: an unfair component does not shrink");
       bounds.push(remaining.length);
     }
   };

@@ -81,3 +81,21 @@ test.each([
   const found = names.filter((_, at) => !isInsideConstraints(present(steps[at]), model));
   expect(found.join(" ")).toBe(changers);
 });
+
+test.each([
+  "(i in 0..n, j in 0..1, k in 0..1) { x := i + j + k }",
+  "(i in 0..1, j in 0..n, k in 0..1) { x := i + j + k }",
+  "(i in 0..1, j in 0..1, k in i..n) { x := i + j + k }",
+  "{ pick i in 0..1, j in 0..n { x := i + j } }",
+  "{ pick i in 0..1 when i < n { x := i } }",
+  "{ either { x := 0 } or { x := 1 } or { x := n } }",
+  "{ if x == 0 { x := 1 } else { x := n } }",
+  "{ for i in 0..n { x := i } }",
+  "{ x := 1  assert n < 2 }",
+  "{ when exists i in 0..1, j in 0..n: i < j  x := 1 }",
+])("`action A%s` depends on a step that changes `n`, and on no other", (action) => {
+  const model = modelOf(`spec T  var x: int = 0  var n: 0..1 = 0  var other: int = 0
+    action A${action}  action Grow { n := 1 }  action Other { other := 1 }`);
+  const [one, ...others] = stepsOf(model).flat();
+  expect(others.map((other) => isIndependent(present(one), other))).toEqual([false, true]);
+});

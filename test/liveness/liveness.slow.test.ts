@@ -277,9 +277,7 @@ test("random formulas over random graphs with random fairness: what is found ref
   expect(outcomes.holds).toBeGreaterThan(count / 10);
 });
 
-test("random fairness is fair to something from every state on, whatever came before: it contradicts no graph", {
-  tags: "slow",
-}, () => {
+test("random fairness is fair to something from every state on, whatever came before: it contradicts no graph", {}, () => {
   const seed = Number(process.env.EVERYSTEP_SEED ?? 1994);
   console.log(`feasible: seed ${seed}`);
   const random = new Random(seed);
@@ -292,7 +290,7 @@ test("random fairness is fair to something from every state on, whatever came be
   }
 });
 
-test("what is immediate holds without fairness, and with every step removed", { tags: "slow" }, () => {
+test("what is immediate holds without fairness, and with every step removed", () => {
   const seed = Number(process.env.EVERYSTEP_SEED ?? 1988);
   console.log(`immediate: seed ${seed}`);
   const random = new Random(seed);
@@ -318,7 +316,7 @@ function drawSteps(random: Random, states: number): readonly (readonly [number, 
   return pairs.flatMap(([from = 0, to = 0]) => (from === to ? [] : [[from, to, 1 + random.below(2)] as const]));
 }
 
-test("a growing graph has a counterexample as soon as the product with an automaton has one", { tags: "slow" }, () => {
+test("a growing graph has a counterexample as soon as the product with an automaton has one", () => {
   const random = new Random(7);
   const states = 12;
   const all = [formulas.leadsTo(p, q), formulas.eventually(q), formulas.always(formulas.eventually(q))];
@@ -370,9 +368,7 @@ test("the nearest state that reaches no goal is the one that a search from each 
   expect(kinds.size).toBe(3);
 });
 
-test("with tables of truths, a recurrence that implies another has the lasso that a product finds", {
-  tags: "slow",
-}, () => {
+test("with tables of truths, a recurrence that implies another has the lasso that a product finds", {}, () => {
   const random = new Random(1995);
   const often = (formula: Formula): Formula => formulas.always(formulas.eventually(formula));
   const claims = [formulas.implies(often(p), often(q)), formulas.or(often(p), often(formulas.not(q)))];
