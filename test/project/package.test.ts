@@ -54,7 +54,8 @@ function siteOf(folder: string): Map<string, string> {
   return new Map(names.map((name) => [name, readFileSync(join(site, name), "utf8").replace(/\s+/g, " ")]));
 }
 
-describe("a clone of the project, with the settings of Git for Windows", () => {
+// On a busy machine, the build of the clone takes more than five minutes.
+describe("a clone of the project, with the settings of Git for Windows", { timeout: 1_800_000 }, () => {
   const clone = temporaryFolder(afterAll);
   const npx = (context: TestContext, cwd: string, ...args: string[]) =>
     succeed(context, cwd, "npx", "--no-install", "everystep", ...args);
