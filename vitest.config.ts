@@ -27,6 +27,9 @@ const built = [
 /** The search on several machines, with real servers for its queue and its store. */
 const cluster = ["test/cli/cluster/**/*.test.ts"];
 
+/** All specs of the repository in both engines, with the batches that a user has. */
+const corpus = ["test/project/corpus.test.ts"];
+
 /** Starts the files that take minutes first, so that no core is idle at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -116,7 +119,11 @@ export default defineConfig({
       { test: { ...withLargeStack, name: "mocks", include: mocks } },
       {
         plugins: [builtModules],
-        test: { ...shared, name: "package", include: built, exclude: cluster },
+        test: { ...shared, name: "package", include: built, exclude: [...cluster, ...corpus] },
+      },
+      {
+        plugins: [builtModules],
+        test: { ...shared, name: "corpus", execArgv: forSmallSpecs, include: corpus },
       },
       {
         plugins: [builtModules],
