@@ -28,7 +28,17 @@ const CHECKSUM_BYTES = 4;
 type Checksum = (bytecode: Buffer) => Buffer;
 
 /** Modules of Node that a plain check does not need. Import their exports by name: a stand-in cannot list them. */
-const RARELY_USED = ["node:child_process", "node:crypto", "node:http", "node:readline"];
+const RARELY_USED = [
+  "node:child_process",
+  "node:crypto",
+  "node:fs/promises",
+  "node:http",
+  "node:https",
+  "node:readline",
+];
+
+/** The other modules that the command adds to those of this file. After a change of flags, Node would compile them. */
+const ALWAYS_USED = ["node:os", "node:perf_hooks", "node:timers/promises"];
 
 /**
  * Runs a CommonJS script in ASCII. Keeps its bytecode for the next run if this one is a check: other commands
@@ -47,6 +57,7 @@ export function launch(url: URL, modules: Readonly<Record<string, object>> = {})
   const source = readFileSync(filename);
   const checksum = checksumFor(source, require("node:zlib"));
   const text = `(function (require, __filename, exports) {${source.toString("latin1")}\n})`;
+  for (const name of ALWAYS_USED) require(name);
   // The bytecode was saved with this flag, so the main thread needs it for loading too.
   optimiseJavaScriptLater();
   const script = new Script(text, { filename, cachedData: checksum && readBytecode(cachePath, checksum) });

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { builtCommand, run } from "../support/command.js";
+import { builtCommand, everystep, preloading, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
 /** Runs the real script of the thread on a small `command.cjs`. The uptime would depend on the machine. */
@@ -42,4 +42,11 @@ test("bytecode is not used for another script of the same length", () => {
   const { write, expectOutput } = setUp();
   write("other");
   expectOutput("other");
+});
+
+test("a plain check loads no module of Node for networks or ciphers", () => {
+  const env = preloading("command", 'process.on("exit", () => console.error(process.moduleLoadList.join("\\n")));');
+  const { stderr } = everystep(["check", "specs/mutex.steps"], { env });
+  expect(stderr).toMatch(/^NativeModule zlib$/m);
+  expect(stderr).not.toMatch(/^NativeModule (crypto|https?|tls)$/m);
 });
