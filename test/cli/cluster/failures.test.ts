@@ -3,7 +3,16 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { expectEnded, expectIncomplete, expectWholeGrid, gridCounts, type Running, Site, until } from "./processes.js";
+import {
+  expectEnded,
+  expectIncomplete,
+  expectWholeGrid,
+  gridCounts,
+  LONG_LEASE,
+  type Running,
+  Site,
+  until,
+} from "./processes.js";
 import { isMissing, type QueueServer, startQueue } from "./servers.js";
 
 const takesOne = (workers: readonly Running[]) => Promise.all(workers.map((worker) => worker.says(/Takes 1 of 3/)));
@@ -18,7 +27,7 @@ function damage(path: string): () => void {
   return () => writeFileSync(path, bytes);
 }
 
-describe.skipIf(isMissing("queue")).concurrent("a search on a cluster", () => {
+describe.skipIf(isMissing("queue"))("a search on a cluster", () => {
   let queue: QueueServer;
   beforeAll(async () => {
     queue = await startQueue();
@@ -110,7 +119,7 @@ describe.skipIf(isMissing("queue")).concurrent("a search on a cluster", () => {
   it("is incomplete if the store is full or a file is damaged, and goes on after the repair", async (context) => {
     const site = new Site(context, queue.url);
     site.closeGates(5, 10, 15);
-    const worker = site.worker();
+    const worker = site.worker(LONG_LEASE);
     const full = site.check();
     await site.at(5, () => site.addFault("full"));
     await expectIncomplete(full, /^the store \S+ is full \(ENOSPC\)$/);
@@ -122,7 +131,7 @@ describe.skipIf(isMissing("queue")).concurrent("a search on a cluster", () => {
     const repairStates = damage(join(folder, readdirSync(folder)[0] ?? ""));
     worker.signal("SIGTERM");
     await site.at(10, () => worker.ended);
-    const next = site.worker();
+    const next = site.worker(LONG_LEASE);
     await expectIncomplete(ofStates, /^the file \S+\/new-3\/\S+ in the store is damaged$/);
     repairStates();
 

@@ -4,7 +4,16 @@ import { type AddressInfo, createServer } from "node:net";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { builtCommand, needs, root } from "../../support/command.js";
-import { expectEnded, expectIncomplete, expectWholeGrid, type Running, resultOf, Site, until } from "./processes.js";
+import {
+  expectEnded,
+  expectIncomplete,
+  expectWholeGrid,
+  LONG_LEASE,
+  type Running,
+  resultOf,
+  Site,
+  until,
+} from "./processes.js";
 import { isMissing, type QueueServer, startQueue, startS3 } from "./servers.js";
 
 needs("command", "library", "validators");
@@ -48,7 +57,7 @@ async function keysOf(url: string, pattern: string): Promise<string[]> {
   return redis.keys(pattern).finally(() => redis.disconnect());
 }
 
-describe.skipIf(isMissing("queue")).concurrent("a cluster", () => {
+describe.skipIf(isMissing("queue"))("a cluster", () => {
   let queue: QueueServer;
   beforeAll(async () => {
     queue = await startQueue({ password: PASSWORD });
@@ -62,7 +71,7 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", () => {
     site.closeGates(5, 10);
     const first = site.check("grid.steps", "--progress");
     await first.says(/No worker is running .* everystep worker --cluster redis:\/\/127.0.0.1:\d+ --store store\n/);
-    const worker = site.worker();
+    const worker = site.worker(LONG_LEASE);
     await first.says(/^20 states, (.* a second, )?queue 10, depth 4, 1 worker, /m);
     await site.at(5, () => first.signal("SIGINT"));
     expect(await resultOf(first, 3)).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" } });
@@ -86,7 +95,7 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", () => {
     ]);
     expect(site.stored()).toEqual(before);
 
-    const next = site.worker();
+    const next = site.worker(LONG_LEASE);
     await expectWholeGrid(site.check("grid.steps", "--out", "grid.run"));
     await expectEnded([next]);
     expect((await site.everystep("trace", "grid.run").ended).stdout).toContain("729 states, 2,673 steps, depth 25");
@@ -116,7 +125,7 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", () => {
     writeFileSync(site.path("Tokens.cfg"), TOKENS_CFG);
     await expectRefused(site.worker(), /E0780.*SELF_SIGNED.*NODE_EXTRA_CA_CERTS/s);
     site.env = { NODE_EXTRA_CA_CERTS: own.caFile ?? "", REDISCLI_AUTH: PASSWORD };
-    const worker = site.worker("--workers", "2");
+    const worker = site.worker(LONG_LEASE, "--workers", "2");
     const { counts, symmetry } = await resultOf(site.check("Tokens.tla"), 0);
     // Multisets of three of the seven logs.
     expect(counts.states).toBe(84);
@@ -128,7 +137,7 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", () => {
   it("searches again without symmetry if an error needs it", async (context) => {
     const site = new Site(context, queue.url);
     writeFileSync(site.path("logs.steps"), LOGS);
-    const worker = site.worker();
+    const worker = site.worker(LONG_LEASE);
     const { counts, symmetry } = await resultOf(site.check("logs.steps", "--continue"), 1);
     expect([counts.states, symmetry.unreduced]).toEqual([27, expect.stringContaining("last(log[i])")]);
     expect(existsSync(site.searchPath("../search-1"))).toBe(true);
@@ -224,7 +233,7 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", () => {
     const redis = new Redis(own.url);
     await redis.config("SET", "maxmemory-policy", "allkeys-lru").finally(() => redis.disconnect());
     const site = new Site(context, own.url);
-    const both = [site.worker(), site.check("grid.steps", "--const", "N=1")];
+    const both = [site.worker(LONG_LEASE), site.check("grid.steps", "--const", "N=1")];
     for (const each of both) expect((await each.ended).stderr.match(/Eviction policy/g)).toHaveLength(1);
   });
 

@@ -13,6 +13,9 @@ type Variables = Readonly<Record<string, string>>;
 /** Shorter than the time limit of a test, so that the failure of one that hangs names its condition. */
 const MAX_WAIT_MS = 300_000;
 
+/** For a worker that no other has to replace. It keeps its jobs on a busy machine, and polls less often. */
+export const LONG_LEASE = "--lease=1m";
+
 /** Each state is reached on many paths, and again from later levels. */
 const GRID = `
 spec Grid
