@@ -20,14 +20,17 @@ const SETS = [
   "{0}",
 ];
 
-const steps = () =>
-  modelOf(`spec S  var s: set of 0..16 = {}  action Add(n in 1..16) { s := s union {n} }
+/** With this many elements, the search is long enough to start threads. */
+const LARGE = 16;
+
+const steps = (size = 12) =>
+  modelOf(`spec S  var s: set of 0..16 = {}  action Add(n in 1..${size}) { s := s union {n} }
     action A { ${SETS.map((set) => `if s == ${set} { s := {1} }`).join("\n")} }`);
-const tla = () =>
+const tla = (size = 12) =>
   moduleOf(
     String.raw`VARIABLE s  Init == s = {}
     A == CASE ${SETS.map((set) => `s = ${set} -> s' = {1}`).join("\n[] ")} [] OTHER -> s' = s
-    Next == A \/ \E n \in 1..16 : s' = s \cup {n}
+    Next == A \/ \E n \in 1..${size} : s' = s \cup {n}
     ${SETS.map((set, at) => `P${at} == s = ${set} => 17 \\notin s`).join(" ")}
     C == ${SETS.map((_, at) => `P${at}`).join(" /\\ ")}
     D == [][(s = {} => s' # {17}) /\ (s = ${SETS[4]} => s' # {}) /\ (s' = {0} => s # {})]_s`,
@@ -45,13 +48,13 @@ describe.each([
   test("are joined over workers", async () => {
     const forked = new ReadyThreads();
     const threads = Object.assign(new ReadyThreads(), { fork: () => forked });
-    const result = await checkSwitched(how, make(), { workers: 2, threads }).finally(() => {
+    const result = await checkSwitched(how, make(LARGE), { workers: 2, threads }).finally(() => {
       threads.end();
       forked.end();
     });
     expect((how === "FORCE" ? forked : threads).started).toBeGreaterThan(0);
     expect(result.engine.isLowered === true).toBe(how === "FORCE");
-    expect(notesIn(result, make())).toEqual(lastOf(make));
+    expect(notesIn(result, make(LARGE))).toEqual(lastOf(make));
   });
 
   test("are in a checkpoint, and get no note if it lacks them", async () => {
@@ -59,7 +62,8 @@ describe.each([
     const all: Saved[] = [];
     const keep = ({ head, pieces }: Snapshot) =>
       all.push({ head: structuredClone(head), bytes: Buffer.concat([...pieces()]) });
-    await checkSwitched(how, make(), { keeper: { due: () => true, keep } });
+    const { engine } = await checkSwitched(how, make(), { keeper: { due: () => true, keep } });
+    expect(engine.isLowered === true).toBe(how === "FORCE");
     const saved = all.find(({ head }) => head.search.counts.expanded > 1) as Saved;
     const resume = async (from: Saved) => notesIn(await checkSwitched(how, make(), { from: restored(from) }), make());
     expect(await resume(saved)).toEqual(lastOf(make));
@@ -69,12 +73,12 @@ describe.each([
 });
 
 test.each([steps, tla])("a cluster names a branch unless some job did not count them", async (make) => {
-  expect(notesIn(await checkOnLocalCluster(make, {}, { partitions: 3 }), make())).toEqual(lastOf(make));
+  expect(notesIn(await checkOnLocalCluster(() => make(), {}, { partitions: 3 }), make())).toEqual(lastOf(make));
   const flagsOf = Object.getOwnPropertyDescriptor(Expander.prototype, "flags")?.get;
   const spy = vi.spyOn(Expander.prototype, "flags", "get").mockImplementationOnce(function (this: Expander) {
     return { ...flagsOf?.call(this), arms: undefined };
   });
-  const result = await checkOnLocalCluster(make, {}, { partitions: 3 }).finally(() => spy.mockRestore());
+  const result = await checkOnLocalCluster(() => make(), {}, { partitions: 3 }).finally(() => spy.mockRestore());
   expect(result.exact).toBe(true);
   expect(notesIn(result, make())).toEqual([]);
 });

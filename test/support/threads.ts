@@ -1,10 +1,11 @@
 import { pathToFileURL } from "node:url";
-import { Worker } from "node:worker_threads";
+import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import { NodeThreads, type ThreadData } from "../../src/node/search-threads.js";
-import { barrierCell } from "../../src/search/runtime/barrier.js";
+import { barrierCell, startPhase } from "../../src/search/runtime/barrier.js";
 import type { Threads } from "../../src/search/runtime/team.js";
 import { threadPrices } from "../../src/search/runtime/team-growth.js";
 import type { ThreadSetup } from "../../src/search/serve-thread.js";
+import { MemoryViews } from "../../src/wasm/memory.js";
 import { needs, root } from "./command.js";
 
 // The specs of tests are too small to earn their threads.
@@ -41,6 +42,43 @@ export class ReadyThreads implements Threads {
   /** The setup of a thread; overridden where it is to fail. */
   protected changed(setup: ThreadSetup): ThreadSetup {
     return setup;
+  }
+}
+
+/** Serves one team after another. */
+const REUSED_SCRIPT = `const { parentPort, receiveMessageOnPort } = require("node:worker_threads");
+  import("${pathToFileURL(`${root}.modules/threads.js`)}").then(({ serve }) =>
+    parentPort.on("message", ({ setup, port }) =>
+      serve(setup, undefined, { receive: () => receiveMessageOnPort(port)?.message })));`;
+
+const idleWorkers: Worker[] = [];
+
+/** Like `ReadyThreads`, for many small checks of `.steps` specs without a disk. A start takes longer than a check. */
+export class ReusedThreads implements Threads {
+  readonly failure = undefined;
+  started = 0;
+  readonly #busy: { readonly worker: Worker; readonly port: MessagePort; readonly setup: ThreadSetup }[] = [];
+
+  start(setup: ThreadSetup): void {
+    const worker = idleWorkers.pop() ?? new Worker(REUSED_SCRIPT, { eval: true });
+    const { port1, port2 } = new MessageChannel();
+    worker.unref();
+    worker.postMessage({ setup, port: port2 }, [port2]);
+    this.#busy.push({ worker, port: port1, setup });
+    this.started += 1;
+    waitFor(setup);
+  }
+
+  post(index: number, message: object): void {
+    this.#busy[index - 1]?.port.postMessage(message);
+  }
+
+  end(): void {
+    for (const { worker, port, setup } of this.#busy.splice(0)) {
+      startPhase(new MemoryViews(setup.memory, { isPrefix: true }), undefined, 0);
+      port.close();
+      idleWorkers.push(worker);
+    }
   }
 }
 

@@ -13,7 +13,7 @@ import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
 import { counters, searched } from "../../support/packed.js";
 import { modelOf } from "../../support/spec.js";
-import { DyingThreads, ReadyThreads } from "../../support/threads.js";
+import { DyingThreads, ReadyThreads, ReusedThreads } from "../../support/threads.js";
 
 /*
  * One, two and four workers report the same for every model: counts, verdicts, behaviours, findings and errors, also if
@@ -23,7 +23,7 @@ import { DyingThreads, ReadyThreads } from "../../support/threads.js";
 const SMALL: Sizes = { wave: 40, records: 4000, wide: 12 };
 
 async function found(model: Model, options: CheckOptions, workers: number): Promise<CheckResult & { threads: number }> {
-  const threads = new ReadyThreads();
+  const threads = new ReusedThreads();
   const result = await checkWith(interpret, model, options, (engine, limits, claims, reduces) => {
     const generated = compileModel(programOf(engine.model as Model), claims, { isReduced: reduces });
     const search = new CompiledSearch(engine, generated, {
