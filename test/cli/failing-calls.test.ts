@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { builtCommand, type Outcome, run } from "../support/command.js";
-import { usePatientSupervisor } from "../support/command-clock.js";
+import { COUNTING_CLOCK, PATIENT_SUPERVISOR, together, usePreload } from "../support/command-clock.js";
 import { folderWith, light } from "./specs.js";
 
 /*
@@ -13,8 +12,7 @@ import { folderWith, light } from "./specs.js";
 
 /** Makes one call fail, by its number in the thread, and leaves a file that names it. */
 const FAILING = `
-import fs from "node:fs";
-import { syncBuiltinESMExports } from "node:module";
+const fs = require("node:fs");
 let left = Number(process.env.FAILING_CALL);
 let noting = false;
 const writes = (flags) => typeof flags === "number" ? (flags & 3) !== 0 : /[wa+]/.test(flags ?? "r");
@@ -29,8 +27,6 @@ for (const syscall of ["openSync", "writeSync", "fsyncSync", "fchmodSync", "rena
     throw Object.assign(new Error("EIO: i/o error, " + syscall), { code: "EIO", syscall, errno: -5 });
   };
 }
-
-syncBuiltinESMExports();
 `;
 
 /** Runs a command in a folder with `old` files until no call fails; returns which calls did. */
@@ -42,9 +38,9 @@ function failingOnce(
   const failed: string[] = [];
   for (let number = 1; ; number++) {
     const cwd = folderWith(files);
-    const own = folderWith({ "failing.mjs": FAILING });
+    const own = folderWith({ "failing.cjs": FAILING });
     // With a flag of Node among its arguments, the command would not use its bytecode.
-    const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --import=${pathToFileURL(join(own, "failing.mjs"))}`;
+    const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --require ${JSON.stringify(join(own, "failing.cjs"))}`;
     const env = { NODE_OPTIONS, FAILING_CALL: String(number), FAILED_CALL: join(own, "failed") };
     const outcome = run(process.execPath, [builtCommand(), ...args], { cwd, env });
     const call = existsSync(env.FAILED_CALL) ? readFileSync(env.FAILED_CALL, "utf8") : undefined;
@@ -94,16 +90,15 @@ test("fmt", () => {
   expect(calls).toEqual(expect.arrayContaining(["openSync", "writeSync", "renameSync"]));
 });
 
-/** Has few states at any time, so that the number of writes does not depend on the speed of the search. */
-const slow = `spec Slow
+const endless = `spec Endless
 var x: int = 0
 action Up { x := x + 1 }
-invariant I: forall a in 1..1000000: a + x > 0
+invariant I: x >= 0
 `;
 
 test("check --checkpoint", () => {
-  usePatientSupervisor();
-  const cwd = folderWith({ "a.steps": slow });
+  usePreload(together(COUNTING_CLOCK, PATIENT_SUPERVISOR));
+  const cwd = folderWith({ "a.steps": endless });
   const search = [
     "check",
     "a.steps",
@@ -118,13 +113,17 @@ test("check --checkpoint", () => {
   ];
   run(process.execPath, [builtCommand(), ...search], { cwd });
   const saved = readFileSync(join(cwd, "saved"));
-  const calls = failingOnce(search, { "a.steps": slow, saved }, (ended, folder) => {
+  const resumed = new Set<string>();
+  const calls = failingOnce(search, { "a.steps": endless, saved }, (ended, folder) => {
     expect(ended.stdout).toContain("Incomplete: cut off after 0.3 s");
     expect(ended.status).toBe(3);
+    if (resumed.has(read(folder, "saved"))) return;
+    resumed.add(read(folder, "saved"));
     const again = run(process.execPath, [builtCommand(), "check", "--resume", "saved", "--time", "1ms"], {
       cwd: folder,
     });
     expect([again.status, again.stderr]).toEqual([3, expect.not.stringContaining("error")]);
   });
+  expect(resumed.size).toBeGreaterThan(1);
   expect(calls).toEqual(expect.arrayContaining(["openSync", "writeSync", "renameSync"]));
 });

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
-import { everystep, needs, root, run } from "../support/command.js";
+import { everystep, needs, preloading, root, run } from "../support/command.js";
 import { folderWith } from "./specs.js";
 
 needs("library");
@@ -28,14 +28,18 @@ it("a full heap does not abort the caller of the library, whatever the size of t
       console.log(result.cut.kind);`,
   });
   const flags = ["--max-old-space-size=150", "--max-semi-space-size=32"];
-  expect(run(process.execPath, [...flags, "caller.mjs"], { cwd })).toMatchObject({ status: 0, stdout: "memory\n" });
+  expect(run(process.execPath, [...flags, "caller.mjs"], { cwd })).toMatchObject({
+    status: 0,
+    stdout: "memory\n",
+  });
 });
 
 describe("--memory", () => {
   /** Prints the peak resident memory at the end, in KiB. */
-  const printPeak =
-    "--import=data:text/javascript,import{isMainThread}from'node:worker_threads';" +
-    "isMainThread&&process.on('exit',()=>console.error(process.resourceUsage().maxRSS))";
+  const printPeak = preloading(
+    "supervisor",
+    'process.on("exit", () => console.error(process.resourceUsage().maxRSS));',
+  );
 
   const table = (rows: number): string => {
     const pairs = Array.from({ length: rows }, (_, at) => `  (${at}, ${at % 1000})`);
@@ -64,7 +68,7 @@ describe("--memory", () => {
     ["the interpreter of tlc", "tlc -Xmx200m M", 255, "ran out of memory", growing],
     ["one evaluation", "check M.tla --memory 200m", 3, "at the memory limit of 200 MiB", huge],
   ])("bounds %s", (_, command, expected, text, files) => {
-    const options = { cwd: folderWith(files), env: { NODE_OPTIONS: printPeak } };
+    const options = { cwd: folderWith(files), env: printPeak };
     const { stdout, stderr, status } = everystep(command.split(" "), options);
     expect(stdout + stderr).toContain(text);
     expect(status).toBe(expected);
@@ -84,7 +88,7 @@ describe("--memory", () => {
     const turn = "var n: 1..10 = 1\naction Turn { n := n mod 10 + 1 }";
     const cwd = folderWith({ "a.steps": `spec A\n${declaration}\n${turn}\ninvariant I: ${claim}\n` });
     const args = ["check", "a.steps", "--workers", "1", "--memory", "200m"];
-    const { stdout, stderr, status } = everystep(args, { cwd, env: { NODE_OPTIONS: printPeak } });
+    const { stdout, stderr, status } = everystep(args, { cwd, env: printPeak });
     expect([status, stdout]).toEqual([0, expect.stringContaining("\n10 states")]);
     expect(Number(stderr) / 1024).toBeLessThan(200);
   });
@@ -94,7 +98,7 @@ describe("--memory", () => {
     ["250m", 250],
   ])("%s bounds what the process takes", (size, mebibytes) => {
     const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--memory", size, "--no-spill"];
-    const { stdout, stderr, status } = everystep(args, { env: { NODE_OPTIONS: printPeak } });
+    const { stdout, stderr, status } = everystep(args, { env: printPeak });
     expect(status).toBe(3);
     expect(stdout).toContain(`\nIncomplete: cut off at the memory limit of ${mebibytes} MiB, with `);
     expect(stdout).toContain("\nTo search further, use more --memory, or leave out --no-spill to continue on disk.\n");
@@ -104,7 +108,7 @@ describe("--memory", () => {
 
   it("bounds what many workers take, who would need more", () => {
     const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--memory", "128m", "--no-spill"];
-    const { stdout, stderr, status } = everystep([...args, "--workers", "64"], { env: { NODE_OPTIONS: printPeak } });
+    const { stdout, stderr, status } = everystep([...args, "--workers", "64"], { env: printPeak });
     expect(status).toBe(3);
     expect(Number(/(\d+) states /.exec(stdout.replaceAll(",", ""))?.[1])).toBeGreaterThan(100_000);
     const [notice, peak] = stderr.split("\n");
@@ -117,7 +121,7 @@ describe("--memory", () => {
   it("leaves the states their room among 64 workers", () => {
     const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--no-symmetry", "--claim", "Mutex"];
     const limits = ["--memory", "400m", "--workers", "64", "--max-states", "3000000"];
-    const env = { NODE_OPTIONS: printPeak, EVERYSTEP_FORCE: "threads" };
+    const env = { ...printPeak, EVERYSTEP_FORCE: "threads" };
     const { stdout, stderr } = everystep([...args, ...limits], { env });
     expect(stdout).toContain("\n3,000,000 states");
     expect(Number(stderr.split("\n")[1]) / 1024).toBeLessThan(1.1 * 400);
@@ -125,7 +129,7 @@ describe("--memory", () => {
 
   it("bounds a check whose state graph goes to disk", () => {
     const args = ["check", "bench/models/bakery_waits.steps", "--const", "N=4", "--const", "Large=3"];
-    const { stdout, stderr, status } = everystep([...args, "--memory", "150m"], { env: { NODE_OPTIONS: printPeak } });
+    const { stdout, stderr, status } = everystep([...args, "--memory", "150m"], { env: printPeak });
     expect(status).toBe(0);
     expect(stdout).toContain("were written to disk");
     expect(Number(stderr) / 1024).toBeLessThan(1.1 * 150);
@@ -143,7 +147,7 @@ describe("--memory", () => {
       "wide.steps": `spec Wide\nvar row: seq of int = [${Array(250).fill(0)}]
         action Turn(i in 1..2) { row[i] := (row[i] + 1) mod 400 }\n`,
     });
-    const { stdout, stderr, status } = everystep(args, { cwd, env: { NODE_OPTIONS: printPeak } });
+    const { stdout, stderr, status } = everystep(args, { cwd, env: printPeak });
     expect([status, stdout]).toEqual([0, expect.stringContaining(count)]);
     expect(Number(stderr) / 1024).toBeLessThan(1.1 * 200);
   });

@@ -71,12 +71,6 @@ it("tests the expectation `proved` without a search", () => {
   expect(status).toBe(1);
 });
 
-it("says in a test if a proof rests on a search", () => {
-  const spec = "spec S\nvar x: int = 1\naction Turn { x := (x * 10) mod 239 }\ninvariant I: x != 2\n";
-  writeFileSync(join(cwd, "wheel.steps"), `${spec}model m { proved I }`);
-  expect(call("test wheel.steps").stdout).toContain("1 claim proved, I by a complete search of 7 states");
-});
-
 it.skipIf(process.platform === "win32").each([
   ["x != 3", "Proved", "proved", 0],
   ["x != 10", "Fails", "fails", 1],
@@ -91,16 +85,16 @@ it.skipIf(process.platform === "win32").each([
   expect([document.status, document.cut, (await exit)[0]]).toEqual([verdict, undefined, status]);
 });
 
-it("says in a test if a type narrows the range of a proof", () => {
-  const spec = "spec S\nconst N = 1\nvar x: N..5 = N\naction A { x := 5 }\ninvariant I: x <= 5\n";
-  writeFileSync(join(cwd, "narrow.steps"), `${spec}model m { proved I for every N }`);
-  expect(call("test narrow.steps").stdout).toContain("I for every N >= 1 such that `N <= 5`");
-});
-
-it("says in a test if the self-check of a proof is incomplete", () => {
+it("says in a test if a proof rests on a search, has a narrower range, or an incomplete self-check", () => {
+  const wheel = "spec S\nvar x: int = 1\naction Turn { x := (x * 10) mod 239 }\ninvariant I: x != 2\n";
+  writeFileSync(join(cwd, "wheel.steps"), `${wheel}model m { proved I }`);
+  const narrow = "spec S\nconst N = 1\nvar x: N..5 = N\naction A { x := 5 }\ninvariant I: x <= 5\n";
+  writeFileSync(join(cwd, "narrow.steps"), `${narrow}model m { proved I for every N }`);
   const steps = "action Up { x := x + 1 }\naction Draw { pick n in 1..280 { x := 7 * n } }";
   writeFileSync(join(cwd, "draw.steps"), `spec S\nvar x: int = 0\n${steps}\ninvariant I: x >= 0\nmodel m { proved I }`);
-  const { status, stdout } = call("test draw.steps");
+  const { status, stdout } = call("test wheel.steps narrow.steps draw.steps");
+  expect(stdout).toContain("1 claim proved, I by a complete search of 7 states");
+  expect(stdout).toContain("I for every N >= 1 such that `N <= 5`");
   expect(stdout).toContain("The proof's self-check is incomplete for Draw.");
   expect(status).toBe(0);
 });

@@ -2,9 +2,10 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeEach, describe, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
+import { cached } from "../../src/base/cached.js";
 import { builtCommand, everystep } from "../support/command.js";
-import { usePatientSupervisor } from "../support/command-clock.js";
+import { IMPATIENT_SUPERVISOR, usePatientSupervisor, usePreload } from "../support/command-clock.js";
 import { folderWith, light, long } from "./specs.js";
 
 /* A check that is killed or stopped, and gone on with, comes to the same end as one that never was. */
@@ -62,6 +63,17 @@ function result(stdout: string): object {
 
 const asJson = ["--continue", "--format", "json"];
 
+const checks = new Map<string, { readonly whole: object; readonly time: number }>();
+
+/** Returns the result of a check that runs to its end, and its milliseconds. */
+function uninterrupted(spec: string) {
+  return cached(checks, spec, () => {
+    const begun = performance.now();
+    const { stdout } = everystep(["check", "a.steps", ...asJson], { cwd: folderWith({ "a.steps": spec }) });
+    return { whole: result(stdout), time: performance.now() - begun };
+  });
+}
+
 /** A generator of numbers from 0 to 1 (mulberry32). */
 function random(seed: number): () => number {
   let state = seed;
@@ -116,9 +128,7 @@ describe("a check that is killed", () => {
   it("at twenty random moments ends as if nothing had been", async () => {
     const folder = folderWith({ "a.steps": digits });
     const saved = join(folder, "a.saved");
-    const begun = performance.now();
-    const whole = result(everystep(["check", "a.steps", ...asJson], { cwd: folder }).stdout);
-    const time = performance.now() - begun;
+    const { whole, time } = uninterrupted(digits);
     const chance = random(SEED);
     let [kills, whileWriting, resumed] = [0, 0, 0];
     while (kills < 20 || whileWriting === 0 || resumed === 0) {
@@ -167,10 +177,9 @@ describe("a check that is stopped", () => {
   beforeEach(usePatientSupervisor);
 
   it("says how to go on, and does", () => {
-    const { folder, status, stderr, goOn } = stopped(digits, "--continue");
+    const { status, stderr, goOn } = stopped(digits, "--continue");
     expect([status, stderr]).toEqual([3, "To resume the search: everystep check --resume a.saved\n"]);
-    const whole = everystep(["check", "a.steps", ...asJson], { cwd: folder });
-    expect(result(goOn("--format", "json").stdout)).toEqual(result(whole.stdout));
+    expect(result(goOn("--format", "json").stdout)).toEqual(uninterrupted(digits).whole);
   });
 
   it("points to its checkpoint if it then ends without saving another", () => {
@@ -245,7 +254,7 @@ describe("a check that is stopped", () => {
     truncateSync(saved, 10);
     expect(goOn().stderr).toContain("error E0760: `a.saved` is not a checkpoint of everystep");
     rmSync(saved);
-    expect([goOn().status, goOn().stderr]).toEqual([2, "error E0701: there is no file `a.saved`\n"]);
+    expect(goOn()).toMatchObject({ status: 2, stderr: "error E0701: there is no file `a.saved`\n" });
   });
 
   it("is gone on with by the same command, and leaves no checkpoint at its end", () => {
@@ -259,7 +268,7 @@ describe("a check that is stopped", () => {
       "error E0764: the checkpoint `a.saved` was saved by a check with `--continue`, not with no",
     );
     expect(other.stderr).toContain("to start again, add `--anew`");
-    const whole = result(everystep(["check", "a.steps", ...asJson], { cwd: folder }).stdout);
+    const { whole } = uninterrupted(digits);
     const { stdout, stderr } = again(...asJson);
     expect([result(stdout), stderr]).toEqual([whole, going]);
     expect([existsSync(saved), drafts(folder)]).toEqual([false, []]);
@@ -311,7 +320,7 @@ action Up { when n < 9000000  n := n + 1 }
 invariant I: n < 300 or (forall a, b, c, d, e in 1..200: a + b + c + d + e > 0)
 `);
     expect(status).toBe(3);
-    vi.unstubAllEnvs();
+    usePreload(IMPATIENT_SUPERVISOR);
     const saved = "To resume the search: everystep check --resume a.saved\n";
     expect(goOn("--time", "2s").stderr).toBe(saved);
     const again = ["check", "a.steps", "--checkpoint", "a.saved", "--time", "1s"];
@@ -321,11 +330,8 @@ invariant I: n < 300 or (forall a, b, c, d, e in 1..200: a + b + c + d + e > 0)
 
   it("is not saved over anything but a checkpoint", () => {
     const folder = folderWith({ "a.steps": light });
-    const saving = () => everystep(["check", "a.steps", "--checkpoint", "a.steps"], { cwd: folder });
-    expect([saving().status, saving().stderr.split("\n")[0]]).toEqual([
-      2,
-      "error E0760: `a.steps` is not a checkpoint of everystep",
-    ]);
+    const { status, stderr } = everystep(["check", "a.steps", "--checkpoint", "a.steps"], { cwd: folder });
+    expect([status, stderr.split("\n")[0]]).toEqual([2, "error E0760: `a.steps` is not a checkpoint of everystep"]);
     expect(readFileSync(join(folder, "a.steps"), "utf8")).toBe(light);
   });
 

@@ -1,4 +1,5 @@
 import { onTestFinished, vi } from "vitest";
+import { ANSWER_MS, OVERTIME_MS } from "../../src/cli/supervisor/supervise.js";
 import { preloading } from "./command.js";
 
 /* Variables that replace the clocks of the built command, so that it behaves alike on every machine. */
@@ -9,7 +10,13 @@ const NEVER_MS = 2 ** 31 - 1;
 
 /** Joins results of `preloading`. */
 export function together(...preloads: readonly Variables[]): Variables {
-  return { NODE_OPTIONS: preloads.map(({ NODE_OPTIONS }) => NODE_OPTIONS).join(" ") };
+  return { ...preloads[0], PRELOADED_SCRIPT: preloads.map(({ PRELOADED_SCRIPT }) => PRELOADED_SCRIPT).join("\n") };
+}
+
+/** Applies a result of `preloading` to each command until the test ends. */
+export function usePreload(variables: Variables): void {
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
 }
 
 /** The time of the command passes only when it is read. */
@@ -24,9 +31,15 @@ export const PATIENT_SUPERVISOR = preloading(
 
 /** Applies `PATIENT_SUPERVISOR` to each command until the test ends. */
 export function usePatientSupervisor(): void {
-  vi.stubEnv("NODE_OPTIONS", PATIENT_SUPERVISOR.NODE_OPTIONS);
-  onTestFinished(() => void vi.unstubAllEnvs());
+  usePreload(PATIENT_SUPERVISOR);
 }
+
+/** For a command that is stuck: the supervisor waits less for its answer, at a signal and at a time limit. */
+export const IMPATIENT_SUPERVISOR = preloading(
+  "supervisor",
+  `const start = setTimeout;
+  globalThis.setTimeout = (act, delay) => start(act, [${ANSWER_MS}, ${OVERTIME_MS}].includes(delay) ? 100 : delay);`,
+);
 
 /** `--progress` shows each phase as soon as it begins. */
 export const EARLY_PROGRESS = preloading(

@@ -56,7 +56,9 @@ export function run(program: string, args: readonly string[], options: CommandOp
 
 /** Returns the variables that run a script first: in the supervisor's thread, or in the threads of the command. */
 export function preloading(thread: "supervisor" | "command", script: string): Record<string, string> {
-  const module = `import { isMainThread } from "node:worker_threads";
-    if (isMainThread === ${thread === "supervisor"}) { ${script} }`;
-  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(module)}` };
+  return {
+    // With a flag of Node among its arguments, the command would not use its bytecode.
+    NODE_OPTIONS: `--require ${JSON.stringify(`${root}test/support/preload.cjs`)}`,
+    PRELOADED_SCRIPT: `if (require("node:worker_threads").isMainThread === ${thread === "supervisor"}) { ${script} }`,
+  };
 }

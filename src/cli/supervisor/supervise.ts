@@ -20,12 +20,12 @@ import type { CommandData, CommandMessage, ShownLine, SupervisorRequest, Termina
 export const STACK_MIB = 64;
 
 /** Milliseconds for the command to answer a request to stop, and then for its report. */
-const ANSWER_MS = 1200;
+export const ANSWER_MS = 1200;
 const REPORT_MS = 10_000;
 
 /** Milliseconds for the command to notice a time limit, and then to answer. */
 const NOTICE_MS = 100;
-const OVERTIME_MS = 2000;
+export const OVERTIME_MS = 2000;
 
 /** `setTimeout` takes at most 2^31 - 1 milliseconds. */
 const MAX_TIMER_SECONDS = 2_000_000;

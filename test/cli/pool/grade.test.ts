@@ -2,9 +2,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, linkSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import type { GradeRow } from "../../../src/cli/pool/grade-report.js";
 import { builtCommand, everystep, preloading, run } from "../../support/command.js";
+import { usePreload } from "../../support/command-clock.js";
 import { temporaryFolder } from "../../support/files.js";
 
 const LAB = `spec Park
@@ -153,8 +154,7 @@ describe("everystep grade", () => {
 
   it("goes on after an answer that exceeds a limit", () => {
     const cwd = folderWith({ "1.steps": ENDLESS, "2.steps": RIGHT, "3.steps": GROWING });
-    vi.stubEnv("NODE_OPTIONS", preloading("supervisor", CLOCK_OF_FIRST_ANSWER).NODE_OPTIONS);
-    onTestFinished(() => void vi.unstubAllEnvs());
+    usePreload(preloading("supervisor", CLOCK_OF_FIRST_ANSWER));
     expect(rowsOf(cwd, "1.steps", "2.steps", "--time", "1.5s")).toEqual({
       1: "limit not decided within 1.5 s of processor time in the model `lab`",
       2: "right",

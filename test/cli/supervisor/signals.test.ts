@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { builtCommand, everystep, preloading, run } from "../../support/command.js";
 import {
+  COUNTING_CLOCK,
   EARLY_PROGRESS,
+  IMPATIENT_SUPERVISOR,
   PATIENT_SUPERVISOR,
   stuckAfter,
   together,
@@ -92,8 +94,10 @@ describe("the first signal", () => {
   });
 
   it("ends what has no time to listen, too, with a report", async () => {
+    const sooner = "const start = setInterval; globalThis.setInterval = (act, delay) => start(act, delay / 4);";
+    const env = preloading("supervisor", sooner);
     const runs = Object.entries(busy).map(async ([what, spec]) => {
-      const child = start(["check", "a.steps", "--format", "json", "--progress"], folderWith({ "a.steps": spec }));
+      const child = start(["check", "a.steps", "--format", "json", "--progress"], folderWith({ "a.steps": spec }), env);
       const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
       await shows(
         stderr,
@@ -118,7 +122,7 @@ describe("the first signal", () => {
       "b.steps": `${busy["evaluating one claim"]}model m { holds I }\n`,
       "c.steps": light,
     });
-    const env = preloading("supervisor", SHOW_BEGINNINGS);
+    const env = together(IMPATIENT_SUPERVISOR, preloading("supervisor", SHOW_BEGINNINGS));
     const child = start(["test", "a.steps", "b.steps", "c.steps", "--junit", "out.xml"], cwd, env);
     const stdout = textOf(child.stdout);
     await shows(textOf(child.stderr), "begun\n".repeat(3));
@@ -131,12 +135,12 @@ describe("the first signal", () => {
   });
 
   it("SIGHUP is nothing to a command that prints elsewhere than to a terminal", async () => {
-    const clock = `const { existsSync } = await import("node:fs");
+    const clock = `const { existsSync } = require("node:fs");
       const now = performance.now.bind(performance);
       performance.now = () => now() + (existsSync("late") ? 600_000 : 0);`;
     const cwd = folderWith({ "a.steps": long });
-    const env = together(EARLY_PROGRESS, preloading("command", clock));
-    const child = start(["check", "a.steps", "--time", "10m", "--progress"], cwd, env);
+    const env = together(EARLY_PROGRESS, PATIENT_SUPERVISOR, preloading("command", clock));
+    const child = start(["check", "a.steps", "--time", "10m", "--progress", "--workers", "1"], cwd, env);
     const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
     await shows(stderr, SEARCHING);
     const closed = once(child, "close");
@@ -196,39 +200,41 @@ it("a terminal that closes ends a search with a checkpoint and status 3", async 
  * Where a check can be when a signal comes. Each spec makes its phase long, and standard error shows when it has begun.
  */
 const phases = {
-  "the search": { spec: long, begun: / states, / },
+  "the search": { spec: long, begun: / states, /, clock: PATIENT_SUPERVISOR },
   "the graph, the property or its counterexample": {
     spec: `spec Ring
-var x: 0..600000 = 0
-fair action Up { when x < 600000  x := x + 1 }
-fair action Back { when x == 600000  x := 0 }
-property P: eventually x > 600000
+var x: 0..150000 = 0
+fair action Up { when x < 150000  x := x + 1 }
+fair action Back { when x == 150000  x := 0 }
+property P: eventually x > 150000
 `,
-    begun: /600,001 states, checking liveness, /,
+    begun: /150,001 states, checking liveness, /,
+    clock: {},
   },
   "the explanation of a violation": {
     // The interpreter replays the last step, and takes far longer than compiled code to go through the pairs.
     spec: `spec Late
-var x: 0..40000 = 0
+var x: 0..400 = 0
 var y: 0..6 = 0
 action Up {
-  when x < 40000
+  when x < 400
   x := x + 1
-  if x == 40000 { for a in 1..5000 { for b in 1..5000 { y := (y + a + b) mod 7 } } }
+  if x == 400 { for a in 1..5000 { for b in 1..5000 { y := (y + a + b) mod 7 } } }
 }
-done when x == 40000
-invariant I: x < 40000
-// This makes the search last until its first checkpoint.
-invariant Slow: forall a in 1..10000: a + x > 0
+done when x == 400
+invariant I: x < 400
 `,
     begun: /Fails: I\. Replaying the trace/,
+    // By this clock, the search lasts until its first checkpoint.
+    clock: together(COUNTING_CLOCK, IMPATIENT_SUPERVISOR),
   },
 };
 
 it("SIGTERM ends the reading of a long spec", async () => {
   const actions = Array.from({ length: 12_000 }, (_, at) => `action A${at} { when x == ${at % 3}  x := x + 1 }\n`);
   const cwd = folderWith({ "a.steps": `spec Many\nvar x: 0..3 = 0\n${actions.join("")}` });
-  const child = start(["check", "a.steps", "--progress", "--out", "a.run"], cwd, EARLY_PROGRESS);
+  const env = together(EARLY_PROGRESS, IMPATIENT_SUPERVISOR);
+  const child = start(["check", "a.steps", "--progress", "--out", "a.run"], cwd, env);
   const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
   await shows(stderr, "a.steps, ");
   child.kill("SIGTERM");
@@ -237,11 +243,12 @@ it("SIGTERM ends the reading of a long spec", async () => {
   expect(existsSync(join(cwd, "a.run"))).toBe(false);
 });
 
-describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
+describe.each(Object.entries(phases))("during %s", (_, { spec, begun, clock }) => {
   it.each(["SIGINT", "SIGTERM"] as const)("%s reports and leaves whole files", async (signal) => {
     const cwd = folderWith({ "a.steps": spec });
     const files = ["--out", "a.run", "--checkpoint", "a.saved", "--every", "20ms"];
-    const child = start(["check", "a.steps", "--format", "json", "--progress", ...files], cwd, EARLY_PROGRESS);
+    const env = together(EARLY_PROGRESS, clock);
+    const child = start(["check", "a.steps", "--format", "json", "--progress", ...files], cwd, env);
     const closed = once(child, "close");
     const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
     const isReady = () => begun.test(stderr()) && existsSync(join(cwd, "a.saved"));
@@ -255,7 +262,7 @@ describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
     expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("Incomplete: interrupted");
     if (begun.test("Fails: I. Replaying the trace")) {
       // A time limit does not end a check whose verdict is known.
-      const decided = start(["check", "--resume", "a.saved", "--progress"], cwd, EARLY_PROGRESS);
+      const decided = start(["check", "--resume", "a.saved", "--progress"], cwd, env);
       await shows(textOf(decided.stderr), "Fails: I. Replaying the trace");
       decided.kill("SIGINT");
       expect(await once(decided, "close")).toEqual([3, null]);
@@ -275,7 +282,7 @@ describe("the second signal", () => {
         now += ${milliseconds};
         process.kill(process.pid, "SIGINT");
       }));`;
-    return together(EARLY_PROGRESS, preloading("supervisor", script));
+    return together(EARLY_PROGRESS, PATIENT_SUPERVISOR, preloading("supervisor", script));
   }
 
   it("ends the process at once", async () => {
@@ -328,7 +335,8 @@ describe("a limit of time", () => {
   it("reports on a spec from a pipe, and repeats no warning", () => {
     const cwd = folderWith({ "a.steps": `${busy["evaluating one claim"]}var unread: 0..1 = 0\n` });
     const check = [process.execPath, builtCommand(), "check", "/dev/stdin", "--time", "300ms"];
-    const { status, stdout, stderr } = run("sh", ["-c", 'cat a.steps | "$@"', "sh", ...check], { cwd });
+    const env = IMPATIENT_SUPERVISOR;
+    const { status, stdout, stderr } = run("sh", ["-c", 'cat a.steps | "$@"', "sh", ...check], { cwd, env });
     expect(stdout).toContain("Incomplete: cut off after 0.3 s");
     expect(stderr.match(/^warning/gm)).toHaveLength(1);
     expect(status).toBe(3);
