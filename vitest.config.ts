@@ -2,6 +2,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { builtModules } from "./test/support/modules.js";
+import { SHORT_RUN_FLAGS } from "./test/support/short-runs.js";
 
 /** `npm test` leaves these files out. Its time goes first to the code that can give a wrong verdict. */
 const slow = ["test/**/*.slow.test.ts"];
@@ -41,19 +42,11 @@ class LongestFirst extends BaseSequencer {
 /** If there are extra certificates, each start of Node takes 70 ms longer. Only the test that installs needs them. */
 const withoutCertificates = { NODE_EXTRA_CA_CERTS: "", REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? "" };
 
-/**
- * On many small specs, V8 spends half of the processor time optimising and collecting garbage. With these flags it
- * optimises later and collects less often. Later releases of Node refuse the last one.
- */
+/** On many small specs, V8 would spend half of the processor time optimising and collecting garbage. */
 const forSmallSpecs = [
-  "--min-semi-space-size=32",
-  "--max-semi-space-size=32",
-  "--initial-old-space-size=512",
-  "--single-threaded-gc",
-  "--no-turbo-inlining",
+  ...SHORT_RUN_FLAGS,
   // Splitting the nodes of one huge generated function keeps a core busy for minutes, long after its test.
   "--no-turbo-splitting",
-  ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
 ];
 
 const shared = {
