@@ -34,7 +34,8 @@ const corpus = ["test/project/corpus.test.ts"];
 /** Starts the files that take minutes first, so that no core is idle at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification) => /\/(corpus|(engines|mutants|fuzz)\.slow)\./.test(moduleId);
+    const isLong = ({ moduleId }: TestSpecification) =>
+      /\/(corpus|package|commands|stored|cluster\/(failures|operation)|(engines|mutants|fuzz)\.slow)\./.test(moduleId);
     return (await super.sort(files)).sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
   }
 }
