@@ -12,6 +12,7 @@ import type { LanguageName } from "./notation.js";
 import type { CheckNote } from "./note.js";
 import type { ReductionUsed, SymmetryUsed } from "./reduction.js";
 import type { LogRejection } from "./rejection.js";
+import type { Remark } from "./remark.js";
 import type { AlgorithmProcess, MessageEvent, NamedValue, TraceStep } from "./trace-step.js";
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
@@ -90,6 +91,8 @@ export interface CheckResult {
   /** At most one of each kind. Omitted if there are none. */
   readonly crashCaveats?: readonly CrashCaveat[] | undefined;
   readonly callCaveat?: CallCaveat | undefined;
+  /** The remarks that have no other field. `remarksOf` returns all. Omitted if there are none. */
+  readonly ownRemarks?: readonly Remark[] | undefined;
   /** The TLA+ files whose translation of PlusCal is not current, and what was checked of them. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   /** Constraints that exclude states, with the number of these states and one example. */

@@ -1,6 +1,7 @@
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Count } from "./datum.js";
 import type { CheckNote } from "./note.js";
+import type { Remark } from "./remark.js";
 import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
 
 export interface SimulationResult {
@@ -39,6 +40,8 @@ export interface SimulationResult {
   /** The claims that neither the model nor the caller names. Omitted if there are none, as `notes` is. */
   readonly notSelected?: readonly ClaimName[] | undefined;
   readonly notes?: readonly CheckNote[] | undefined;
+  /** The remarks that have no other field. `remarksOf` returns all. Omitted if there are none. */
+  readonly ownRemarks?: readonly Remark[] | undefined;
   /** The violated claims and errors, each with the trace of the first run that found it. */
   readonly claims: readonly ClaimResult[];
   readonly faults: readonly FaultResult[];

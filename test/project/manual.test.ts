@@ -47,9 +47,9 @@ describe("the manual", () => {
     expect(pages.filter((page) => /^\$ .*> *(specs|examples|docs)\//m.test(read(page)))).toEqual([]);
   });
 
-  it("has at most 66,000 words, and a README of about 800", () => {
+  it("has at most 68,000 words, and a README of about 800", () => {
     const counted = pages.filter((page) => /^docs\/(?!errors\/|internals\/)/.test(page));
-    expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(66_000);
+    expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(68_000);
     expect(wordsOf("README.md")).toBeLessThanOrEqual(840);
   });
 

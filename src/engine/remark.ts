@@ -1,0 +1,47 @@
+import type { Span } from "../base/source.js";
+import type { CrashRepair } from "./crash-caveat.js";
+import type { ClaimResult, FaultResult } from "./result.js";
+
+/** Something that a verdict rests on, or that puts it in doubt. Later releases may add codes and levels. */
+export interface Remark {
+  readonly code: string;
+  /** `doubt`, `open`, `caveat`, `assumption` or `note`. Any other level counts as `caveat`. */
+  readonly level: string;
+  /** The names of the claims that it qualifies. Empty if it is about the spec alone. */
+  readonly claims: readonly string[];
+  readonly span: Span;
+  /** A clause without a full stop, with code in backquotes. */
+  readonly message: string;
+  readonly evidence?: RemarkEvidence | undefined;
+  readonly repair?: CrashRepair | undefined;
+}
+
+/** The failures that a remark is about, with their traces. */
+export interface RemarkEvidence {
+  readonly claims: readonly ClaimResult[];
+  readonly faults: readonly FaultResult[];
+  /** Present if the traces are those of a variant of the spec: "with a label after the call". */
+  readonly premise?: string | undefined;
+}
+
+export type RemarkLevel = "doubt" | "open" | "caveat" | "assumption" | "note";
+
+/** What shows a remark. Only `all states` needs a complete search. */
+export type RemarkBasis = "text" | "witness" | "all states";
+
+/** The codes of `ownRemarks`. */
+export const REMARKS = {
+  "random sample": { level: "doubt", basis: "witness" },
+  "variant unfinished": { level: "open", basis: "witness" },
+} as const satisfies Record<string, { level: RemarkLevel; basis: RemarkBasis }>;
+
+export function remarkOn(code: keyof typeof REMARKS, content: Omit<Remark, "code" | "level">): Remark {
+  return { code, level: REMARKS[code].level, ...content };
+}
+
+export function withRemarks<R extends { readonly ownRemarks?: readonly Remark[] | undefined }>(
+  result: R,
+  remarks: readonly Remark[],
+): R {
+  return remarks.length === 0 ? result : { ...result, ownRemarks: [...(result.ownRemarks ?? []), ...remarks] };
+}
