@@ -139,7 +139,7 @@ function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNot
   const excuse = "perhaps only because an `at` or the fairness does not provide for that step";
   const message = `${subject} would fail with a label ${places.join(" and ")}, ${excuse}`;
   const { span } = model.claims.find((each) => each.name === name) ?? present(joined[0]);
-  return { kind: "branch never taken", name, message, span };
+  return { kind: "branch never taken", code: "possible hidden race", name, message, span };
 }
 
 function placeOf({ place }: JoinedCode, { source }: Outline): string {

@@ -11,6 +11,8 @@ export type UnplacedFinding =
   | {
       readonly kind: "step never taken" | "label never reached" | "step changes nothing";
       readonly name: string;
+      /** The code of its remark, if `kind` does not describe it. */
+      readonly code?: string | undefined;
       /** The finding in the terms of a PlusCal algorithm. */
       readonly message?: string | undefined;
       /** Present if an assignment to `name` has no step of its own: the claims that such a step would break. */
@@ -24,6 +26,8 @@ export type UnplacedFinding =
       readonly kind: "left side never true" | "leads from nowhere" | "needs no step" | "always over an empty set";
       readonly claim: string;
       readonly text: string;
+      /** The code of its remark, if `kind` does not describe it. */
+      readonly code?: string | undefined;
       /** The finding in the terms of TLA+. It names a string that occurs in no state. */
       readonly message?: string | undefined;
     }
@@ -32,6 +36,8 @@ export type UnplacedFinding =
       readonly kind: "true of every behaviour";
       readonly claim: string;
       readonly text: string;
+      /** The code of its remark, if `kind` does not describe it. */
+      readonly code?: string | undefined;
       readonly message?: string | undefined;
     }
   | {

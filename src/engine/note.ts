@@ -23,6 +23,8 @@ export interface UnplacedNote {
   readonly isEarly?: boolean | undefined;
   /** Present if `name` is a claim that tests less than it seems to. `kind` is then `branch never taken`. */
   readonly weakness?: "idle part" | "unchanged variables" | undefined;
+  /** The code of its remark, if `name` is a claim and neither `kind` nor `weakness` describes the note. */
+  readonly code?: string | undefined;
 }
 
 export function noteOnClaim(weakness: UnplacedNote["weakness"], name: string, message: string, span: Span): CheckNote {

@@ -1,6 +1,6 @@
 import type { Source, Span } from "../base/source.js";
 import type { CheckNote } from "../engine/note.js";
-import type { CheckResult, Finding } from "../engine/result.js";
+import type { CheckResult, ClaimResult, Finding } from "../engine/result.js";
 import { quote } from "./explain-violation.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
@@ -55,14 +55,17 @@ export function formatSlowdown({ message, span }: CheckNote, source: Source, sty
   return `${style.caution("Slow search:")} ${sanitize(message)}${formatPlace(span, source, style)}`;
 }
 
-function formatPlace(span: Span, source: Source | undefined, style: Style): string {
+export function formatPlace(span: Span, source: Source | undefined, style: Style): string {
   return source === undefined || span.end === 0
     ? ""
     : style.faint(`  (${formatPosition(source, source.origin(span).start)})`);
 }
 
 /** Like `formatFinding`, but knows the bound on abandoned calls from the claims of the same check. */
-export function formatFindingOf({ claims = [] }: Partial<Pick<CheckResult, "claims">>, finding: Finding): string {
+export function formatFindingOf(
+  { claims = [] }: { readonly claims?: readonly Partial<Pick<ClaimResult, "span" | "linearizable">>[] },
+  finding: Finding,
+): string {
   if (finding.kind !== "cut off by a constraint") return formatFinding(finding);
   const max = claims.find(({ span }) => span?.start === finding.span.start)?.linearizable?.maxPending;
   if (max === undefined) return formatFinding(finding);

@@ -2,13 +2,14 @@ import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatNoteLines } from "./findings.js";
 import { joinBlocks, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
+import { listUncheckedAlgorithms } from "./remarks/of-pluscal.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
 import { formatUnchecked, listForgotten, listShownNotes } from "./unchecked-claims.js";
 import { inLanguage } from "./values.js";
-import { listFailures, listUncheckedAlgorithms } from "./verdict.js";
+import { listFailures } from "./verdict.js";
 
 /** True if the runs found no initial state, so that they checked nothing. */
 export function hasNoInitialState({ status, endings, sample }: SimulationResult): boolean {

@@ -2,21 +2,16 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { CheckResult } from "../engine/result.js";
 import { pluralize } from "./phrases.js";
-
-/** The warnings that a verdict may be about something other than what the user meant. docs/verdicts.md lists them. */
-const DOUBTS = /^W0(10[4-7]|114|20[12]|22[0-2]|30[4-6])$/;
-/** These are shown with a verdict too, but change no status: their specs pass `--strict` in earlier releases. */
-const FAMILIAR_TEXT = /^W010[89]$/;
-const STALE_TRANSLATION = /^W0201$/;
+import { levelOfWarning, withoutAccepted } from "./remarks/of-warnings.js";
 
 export function isDoubt({ code }: Diagnostic): boolean {
-  return DOUBTS.test(code) || FAMILIAR_TEXT.test(code);
+  return levelOfWarning({ code }) !== undefined;
 }
 
 /** Returns the codes of these warnings. A stale translation is no doubt if the user has chosen what to check. */
 export function listDoubts(warnings: readonly Diagnostic[], hasChosenPlusCal: boolean): string[] {
-  const codes = new Set(warnings.map(({ code }) => code));
-  return [...codes].filter((code) => DOUBTS.test(code) && !(hasChosenPlusCal && STALE_TRANSLATION.test(code)));
+  const codes = new Set(withoutAccepted(warnings, hasChosenPlusCal ? "file" : undefined).map(({ code }) => code));
+  return [...codes].filter((code) => levelOfWarning({ code }) === "doubt");
 }
 
 /** `2 findings`, `the warning W0201` */

@@ -1,4 +1,3 @@
-import type { PlusCalUsed } from "../base/pluscal.js";
 import { isStateInvariant } from "../engine/outline.js";
 import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
 import { formatAssumedLines } from "./advice/assumed.js";
@@ -12,6 +11,7 @@ import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatReduction } from "./reduction.js";
 import { formatRejectionTitle } from "./rejected-log.js";
+import { listUncheckedAlgorithms } from "./remarks/of-pluscal.js";
 import { listFaults } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatUnchecked, holdsWithoutClaim, listUnchecked } from "./unchecked-claims.js";
@@ -109,34 +109,6 @@ export function listCaveats(result: CheckResult): string[] {
     ...listUncheckedAlgorithms(pluscal),
     ...caveatsOf(result).filter(isSerious).map(describeCrashCaveat),
   ];
-}
-
-export function listUncheckedAlgorithms(pluscal: readonly PlusCalUsed[] = []): string[] {
-  const unchecked = pluscal.filter(({ checked, verdicts }) => checked === "file" && verdicts === undefined);
-  return [
-    ...formatBothVerdicts(pluscal.filter(({ verdicts }) => verdicts)),
-    ...unchecked.map(formatUncheckedAlgorithm),
-  ];
-}
-
-export const VERDICTS = { holds: "holds", fails: "fails", incomplete: "is undecided" } as const;
-
-function formatBothVerdicts(used: readonly PlusCalUsed[]): string[] {
-  const { verdicts, checked } = used[0] ?? {};
-  if (verdicts === undefined) return [];
-  const { algorithm, file } = verdicts;
-  const head = `The algorithm in ${joinWords(used.map((each) => sanitize(each.file)))}`;
-  if (algorithm !== file) return [`${head} ${VERDICTS[algorithm]}; its translation differs, and ${VERDICTS[file]}.`];
-  const both = { holds: "hold", fails: "fail", incomplete: "are undecided" }[file];
-  const shown = file === "fails" && checked === "file" ? " The trace is that of the translation." : "";
-  return [`${head} and its translation differ, and both ${both}.${shown}`];
-}
-
-function formatUncheckedAlgorithm({ file, translation, error }: PlusCalUsed): string {
-  if (translation === "missing") return `The algorithm in ${sanitize(file)} was not checked.`;
-  const differs = translation === "not compared" ? "may differ" : "differs";
-  const reason = error === undefined ? "" : ` The algorithm cannot be checked: ${sanitize(error)}.`;
-  return `Checked the translation in ${sanitize(file)}, which ${differs} from the algorithm.${reason}`;
 }
 
 const FROM_WALK = "The trace is from a random run, and may not be the shortest.";

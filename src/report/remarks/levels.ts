@@ -18,3 +18,10 @@ export const LEVELS: Readonly<Record<RemarkLevel, LevelRule>> = {
 export function levelOf({ level }: Pick<Remark, "level">): RemarkLevel {
   return Object.hasOwn(LEVELS, level) ? (level as RemarkLevel) : "caveat";
 }
+
+/** Returns what `--strict` makes of a *holds* with these remarks. */
+export function strictStatusOf(remarks: readonly Pick<Remark, "level">[]): LevelRule["strict"] {
+  const statuses = remarks.map((remark) => LEVELS[levelOf(remark)].strict);
+  if (statuses.includes("fails")) return "fails";
+  return statuses.includes("incomplete") ? "incomplete" : "holds";
+}

@@ -1,0 +1,24 @@
+import type { Source } from "../../base/source.js";
+import type { Remark } from "../../engine/remark.js";
+import { formatPlace } from "../findings.js";
+import { sanitize } from "../printable-text.js";
+import type { Style } from "../style.js";
+import { LEVELS, levelOf } from "./levels.js";
+
+/** `! Send is never taken  (queue.steps:4:1)`, without indentation. */
+export function formatRemarkLine(remark: Remark, source: Source | undefined, style: Style): string {
+  const sign = LEVELS[levelOf(remark)].qualifies ? style.caution("!") : "-";
+  return `${sign} ${sanitize(remark.message)}${formatPlace(remark.span, source, style)}`;
+}
+
+/** Returns the message as a sentence, for a headline. The name of a claim keeps its spelling. */
+export function formatRemarkSentence({ message, claims }: Remark): string {
+  const capitalize = (word: string): string =>
+    claims.includes(word) ? word : word.charAt(0).toUpperCase() + word.slice(1);
+  return `${sanitize(message).replace(/^[a-z]+\b/, capitalize)}.`;
+}
+
+/** Turns a sentence that does not begin with a name into the message of a remark. */
+export function toClause(sentence: string): string {
+  return sentence.charAt(0).toLowerCase() + sentence.slice(1).replace(/\.$/, "");
+}

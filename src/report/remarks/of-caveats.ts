@@ -1,0 +1,46 @@
+import { NO_PLACE } from "../../engine/note.js";
+import type { Remark } from "../../engine/remark.js";
+import type { Finding } from "../../engine/result.js";
+import { type Caveat, describeCrashCaveat, describeUndecided, isSerious } from "../advice/crashes.js";
+import { toClause } from "./format.js";
+
+const PREMISES: Readonly<Record<Caveat["kind"], string>> = {
+  call: "with one more label at a call",
+  "crash at done": "with a crash after the last statement",
+  "possible only by crash": "without further crashes",
+  "reachable only by crash": "without crashes",
+};
+
+/** Returns a remark on what would fail, and one on what is not known. `races`: the findings about the same failures. */
+export function remarksOnCaveat(caveat: Caveat, races: readonly Finding[]): Remark[] {
+  const { kind, claims, faults, undecided, repair } = caveat;
+  const code = kind === "call" ? "hidden race" : kind;
+  const level = isSerious(caveat) ? "caveat" : "note";
+  const span = races[0]?.span ?? repair?.edits[0]?.span ?? claims[0]?.span ?? NO_PLACE;
+  const remarks: Remark[] = [];
+  if (claims.length + faults.length > 0) {
+    const hidden = races.flatMap((each) => ("hiddenFrom" in each ? (each.hiddenFrom ?? []) : []));
+    // `deadlock` also stands for assertions and errors.
+    const broken = [...claims.map(({ name }) => name), ...faults.map(() => "deadlock")];
+    remarks.push({
+      code,
+      level: races.length > 0 ? "doubt" : level,
+      claims: [...new Set(races.length > 0 ? hidden : broken)],
+      span,
+      message: toClause(describeCrashCaveat(caveat)),
+      evidence: { claims, faults, premise: PREMISES[kind] },
+      repair,
+    });
+  }
+  if (undecided !== undefined) {
+    remarks.push({
+      code: `${code} undecided`,
+      level,
+      claims: undecided.claims.length > 0 ? undecided.claims : ["deadlock"],
+      span,
+      message: toClause(describeUndecided(caveat).join("")),
+      repair: remarks.length === 0 ? repair : undefined,
+    });
+  }
+  return remarks;
+}

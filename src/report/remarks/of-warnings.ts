@@ -1,0 +1,28 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { NO_PLACE } from "../../engine/note.js";
+import type { Remark, RemarkLevel } from "../../engine/remark.js";
+
+/** The warnings that a verdict may be about something other than what the user meant. docs/verdicts.md lists them. */
+const DOUBTS = /^W0(10[4-7]|114|20[12]|22[0-2]|30[4-6])$/;
+/** These are shown with a verdict too, but change no status: their specs pass `--strict` in earlier releases. */
+const FAMILIAR_TEXT = /^W010[89]$/;
+const STALE_TRANSLATION = /^W0201$/;
+
+/** Returns undefined if the warning does not bear on a verdict. */
+export function levelOfWarning({ code }: Pick<Diagnostic, "code">): RemarkLevel | undefined {
+  if (DOUBTS.test(code)) return "doubt";
+  return FAMILIAR_TEXT.test(code) ? "caveat" : undefined;
+}
+
+/** A stale translation is no doubt if the user has chosen to check it. `pluscal`: the option of that name. */
+export function withoutAccepted(warnings: readonly Diagnostic[], pluscal: string | undefined): Diagnostic[] {
+  return warnings.filter(({ code }) => !(pluscal === "file" && STALE_TRANSLATION.test(code)));
+}
+
+export function remarksOnWarnings(warnings: readonly Diagnostic[], claims: readonly string[]): Remark[] {
+  return warnings.flatMap(({ code, message, source, span = NO_PLACE }) => {
+    const level = levelOfWarning({ code });
+    // The span of a warning with a source of its own is no span of the spec.
+    return level === undefined ? [] : [{ code, level, claims, span: source ? NO_PLACE : span, message }];
+  });
+}
