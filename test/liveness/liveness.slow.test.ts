@@ -277,7 +277,7 @@ test("random formulas over random graphs with random fairness: what is found ref
   expect(outcomes.holds).toBeGreaterThan(count / 10);
 });
 
-test("random fairness is fair to something from every state on, whatever came before: it contradicts no graph", {}, () => {
+test("random fairness is fair to something from every state on, whatever came before: it contradicts no graph", () => {
   const seed = Number(process.env.EVERYSTEP_SEED ?? 1994);
   console.log(`feasible: seed ${seed}`);
   const random = new Random(seed);
@@ -368,7 +368,7 @@ test("the nearest state that reaches no goal is the one that a search from each 
   expect(kinds.size).toBe(3);
 });
 
-test("with tables of truths, a recurrence that implies another has the lasso that a product finds", {}, () => {
+test("with tables of truths, a recurrence that implies another has the lasso that a product finds", () => {
   const random = new Random(1995);
   const often = (formula: Formula): Formula => formulas.always(formulas.eventually(formula));
   const claims = [formulas.implies(often(p), often(q)), formulas.or(often(p), often(formulas.not(q)))];
