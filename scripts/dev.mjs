@@ -8,8 +8,11 @@ import { root } from "./stages.mjs";
 const args = process.argv.slice(2);
 const needsSite = args[0] === "explore";
 const needsPage = needsSite || args.some((arg) => /html?$/i.test(arg));
+const pages = [...(needsPage ? ["page"] : []), ...(needsSite ? ["explorer", "manual"] : [])];
 
-await build(["modules", ...(needsPage ? ["page"] : []), ...(needsSite ? ["explorer", "manual"] : [])]);
+if (needsPage && process.stderr.isTTY)
+  console.error("Building the pages that are out of date. That can take a minute.");
+await build(["modules", ...pages]);
 if (needsPage) putBesideModules("site.html.gz");
 if (needsSite) putBesideModules("site");
 

@@ -41,11 +41,11 @@ function copyProject(copy) {
   execFileSync("git", ["init", "--quiet"], { cwd: copy });
 }
 
-/** Returns the first failure of a test. The checks of hygiene do not count, since a bug can make a line too long. */
+/** Returns the first failure of a test. */
 async function firstFailure(copy, filters, interrupt) {
   const report = join(copy, ".git/report.json");
   rmSync(report, { force: true });
-  const flags = ["--bail=1", "--testNamePattern=^(?!the repository )", "--reporter=json", `--outputFile=${report}`];
+  const flags = ["--bail=1", "--reporter=json", `--outputFile=${report}`];
   const child = spawn("npm", ["test", "--", ...filters, ...flags], { cwd: copy, stdio: "ignore", detached: true });
   const stop = () => process.kill(-child.pid, "SIGKILL");
   const timer = setTimeout(stop, MAX_MINUTES * 60_000);

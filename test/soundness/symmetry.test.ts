@@ -33,7 +33,7 @@ async function expectFailures(model: Model, ...claims: string[]): Promise<void> 
   }
 }
 
-describe("a `for` over symmetric values", () => {
+describe("a `for` over symmetric values", { tags: "slow" }, () => {
   const loopOf = (declarations: string, loop: string, outcome = "true"): Model =>
     specOf(`var you: A in A \\ {me}
       var m: (A, A) -> 0..3 = [a in A, b in A: 0]
@@ -139,7 +139,7 @@ describe("a generic `fold` over symmetric values", () => {
     ],
   ])("prevents the reduction with %s", (_, text) => expectFailures(specOf(text), "Yes", "No"));
 
-  describe.each(["==", "!="])("compared by %s", (is) => {
+  describe.each(["==", "!="])("compared by %s", { tags: "slow" }, (is) => {
     const step = `var x: bool = false  action Go(a in A) { when a ${is} me  x := true }`;
     it.each([
       ["`done when`", `done when choose(A) ${is} me  invariant I: true`, "deadlock"],
@@ -171,7 +171,7 @@ describe("a generic `fold` over symmetric values", () => {
     "(fold t = 0 for x in S: if x == y then t + 1 else t) > 0",
     "(fold t = {} for x in S: t union {x}) == S",
     "(the x in S: x == y) == y",
-  ])("keeps the reduction for %s", (body) => {
+  ])("keeps the reduction for %s", { tags: "slow" }, (body) => {
     expect(symmetryOf(specOf(`def d(S, y) = ${body}  invariant I: d(A, me)`)).obstacle).toBeUndefined();
   });
 });
@@ -197,7 +197,7 @@ it.each(["head(c)", "c[1]", "front(c)", "head(c ++ [])"])("does not reduce if %s
   return expectFailures(specOf(text), "Yes", "No");
 });
 
-describe.each(["==", "!="])("an error that a member %s `me` hides", (is) => {
+describe.each(["==", "!="])("an error that a member %s `me` hides", { tags: "slow" }, (is) => {
   async function expectError(text: string): Promise<void> {
     const model = specOf(`var k: 0..3 = 3  done when true  ${text}`);
     expect(symmetryOf(model).eager).toBeDefined();

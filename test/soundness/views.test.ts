@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { check } from "../../src/check/check.js";
 import type { TlaModel } from "../../src/tla/engine/model.js";
 import { mayListViews } from "../../src/tla/engine/view.js";
@@ -7,10 +7,12 @@ import { ORBITS, ORDERED_VIEWS, waitsModel } from "../tla/packed/ordered-views.j
 
 const AS_TLC = { symmetry: "trusted", hasFlatKeys: true } as const;
 
-test.each(Object.entries(ORDERED_VIEWS))("a view that lists symmetric values %s loses no orbit", async (_, view) => {
-  const expected = { status: "fails", counts: { states: ORBITS } };
-  expect(await checkBoth(waitsModel(view), { continue: true })).toMatchObject(expected);
-  expect(await check(waitsModel(view, AS_TLC), { continue: true })).toMatchObject(expected);
+describe.each(Object.entries(ORDERED_VIEWS))("a view that lists symmetric values %s", (how, view) => {
+  test("loses no orbit", { tags: ["by position", "by a fold"].includes(how) ? [] : "slow" }, async () => {
+    const expected = { status: "fails", counts: { states: ORBITS } };
+    expect(await checkBoth(waitsModel(view), { continue: true })).toMatchObject(expected);
+    expect(await check(waitsModel(view, AS_TLC), { continue: true })).toMatchObject(expected);
+  });
 });
 
 test("a view of one member does not hide that a claim names it", async () => {

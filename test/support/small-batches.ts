@@ -1,5 +1,6 @@
-import { beforeAll } from "vitest";
+import { afterAll, beforeAll } from "vitest";
 import { setDefaultSizes } from "../../src/search/packed/worker/memory-map.js";
+import { Chunks } from "../../src/search/storage/row-file.js";
 
 /*
  * A batch of the default size reserves more than 64 MiB. V8 answers each such reservation with a full garbage
@@ -8,3 +9,16 @@ import { setDefaultSizes } from "../../src/search/packed/worker/memory-map.js";
  */
 
 beforeAll(() => setDefaultSizes({ wave: 1 << 11, records: 1 << 14 }));
+
+// The chunks of ten small searches also add up to 64 MiB, but V8 does not count shared memory. The tests of
+// thresholds and of workers keep the usual chunks.
+const { take } = Chunks.prototype;
+
+Chunks.prototype.take = function () {
+  this.isShared = true;
+  return take.call(this);
+};
+
+afterAll(() => {
+  Chunks.prototype.take = take;
+});

@@ -81,7 +81,7 @@ describe("refinement", () => {
     });
   });
 
-  test("tells what is seen beside each state", async () => {
+  test("tells what is seen beside each state", { tags: "slow" }, async () => {
     const { trace } = await refined(lock("", right).replace("when lock == none\n", "skip\n"));
     expect(trace?.states.at(-1)?.shows.map(({ name }) => name)).toEqual([
       "Mutex.inside",
@@ -147,7 +147,7 @@ refines Clock from "clock.steps" with { hr = h }`;
     await expect(refined(spec(ours, 'refines T from "t.steps"'), abstract)).rejects.toThrow(`E0617 ${message}`);
   });
 
-  test("of types that differ the one is told whose text says how", async () => {
+  test("of types that differ the one is told whose text says how", { tags: "slow" }, async () => {
     const spec = (of: string, more: string) =>
       `spec S\ntype Pair = (Colour, bool)\ntype Colour = ${of}\nvar p: Pair = (red, true)\naction A { p := (red, true) }\n${more}`;
     const ours = spec("red | green", 'refines T from "t.steps"');
@@ -169,7 +169,7 @@ refines Clock from "clock.steps" with { hr = h }`;
     expect(claim).toMatchObject({ status: "undecided", reason: "its evaluation ended in an error" });
   });
 
-  test("takes namesakes where nothing is said", async () => {
+  test("takes namesakes where nothing is said", { tags: "slow" }, async () => {
     const same = `spec Fine
 const N = 2
 type Proc = 1..N
@@ -280,7 +280,7 @@ refines Bell from "bell.steps" with { rung = count }`;
     ["fair", "strongly fair", "holds"],
     ["", "fair", "fails"],
     ["strongly fair", "strongly fair", "holds"],
-  ])("ours %j, theirs %j: %s", async (ours, theirs, outcome) => {
+  ])("ours %j, theirs %j: %s", { tags: "slow" }, async (ours, theirs, outcome) => {
     expect((await refined(clapper(ours), bell(theirs))).status).toBe(outcome);
   });
 });

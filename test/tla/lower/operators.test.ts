@@ -179,8 +179,12 @@ function differences({ evaluator, heap, spec, effects }: Machine, name: string, 
 describe.each(CASES)("%s and %s", (first, second, all) => {
   const texts = all.split(/;\s*/);
   const machine = machineOf(texts);
-  test.each(texts.map((text, at) => [text, `E${at}`]))("%s", (_, name) => {
+  const named = texts.map((text, at) => [text, `E${at}`] as const);
+  test.each(named)("%s", (_, name) => {
     expect(differences(machine, name, [first, second])).toEqual({ wrong: [], needless: [] });
+  });
+
+  test.each(named)("%s, for values of any kind", { tags: "slow" }, (_, name) => {
     expect(differences(machine, name, ["anything", "anything"]).wrong).toEqual([]);
   });
 });

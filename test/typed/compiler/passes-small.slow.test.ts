@@ -28,7 +28,7 @@ test.each([
     "a larger hash table",
     "when s == [1] pick a in 1..2 { when size({[a, k] ++ s for k in 1..5000}) > 0 and a > 1 s := [a] }",
   ],
-])("freeing every pass leaves %s intact", { tags: "slow" }, (_, body) => {
+])("freeing every pass leaves %s intact", (_, body) => {
   vi.stubEnv("EVERYSTEP_FORCE", "passes");
   expect(agree(modelOf(action(VARIABLES, body)), 3)).toBeGreaterThan(1);
 });

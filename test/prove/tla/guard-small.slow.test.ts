@@ -17,7 +17,7 @@ function traceOf({ problem }: TranslatedProof, states: readonly (readonly Datum[
   return { variables, states: states.map((values) => ({ step: undefined, values, shows: [] })) };
 }
 
-describe("the guard", { tags: "slow" }, () => {
+describe("the guard", () => {
   const sized = { declarations: "CONSTANT N ASSUME N # 7", config: "CONSTANT N = 2", every: ["N"] };
   const small = { ...sized, init: "x \\in {0, 2}", next: "x' \\in {0, 4}", inv: "x < 4" };
   const proof = translated(small);
@@ -57,7 +57,7 @@ describe("the guard", { tags: "slow" }, () => {
   });
 });
 
-test("the guard accepts a drawn state whose records cannot be compared with a new one", { tags: "slow" }, () => {
+test("the guard accepts a drawn state whose records cannot be compared with a new one", () => {
   const next = `x' = x \\cup {[kind |-> "a", item |-> 1], [kind |-> "b", item |-> "c"]}`;
   const { guard, problem } = translated({ init: "x = {}", next, inv: '\\A m \\in x : m.kind # "c"' });
   expect(guard.confirm(problem)).toEqual({ difference: undefined, unconfirmed: [] });
@@ -69,21 +69,17 @@ test.each<[string, string, Datum, Datum]>([
   ['"normal"', 'y # "normal"', { variant: "unused_normal" }, { string: "other" }],
   ["{}", "\\A k \\in y : k > 0", { set: [true] }, { set: [] }],
   ["{}", "y # {}", { set: [true] }, { set: [true] }],
-])(
-  "restates a counterexample to induction if y stays %s, with the guard %s",
-  { tags: "slow" },
-  (first, guard, stray, image) => {
-    const steps = { init: `x = 0 /\\ y = ${first}`, next: `(${guard}) /\\ x' = 1 /\\ y' = y` };
-    const proof = translated({ ...steps, declarations: "VARIABLE y", inv: "x = 0" });
-    const states = [0, 1].map((x) => [x, stray]);
-    const trace = { ...traceOf(proof, states), arbitrary: true } as const;
-    const found = proof.counterexample(
-      { trace, relevant: [], why: undefined, error: undefined, size: undefined },
-      "I_Inv",
-    );
-    expect(found?.trace.states[0]?.values).toEqual([0, image]);
-  },
-);
+])("restates a counterexample to induction if y stays %s, with the guard %s", (first, guard, stray, image) => {
+  const steps = { init: `x = 0 /\\ y = ${first}`, next: `(${guard}) /\\ x' = 1 /\\ y' = y` };
+  const proof = translated({ ...steps, declarations: "VARIABLE y", inv: "x = 0" });
+  const states = [0, 1].map((x) => [x, stray]);
+  const trace = { ...traceOf(proof, states), arbitrary: true } as const;
+  const found = proof.counterexample(
+    { trace, relevant: [], why: undefined, error: undefined, size: undefined },
+    "I_Inv",
+  );
+  expect(found?.trace.states[0]?.values).toEqual([0, image]);
+});
 
 test.each([
   "a subscript that omits a variable",
@@ -91,7 +87,7 @@ test.each([
   "a largest natural number",
   "a named element of a varying set",
   "a fold that looks into its result",
-])("the translator refuses %s", { tags: "slow" }, (name) => {
+])("the translator refuses %s", (name) => {
   const [, small] = present(TRAPS[name]);
   const translation = attempt(() => translate(specOf(small), { every: small.every }));
   expect(translation instanceof Untranslatable || translation.claims.length === 0).toBe(true);
@@ -105,7 +101,7 @@ test.each([
   "\\A m \\in Nat : ~ \\A k \\in Nat : k <= m + x",
   "LET RECURSIVE F(_) F(k) == IF k = 0 THEN 0 ELSE 1 + F(k - 2) IN F(x) = 0",
   "FoldSet(LAMBDA a, b : a - b, 0, {x, 2}) = 1",
-])("the translator refuses the claim %s", { tags: "slow" }, (inv) => {
+])("the translator refuses the claim %s", (inv) => {
   const spec = specOf({ declarations: "CONSTANT N INSTANCE FiniteSetsExt", config: "CONSTANT N = 2", inv });
   expect(translate(spec, { every: ["N"] }).claims).toEqual([]);
 });
@@ -116,12 +112,12 @@ test.each([
   ["N > 1", 2],
   ["2 <= N", 2],
   ["N < 5", 1],
-])("under %s, a proof starts at %i", { tags: "slow" }, (assumption, least) => {
+])("under %s, a proof starts at %i", (assumption, least) => {
   const spec = specOf({ declarations: `CONSTANT N ASSUME ${assumption}`, config: "CONSTANT N = 3", inv: "x < N" });
   expect(translate(spec, { every: ["N"] }).constants).toMatchObject([{ least }]);
 });
 
-test("a proof ignores constraints and a replaced Nat", { tags: "slow" }, () => {
+test("a proof ignores constraints and a replaced Nat", () => {
   const config = "CONSTANT Nat <- Few CONSTRAINT Small";
   const { text, constants } = translate(
     specOf({ declarations: "Few == 0..3 Small == x < 3", next: "x' \\in Nat", inv: "x < 9", config }),

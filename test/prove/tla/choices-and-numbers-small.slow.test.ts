@@ -11,7 +11,7 @@ function forEverySet(inv: string, value = "= {1, 2}", more = "") {
 
 test.each(
   raw`x # 0; x > 0; x \in Nat \ {0}; x \in S \cup {-1}; [p \in S |-> 1][x] = 1; Cardinality(S) > 1`.split("; "),
-)("numbers are names in %s", { tags: "slow" }, (inv) => expect(forEverySet(inv).translation.sorts).toHaveLength(1));
+)("numbers are names in %s", (inv) => expect(forEverySet(inv).translation.sorts).toHaveLength(1));
 
 test.each(
   raw`x # 7; x > 1; x + 1 > 0; \A p \in S : p <= x; x \notin 5..6; <<x, 0>> # <<7, 0>>; {x} # {7}; x # Cardinality(S)
@@ -19,7 +19,7 @@ test.each(
   [<<1, 1>> EXCEPT ![x] = 2][1] = 1; Cardinality(S \cup {7}) > 1; S \cap {7} = {}; [a |-> x] \notin [a : {7}]`.split(
     /; |\n +/,
   ),
-)("numbers are more than names in %s", { tags: "slow" }, (inv) => {
+)("numbers are more than names in %s", (inv) => {
   expect(forEverySet(inv).translation).toMatchObject({ sorts: [], refusedClaims: [] });
 });
 
@@ -30,7 +30,7 @@ test.each([
   ["= {1}", raw`ASSUME S \subseteq Nat`, "Nat"],
   ["= {1}", raw`ASSUME S \subseteq Nat /\ 0 \notin S`, raw`Nat \ {0}`],
   ["= {1}", raw`ASSUME S \in SUBSET Int`, "Int"],
-])("the verdict names the sets for S %s %s", { tags: "slow" }, (value, more, numbers) => {
+])("the verdict names the sets for S %s %s", (value, more, numbers) => {
   const { scope, basis } = forEverySet(raw`x \in S`, value, more).scope({ every: undefined });
   expect(scope?.conditions[0]).toBe(raw`S \subseteq ${numbers}`);
   expect(basis?.assumptions).toEqual(["S is finite and nonempty"]);
@@ -39,7 +39,7 @@ test.each([
 test.each(
   raw`{"zz", "aa", "mm"}; M \cup {Nil}; {2, 1, Nil}; SUBSET {"zz", "mm"}; [zz : 1..2, aa : BOOLEAN]
   [1..2 -> BOOLEAN]; (1..2) \X {"zz", "aa"}; {[zz |-> 2], [aa |-> 1], [aa |-> 0, zz |-> 0]}`.split(/; |\n +/),
-)("searches choose from %s like a check", { tags: "slow" }, (set) => {
+)("searches choose from %s like a check", (set) => {
   const input = smallInput({
     declarations: "CONSTANTS M, Nil",
     config: "CONSTANTS M = {m2, m1} Nil = Nil",
@@ -52,7 +52,7 @@ test.each(
   expect(guard.confirm(problem)).toEqual({ difference: undefined, unconfirmed: [] });
 });
 
-test("the sample of a large set satisfies its assumption", { tags: "slow" }, () => {
+test("the sample of a large set satisfies its assumption", () => {
   const { translation } = forEverySet(raw`x \in S`, "<- All", "All == 1..40 ASSUME Cardinality(S) > 39");
   expect(translation.constants).toMatchObject([{ kind: "size", sample: 40 }]);
 });
