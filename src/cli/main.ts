@@ -19,7 +19,7 @@ const isInPool = process.argv[2] === POOL_PROCESS && process.send !== undefined;
 if (isForEditor || isInPool || isRestarted()) endWithParent();
 const isSupervised = SUPERVISED.includes(process.argv[2] ?? "");
 if (process.versions.bun !== undefined) {
-  process.stderr.write("error: Everystep needs Node 20.19 or newer, and this is Bun: run `npx everystep`\n");
+  process.stderr.write("error: Everystep needs Node 20.19 or newer, and this is Bun: run it with Node\n");
   process.exitCode = status.wrong;
 } else if (isNodeTooOld()) {
   process.stderr.write(`error: Everystep needs Node 20.19 or newer, and this is Node ${process.versions.node}\n`);

@@ -153,7 +153,7 @@ export class OpenCheckpoint implements Checkpoint {
   }
 
   foreign(why: string): CallError {
-    return incompatibleCheckpoint(this.path, this.fileHead.version, why);
+    return incompatibleCheckpoint(this.path, why);
   }
 
   /** Windows cannot replace a file that is open. */

@@ -190,7 +190,7 @@ export function notACheckpoint(path: string): CallError {
 
 /** `found`, `known`: versions of the format. */
 export function newerCheckpoint(path: string, found: number, known: number): CallError {
-  const hint = "install the newest everystep, or use the version that saved it";
+  const hint = "use the newer version that saved it, or start again with `--anew`";
   return callError(
     "E0761",
     `the checkpoint \`${path}\` has format ${found}, but this everystep reads only formats up to ${known}`,
@@ -199,9 +199,8 @@ export function newerCheckpoint(path: string, found: number, known: number): Cal
 }
 
 /** `version`: that of the everystep that saved it. */
-export function incompatibleCheckpoint(path: string, version: string, why: string): CallError {
-  const saver = `\`npx everystep@${version}\``;
-  const hint = `resume with the version that saved it, ${saver}, or start the check again`;
+export function incompatibleCheckpoint(path: string, why: string): CallError {
+  const hint = "start again with `--anew`, and with `--checkpoint` in place of any `--resume`";
   return callError("E0761", `this everystep cannot resume the checkpoint \`${path}\`: ${why}`, hint);
 }
 

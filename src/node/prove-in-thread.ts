@@ -7,6 +7,7 @@ import { isStepsModel } from "../languages.js";
 import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../prove/options.js";
 import { cutShort, emptyResult } from "../prove/report/partial-result.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
+import { choiceOf } from "../steps/model.js";
 import type { Spec } from "../tla/core.js";
 import { SpecError } from "./check-file.js";
 import { refuseUnknownClaims, type SpecOptions } from "./compile-file.js";
@@ -42,7 +43,7 @@ const IDLE_LIMITS = { milliseconds: 10_000, bytes: 1.5 * 2 ** 30, shareOfFreeMem
 let idle: { readonly worker: Worker; readonly script: URL; readonly timer: NodeJS.Timeout } | undefined;
 
 /**
- * Proves the claims of a model that was compiled with `options.constants`.
+ * Proves the claims of a model, with the constants that it was compiled with.
  *
  * @param script its default path also leads from the bundled command to the library, so the package has one prover
  * @throws SpecError if the proof is refused
@@ -53,12 +54,12 @@ export async function proveInThread(
   options: SerialProofOptions,
   script = new URL("../node/proof-thread.js", import.meta.url),
 ): Promise<ProofResult> {
-  const { constants, signal, onProgress, why, mayKeepThread, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
+  const { constants: _, signal, onProgress, why, mayKeepThread, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
   refuseUnknownClaims(model, options.claims ?? []);
   if (model.dataError !== undefined) throw model.dataError;
-  const { source, chosen } = model;
+  const { source } = model;
   const input = isStepsModel(model)
-    ? { text: source.text, name: source.name, files: model.tree.files, model: chosen?.name, constants }
+    ? { text: source.text, name: source.name, files: model.tree.files, ...choiceOf(model) }
     : (model as Outline & { readonly spec: Spec }).spec.input;
   const start = performance.now();
   let known = emptyResult(model, options.claims);

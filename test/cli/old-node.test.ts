@@ -14,7 +14,7 @@ it.each(["18.20.5", "20.8.1"])("on Node %s, the command names the version that i
 });
 
 it("under Bun, the command asks for Node", () => {
-  const stderr = "error: Everystep needs Node 20.19 or newer, and this is Bun: run `npx everystep`\n";
+  const stderr = "error: Everystep needs Node 20.19 or newer, and this is Bun: run it with Node\n";
   expect(checkAs("1.3.11", "bun")).toEqual({ status: 2, stdout: "", stderr });
 });
 

@@ -104,3 +104,12 @@ describe("a series of proofs", () => {
     expect(started).toHaveBeenCalledTimes(3);
   });
 });
+
+it("passes on the constants of a spec without models, and names no model", async () => {
+  const sized = present(compile(`${text}const N = 3`, { constants: { N: "2" } }).model);
+  const script = `import { workerData } from "node:worker_threads";
+    throw new Error(JSON.stringify([workerData.input.model, workerData.input.constants]));`;
+  const proof = proveInThread(sized, {}, new URL(`data:text/javascript,${encodeURIComponent(script)}`));
+  await expect(proof).rejects.toThrow('[null,{"N":"2"}]');
+  expect(emptyResult(sized, []).model).toBeUndefined();
+});

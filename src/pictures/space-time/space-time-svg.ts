@@ -29,7 +29,7 @@ export interface SpaceTimeSvgOptions extends CausalityOptions, Failure {
  */
 export function formatSpaceTimeSvg(trace: Trace, model: Outline, options: SpaceTimeSvgOptions = {}): string {
   const story = storyOf(trace, model, options);
-  const name = model.chosen === undefined ? model.name : `${model.name} (${model.chosen.name})`;
+  const name = model.chosen?.name ? `${model.name} (${model.chosen.name})` : model.name;
   const title = options.title ?? (story.failure === undefined ? name : `${name}: ${story.failure}`);
   return formatStorySvg(story, title, options.captions ?? commentsOf(model, options.violated), options.history);
 }

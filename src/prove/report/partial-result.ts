@@ -21,7 +21,7 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
     file: model.source.name,
     ...(model.language && { language: "tla" }),
     ...(model.pluscal && { pluscal: model.pluscal }),
-    model: model.chosen?.name,
+    model: model.chosen?.name || undefined,
     constants: [],
     every: undefined,
     status,
