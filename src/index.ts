@@ -22,6 +22,7 @@ export type { SimulateOptions } from "./check/simulate.js";
 export { Unsupported } from "./engine/abi/unsupported.js";
 export type { Datum } from "./engine/datum.js";
 export type { History, HistoryCall, Linearizable } from "./engine/history.js";
+export type { Remark, RemarkEvidence } from "./engine/remark.js";
 export type * from "./engine/result.js";
 export type { SimulationResult } from "./engine/simulation-result.js";
 export type { StateLayout, VariableLayout } from "./engine/state-layout.js";
@@ -75,6 +76,7 @@ export { type GraphLayout, graphSvg, type LayoutEngine, layoutGraph } from "./pi
 export { graphDot, graphMermaid } from "./pictures/graph-text.js";
 export { formatSpaceTimeSvg, type SpaceTimeSvgOptions } from "./pictures/space-time/space-time-svg.js";
 export type { ReportFormat } from "./report/formats/formats.js";
+export { type RemarkedResult, remarksOf } from "./report/remarks/remarks.js";
 export { formatValue } from "./report/values.js";
 export type {
   Checkpoint,

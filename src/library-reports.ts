@@ -19,6 +19,7 @@ import {
   tableFormats,
   traceFormats,
 } from "./report/formats/formats.js";
+import type { Warning } from "./report/remarks/of-warnings.js";
 import { coloured, plain } from "./report/style.js";
 import { type Figure, figureOf } from "./report/titled-traces.js";
 import { formatTraceLines } from "./report/trace.js";
@@ -54,6 +55,8 @@ export interface FormatReportOptions extends FormatTraceOptions<ReportFormat> {
   readonly claims?: readonly string[] | undefined;
   /** The option `why` of the check. The report then lists the failures that have no point of no return. */
   readonly why?: boolean | undefined;
+  /** The diagnostics of the spec. Those that bear on the verdict become remarks. */
+  readonly warnings?: readonly Warning[] | undefined;
 }
 
 const TRACE_OPTIONS = ["format", "color", "full", "lanes", "columns", "model"];
@@ -71,6 +74,7 @@ function formatAsFigure(
 ): string {
   if (figure === undefined) throw new RangeError("the result has no trace");
   return formatFigure(figure, format, columns, () => {
+    if (figure.variant) throw new RangeError("the result has no trace of this model, but only one of a variant");
     if (model !== undefined) return model;
     const what = isOfKind(format, "picture") ? `the format ${format}` : "a column that is an expression";
     throw new RangeError(`${what} needs the option \`model\``);
@@ -94,9 +98,9 @@ function formatOf<Format extends string>({ format }: FormatOptions<string>, know
  */
 export function formatReport(result: CheckResult | SimulationResult, options: FormatReportOptions = {}): string {
   return inLanguage(result.language, () => {
-    const { model, source = model?.source, claims, why } = options;
-    warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why"]);
-    const display = { ...displayOf(options), source };
+    const { model, source = model?.source, claims, why, warnings } = options;
+    warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why", "warnings"]);
+    const display = { ...displayOf(options), source, warnings };
     if ("runs" in result) {
       const format = formatOf(options, simulationFormats);
       if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);

@@ -1,6 +1,7 @@
 /* Checks a PlusCal algorithm and the translation in its file, if they differ and nothing says which is meant. */
 import type { PlusCalUsed, Renewed } from "../base/pluscal.js";
 import type { CheckResult, Status } from "../engine/result.js";
+import { withRemarksOfOther } from "./outcome/carry-remarks.js";
 
 /** A result, and the compilation that its spans and traces belong to. */
 export interface Checked<C> {
@@ -38,9 +39,12 @@ export async function checkBothVersions<C extends { readonly renewed?: Renewed<C
     return { compilation, result: amended(ofFile, renewed, { error: found.faults[0]?.fault.message }) };
   const ofAlgorithm = seconds && found.cut?.kind === "time" ? { ...found, cut: { ...found.cut, seconds } } : found;
   const isWorse = WORST_LAST.indexOf(ofAlgorithm.status) > WORST_LAST.indexOf(ofFile.status);
+  const worse = isWorse
+    ? withRemarksOfOther(ofAlgorithm, ofFile, "translation")
+    : withRemarksOfOther(ofFile, ofAlgorithm, "algorithm");
   return {
     compilation: isWorse ? renewed.compilation : compilation,
-    result: withVerdicts(isWorse ? ofAlgorithm : ofFile, renewed, ofFile.status, ofAlgorithm.status),
+    result: withVerdicts(worse, renewed, ofFile.status, ofAlgorithm.status),
   };
 }
 

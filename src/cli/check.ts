@@ -19,15 +19,16 @@ import { type Format, isFigureFormat, isOfKind } from "../report/formats/formats
 import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
 import { VERDICTS } from "../report/remarks/of-pluscal.js";
-import { listDoubts, listStrictFailures } from "../report/strict.js";
-import { describeFigure, figureOf } from "../report/titled-traces.js";
+import { type Warning, withoutAccepted } from "../report/remarks/of-warnings.js";
+import { strictStatusOfCheck } from "../report/strict.js";
+import { describeFigure } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { formatVerdictLines } from "../report/verdict.js";
 import type { ClusterFlags } from "./cluster/commands.js";
 import { limitAssumptions, onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
+import { acceptColumns, type ColumnOptions, figureOfRun, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { ProgressLine, showPhase } from "./progress.js";
 import { describeProofs } from "./prove/proof-groups.js";
@@ -96,20 +97,22 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const [model, source] = [present(compilation.model), compilation.source];
   const run = await withoutUnreadVariables({ result: found, source, ...filesOf(compilation) });
   const { result } = run;
-  const doubts = listDoubts(compiled.diagnostics, command.pluscal === "file");
+  const warnings = withoutAccepted(compiled.diagnostics, command.pluscal);
   const options = {
     ...command,
     style: styleFor(process.stdout),
     source,
-    doubts,
+    warnings,
     ...selectionOf(model, command.claims),
   };
   const timed = profile && { start, compile, ...profile };
   const { format } = command;
-  if (!isOfKind(format, "result")) printVerdict(result, timed, failsAsExpected(result, options.chosen));
-  if (isOfKind(format, "trace", "table", "picture")) writeError(describeFigure(result));
+  if (!isOfKind(format, "result")) printVerdict(result, timed, failsAsExpected(result, options.chosen), warnings);
+  const drawn = isFigureFormat(format) ? await figureOfRun(run, format, command) : undefined;
+  if (drawn?.figure || isOfKind(format, "trace")) writeError(describeFigure(result));
   let hasRightColumns = true;
-  if (isFigureFormat(format)) hasRightColumns = printFigure(figureOf(result), format, command, () => model);
+  if (isFigureFormat(format))
+    hasRightColumns = printFigure(drawn?.figure, format, command, () => drawn?.variant ?? model);
   else if (format === "html") writeOut(await formatHtml(check.file, compilation, command, result));
   else printReport(formatResult(result, source, format, options, timed));
   // The expectations of a model are about its own constants.
@@ -121,10 +124,11 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");
-    saveRun(command.out, run);
+    saveRun(command.out, { ...run, warnings });
   }
   check.saved?.finish(result);
-  return hasRightColumns ? statusOf(result, doubts, command.strict) : status.wrong;
+  if (!hasRightColumns) return status.wrong;
+  return status[command.strict ? strictStatusOfCheck(result, warnings) : result.status];
 }
 
 function printReport(report: string | undefined): void {
@@ -161,9 +165,14 @@ function printResumeHint(
 }
 
 /** Prints the verdict to standard error, for formats that contain only a trace. */
-function printVerdict(result: CheckResult, timed: TimedProfile | undefined, isExpected: boolean): void {
+function printVerdict(
+  result: CheckResult,
+  timed: TimedProfile | undefined,
+  isExpected: boolean,
+  warnings: readonly Warning[],
+): void {
   const style = styleFor(process.stderr);
-  writeError(`${formatVerdictLines(result, style, isExpected).join("\n")}\n`);
+  writeError(`${formatVerdictLines(result, style, isExpected, false, warnings).join("\n")}\n`);
   if (timed !== undefined) writeError(formatProfile(timed, style));
 }
 
@@ -202,11 +211,4 @@ async function search(
     progress?.clear();
     interrupt.release();
   }
-}
-
-/** Returns the exit status. With `isStrict`, findings and doubts fail, and a pass within constraints is incomplete. */
-function statusOf(result: CheckResult, doubts: readonly string[], isStrict = false): ExitStatus {
-  if (result.status === "fails" || (isStrict && listStrictFailures(result, doubts).length > 0)) return status.fails;
-  if (result.status === "incomplete") return status.incomplete;
-  return isStrict && result.claims.some(({ within }) => within.length > 0) ? status.incomplete : status.holds;
 }

@@ -1,9 +1,12 @@
+import { Source } from "../base/source.js";
+import { applyEdits } from "../engine/crash-caveat.js";
 import type { Outline } from "../engine/outline.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
-import { formatFigure } from "../pictures/figures.js";
+import type { Run } from "../node/saved-run.js";
+import { formatFigure, needsModel } from "../pictures/figures.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import type { FigureFormat } from "../report/formats/formats.js";
-import type { Figure } from "../report/titled-traces.js";
+import { type Figure, figureOf } from "../report/titled-traces.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface ColumnOptions {
@@ -13,6 +16,30 @@ export interface ColumnOptions {
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
 export function acceptColumns(model: Outline, { column = [] }: ColumnOptions): boolean {
   return model.dataError !== undefined || reportColumnError(() => refuseWrongColumns(model, column));
+}
+
+interface RunFigure {
+  readonly figure: Figure | undefined;
+  /** The model of the figure, if it is not that of the run. */
+  readonly variant?: Outline;
+}
+
+/** Returns the most important trace of a run. That of a variant must never be replayed on the spec itself. */
+export async function figureOfRun(run: Run, format: FigureFormat, { column = [] }: ColumnOptions): Promise<RunFigure> {
+  const figure = figureOf(run.result);
+  if (figure?.variant === undefined || !needsModel(format, column)) return { figure };
+  const { edits } = figure.variant;
+  const { name, text, others } = run.source;
+  if (run.result.language !== "tla" && edits?.every(({ span }) => span.end <= text.length)) {
+    const { compileSaved } = await import("./saved-model.js");
+    const { model } = compileSaved(name, {
+      ...run,
+      source: new Source(name, applyEdits(text, edits), others),
+    }).compilation;
+    if (model !== undefined) return { figure, variant: model };
+  }
+  writeError("Only a variant of the spec has a trace. Use --format mermaid, or a table without --column.\n");
+  return { figure: undefined };
 }
 
 /** Prints a trace, or the errors in `--column`. Returns true if there are none. */

@@ -4,6 +4,7 @@ import { affordableWorkers, checkResources } from "../node/resource-limits.js";
 import { NodeThreads } from "../node/search-threads.js";
 import { formatSimulationResult } from "../report/formats/format-result.js";
 import { isFigureFormat, type simulationFormats } from "../report/formats/formats.js";
+import { withoutAccepted } from "../report/remarks/of-warnings.js";
 import { formatSimulation, formatVerdict, hasNoInitialState } from "../report/simulation.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
@@ -41,7 +42,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
   const mix = command.mix ?? command.seed === undefined;
   limitAssumptions(path, seconds);
-  const { model } = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);
+  const { model, diagnostics } = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);
   if (model === undefined || !acceptColumns(model, command)) return status.wrong;
   refuseUnknownClaims(model, claims ?? []);
   const interrupt = new Interrupt();
@@ -55,7 +56,8 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   // The time limit does not apply to the report.
   send({ kind: "begun", seconds: undefined, isResumed: false });
   interrupt.release();
-  const display = { ...command, style: styleFor(process.stdout), source: model.source };
+  const warnings = withoutAccepted(diagnostics, command.pluscal);
+  const display = { ...command, warnings, style: styleFor(process.stdout), source: model.source };
   if (isFigureFormat(format)) {
     const style = styleFor(process.stderr);
     if (hasNoInitialState(result)) writeError(formatSimulation(result, { ...display, style }));

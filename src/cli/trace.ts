@@ -2,14 +2,14 @@ import { isStackOverflow } from "../base/limits.js";
 import type { Outline } from "../engine/outline.js";
 import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
+import { needsModel } from "../pictures/figures.js";
 import { formatResult, selectionOf } from "../report/formats/format-result.js";
-import { type FigureFormat, type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
-import { figureOf } from "../report/titled-traces.js";
+import { type FigureFormat, type Format, isFigureFormat } from "../report/formats/formats.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { type ColumnOptions, printFigure } from "./figures.js";
+import { type ColumnOptions, figureOfRun, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { compileAnySaved, compileSaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
@@ -37,6 +37,7 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
     source,
     ...selectionOf(hasModel ? compileSaved(source.name, run).compilation.model : undefined, undefined),
     hasWitnesses: true,
+    warnings: run.warnings,
   };
   const report = formatResult(result, source, format, options);
   if (report === undefined) throw noTrace(path);
@@ -59,11 +60,12 @@ async function printRunFigure(
   format: FigureFormat,
   columns: ColumnOptions,
 ): Promise<ExitStatus> {
-  const figure = figureOf(run.result);
+  const { figure, variant } = await figureOfRun(run, format, columns);
   if (figure === undefined) throw noTrace(path);
-  const mayNeedModel = isOfKind(format, "picture") || columns.column !== undefined;
+  const mayNeedModel = variant === undefined && needsModel(format, columns.column ?? []);
   const compilation = mayNeedModel ? (await compileAnySaved(run.source.name, run)).compilation : undefined;
   const loadModel = (): Outline => {
+    if (variant !== undefined) return variant;
     if (compilation?.model !== undefined) return compilation.model;
     if (compilation !== undefined) printDiagnostics(compilation, "text");
     throw damagedRun(path, "its spec has errors");

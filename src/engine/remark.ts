@@ -22,6 +22,8 @@ export interface RemarkEvidence {
   readonly faults: readonly FaultResult[];
   /** Present if the traces are those of a variant of the spec: "with a label after the call". */
   readonly premise?: string | undefined;
+  /** True if that variant is the spec with the repair of the remark. */
+  readonly isRepaired?: boolean | undefined;
 }
 
 export type RemarkLevel = "doubt" | "open" | "caveat" | "assumption" | "note";

@@ -7,6 +7,7 @@ import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { selectionOf } from "../report/formats/format-result.js";
+import { withoutAccepted } from "../report/remarks/of-warnings.js";
 import { plain } from "../report/style.js";
 import { formatCheck } from "../report/text.js";
 import { compileFile as compileSpec, filesOf, refuseTla } from "./compile-file.js";
@@ -202,7 +203,8 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     });
     const [model, source] = [present(compilation.model), compilation.source];
     const display = { style: plain, source, why: options.why, ...selectionOf(model, check.settings.claims) };
-    const report = formatCheck(result, display) + check.explainCut(result, model);
+    const warnings = withoutAccepted(compiled.diagnostics, check.settings.pluscal);
+    const report = formatCheck(result, { ...display, warnings }) + check.explainCut(result, model);
     const writer = check.saved?.writer;
     const isUnsaved = writer && !writer.hasSaved && !writer.hasFailed && check.saved?.from?.path !== writer.path;
     if (result.cut !== undefined && isUnsaved) onNotice(writer.describeUnsaved());

@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import type { PlusCalChoice } from "../base/pluscal.js";
-import type { Origin } from "../base/source.js";
+import type { Origin, Span } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import type { Count } from "../engine/datum.js";
 import type { CheckResult } from "../engine/result.js";
@@ -23,6 +23,8 @@ export interface SavedRun {
   readonly files?: readonly StoredFile[] | undefined;
   /** The modules and the configuration of a TLA+ model. */
   readonly input?: SpecInput | undefined;
+  /** The warnings that bear on the verdict. Runs before 0.8.0 have none. */
+  readonly warnings?: readonly { readonly code: string; readonly message: string; readonly span: Span }[] | undefined;
 }
 
 /** The head of a checkpoint file. */

@@ -4,6 +4,7 @@ import { limits } from "../base/limits.js";
 import { Source, type SourceFile } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import type { CheckResult, Trace } from "../engine/result.js";
+import { remarksOnWarnings, type Warning } from "../report/remarks/of-warnings.js";
 import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
@@ -28,6 +29,8 @@ const MAX_BYTES = limits.runSize.value;
 export interface Run {
   readonly result: CheckResult;
   readonly source: Source;
+  /** A file keeps only those that bear on the verdict. */
+  readonly warnings?: readonly Warning[] | undefined;
   /** The files that the spec imports or refines. Without them, a run has only the imported files of `source`. */
   readonly files?: readonly StoredFile[] | undefined;
   /** The modules and the configuration of a TLA+ model. Without them, a run cannot be replayed. */
@@ -37,7 +40,8 @@ export interface Run {
 const packr = new Packr({ useRecords: false });
 
 /** @throws CallError if the file cannot be written */
-export function saveRun(path: string, { result, source, files, input }: Run): void {
+export function saveRun(path: string, { result, source, files, input, warnings = [] }: Run): void {
+  const kept = remarksOnWarnings(warnings, []).map(({ code, message, span }) => ({ code, message, span }));
   const others = source.others.map(({ source: { name, text }, path: own }) => ({ name, text, path: own }));
   const content: SavedRun = {
     result,
@@ -45,6 +49,7 @@ export function saveRun(path: string, { result, source, files, input }: Run): vo
     others,
     ...(source.origins.length > 0 && { origins: source.origins }),
     files,
+    ...(kept.length > 0 && { warnings: kept }),
     ...(input && { input }),
   };
   const ofSteps = others.length === 0 ? FORMAT_OF_ONE_TEXT : FORMAT_OF_STEPS;
@@ -64,7 +69,7 @@ export function loadRun(path: string): Run {
   if (!isRun(content)) throw damagedRun(path, describeError(isRun));
   const wrong = findInconsistentTrace(content.result);
   if (wrong !== undefined) throw damagedRun(path, `\`result.${wrong}\` is invalid`);
-  const { result, source, others = [], files, input } = content;
+  const { result, source, others = [], files, input, warnings } = content;
   let start = source.text.length + 1;
   const table = others.map(({ name, text, path: own }): SourceFile => {
     const file = { source: new Source(name, text), start, path: own };
@@ -74,6 +79,7 @@ export function loadRun(path: string): Run {
   return {
     result,
     source: new Source(source.name, source.text, table, content.origins),
+    ...(warnings && { warnings }),
     ...(files && { files }),
     ...(input && { input }),
   };
@@ -89,13 +95,18 @@ function unpack(path: string, bytes: Uint8Array): unknown {
 
 /** Finds a trace with a state that lacks values, or a loop that begins nowhere. */
 function findInconsistentTrace(result: CheckResult): string | undefined {
-  const { claims, faults, constraints, crashCaveats = [], callCaveat } = result;
+  const { claims, faults, constraints, crashCaveats = [], callCaveat, ownRemarks = [] } = result;
   const ofCalls = [...(callCaveat?.claims ?? []), ...(callCaveat?.faults ?? [])];
   const traces: readonly (readonly [string, Trace | undefined])[] = [
     ...claims.map(({ trace }, at) => [`claims[${at}].trace`, trace] as const),
     ...faults.map(({ trace }, at) => [`faults[${at}].trace`, trace] as const),
     ...constraints.map(({ example }, at) => [`constraints[${at}].example`, example] as const),
     ...ofCalls.map(({ trace }) => ["callCaveat", trace] as const),
+    ...ownRemarks.flatMap(({ evidence }, at) =>
+      [...(evidence?.claims ?? []), ...(evidence?.faults ?? [])].map(
+        ({ trace }) => [`ownRemarks[${at}]`, trace] as const,
+      ),
+    ),
     ...crashCaveats.flatMap((caveat, at) =>
       [...caveat.claims, ...caveat.faults].map(({ trace }) => [`crashCaveats[${at}]`, trace] as const),
     ),

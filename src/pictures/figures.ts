@@ -1,10 +1,15 @@
 import type { Outline } from "../engine/outline.js";
 import { tabulate } from "../explore/tabulate.js";
-import type { FigureFormat } from "../report/formats/formats.js";
+import { type FigureFormat, isOfKind } from "../report/formats/formats.js";
 import { formatCsv } from "../report/formats/table-csv.js";
 import { formatMarkdown } from "../report/formats/table-markdown.js";
 import type { Figure } from "../report/titled-traces.js";
 import { formatSpaceTimeSvg } from "./space-time/space-time-svg.js";
+
+/** True if `formatFigure` may call `loadModel`. */
+export function needsModel(format: FigureFormat, columns: readonly string[]): boolean {
+  return isOfKind(format, "picture") || columns.length > 0;
+}
 
 /**
  * Formats a trace for a document, a spreadsheet or a slide. `loadModel` is called only if the trace is not enough.
@@ -28,11 +33,14 @@ export function formatFigure(
   }
 }
 
-function formatPicture({ title, trace, failing, violated, why, history, error }: Figure, model: Outline): string {
+function formatPicture(
+  { title, trace, failing, violated, why, history, error, variant }: Figure,
+  model: Outline,
+): string {
   // The default title names a violation or an error, but no witness, and no counterexample to induction.
   const isNamed = title === undefined || error !== undefined || (violated !== undefined && !trace.arbitrary);
   return formatSpaceTimeSvg(trace, model, {
-    title: isNamed ? undefined : `${model.name}: ${title}`,
+    title: isNamed && !variant ? undefined : `${model.name}: ${title}`,
     failing,
     violated,
     why,

@@ -3,9 +3,12 @@ import { formatAssumedLines } from "./advice/assumed.js";
 import { formatClaimName, formatNotInductive } from "./claims.js";
 import { formatAfterSteps, groupDigits, joinBlocks, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
+import { formatRemarkLine } from "./remarks/format.js";
+import { listAssumptionLines, listHeadlineSentences } from "./remarks/placement.js";
+import { remarksOf } from "./remarks/remarks.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
-import { formatClaimBlock, formatHeadingLines } from "./text.js";
+import { formatClaimBlock, formatHeadingLines, formatRemarkBlocks } from "./text.js";
 import type { SourceDisplay } from "./trace.js";
 
 /** `1,728 type-correct states`, `about 3.1e+21 type-correct states`, `infinitely many type-correct states` */
@@ -18,6 +21,9 @@ export function formatTypeCorrect(count: number | undefined): string {
 /** Formats the report of `everystep induct`: base case, inductive step, conclusion. */
 export function formatInduction(result: CheckResult, claim: ClaimResult, options: SourceDisplay): string {
   const { style } = options;
+  const findings = remarksOf({ claims: result.claims, findings: result.findings })
+    .filter(({ claims }) => claim.status !== "fails" && claims.includes(claim.name))
+    .map((each) => `  ${formatRemarkLine(each, options.source, style)}`);
   const blocks = [
     [...formatHeadingLines(result, style), `Is ${style.strong(formatClaimName(claim))} inductive?`],
     ...result.faults.map((fault) => formatFaultLines(fault, options)),
@@ -26,7 +32,13 @@ export function formatInduction(result: CheckResult, claim: ClaimResult, options
       ? formatReachableStepLines(claim, style)
       : formatStepLines(claim, claim.induction, style),
     ...(claim.status === "fails" ? [formatClaimBlock(claim, options)] : []),
-    [formatConclusion(result, claim, style), ...formatAssumedLines(result.assumes)],
+    ...formatRemarkBlocks(result, options, { findings }),
+    [
+      formatConclusion(result, claim, style),
+      ...listHeadlineSentences(result).map((each) => style.caution(each)),
+      ...formatAssumedLines(result.assumes),
+      ...listAssumptionLines(result),
+    ],
   ];
   return joinBlocks(blocks);
 }

@@ -3,9 +3,10 @@ import { formatNoteLines } from "./findings.js";
 import { joinBlocks, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { listUncheckedAlgorithms } from "./remarks/of-pluscal.js";
+import { listAssumptionLines, listHeadlineSentences } from "./remarks/placement.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
-import { formatClaimBlock, formatHeadingLines } from "./text.js";
+import { formatClaimBlock, formatHeadingLines, formatRemarkBlocks } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
 import { formatUnchecked, listForgotten, listShownNotes } from "./unchecked-claims.js";
 import { inLanguage } from "./values.js";
@@ -36,8 +37,8 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
       blocks.push([title, "", ...formatTraceLines(result.sample, options)]);
     }
-    const notes = listShownNotes(result, options.full);
-    if (notes.length > 0) blocks.push([style.strong("Notes"), ...formatNoteLines({ notes }, options.source, style)]);
+    const notes = formatNoteLines({ notes: listShownNotes(result, options.full) }, options.source, style);
+    blocks.push(...formatRemarkBlocks(result, options, { notes }));
     if (result.unchecked.length > 0) {
       const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
       blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);
@@ -63,12 +64,14 @@ export function formatVerdict(result: SimulationResult, style: Style): string[] 
   const ends = formatEndings(result);
   const runs = result.stopped === undefined || result.runs === 0 ? "" : ` --runs ${result.runs}`;
   const stop = { time: "The time limit ended the simulation.", interrupted: "The simulation was interrupted." };
+  const remarks = [...listUncheckedAlgorithms(result.pluscal), ...listHeadlineSentences(result)];
   return [
-    [verdict, ...listUncheckedAlgorithms(result.pluscal).map((each) => style.caution(each))].join(" "),
+    [verdict, ...remarks.map((each) => style.caution(each))].join(" "),
     ...(result.stopped === undefined ? [] : [stop[result.stopped]]),
     `${pluralize(result.runs, "run")} of ${pluralize(result.steps, "step")} in all` +
       `${ends === "" ? "" : ` (${ends})`}; ` +
       `repeat it with --seed ${result.seed}${result.mix ? " --mix" : ""}${runs}.`,
+    ...listAssumptionLines(result),
   ];
 }
 

@@ -1,21 +1,40 @@
 /* What `check --strict` counts as a failure. */
 import type { Diagnostic } from "../base/diagnostic.js";
-import type { CheckResult } from "../engine/result.js";
-import { pluralize } from "./phrases.js";
-import { levelOfWarning, withoutAccepted } from "./remarks/of-warnings.js";
+import type { CheckResult, Status } from "../engine/result.js";
+import { joinWords, pluralize } from "./phrases.js";
+import { levelOf, strictStatusOf } from "./remarks/levels.js";
+import { levelOfWarning, type Warning } from "./remarks/of-warnings.js";
+import { remarksOf } from "./remarks/remarks.js";
+import type { Style } from "./style.js";
 
 export function isDoubt({ code }: Diagnostic): boolean {
   return levelOfWarning({ code }) !== undefined;
 }
 
-/** Returns the codes of these warnings. A stale translation is no doubt if the user has chosen what to check. */
-export function listDoubts(warnings: readonly Diagnostic[], hasChosenPlusCal: boolean): string[] {
-  const codes = new Set(withoutAccepted(warnings, hasChosenPlusCal ? "file" : undefined).map(({ code }) => code));
-  return [...codes].filter((code) => levelOfWarning({ code }) === "doubt");
+/** Returns the status of a check under `--strict`. A pass within constraints is incomplete. */
+export function strictStatusOfCheck(result: CheckResult, warnings: readonly Warning[]): Status {
+  const statuses = [result.status, strictStatusOf(remarksOf(result, warnings))];
+  if (statuses.includes("fails")) return "fails";
+  const isBounded = result.claims.some(({ within }) => within.length > 0);
+  return isBounded || statuses.includes("incomplete") ? "incomplete" : "holds";
 }
 
-/** `2 findings`, `the warning W0201` */
-export function listStrictFailures({ findings }: CheckResult, doubts: readonly string[]): string[] {
-  const count = findings.filter(({ kind }) => kind !== "cut off by a constraint").length;
-  return [...(count > 0 ? [pluralize(count, "finding")] : []), ...doubts.map((code) => `the warning ${code}`)];
+/** Says why `--strict` changes the status. */
+export function formatStrictLines(result: CheckResult, warnings: readonly Warning[], style: Style): string[] {
+  if (result.status === "fails") return [];
+  const remarks = remarksOf(result);
+  const count = remarks.filter((each) => levelOf(each) === "doubt").length;
+  const failures = [...(count > 0 ? [pluralize(count, "finding")] : []), ...nameDoubtfulWarnings(warnings)];
+  const verb = failures.length > 1 || count > 1 ? "count" : "counts";
+  if (failures.length > 0) return [`${style.bad("Strict")}: ${joinWords(failures)} ${verb} as a failure.`];
+  const isOpen = strictStatusOf(remarks) === "incomplete";
+  if (!isOpen && result.counts.outside === 0) return [];
+  const cause = isOpen ? "an open question" : "a pass within a constraint";
+  return [`${style.caution("Strict")}: ${cause} counts as incomplete.`];
+}
+
+/** `the warning W0201` */
+export function nameDoubtfulWarnings(warnings: readonly Warning[]): string[] {
+  const doubts = warnings.filter((each) => levelOfWarning(each) === "doubt");
+  return [...new Set(doubts.map(({ code }) => `the warning ${code}`))];
 }

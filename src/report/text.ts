@@ -1,5 +1,6 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
 import { WIDE_STEP } from "../engine/note.js";
+import type { Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { type Caveat, caveatsOf, describeUndecided } from "./advice/crashes.js";
@@ -16,8 +17,12 @@ import { formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatRejectionLines } from "./rejected-log.js";
+import { formatRemarkSentence } from "./remarks/format.js";
+import type { Warning } from "./remarks/of-warnings.js";
+import { formatRemarkSections } from "./remarks/placement.js";
+import type { RemarkedResult } from "./remarks/remarks.js";
 import { formatFaultLines } from "./runtime-errors.js";
-import { listStrictFailures } from "./strict.js";
+import { formatStrictLines } from "./strict.js";
 import type { Style } from "./style.js";
 import { formatTraceLines, isBrief, type SourceDisplay, type TraceOptions } from "./trace.js";
 import { listShownNotes } from "./unchecked-claims.js";
@@ -31,8 +36,8 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<Advic
   readonly chosen?: ChosenModel | undefined;
   /** True if findings count as failures. */
   readonly strict?: boolean;
-  /** The codes of the warnings that then count, too. */
-  readonly doubts?: readonly string[];
+  /** The warnings about the spec, without those that the user has accepted. */
+  readonly warnings?: readonly Warning[] | undefined;
   /** True with `--why`: the report then lists the failures for which it cannot compute a point of no return. */
   readonly why?: boolean | undefined;
 }
@@ -40,7 +45,7 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<Advic
 /** Formats the report of `check`. Traces come first and the verdict last, because a terminal shows the end. */
 export function formatCheck(result: CheckResult, options: ReportOptions): string {
   return inLanguage(result.language, () => {
-    const { style, chosen, full, strict } = options;
+    const { style, chosen, full, strict, warnings = [] } = options;
     const isExpected = failsAsExpected(result, chosen);
     const { rejection } = result;
     const explained = full ? undefined : rejection;
@@ -69,22 +74,51 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
       ...caveatsOf(result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
-      formatSection("Notes", formatNoteLines({ notes }, options.source, style, full), style),
-      formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
+      ...formatRemarkBlocks(result, options, {
+        notes: formatNoteLines({ notes }, options.source, style, full),
+        findings: formatFindingLines({ ...result, findings }, options.source, style),
+      }),
       formatSection(
         "Claims",
         hasOnlyAssumptions(result) ? [] : formatClaimLines({ ...result, claims }, options, style),
         style,
       ),
       [
-        ...formatVerdictLines(result, style, isExpected, full),
+        ...formatVerdictLines(result, style, isExpected, full, warnings),
         ...formatBoundLines(result.status === "holds" ? bounds : []),
-        ...formatStrictLines(result, options),
+        ...(strict ? formatStrictLines(result, warnings, style) : []),
         ...formatMissingNoReturnLines(result, options),
       ],
     ];
     return joinBlocks(blocks);
   });
+}
+
+/** Formats the evidence of `ownRemarks`, the notes and the findings. Each section begins with the given lines. */
+export function formatRemarkBlocks(
+  result: RemarkedResult,
+  options: SourceDisplay,
+  { notes = [], findings = [] }: Partial<Record<"notes" | "findings", readonly string[]>> = {},
+): string[][] {
+  const own = formatRemarkSections(result, options);
+  return [
+    ...(result.ownRemarks ?? []).flatMap((remark) => formatEvidenceBlocks(remark, options)),
+    formatSection("Notes", [...notes, ...own.notes], options.style),
+    formatSection("Findings", [...findings, ...own.findings], options.style),
+  ];
+}
+
+/** Formats the first trace of a remark, or with `full` all of them, and its repair. */
+export function formatEvidenceBlocks(remark: Remark, options: SourceDisplay): string[][] {
+  const { claims = [], faults = [], premise } = remark.evidence ?? {};
+  const message = premise === undefined ? remark.message : `${premise}, this would happen`;
+  const title = options.style.caution(formatRemarkSentence({ ...remark, message }));
+  const blocks = [
+    ...claims.map((claim) => formatClaimBlock(claim, { ...options, outline: undefined })),
+    ...faults.map((fault) => formatFaultLines(fault, options)),
+  ].filter((block) => block.length > 0);
+  const traces = (options.full ? blocks : blocks.slice(0, 1)).map((block) => [title, ...block]);
+  return remark.repair === undefined ? traces : [...traces, fillAdvice(sanitize(remark.repair.advice))];
 }
 
 function formatBoundLines(names: readonly string[]): string[] {
@@ -100,15 +134,6 @@ function formatCommentLines(comment: string | undefined): string[] {
     const filled = lines.every((line) => fits(line, width)) ? lines : wrapWords(lines.join(" "), width);
     return filled.map((line) => `  ${line}`);
   });
-}
-
-function formatStrictLines(result: CheckResult, { strict, doubts = [], style }: ReportOptions): string[] {
-  const { status, counts } = result;
-  if (!strict || status === "fails") return [];
-  const failures = listStrictFailures(result, doubts);
-  const verb = failures.length > 1 || failures[0]?.endsWith("findings") ? "count" : "counts";
-  if (failures.length > 0) return [`${style.bad("Strict")}: ${joinWords(failures)} ${verb} as a failure.`];
-  return counts.outside === 0 ? [] : [`${style.caution("Strict")}: a pass within a constraint counts as incomplete.`];
 }
 
 function formatMissingNoReturnLines({ claims, walks }: CheckResult, { why, style }: ReportOptions): string[] {

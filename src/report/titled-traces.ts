@@ -1,10 +1,13 @@
+import type { CrashEdit } from "../engine/crash-caveat.js";
 import type { History } from "../engine/history.js";
+import type { Remark } from "../engine/remark.js";
 import type { CheckResult, Explanation, Trace, TraceStep } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatBlocked } from "./blocked-steps.js";
 import { formatClaimName } from "./claims.js";
 import { formatWhen } from "./loop-fairness.js";
 import { sanitize } from "./printable-text.js";
+import { remarksOf } from "./remarks/remarks.js";
 import { formatFaultTitle } from "./runtime-errors.js";
 
 /** A trace of a result, with a title such as `Together fails`. */
@@ -21,6 +24,8 @@ export interface TitledTrace {
   readonly history?: History | undefined;
   /** The error of the spec in which the trace ends. */
   readonly error?: string | undefined;
+  /** Present if the trace is that of a variant of the spec. `edits` turn the spec into it. */
+  readonly variant?: { readonly edits: readonly CrashEdit[] | undefined } | undefined;
 }
 
 /** A trace for a table or a picture. A walk or a random run has no title. */
@@ -28,18 +33,33 @@ export type Figure = Omit<TitledTrace, "title"> & { readonly title?: string | un
 
 /** Returns the most important trace. For a simulation without a failure, that is its last run. */
 export function figureOf(result: CheckResult | SimulationResult): Figure | undefined {
-  if (!("runs" in result)) return listTraces(result)[0];
+  if (!("runs" in result)) return firstTraceOf(result);
   const { sample: trace } = result;
   return (
     listTraces({ ...result, ...result.shortened, constraints: [] })[0] ?? (trace?.states.length ? { trace } : undefined)
   );
 }
 
+/** Returns the most important trace of the verdicts, or else the first that is evidence for a remark. */
+export function firstTraceOf(result: CheckResult): TitledTrace | undefined {
+  return listTraces(result)[0] ?? remarksOf(result).flatMap(listEvidence)[0];
+}
+
+function listEvidence({ evidence, repair }: Remark): TitledTrace[] {
+  if (evidence === undefined) return [];
+  const traces = listTraces({ ...evidence, constraints: [] });
+  const { premise, isRepaired } = evidence;
+  if (premise === undefined) return traces;
+  const variant = { edits: isRepaired ? repair?.edits : undefined };
+  return traces.map((each) => ({ ...each, title: `${sanitize(premise)}, ${each.title}`, variant }));
+}
+
 /** Returns a line that names the trace of `figureOf`. It is empty if the verdict names that trace and no other. */
 export function describeFigure(result: CheckResult): string {
-  const [first] = listTraces(result);
+  const first = firstTraceOf(result);
   const failures = result.faults.length + result.claims.filter(({ status }) => status === "fails").length;
-  if (first === undefined || (failures === 1 && (first.violated ?? first.error) !== undefined)) return "";
+  if (first === undefined || (failures === 1 && !first.variant && (first.violated ?? first.error) !== undefined))
+    return "";
   const when = first.trace.arbitrary ? "" : ` ${formatWhen(first.trace)}`;
   return `The output shows one trace: ${sanitize(first.title)}${when}.\n`;
 }

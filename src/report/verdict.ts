@@ -1,5 +1,5 @@
 import { isStateInvariant } from "../engine/outline.js";
-import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
+import type { CheckResult, ClaimResult, Cut, Finding, SymmetryUsed } from "../engine/result.js";
 import { formatAssumedLines } from "./advice/assumed.js";
 import { caveatsOf, describeCrashCaveat, isSerious } from "./advice/crashes.js";
 import { advice } from "./advice.js";
@@ -11,8 +11,13 @@ import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatReduction } from "./reduction.js";
 import { formatRejectionTitle } from "./rejected-log.js";
+import { isHiddenRace } from "./remarks/of-findings.js";
 import { listUncheckedAlgorithms } from "./remarks/of-pluscal.js";
+import { type Warning, withoutAccepted } from "./remarks/of-warnings.js";
+import { listAssumptionLines, listDoubtsOnVerdict, listHeadlineSentences } from "./remarks/placement.js";
+import { remarksOf } from "./remarks/remarks.js";
 import { listFaults } from "./runtime-errors.js";
+import { nameDoubtfulWarnings } from "./strict.js";
 import type { Style } from "./style.js";
 import { formatUnchecked, holdsWithoutClaim, listUnchecked } from "./unchecked-claims.js";
 
@@ -21,14 +26,22 @@ export const UNMEMOISED =
   "The verdict is not affected. Please report this spec as a bug of Everystep.";
 
 /** Returns the last lines of a report: the verdict and the counts. The verdict says if the search was cut off. */
-export function formatVerdictLines(result: CheckResult, style: Style, isExpected = false, isFull = false): string[] {
-  if (hasOnlyAssumptions(result)) return [formatHeadline(result, style)];
+export function formatVerdictLines(
+  result: CheckResult,
+  style: Style,
+  isExpected = false,
+  isFull = false,
+  warnings: readonly Warning[] = [],
+): string[] {
+  if (hasOnlyAssumptions(result))
+    return [formatHeadline(result, style, false, warnings), ...listAssumptionLines(result)];
   const lines = [
-    formatHeadline(result, style, isExpected),
+    formatHeadline(result, style, isExpected, warnings),
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
     ...formatWalkLines(result),
     ...formatAssumedLines(result.assumes, isFull),
+    ...listAssumptionLines(result),
   ];
   const met = result.postconditions?.flatMap(({ name, status }) => (status === "holds" ? sanitize(name) : [])) ?? [];
   if (met.length > 0 && !isAccepted(result)) lines.push(`True after the search: ${joinWords(met)}.`);
@@ -89,9 +102,35 @@ function formatSymmetry({ types, permutations, unreduced }: SymmetryUsed): strin
 }
 
 /** `Fails: MutualExclusion.` */
-export function formatHeadline(result: CheckResult, style: Style, isExpected = false): string {
-  const caveats = [...listCaveats(result), ...formatUnchecked(listUnchecked(result), holdsWithoutClaim(result))];
+export function formatHeadline(
+  result: CheckResult,
+  style: Style,
+  isExpected = false,
+  warnings: readonly Warning[] = [],
+): string {
+  const caveats = [
+    ...new Set([...listCaveats(result), ...listHeadlineSentences(result)]),
+    ...formatDoubted(result, warnings),
+    ...formatUnchecked(listUnchecked(result), holdsWithoutClaim(result)),
+  ];
   return [formatStatus(result, style, isExpected), ...caveats.map((each) => style.caution(each))].join(" ");
+}
+
+/** The findings for which a headline has words of its own. */
+const SPELLED_OUT: readonly Finding["kind"][] = ["no fair behaviour", "class not used", "view assumed"];
+
+/** Names the claims that findings put in doubt, and the warnings that put all in doubt. */
+function formatDoubted({ status, claims, findings, pluscal }: CheckResult, warnings: readonly Warning[]): string[] {
+  if (status !== "holds") return [];
+  const others = findings.filter((each) => !SPELLED_OUT.includes(each.kind) && !isHiddenRace(each));
+  const doubted = remarksOf({ claims, findings: others }).flatMap((each) => each.claims);
+  const names = new Set(claims.filter(({ name }) => doubted.includes(name)).map(formatClaimName));
+  const namesTranslation = listUncheckedAlgorithms(pluscal).length > 0;
+  const causes = nameDoubtfulWarnings(namesTranslation ? withoutAccepted(warnings, "file") : warnings);
+  return [
+    ...(names.size > 0 ? [`In doubt: ${joinWords([...names])}.`] : []),
+    ...(causes.length > 0 ? [`The verdict is in doubt because of ${joinWords(causes)}.`] : []),
+  ];
 }
 
 /** Returns sentences about what limits the worth of a verdict. */
@@ -166,13 +205,19 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
   }
 }
 
-function formatHolding({ claims, constraints, symmetry, reduction, findings }: CheckResult, style: Style): string {
+function formatHolding(result: CheckResult, style: Style): string {
+  const { claims, constraints, symmetry, reduction, findings } = result;
   const views = findings.flatMap((each) => (each.kind === "view assumed" ? `the view ${sanitize(each.name)}` : []));
   const merged = symmetry === undefined || symmetry.unreduced !== undefined ? views : ["symmetry", ...views];
   const note = merged.length === 0 ? "" : `, up to ${joinWords(merged)}`;
   const cutting = constraints.filter(({ outside }) => outside > 0).map(({ name }) => name);
   const names = [...new Set([...claims.flatMap(({ within }) => within), ...cutting])];
   const within = formatWithin(names, claims);
+  // Such a doubt may be that states were missed.
+  if (listDoubtsOnVerdict(result).length > 0) {
+    const scope = names.length === 0 ? note : ` within ${within}${note}`;
+    return `${style.caution(style.strong("Holds"))}${scope}, but in doubt.`;
+  }
   const visited = reduction?.channels ? "was visited or safely skipped." : `was visited${note}.`;
   return names.length === 0
     ? `${style.good(style.strong("Holds"))}: every reachable state ${visited}`

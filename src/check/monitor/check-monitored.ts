@@ -4,6 +4,7 @@ import type { Monitored } from "../../engine/language.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { InternalOptions } from "../check.js";
+import { mapEvidence } from "../outcome/carry-remarks.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
@@ -99,5 +100,6 @@ function restate(result: CheckResult, monitored: Monitored): CheckResult {
   const judged = claims.map((claim) =>
     faults.length > 0 && claim.linearizable && isGranted(claim) ? { ...claim, ...withheld } : claim,
   );
-  return withoutLimitOnOrders({ ...result, claims: judged, faults, constraints });
+  const remarked = mapEvidence(result, (evidence) => restateFailures(evidence, monitored));
+  return withoutLimitOnOrders({ ...remarked, claims: judged, faults, constraints });
 }

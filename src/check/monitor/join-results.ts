@@ -2,8 +2,10 @@ import { present } from "../../base/present.js";
 import { PENDING } from "../../engine/history.js";
 import { type CheckNote, NO_PLACE, withNotes } from "../../engine/note.js";
 import type { ClaimOutline } from "../../engine/outline.js";
+import type { Remark } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, Finding } from "../../engine/result.js";
 import { locationOf } from "../../search/verdicts.js";
+import { joinRemarks } from "../outcome/carry-remarks.js";
 import { statusOfClaims } from "../outcome/grant-holds.js";
 
 /** Marks the selected claims that a search has left out. */
@@ -51,7 +53,9 @@ export function joinResults(first: CheckResult, later: CheckResult): CheckResult
     ...(cut && { cut, exact: later.exact, counts: later.counts, unexplored: later.unexplored }),
     ...(isPlain && later.exact && later.assumes && { assumes: later.assumes }),
   };
-  return withNotes(joined, distinct([...kept, ...added], keyOf));
+  const isRemarkOfLater = ({ claims: names }: Remark): boolean =>
+    names.length === 0 ? isPlain : names.every((name) => checked.some((each) => each.name === name));
+  return withNotes(joinRemarks(joined, later, isRemarkOfLater), distinct([...kept, ...added], keyOf));
 }
 
 function chooseVerdict(first: ClaimResult, later: ClaimResult, isPlain: boolean): ClaimResult {
@@ -66,7 +70,9 @@ export function withBoundNoted(result: CheckResult): CheckResult {
   if (!result.exact || !isCutBy(PENDING, result)) return result;
   const message =
     "the search for deadlocks and errors beyond `pending` did not finish: check only the claim `deadlock`";
-  return withNotes(result, [{ kind: "branch never taken", name: "deadlock", message, span: NO_PLACE }]);
+  return withNotes(result, [
+    { kind: "branch never taken", code: "beyond pending undecided", name: "deadlock", message, span: NO_PLACE },
+  ]);
 }
 
 function isCutBy(constraint: string, { constraints }: CheckResult): boolean {

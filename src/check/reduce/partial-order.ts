@@ -3,6 +3,7 @@ import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.
 import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
 import type { InternalOptions, Progress } from "../check.js";
+import { withoutRemarksOn, withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import type { Profile } from "../outcome/profile.js";
 import { startClock } from "../progress.js";
@@ -72,7 +73,7 @@ function withoutProviso(found: CheckResult): CheckResult | undefined {
   if (proviso === undefined || proviso.status === "fails") return undefined;
   if (found.faults.some(({ during }) => during === `${proviso.kind} ${proviso.name}`)) return undefined;
   const findings = found.findings.filter((each) => !("claim" in each && each.claim === proviso.name));
-  const result = { ...found, claims: found.claims.slice(0, -1), findings };
+  const result = { ...withoutRemarksOn(proviso.name, found), claims: found.claims.slice(0, -1), findings };
   if (isGranted(proviso) || !found.exact) return result;
   return found.cut?.kind === "time" || found.cut?.kind === "interrupted" ? withOnlyTraces(result) : undefined;
 }
@@ -89,7 +90,7 @@ function withOnlyTraces(result: CheckResult): CheckResult {
   );
   const hasFailed = result.faults.length > 0 || claims.some(({ status }) => status === "fails");
   return {
-    ...result,
+    ...withoutRemarksOnAllStates(result),
     claims,
     findings: [],
     notes: undefined,

@@ -13,6 +13,7 @@ import type {
   TraceStep,
 } from "../../engine/result.js";
 import { stepTo } from "../../search/path.js";
+import { mapEvidence } from "../outcome/carry-remarks.js";
 import { findIdleActors } from "../outcome/idle-actors.js";
 import { cycleOf } from "../outcome/loop-survey.js";
 
@@ -40,9 +41,8 @@ export class RealTraces<S> {
     this.#engine.setReplaying?.(true);
     try {
       return {
-        ...result,
-        claims: result.claims.map((claim) => this.#claimOf(claim)),
-        faults: result.faults.map((fault) => this.#faultOf(fault)),
+        ...mapEvidence(result, (evidence) => this.#failuresOf(evidence)),
+        ...this.#failuresOf(result),
         constraints: result.constraints.map((each) => ({
           ...each,
           example: each.example && this.#replay(each.example).trace,
@@ -51,6 +51,10 @@ export class RealTraces<S> {
     } finally {
       this.#engine.setReplaying?.(false);
     }
+  }
+
+  #failuresOf({ claims, faults }: Pick<CheckResult, "claims" | "faults">) {
+    return { claims: claims.map((claim) => this.#claimOf(claim)), faults: faults.map((fault) => this.#faultOf(fault)) };
   }
 
   #claimOf(claim: ClaimResult): ClaimResult {

@@ -5,7 +5,7 @@ import type { SimulationResult } from "../../engine/simulation-result.js";
 import { formatProfile, type TimedProfile } from "../profile.js";
 import { formatSimulation } from "../simulation.js";
 import { formatCheck, type ReportOptions } from "../text.js";
-import { listTraces, type TitledTrace } from "../titled-traces.js";
+import { firstTraceOf, type TitledTrace } from "../titled-traces.js";
 import type { SourceDisplay } from "../trace.js";
 import { type FormatOfKind, isOfKind } from "./formats.js";
 import { formatItf } from "./itf.js";
@@ -24,27 +24,27 @@ export function formatResult(
   timed?: TimedProfile,
 ): string | undefined {
   if (isOfKind(format, "trace")) {
-    const [titled] = listTraces(result);
+    const titled = firstTraceOf(result);
     return titled && formatForTool(titled, format, result.file);
   }
   switch (format) {
     case "text":
       return formatCheck(result, options) + (timed ? formatProfile(timed, options.style) : "");
     case "json":
-      return formatJson(result, source, timed);
+      return formatJson(result, source, timed, options.warnings);
   }
 }
 
 export function formatSimulationResult(
   result: SimulationResult,
   format: FormatOfKind<"result">,
-  options: SourceDisplay,
+  options: SourceDisplay & Pick<ReportOptions, "warnings">,
 ): string {
   switch (format) {
     case "text":
       return formatSimulation(result, options);
     case "json":
-      return formatSimulationJson(result, options.source);
+      return formatSimulationJson(result, options.source, options.warnings);
   }
 }
 

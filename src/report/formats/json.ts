@@ -2,6 +2,7 @@ import type { Source, Span } from "../../base/source.js";
 import type { Profile } from "../../check/outcome/profile.js";
 import type { Count, Datum } from "../../engine/datum.js";
 import type { UnplacedNote } from "../../engine/note.js";
+import type { Remark, RemarkEvidence } from "../../engine/remark.js";
 import type {
   CallCaveat,
   CheckResult,
@@ -22,6 +23,8 @@ import type { SimulationResult } from "../../engine/simulation-result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type SpanJson, toSpanJson } from "../diagnostics.js";
 import type { StartupTimes } from "../profile.js";
+import type { Warning } from "../remarks/of-warnings.js";
+import { remarksOf } from "../remarks/remarks.js";
 
 /*
  * A result for programs. docs/api.md describes it, and docs/check.schema.json is generated from the types here (`npm
@@ -34,7 +37,16 @@ export const version = 1;
 export interface CheckDocument
   extends Omit<
     CheckResult,
-    "claims" | "faults" | "findings" | "notes" | "crashCaveats" | "callCaveat" | "constraints" | "engine" | "spilled"
+    | "claims"
+    | "faults"
+    | "findings"
+    | "notes"
+    | "crashCaveats"
+    | "callCaveat"
+    | "constraints"
+    | "engine"
+    | "spilled"
+    | "ownRemarks"
   > {
   readonly format: "everystep-check";
   readonly version: 1;
@@ -44,6 +56,8 @@ export interface CheckDocument
   readonly notes?: readonly (UnplacedNote & At)[] | undefined;
   readonly crashCaveats?: readonly CrashCaveatJson[] | undefined;
   readonly callCaveat?: Omit<CrashCaveatJson, "kind"> | undefined;
+  /** All that qualifies the verdicts, also what the other members have. Omitted if there is nothing. */
+  readonly remarks?: readonly RemarkJson[] | undefined;
   readonly constraints: readonly {
     readonly name: string;
     readonly outside: Count;
@@ -66,8 +80,8 @@ export interface CheckDocument
 
 /** What `everystep simulate --format json` writes. */
 interface SimulationDocument
-  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "notes">,
-    Pick<CheckDocument, "version" | "claims" | "faults" | "notes"> {
+  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "notes" | "ownRemarks">,
+    Pick<CheckDocument, "version" | "claims" | "faults" | "notes" | "remarks"> {
   readonly format: "everystep-simulate";
   readonly shortened?: Pick<CheckDocument, "claims" | "faults"> | undefined;
   readonly sample: TraceJson | undefined;
@@ -91,6 +105,16 @@ export interface CrashCaveatJson extends Pick<CrashCaveat, "kind" | "undecided">
   readonly claims: readonly ClaimJson[];
   readonly faults: readonly FaultJson[];
   readonly repair: { readonly advice: string; readonly edits: readonly EditJson[] } | undefined;
+}
+
+export interface RemarkJson extends Pick<Remark, "code" | "level" | "claims" | "message">, At {
+  readonly evidence: EvidenceJson | undefined;
+  readonly repair: CrashCaveatJson["repair"];
+}
+
+interface EvidenceJson extends Omit<RemarkEvidence, "claims" | "faults"> {
+  readonly claims: readonly ClaimJson[];
+  readonly faults: readonly FaultJson[];
 }
 
 interface EditJson extends At {
@@ -122,17 +146,24 @@ interface StateJson extends Omit<TraceState, "values"> {
 type Values = Readonly<Record<string, Datum>>;
 
 /** Returns a run of `check` as JSON text. Without a source there are no source positions. */
-export function formatJson(result: CheckResult, source: Source | undefined, profile?: Profile & StartupTimes): string {
+export function formatJson(
+  result: CheckResult,
+  source: Source | undefined,
+  profile?: Profile & StartupTimes,
+  warnings: readonly Warning[] = [],
+): string {
+  const { ownRemarks: _, ...fields } = result;
   const { engine, symmetry } = result;
   const document: CheckDocument = {
     format: "everystep-check",
     version,
-    ...result,
+    ...fields,
     ...toClaimsAndFaults(result, source),
     findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
     notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
     crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
     callCaveat: result.callCaveat && toCrashCaveatJson(result.callCaveat, source),
+    remarks: toRemarksJson(remarksOf(result, warnings), source),
     constraints: result.constraints.map(({ example, ...constraint }) => ({
       ...constraint,
       example: example && toTraceJson(example),
@@ -150,14 +181,20 @@ export function formatJson(result: CheckResult, source: Source | undefined, prof
 }
 
 /** Returns the result of `simulate` as JSON text. */
-export function formatSimulationJson(result: SimulationResult, source: Source | undefined): string {
+export function formatSimulationJson(
+  result: SimulationResult,
+  source: Source | undefined,
+  warnings: readonly Warning[] = [],
+): string {
+  const { ownRemarks: _, ...fields } = result;
   const document: SimulationDocument = {
     format: "everystep-simulate",
     version,
-    ...result,
+    ...fields,
     ...toClaimsAndFaults(result, source),
     shortened: result.shortened && toClaimsAndFaults({ ...result, ...result.shortened }, source),
     notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
+    remarks: toRemarksJson(remarksOf(result, warnings), source),
     sample: result.sample && toTraceJson(result.sample),
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;
@@ -186,9 +223,21 @@ export function toCrashCaveatJson<C extends CallCaveat>(
   caveat: C,
   source: Source | undefined,
 ): Omit<C, keyof CallCaveat> & Omit<CrashCaveatJson, "kind"> {
-  const { repair } = caveat;
-  const edits = (repair?.edits ?? []).map(({ span, text }) => ({ at: positionOf(span, source), text }));
-  return { ...caveat, ...toClaimsAndFaults(caveat, source), repair: repair && { ...repair, edits } };
+  return { ...caveat, ...toClaimsAndFaults(caveat, source), repair: toRepairJson(caveat.repair, source) };
+}
+
+function toRepairJson(repair: CallCaveat["repair"], source: Source | undefined): CrashCaveatJson["repair"] {
+  return repair && { ...repair, edits: repair.edits.map(({ span, text }) => ({ at: positionOf(span, source), text })) };
+}
+
+export function toRemarksJson(remarks: readonly Remark[], source: Source | undefined): RemarkJson[] | undefined {
+  if (remarks.length === 0) return undefined;
+  return remarks.map(({ span, evidence, repair, ...remark }) => ({
+    ...remark,
+    at: span.end === 0 ? undefined : positionOf(span, source),
+    evidence: evidence && { ...evidence, ...toClaimsAndFaults(evidence, source) },
+    repair: toRepairJson(repair, source),
+  }));
 }
 
 export function toFaultJson(

@@ -28,7 +28,7 @@ export function remarksOnCaveat(caveat: Caveat, races: readonly Finding[]): Rema
       claims: [...new Set(races.length > 0 ? hidden : broken)],
       span,
       message: toClause(describeCrashCaveat(caveat)),
-      evidence: { claims, faults, premise: PREMISES[kind] },
+      evidence: { claims, faults, premise: PREMISES[kind], ...(kind === "call" && { isRepaired: true }) },
       repair,
     });
   }

@@ -2,6 +2,8 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Remark, RemarkLevel } from "../../engine/remark.js";
 
+export type Warning = Pick<Diagnostic, "code" | "message" | "span" | "source">;
+
 /** The warnings that a verdict may be about something other than what the user meant. docs/verdicts.md lists them. */
 const DOUBTS = /^W0(10[4-7]|114|20[12]|22[0-2]|30[4-6])$/;
 /** These are shown with a verdict too, but change no status: their specs pass `--strict` in earlier releases. */
@@ -15,11 +17,11 @@ export function levelOfWarning({ code }: Pick<Diagnostic, "code">): RemarkLevel 
 }
 
 /** A stale translation is no doubt if the user has chosen to check it. `pluscal`: the option of that name. */
-export function withoutAccepted(warnings: readonly Diagnostic[], pluscal: string | undefined): Diagnostic[] {
+export function withoutAccepted<W extends Warning>(warnings: readonly W[], pluscal: string | undefined): W[] {
   return warnings.filter(({ code }) => !(pluscal === "file" && STALE_TRANSLATION.test(code)));
 }
 
-export function remarksOnWarnings(warnings: readonly Diagnostic[], claims: readonly string[]): Remark[] {
+export function remarksOnWarnings(warnings: readonly Warning[], claims: readonly string[]): Remark[] {
   return warnings.flatMap(({ code, message, source, span = NO_PLACE }) => {
     const level = levelOfWarning({ code });
     // The span of a warning with a source of its own is no span of the spec.

@@ -1,4 +1,3 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
 import { type CheckNote, NO_PLACE } from "../../engine/note.js";
 import type { Remark } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -9,7 +8,7 @@ import { toClause } from "./format.js";
 import { remarksOnCaveat } from "./of-caveats.js";
 import { isHiddenRace, type RemarkedClaim, remarkOnFinding, type Standing } from "./of-findings.js";
 import { listUncheckedAlgorithms } from "./of-pluscal.js";
-import { remarksOnWarnings } from "./of-warnings.js";
+import { remarksOnWarnings, type Warning } from "./of-warnings.js";
 
 type RemarkFields = Partial<
   Pick<CheckResult, "findings" | "notes" | "callCaveat" | "crashCaveats" | "assumes" | "pluscal" | "ownRemarks">
@@ -27,7 +26,7 @@ export interface RemarkedResult extends RemarkFields {
  *
  * @param warnings the diagnostics of the spec. Those that bear on a verdict become remarks, with their codes
  */
-export function remarksOf(result: RemarkedResult, warnings: readonly Diagnostic[] = []): Remark[] {
+export function remarksOf(result: RemarkedResult, warnings: readonly Warning[] = []): Remark[] {
   const standing = standingOf(result);
   return [
     ...remarksOnWarnings(warnings, standing.all),
@@ -35,7 +34,7 @@ export function remarksOf(result: RemarkedResult, warnings: readonly Diagnostic[
   ].map((remark) => ({ ...remark, message: sanitize(remark.message) }));
 }
 
-function standingOf({ claims, checked = [] }: RemarkedResult): Standing {
+export function standingOf({ claims, checked = [] }: RemarkedResult): Standing {
   const unviolated = checked.filter(({ name }) => !claims.some((each) => each.name === name));
   const all = [...claims, ...unviolated].filter(({ status }) => status !== "fails" && status !== "not selected");
   const namesOf = (some: readonly RemarkedClaim[]): string[] => [...new Set(some.map(({ name }) => name))];

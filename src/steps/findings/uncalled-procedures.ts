@@ -8,6 +8,7 @@ export function findUncalledProcedures({ processes, tree, source }: Model): Find
   const called = new Set(calls.map(({ procedure }) => procedure));
   return declarationsOf(tree.spec.declarations, "procedure").flatMap(({ name: { text: name, span } }): Finding[] => {
     if (called.has(name) || source.fileAt(span.start).path !== undefined) return [];
-    return [{ kind: "step never taken", name, message: `no process calls the procedure ${name}`, span }];
+    const message = `no process calls the procedure ${name}`;
+    return [{ kind: "step never taken", code: "procedure never called", name, message, span }];
   });
 }

@@ -1,0 +1,40 @@
+/* Where a text report shows `ownRemarks`. Findings, notes and caveats have layouts of their own. */
+import type { Remark, RemarkLevel } from "../../engine/remark.js";
+import type { SourceDisplay } from "../trace.js";
+import { formatRemarkLine, formatRemarkSentence } from "./format.js";
+import { levelOf } from "./levels.js";
+import { type RemarkedResult, standingOf } from "./remarks.js";
+
+function ofLevels({ ownRemarks = [] }: RemarkedResult, ...levels: RemarkLevel[]): Remark[] {
+  return ownRemarks.filter((each) => levels.includes(levelOf(each)));
+}
+
+/** Returns the doubts on claims that have not failed. Without such claims, any doubt is one on the verdict. */
+export function listDoubtsOnVerdict(result: RemarkedResult): Remark[] {
+  const { all } = standingOf(result);
+  const hasFailure = result.claims.some(({ status }) => status === "fails");
+  return ofLevels(result, "doubt").filter(({ claims }) =>
+    hasFailure ? claims.some((name) => all.includes(name)) : claims.length > 0 || all.length === 0,
+  );
+}
+
+/** One doubt of each code is enough, because the findings list them all. */
+export function listHeadlineSentences(result: RemarkedResult): string[] {
+  const doubts = listDoubtsOnVerdict(result);
+  const first = doubts.filter((doubt) => doubts.find(({ code }) => code === doubt.code) === doubt);
+  return [...new Set([...first, ...ofLevels(result, "open", "caveat")].map(formatRemarkSentence))];
+}
+
+export function listAssumptionLines(result: RemarkedResult): string[] {
+  return ofLevels(result, "assumption").map(formatRemarkSentence);
+}
+
+/** Returns the lines for two sections. A caveat is also among the notes if it has a place, which a headline lacks. */
+export function formatRemarkSections(result: RemarkedResult, { source, style }: SourceDisplay) {
+  const format = (remark: Remark): string => `  ${formatRemarkLine(remark, source, style)}`;
+  const placed = ofLevels(result, "caveat").filter(({ span }) => source !== undefined && span.end > 0);
+  return {
+    notes: [...placed, ...ofLevels(result, "note")].map(format),
+    findings: ofLevels(result, "doubt").map(format),
+  };
+}

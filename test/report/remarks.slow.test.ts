@@ -1,0 +1,125 @@
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { checkBothVersions } from "../../src/check/both-versions.js";
+import { joinResults } from "../../src/check/monitor/join-results.js";
+import { withoutRemarksOn } from "../../src/check/outcome/carry-remarks.js";
+import { status } from "../../src/cli/exit-status.js";
+import { withRemarks } from "../../src/engine/remark.js";
+import { check, compile, formatReport, remarksOf, simulate } from "../../src/index.js";
+import { loadRun, type Run, saveRun } from "../../src/node/saved-run.js";
+import { formatInduction } from "../../src/report/induction.js";
+import { formatStrictLines, strictStatusOfCheck } from "../../src/report/strict.js";
+import { plain } from "../../src/report/style.js";
+import { formatHeadline } from "../../src/report/verdict.js";
+import { traceInProcess } from "../compat/trace-in-process.js";
+import { root } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+import { inventRemark, inventRemarks, STRICT_STATUSES } from "../support/invented-remarks.js";
+import { violations } from "../support/schema.js";
+
+async function checkFlip(claim: string) {
+  const text = `spec Flip\nvar x: 0..2 = 0\naction Flip { x := 1 - x }\ninvariant Low: ${claim}\n`;
+  const model = present(compile(text, { name: "flip.steps" }).model);
+  return { model, source: model.source, result: await check(model, { engine: "reference" }) };
+}
+
+function save(run: Run): string {
+  const path = join(temporaryFolder(), "a.run");
+  saveRun(path, run);
+  return path;
+}
+
+const { model, source, result: clean } = await checkFlip("x < 2");
+
+describe.each(Object.entries(STRICT_STATUSES))("an invented remark of the level %s", (level, strict) => {
+  const remark = inventRemark(level, ["Low"]);
+  const { span: _, ...inJson } = remark;
+  const result = withRemarks(clean, [remark]);
+
+  it("is in the reports of a check and of induction", () => {
+    expect(remarksOf(result)).toEqual([remark]);
+    expect(formatReport(result, { model })).toContain(remark.message);
+    expect(formatInduction(result, present(result.claims[1]), { style: plain, source })).toContain(remark.message);
+    const document = JSON.parse(formatReport(result, { model, format: "json" }));
+    expect(document).toMatchObject({ status: "holds", findings: [], remarks: [inJson] });
+    expect(violations("check", document)).toEqual([]);
+  });
+
+  it("has the headline and the strict status of its level", () => {
+    const headline = formatHeadline(result, plain);
+    expect(headline.includes(remark.message)).toBe(level !== "note" && level !== "assumption");
+    expect(headline.includes("every reachable state")).toBe(level !== "doubt");
+    expect(status[strictStatusOfCheck(result, [])]).toBe(strict);
+    expect(formatStrictLines(result, [], plain)).toHaveLength(strict === 0 ? 0 : 1);
+  });
+
+  it("is in the reports of a simulation", async () => {
+    const runs = withRemarks(await simulate(model, { runs: 1, steps: 2, seed: 1, engine: "reference" }), [remark]);
+    expect(formatReport(runs, { model })).toContain(remark.message);
+    expect(JSON.parse(formatReport(runs, { format: "json" })).remarks).toEqual([inJson]);
+  });
+
+  it("is in a saved run", async () => {
+    expect((await traceInProcess(save({ result, source }), [])).stdout).toContain(remark.message);
+  });
+});
+
+describe("remarks", () => {
+  it("name the claim of a finding in the headline", async () => {
+    const { result } = await checkFlip("x == 2 => x == 0");
+    expect(formatHeadline(result, plain)).toContain("In doubt: Low.");
+  });
+
+  it("include the warnings of a saved run", async () => {
+    const warnings = ["W0104", "W0101"].map((code) => ({ code, message: "look" }));
+    const { stdout } = await traceInProcess(save({ result: clean, source, warnings }), []);
+    expect(stdout).toContain("in doubt because of the warning W0104.");
+  });
+
+  it("print no control characters", () => {
+    const remarks = inventRemarks(["Low"]).map((each) => ({ ...each, message: "\u001b[2J" }));
+    const result = withRemarks(clean, remarks);
+    expect([formatReport(result), ...remarksOf(result).map(({ message }) => message)].join()).not.toContain("\u001b");
+  });
+
+  it("of two searches are joined", () => {
+    const [first, later] = [withRemarks(clean, inventRemarks(["A"])), withRemarks(clean, inventRemarks(["Low"]))];
+    expect(joinResults(first, later).ownRemarks).toEqual(inventRemarks(["A", "Low"]));
+    expect(withoutRemarksOn("A", joinResults(first, later))).toEqual(later);
+    expect(withoutRemarksOn("A", first)).toEqual(clean);
+  });
+
+  it("of a PlusCal algorithm reach the result of its translation", async () => {
+    const results = [clean, withRemarks(clean, [inventRemark("open", ["Low"])])];
+    const renewed = { compilation: {}, files: [], excusedFaults: [] };
+    const versions = { seconds: undefined, check: async () => present(results.shift()) };
+    const { result } = await checkBothVersions<object>({ renewed }, versions);
+    expect(remarksOf(result)).toMatchObject([{ level: "open", message: expect.stringContaining("in the algorithm") }]);
+  });
+});
+
+describe("evidence", () => {
+  it("of a variant is shown, but never replayed on the spec", async () => {
+    const { claims, faults } = (await checkFlip("x < 1")).result;
+    const evidence = { claims, faults, premise: "at full moon" };
+    const result = withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]);
+    expect(formatReport(result)).toContain("At full moon, this would happen.\nLow fails");
+    expect(formatReport(result, { format: "mermaid" })).toContain("at full moon, Low fails");
+    expect(() => formatReport(result, { model, format: "svg" })).toThrow("variant");
+    expect((await traceInProcess(save({ result, source }), ["--format", "svg"])).status).toBe(2);
+  });
+
+  it("with a damaged trace is refused", async () => {
+    const failed = present((await checkFlip("x < 1")).result.claims[1]);
+    const evidence = { claims: [{ ...failed, trace: { ...present(failed.trace), variables: [] } }], faults: [] };
+    const result = withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]);
+    expect((await traceInProcess(save({ result, source }), [])).stderr).toContain("ownRemarks[0]");
+  });
+
+  it.each(["mermaid", "markdown", "svg"])("of a hidden race that 0.7.0 has saved is drawn as %s", async (format) => {
+    const path = join(root, "test/compat/cb69f6fd/runs/call_caveat.run");
+    expect(remarksOf(loadRun(path).result).filter(({ code }) => code === "hidden race")).toHaveLength(1);
+    expect((await traceInProcess(path, ["--format", format])).stdout).toContain("one more label at a call");
+  });
+});
