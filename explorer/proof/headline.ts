@@ -1,9 +1,12 @@
-import { explainNoInitialState, MAY_BE_EMPTY } from "../../src/prove/report/initial-states.js";
+import { explainNoInitialState } from "../../src/prove/report/initial-states.js";
 import { listBasis } from "../../src/prove/report/scope.js";
 import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
-import { claimRowsOf, isArgued, type ProofTable, type TableRow } from "../../src/prove/table/result.js";
-import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
+import { claimRowsOf, isArgued, type ProofTable, provedClaimsOf, type TableRow } from "../../src/prove/table/result.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
+import { formatRemarkSentence } from "../../src/report/remarks/format.js";
+import { LEVELS, levelOf } from "../../src/report/remarks/levels.js";
+import { MAY_BE_EMPTY } from "../../src/report/remarks/of-proofs.js";
+import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { inLanguage } from "../../src/report/values.js";
 import { claimOf, listFairness, sentenceOf, titleOf } from "./argument-text.js";
 import { falseRowOf, type IsLemma } from "./false-rows.js";
@@ -37,7 +40,12 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   const wrong = falseRowOf(table, isLemma);
   if (wrong !== undefined) return falseHeadline(table, wrong, isLemma);
   if (table.status === "working") return undefined;
-  const caveats = (table.crashCaveats ?? []).flatMap((each) => [describeCrashCaveat(each), each.repair?.advice ?? ""]);
+  const { smallSearch, crashCaveats, boundedChannels } = table;
+  const remarks = inLanguage(table.basis && "tla", () =>
+    remarksOf({ claims: provedClaimsOf(table), smallSearch, crashCaveats, boundedChannels }),
+  );
+  const caveats = remarks.flatMap((each) => [formatRemarkSentence(each), each.repair?.advice ?? []].flat());
+  const isQualified = remarks.some((each) => LEVELS[levelOf(each)].qualifies);
   if (table.status === "not-inductive") {
     const weak = argumentHeadline(table) ?? weakHeadline(table);
     return caveats.length === 0 ? weak : { ...weak, tone: "warn", text: [weak.text, ...caveats].join(" ") };
@@ -77,7 +85,7 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
       ? `All rows are true initially, and every step preserves them. So they are true ${where}.`
       : ["All invariants and lines hold.", ...argued.flatMap(listFairness)].join(" ");
   return {
-    tone: isPartial || caveats.length > 0 ? "warn" : "good",
+    tone: isPartial || isQualified ? "warn" : "good",
     title: `${proved}${formatScope(table)}: ${listNames(names)}`,
     text: [reason, ...caveats, ...(table.mayBeEmpty ? [MAY_BE_EMPTY] : []), ...(basis ? listBasis(basis) : [])].join(
       " ",

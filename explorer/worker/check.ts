@@ -6,21 +6,24 @@ import { checkThenWalk } from "../../src/check/cut-off/walks.js";
 import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { isStateInvariant } from "../../src/engine/outline.js";
+import type { Remark, RemarkLevel } from "../../src/engine/remark.js";
 import type { Failure } from "../../src/explore/failure.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
 import { formatAssumedLines } from "../../src/report/advice/assumed.js";
-import { caveatsOf, describeCrashCaveat, isSerious } from "../../src/report/advice/crashes.js";
+import { caveatsOf, isSerious } from "../../src/report/advice/crashes.js";
 import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome, isNotInductive, wholeClaims } from "../../src/report/claims.js";
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { formatFailing, formatOneLine, quote } from "../../src/report/explain-violation.js";
-import { formatFindingOf } from "../../src/report/findings.js";
 import { explainFairness } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatRejectionLines } from "../../src/report/rejected-log.js";
+import { formatRemarkSentence } from "../../src/report/remarks/format.js";
+import { LEVELS, levelOf } from "../../src/report/remarks/levels.js";
+import { levelOfWarning, withoutAccepted } from "../../src/report/remarks/of-warnings.js";
+import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { formatFaultMessage, formatFaultTitle } from "../../src/report/runtime-errors.js";
-import { isDoubt } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { formatCrashTraces } from "../../src/report/text.js";
 import { holdsWithoutClaim, listForgotten, listShownNotes, listUnchecked } from "../../src/report/unchecked-claims.js";
@@ -53,7 +56,7 @@ export type CheckReport =
       /** The comment of the model in the spec. */
       readonly comment: string | undefined;
       readonly basis: string;
-      /** The lines about fairness and full mailboxes. */
+      /** The assumptions, such as fairness and full mailboxes. */
       readonly assumed: readonly string[];
       /** Unexpected failures come first, then those that the model expects, then invariants that are not inductive. */
       readonly outcomes: readonly Outcome[];
@@ -74,7 +77,7 @@ export type CheckReport =
       readonly notes: readonly SpecError[];
       /** The claims that the headline names as not checked. */
       readonly unchecked: readonly Unchecked[];
-      /** True if no claim was checked, if one is in no model, or if one may rest on a rule for crashes. */
+      /** True if no claim was checked, if one is in no model, or if a remark qualifies one. */
       readonly hasGap: boolean;
     };
 
@@ -154,14 +157,13 @@ export async function checkSpec(
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
   const notes = listShownNotes(result);
-  const caveats = caveatsOf(result);
-  const crashTraces = caveats
+  const crashTraces = caveatsOf(result)
     .filter(isSerious)
     .flatMap((each) => formatCrashTraces(each, { style: plain, source, full: false, lanes: false }));
-  const remarks = caveats.flatMap((each) =>
-    isSerious(each) ? [] : { message: describeCrashCaveat(each), line: undefined },
-  );
-  const doubts = result.language === "tla" ? [] : compiled.diagnostics.filter(isDoubt);
+  // The headline has the other levels, and `assumes` has a shorter form.
+  const remarks = remarksOf({ ...result, notes, assumes: undefined });
+  const withLevel = (level: RemarkLevel): Remark[] => remarks.filter((each) => levelOf(each) === level);
+  const warnings = withoutAccepted(compiled.diagnostics, spec.pluscal).filter((each) => levelOfWarning(each));
   const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
   const fault = result.faults[0]?.fault;
   return {
@@ -173,19 +175,16 @@ export async function checkSpec(
     ...verdict,
     comment: result.walks && result.status === "fails" ? undefined : model.chosen?.doc,
     basis: [formatBasis(result), ...formatWalkLines(result)].join(" "),
-    assumed: formatAssumedLines(result.assumes),
+    assumed: [...formatAssumedLines(result.assumes), ...withLevel("assumption").map(formatRemarkSentence)],
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
     ...(isOfOther && { ofOtherVersion: result }),
     fault: fault && placeNote({ message: formatFaultMessage(fault, source), span: fault.span }, source),
     advice: result.rejection ? [] : listAdvice(result, model),
     modelAdvice: verdict.surprises === undefined ? [] : adviseOnModel(result, model),
-    findings: result.findings.map((each) =>
-      placeNote({ message: formatFindingOf(result, each), span: each.span }, source),
-    ),
+    findings: withLevel("doubt").map((each) => placeNote(each, source)),
     notes: [
-      ...doubts.map((each) => specError(each, source, spec)),
-      ...notes.map((note) => placeNote(note, source)),
-      ...remarks,
+      ...warnings.map((each) => specError(each, compiled.source, spec)),
+      ...withLevel("note").map((each) => placeNote(each, source)),
     ],
     unchecked: listUnchecked(result).map((name) => ({
       name,
@@ -202,7 +201,11 @@ function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table
 }
 
 function hasGap(result: CheckResult): boolean {
-  return holdsWithoutClaim(result) || listForgotten(result).length > 0 || caveatsOf(result).some(isSerious);
+  return holdsWithoutClaim(result) || listForgotten(result).length > 0 || remarksOf(result).some(qualifiesClaim);
+}
+
+function qualifiesClaim(remark: Remark): boolean {
+  return remark.claims.length > 0 && LEVELS[levelOf(remark)].qualifies;
 }
 
 function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {

@@ -2,11 +2,13 @@ import { callQuestionOf, findCallCaveat } from "../check/call-caveat.js";
 import { check } from "../check/check.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
+import type { Sizes } from "./check/every.js";
 import type { Deadline } from "./deadline.js";
 import { BRIEF, type Budget, LONG, limitsOf, measureGrowth } from "./finite/budget.js";
 import { checkUntil } from "./finite/complete-search.js";
-import { smallSearchOf } from "./finite/small-search.js";
+import { joinSearches, partialSearchOf, smallSearchOf } from "./finite/small-search.js";
 import { unboundedSpec } from "./finite/unbounded-spec.js";
+import type { ProofOptions } from "./options.js";
 import { Problem } from "./problem.js";
 import { DEADLOCK } from "./progress/rule/rule.js";
 import { announce, type ProofState, resultOf } from "./proof-state.js";
@@ -29,38 +31,59 @@ export function findingsStage(
   settle: (result: ProofResult) => ProofResult,
 ): Stage {
   // The limit on work after a complete search does not apply.
-  const { deadline, options } = state;
+  const { deadline, options, sizes } = state;
   const tried = new Set<Budget>();
   let isWhole = false;
   const known = (): readonly ClaimProof[] => settle(resultOf(state)).claims;
   const budgetNow = (): Budget => (known().some(({ method }) => method === "search") ? LONG : BRIEF).budget;
-  const needsCheck = ({ status, kind, name }: ClaimProof): boolean =>
-    status === "proved" && (kind === "property" || callQuestionOf(problem.model, [name, DEADLOCK]) !== undefined);
-  const isDue = () => !options.isInductionOnly && !isWhole && known().some(needsCheck) && !tried.has(budgetNow());
+  const isDue = () => !options.isInductionOnly && !isWhole && needsCheck(problem, known()) && !tried.has(budgetNow());
 
   const run = async (): Promise<void> => {
     const budget = budgetNow();
     tried.add(budget);
     announce(state, "searching for empty claims");
-    const claims = known().filter(({ status, refusal }) => status !== "fails" && !refusal);
-    const names = problem.model.claims
-      .map(({ name }) => name)
-      .filter((name) => claims.some((each) => each.name === name));
-    const isDeadlockAllowed = !claims.some(({ name, status }) => name === DEADLOCK && status === "proved");
-    const result = await checkOneSize(
-      problem,
-      state,
-      async ({ compilation: { model } }) =>
-        model && checkSmall({ ...model, isDeadlockAllowed }, names, budget, deadline),
-    );
-    if (result === undefined) return;
-    const constants = result.constants.filter(({ name }) => [options.every].flat().includes(name));
-    const whole = smallSearchOf(result, constants);
+    const { whole, part } = await checkForRemarks({ problem, sizes, deadline, every: options.every }, known(), budget);
     isWhole = whole !== undefined;
-    const found = whole ?? withPart(state.smallSearch, result, constants);
-    state.smallSearch = found && { ...found, callCaveat: result.callCaveat };
+    state.smallSearch = whole ?? joinSearches(state.smallSearch, part);
   };
   return { name: "findings", seconds: BRIEF.budget.seconds, maxTurns: 2, isDue, run };
+}
+
+type KnownClaim = Pick<ClaimProof, "name" | "status" | "refusal"> & { readonly kind: string };
+
+/** True if a check can say more about a proved claim than the search for its violations. */
+export function needsCheck({ model }: Problem, claims: readonly KnownClaim[]): boolean {
+  const proved = claims.filter(({ status }) => status === "proved");
+  if (proved.some(({ kind, name }) => kind === "property" || name === DEADLOCK)) return true;
+  return proved.length > 0 && callQuestionOf(model, [...proved.map(({ name }) => name), DEADLOCK]) !== undefined;
+}
+
+interface CheckedProof extends Pick<ProofOptions, "every"> {
+  /** The spec without premises. */
+  readonly problem: Problem;
+  readonly sizes: Sizes | undefined;
+  readonly deadline: Deadline;
+}
+
+/** Checks the unrefuted claims at one size. `whole` is present if that has visited all states. */
+export async function checkForRemarks(
+  { problem, sizes, deadline, every }: CheckedProof,
+  known: readonly KnownClaim[],
+  budget: Budget,
+): Promise<{ readonly whole?: SmallSearch | undefined; readonly part?: SmallSearch | undefined }> {
+  const claims = known.filter(({ status, refusal }) => status !== "fails" && !refusal);
+  const names = problem.model.claims
+    .map(({ name }) => name)
+    .filter((name) => claims.some((each) => each.name === name));
+  const isDeadlockAllowed = !claims.some(({ name, status }) => name === DEADLOCK && status === "proved");
+  const result = await checkOneSize(
+    problem,
+    sizes,
+    async ({ compilation: { model } }) => model && checkSmall({ ...model, isDeadlockAllowed }, names, budget, deadline),
+  );
+  if (result === undefined) return {};
+  const constants = result.constants.filter(({ name }) => [every].flat().includes(name));
+  return { whole: smallSearchOf(result, constants), part: partialSearchOf(result, constants) };
 }
 
 /**
@@ -69,7 +92,7 @@ export function findingsStage(
  */
 async function checkOneSize(
   problem: Problem,
-  { sizes }: ProofState,
+  sizes: Sizes | undefined,
   checkAt: (instance: Problem) => Promise<CheckResult | undefined>,
 ): Promise<CheckResult | undefined> {
   if (problem.input.sets?.length) return checkAt(new Problem({ ...problem.input, sets: [] }));
@@ -103,12 +126,4 @@ async function checkSmall(given: Model, claims: readonly string[], budget: Budge
     checkUntil(deadline, variant, { ...options, claims: some }),
   );
   return { ...result, callCaveat: answer.callCaveat, findings: [...result.findings, ...answer.findings] };
-}
-
-/** A part of the states can show that a variant fails, but not that a claim is empty. */
-function withPart(known: SmallSearch | undefined, part: CheckResult, constants: readonly NamedValue[]) {
-  const findings = part.findings.filter((each) => each.kind === "fair branch only stutters" || "hiddenFrom" in each);
-  if (findings.length === 0 && part.callCaveat === undefined) return known;
-  const others = known?.findings.filter((finding) => "claim" in finding) ?? [];
-  return { constants, states: part.counts.states, notes: [], ...known, findings: [...others, ...findings] };
 }

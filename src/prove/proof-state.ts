@@ -51,6 +51,8 @@ export interface ProofState {
   /** True if a complete search has shown that all open subjects are true. */
   isSearched?: boolean;
   smallSearch?: SmallSearch | undefined;
+  /** The remarks of the searches that have visited only some states. */
+  partialSearch?: SmallSearch | undefined;
   /** Why `proved` was withheld although the solver had discharged all obligations. */
   doubt?: string | undefined;
 }

@@ -102,7 +102,6 @@ export class Verdicts {
       isProvable(claim, model) ? [] : present(model.claims[claim]),
     );
     const notSelected = open.filter((claim) => !others.includes(claim)).map(({ name }) => name);
-    const boundedChannels = model.channels.flatMap(({ name, max }) => (max === undefined ? [] : name));
     return {
       spec: model.name,
       file: model.source.name,
@@ -115,11 +114,16 @@ export class Verdicts {
       notProved: [{ kind: "deadlock", name: "deadlock" }, ...others.map(({ kind, name }) => ({ kind, name }))],
       ...(notSelected.length > 0 && { notSelected }),
       ignoredConstraints: model.constraints.map(({ name }) => name),
-      ...(boundedChannels.length > 0 && { boundedChannels }),
+      ...boundedChannelsOf(model),
       seconds: (performance.now() - this.#start) / 1000,
       ...parts,
     };
   }
+}
+
+export function boundedChannelsOf({ channels }: Model): Pick<ProofResult, "boundedChannels"> {
+  const boundedChannels = channels.flatMap(({ name, max }) => (max === undefined ? [] : name));
+  return boundedChannels.length === 0 ? {} : { boundedChannels };
 }
 
 /** Returns a test that excludes what the chosen model does not check, and another expects to fail. */

@@ -3,7 +3,7 @@ import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
 import { thresholdsOf } from "./concrete/large-numbers.js";
 import type { Deadline } from "./deadline.js";
-import { smallSearchOf } from "./finite/small-search.js";
+import { partialSearchOf, smallSearchOf } from "./finite/small-search.js";
 import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type SearchMethod } from "./refute/refute.js";
@@ -208,6 +208,7 @@ export class ViolationStage {
     if (searched !== undefined && size === this.state.sizes?.confirming[0]) {
       const constants = Object.entries(size ?? {}).map(([name, value]) => ({ name, value }));
       this.state.smallSearch ??= smallSearchOf(searched, constants);
+      this.state.partialSearch ??= partialSearchOf(searched, constants);
     }
     for (const [claim, verdict] of claims) verdicts.set(claim, withSize(verdict, size, this.state), source);
     if (errors === undefined) return;

@@ -71,7 +71,9 @@ export const proveRows: Readonly<Record<string, Row>> = {
     folders: [...frontEnd, ...symbolic, "prove/check", "prove/samples", "prove/vocabulary/atom", "prove/vocabulary"],
   },
   "prove/report": { folders: [...outline, "report", "prove/problem"] },
-  "prove/finite": { folders: [...symbolic, "check", "engine/abi", "prove/check", "prove/concrete", "prove/refute"] },
+  "prove/finite": {
+    folders: [...symbolic, "check", "engine/abi", "report", "prove/check", "prove/concrete", "prove/refute"],
+  },
   "prove/sizes": { folders: [...symbolic, "prove/check"] },
   prove: {
     also: ["prove/progress"],
@@ -102,6 +104,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/check",
       "prove/concrete",
       "prove/find",
+      "prove/finite",
       "prove/progress/rule",
       "prove/refute",
     ],

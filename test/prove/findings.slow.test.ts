@@ -99,7 +99,7 @@ it.each<[string, string, ProverOptions, boolean]>([
   const result = await prove({ text }, solver, { ...limits, ...options });
   const report = formatProof(result, { style: plain, source: new Problem({ text }).model.source });
   expect([result.status, kindsOf(result).length]).toEqual(["proved", Number(isHidden)]);
-  expect(report.includes("One more label at a call would break Owns")).toBe(isHidden);
+  expect(/one more label at a call would break Owns/i.test(report)).toBe(isHidden);
 });
 
 it.each([

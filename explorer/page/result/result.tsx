@@ -185,7 +185,7 @@ function Done({ session, spec, report }: DoneProps) {
           </p>
         )}
         {findings.length > 0 && (
-          <details class="notes">
+          <details class="notes" open={report.hasGap && findings.length <= MAX_OPEN_NOTES}>
             <summary>{pluralize(findings.length, "finding")}</summary>
             <SpecErrors session={session} errors={findings} class="places" />
           </details>

@@ -4,16 +4,17 @@ import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import { type CheckResult, compareExpectations, type Trace, type TraceStep } from "../../index.js";
 import { describeAssumed } from "../../report/advice/assumed.js";
-import { caveatsOf, describeCrashCaveat } from "../../report/advice/crashes.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
-import { formatFindingOf } from "../../report/findings.js";
 import { expectedToFail } from "../../report/formats/format-result.js";
 import { formatJson } from "../../report/formats/json.js";
 import { explainHistory } from "../../report/history/phrases.js";
 import { formatDuration, pluralize } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
+import { formatRemarkSentence } from "../../report/remarks/format.js";
+import { LEVELS, levelOf } from "../../report/remarks/levels.js";
+import { remarksOf } from "../../report/remarks/remarks.js";
 import { formatDuring, formatFaultMessage } from "../../report/runtime-errors.js";
 import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
@@ -47,14 +48,7 @@ export function reportOf(result: CheckResult, model: Outline, spec: ExplorerSpec
     kind: "checked",
     passed: hasPassed,
     text: textOf(result, hasPassed),
-    diagnostics: [
-      ...report.faults(),
-      ...report.claims(),
-      ...mismatches,
-      ...report.findings(),
-      ...report.notes(),
-      ...report.crashCaveats(),
-    ],
+    diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.remarks()],
     document: JSON.parse(formatJson(result, model.source)),
     ...(!isCancelled && { result }),
     trace: firstTrace(result, model),
@@ -149,25 +143,16 @@ class Report {
     });
   }
 
-  findings(): readonly Diagnostic[] {
-    const { result } = this;
-    return result.findings.map((finding) => this.diagnostic(finding.span, "warning", formatFindingOf(result, finding)));
-  }
-
-  notes(): readonly Diagnostic[] {
-    return listShownNotes(this.result).map(({ span, message }) =>
-      this.diagnostic(span, "information", sanitize(message)),
-    );
-  }
-
-  crashCaveats(): readonly Diagnostic[] {
-    return caveatsOf(this.result).map((caveat) => {
-      const { claims, faults, repair } = caveat;
-      const claim = claims.find(({ kind }) => kind !== "deadlock") ?? claims[0];
-      const trace = (claim ?? faults[0])?.trace;
-      const message = [describeCrashCaveat(caveat), ...(repair ? [sanitize(repair.advice)] : [])].join("\n");
-      const span = claim?.span ?? repair?.edits[0]?.span;
-      return this.diagnostic(span, "information", message, trace && this.#steps(trace));
+  /** The line of text names the fairness, the mailboxes and the translation, which have no place. */
+  remarks(): readonly Diagnostic[] {
+    const placed = { ...this.result, notes: listShownNotes(this.result), assumes: undefined, pluscal: undefined };
+    return remarksOf(placed).map((remark) => {
+      const { span, evidence, repair } = remark;
+      const claims = evidence?.claims ?? [];
+      const trace = (claims.find(({ kind }) => kind !== "deadlock") ?? claims[0] ?? evidence?.faults[0])?.trace;
+      const message = repair ? `${formatRemarkSentence(remark)}\n${sanitize(repair.advice)}` : remark.message;
+      const severity = LEVELS[levelOf(remark)].strict === "holds" ? "information" : "warning";
+      return this.diagnostic(span.end === 0 ? undefined : span, severity, message, trace && this.#steps(trace));
     });
   }
 

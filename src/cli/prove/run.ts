@@ -1,3 +1,4 @@
+import { withoutAccepted } from "../../report/remarks/of-warnings.js";
 import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation, SpecOptions } from "../../node/compile-file.js";
@@ -41,7 +42,8 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
   const isPiped = smt !== undefined && isStandardOutput(smt);
   const print = isPiped ? writeError : writeOut;
   const display = { ...command, style: styleFor(isPiped ? process.stderr : process.stdout), source, outline: model };
-  print(format === "json" ? formatProofJson(result, source) : formatProof(result, display));
+  const warnings = withoutAccepted(compilation.diagnostics, command.pluscal);
+  print(format === "json" ? formatProofJson(result, source, warnings) : formatProof(result, display, warnings));
   if (smt !== undefined) {
     if (result.smt) writeOutput(smt, result.smt);
     else writeError(`The proof ended without obligations, so ${sanitize(smt)} was not written.\n`);

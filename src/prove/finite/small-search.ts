@@ -1,38 +1,74 @@
+import type { Span } from "../../base/source.js";
+import { REMARKS, type Remark } from "../../engine/remark.js";
 import type { CheckResult, Finding, NamedValue } from "../../engine/result.js";
+import { isHiddenRace } from "../../report/remarks/of-findings.js";
+import { type RemarkedResult, remarksOf } from "../../report/remarks/remarks.js";
 import type { ProofResult, SmallSearch } from "../result.js";
 
-/** Returns what a search has found out about empty claims; undefined unless it has visited all states. */
+/** Returns the remarks of a search; undefined unless it has visited all states. */
 export function smallSearchOf(result: CheckResult, constants: readonly NamedValue[]): SmallSearch | undefined {
-  const { exact, counts, faults, findings, notes = [] } = result;
-  if (!exact || counts.outside > 0 || faults.length > 0) return undefined;
-  return { constants, states: counts.states, findings, notes: notes.filter(({ weakness }) => weakness !== undefined) };
+  const { exact, counts, faults } = result;
+  return exact && counts.outside === 0 && faults.length === 0 ? allOf(result, constants) : undefined;
 }
 
-/** Adds what bears on the claims of a result. A claim that fails at another size is not empty. */
-export function withFindings(result: ProofResult, search: SmallSearch | undefined): ProofResult {
-  if (search === undefined) return result;
-  const claims = result.claims.filter(({ status }) => status !== "fails");
-  const has = (claim: string): boolean => claims.some(({ name }) => name === claim);
-  const isKept = (finding: Finding): boolean => {
-    switch (finding.kind) {
-      case "fair branch only stutters":
-        return finding.claims?.some(has) === true;
-      case "fair to nothing":
-        return claims.some(({ kind }) => kind === "property");
-      case "equal values add once":
-        return claims.length > 0;
-      case "step changes nothing":
-        return has("deadlock");
-      case "step never taken":
-        // There, `deadlock` also stands for the errors of steps.
-        return finding.hiddenFrom?.some((name) => has(name) || name === "deadlock") === true;
-      default:
-        return "claim" in finding && has(finding.claim);
-    }
+/** Returns the remarks of a search that need only some states; undefined if none is about a claim. */
+export function partialSearchOf(result: CheckResult, constants: readonly NamedValue[]): SmallSearch | undefined {
+  const all = allOf(result, constants);
+  const part = {
+    ...all,
+    findings: all.findings.filter(needsOnlySomeStates),
+    notes: all.notes.filter(({ weakness }) => weakness === undefined),
+    ownRemarks: all.ownRemarks?.filter((remark) => !needsAllStates(remark)),
   };
-  const notes = search.notes.filter(({ name }) => has(name));
-  const findings = search.findings.filter(isKept);
-  const isOfCall = findings.some((each) => "hiddenFrom" in each) || search.callCaveat?.undecided?.claims.some(has);
-  const callCaveat = isOfCall ? search.callCaveat : undefined;
-  return { ...result, smallSearch: { ...search, findings, notes, callCaveat } };
+  return remarksOf({ ...part, claims: result.claims }).some(({ claims }) => claims.length > 0) ? part : undefined;
+}
+
+function allOf(result: CheckResult, constants: readonly NamedValue[]): SmallSearch {
+  const { counts, findings, notes = [], callCaveat, ownRemarks } = result;
+  return { constants, states: counts.states, findings, notes, callCaveat, ownRemarks };
+}
+
+function needsOnlySomeStates(finding: Finding): boolean {
+  return ["fair branch only stutters", "equal values add once"].includes(finding.kind) || isHiddenRace(finding);
+}
+
+function needsAllStates({ code }: Remark): boolean {
+  const rows: Readonly<Record<string, { readonly basis: string }>> = REMARKS;
+  return rows[code]?.basis === "all states";
+}
+
+/** Adds the remarks of a later search. The size is that of the first. */
+export function joinSearches(first: SmallSearch | undefined, later: SmallSearch | undefined): SmallSearch | undefined {
+  if (first === undefined || later === undefined) return first ?? later;
+  const join = <R extends { readonly span: Span }>(old: readonly R[], added: readonly R[], key: keyof R): R[] => [
+    ...old.filter((one) => !added.some((other) => one[key] === other[key] && one.span.start === other.span.start)),
+    ...added,
+  ];
+  return {
+    ...first,
+    findings: join(first.findings, later.findings, "kind"),
+    notes: join(first.notes, later.notes, "message"),
+    callCaveat: later.callCaveat ?? first.callCaveat,
+    ownRemarks: later.ownRemarks ? join(first.ownRemarks ?? [], later.ownRemarks, "code") : first.ownRemarks,
+  };
+}
+
+export function withFindings(result: ProofResult, search: SmallSearch | undefined): ProofResult {
+  return search === undefined ? result : { ...result, smallSearch: restrictTo(result.claims, search) };
+}
+
+/** Keeps what bears on the unrefuted claims. A claim that fails at another size is not empty. */
+export function restrictTo(claims: RemarkedResult["claims"], search: SmallSearch): SmallSearch {
+  // `deadlock` also stands for the errors of steps, which every proof covers.
+  const standing = ["deadlock", ...claims.flatMap(({ name, status }) => (status === "fails" ? [] : name))];
+  const isRelevant = (part: Partial<SmallSearch>): boolean =>
+    remarksOf({ ...part, claims }).some((remark) => remark.claims.some((name) => standing.includes(name)));
+  const { findings, notes, callCaveat, ownRemarks } = search;
+  return {
+    ...search,
+    findings: findings.filter((each) => isRelevant({ findings: [each] })),
+    notes: notes.filter((each) => isRelevant({ notes: [each] })),
+    callCaveat: isRelevant({ callCaveat }) ? callCaveat : undefined,
+    ownRemarks: ownRemarks?.filter((each) => isRelevant({ ownRemarks: [each] })),
+  };
 }

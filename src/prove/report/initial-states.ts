@@ -5,10 +5,6 @@ import { currentLanguage } from "../../report/values.js";
 import type { NoInitialState } from "../result.js";
 import { formatValues } from "./verdicts.js";
 
-export const MAY_BE_EMPTY =
-  "The prover could not tell whether all values of the constants have an initial state. " +
-  "Any claim is true for those without one.";
-
 export function explainNoInitialState({ values, assume }: NoInitialState): string[] {
   const places = values.map((each) => `for ${formatValues(each)}`).join(", nor ");
   const [keyword, start] =

@@ -1,11 +1,13 @@
+import { remarksOf } from "../../report/remarks/remarks.js";
+import type { Warning } from "../../report/remarks/of-warnings.js";
 import type { Source, Span } from "../../base/source.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
-import { toCrashCaveatJson, toFaultJson, toTraceJson } from "../../report/formats/json.js";
+import { toCrashCaveatJson, toFaultJson, toRemarksJson, toTraceJson } from "../../report/formats/json.js";
 import type { ClaimProof, CounterexampleToInduction, LineProof, ProofResult, ProofVerdict } from "../result.js";
 import { hasErrorVerdict } from "./verdicts.js";
 
 /** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
-export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source): string {
+export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source, warnings: readonly Warning[] = []): string {
   const placed = ({ span, ...remark }: { readonly span: Span }) => ({ ...remark, at: toSpanJson(span, source) });
   const toClaimJson = ({ span, ...claim }: ClaimProof | LineProof) => ({
     ...toVerdictJson(claim, source),
@@ -23,7 +25,10 @@ export function formatProofJson({ smt: _, ...result }: ProofResult, source: Sour
       findings: result.smallSearch.findings.map(placed),
       notes: result.smallSearch.notes.map(placed),
       callCaveat: result.smallSearch.callCaveat && toCrashCaveatJson(result.smallSearch.callCaveat, source),
+      ownRemarks: undefined,
     },
+    ownRemarks: undefined,
+    remarks: toRemarksJson(remarksOf(result, warnings), source),
     errors: hasErrorVerdict(result) ? toVerdictJson(result.errors, source) : undefined,
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;

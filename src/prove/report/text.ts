@@ -1,46 +1,60 @@
+import { type Warning, withoutAccepted } from "../../report/remarks/of-warnings.js";
+import { nameDoubtfulWarnings } from "../../report/strict.js";
+import type { Remark, RemarkLevel } from "../../engine/remark.js";
 import { describeMailboxes } from "../../report/advice/assumed.js";
-import { caveatsOf, describeCrashCaveat } from "../../report/advice/crashes.js";
+import { caveatsOf } from "../../report/advice/crashes.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
-import { formatFindingLines, formatNoteLines } from "../../report/findings.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
+import { formatRemarkLine, formatRemarkSentence } from "../../report/remarks/format.js";
+import { levelOf } from "../../report/remarks/levels.js";
 import { listUncheckedAlgorithms } from "../../report/remarks/of-pluscal.js";
+import { formatSearchedSize, MAY_BE_EMPTY } from "../../report/remarks/of-proofs.js";
+import { remarksOf } from "../../report/remarks/remarks.js";
 import type { Style } from "../../report/style.js";
-import { fillAdvice, formatCrashBlocks, formatHeadingLines } from "../../report/text.js";
-import { formatValue, inLanguage } from "../../report/values.js";
-import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
+import { fillAdvice, formatCrashBlocks, formatEvidenceBlocks, formatHeadingLines } from "../../report/text.js";
+import { inLanguage } from "../../report/values.js";
+import type { ClaimProof, FoundInvariant, ProofBasis, ProofResult, ProofStatus, SmallSearch } from "../result.js";
 import { formatArguments, formatDrafts, listFairness } from "./arguments.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
-import { explainNoInitialState, MAY_BE_EMPTY } from "./initial-states.js";
+import { explainNoInitialState } from "./initial-states.js";
 import { describeCut, isUnanswered } from "./partial-result.js";
 import { listBasis } from "./scope.js";
 import { describeVerdict, formatScope, hasErrorVerdict, isAboutDeadlock, NO_ERRORS } from "./verdicts.js";
 
 /** Formats the report of `prove`. As in that of `check`, traces come first and the verdict last. */
-export function formatProof(result: ProofResult, display: ProofDisplay): string {
-  return inLanguage(result.language, () => formatBlocks(result, display));
+export function formatProof(result: ProofResult, display: ProofDisplay, warnings: readonly Warning[] = []): string {
+  return inLanguage(result.language, () => formatBlocks(result, display, warnings));
 }
 
-function formatBlocks(result: ProofResult, display: ProofDisplay): string {
+function formatBlocks(result: ProofResult, display: ProofDisplay, warnings: readonly Warning[]): string {
   const { style } = display;
   const claims = formatClaimLines(result, style);
   const { noInitialState, mayBeEmpty } = result.errors;
+  const { smallSearch, crashCaveats, ownRemarks } = result;
+  // The assumptions of the proof itself, and the versions of an algorithm, have their own sentences.
+  const added = remarksOf({ claims: [], smallSearch, crashCaveats, ownRemarks });
   const remarks = [
     ...listFairness(result),
     ...listMailboxes(result),
+    ...withLevel(added, "assumption").map(formatRemarkSentence),
     ...(mayBeEmpty ? [MAY_BE_EMPTY] : []),
     ...listUnconfirmed(result),
     ...listLimits(result),
   ];
-  const all = caveatsOf({ crashCaveats: result.crashCaveats, callCaveat: result.smallSearch?.callCaveat });
-  const caveats = all.map(describeCrashCaveat).flatMap(wrap).map(style.caution);
+  const all = caveatsOf({ crashCaveats, callCaveat: smallSearch?.callCaveat });
+  const shown = withLevel(added, "doubt").filter(({ evidence }) => evidence !== undefined);
+  const sentences = [...shown, ...withLevel(added, "open"), ...withLevel(added, "caveat")].map(formatRemarkSentence);
+  const caveats = [...sentences, ...listDoubted(result, warnings)].flatMap(wrap).map(style.caution);
   return joinBlocks([
     formatHeadingLines(result, style),
     ...formatEvidence(result, display),
     ...all.flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
+    ...[...(smallSearch?.ownRemarks ?? []), ...(ownRemarks ?? [])].flatMap((each) => formatEvidenceBlocks(each, display)),
     formatLemmaLines(result),
     formatConjectureLines(result),
-    ...formatSmallSearch(result, display),
+    ...formatRemarkLists(smallSearch ?? {}, display),
+    ...formatRemarkLists({ ownRemarks }, display),
     ...formatArguments(result, display),
     ...formatDrafts(result),
     claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
@@ -51,6 +65,19 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
   ]);
 }
 
+/** A doubt with evidence has a sentence of its own, and so has a translation that differs. */
+function listDoubted(result: ProofResult, warnings: readonly Warning[]): string[] {
+  const doubted = withLevel(remarksOf(result), "doubt").flatMap(({ claims, evidence }) => (evidence ? [] : claims));
+  const names = result.claims.filter(({ name, status }) => status === "proved" && doubted.includes(name)).map(titleOf);
+  const hasTranslation = listUncheckedAlgorithms(result.pluscal).length > 0;
+  const others = hasTranslation ? withoutAccepted(warnings, "file") : warnings;
+  const causes = result.status === "proved" ? nameDoubtfulWarnings(others) : [];
+  return [
+    ...(names.length > 0 ? [`In doubt: ${joinWords(names)}.`] : []),
+    ...(causes.length > 0 ? [`The verdict is in doubt because of ${joinWords(causes)}.`] : []),
+  ];
+}
+
 function listMailboxes(result: ProofResult): string[] {
   const hasProof = result.status === "proved" || result.claims.some(({ status }) => status === "proved");
   return hasProof && result.boundedChannels ? [describeMailboxes(result.boundedChannels).join(" ")] : [];
@@ -58,7 +85,7 @@ function listMailboxes(result: ProofResult): string[] {
 
 /** Formats the verdict of a proof that goes on to seek lemmas. */
 export function formatSettled(result: ProofResult, style: Style): string {
-  const count = result.smallSearch?.findings.length ?? 0;
+  const count = withLevel(remarksOf(result), "doubt").length;
   const report = count === 0 ? "the report" : `the report with ${pluralize(count, "finding")}`;
   const lines = [
     ...inLanguage(result.language, () => formatConclusion(result, style)),
@@ -69,16 +96,18 @@ export function formatSettled(result: ProofResult, style: Style): string {
 
 const wrap = (text: string): string[] => wrapWords(text, REPORT_WIDTH);
 
-function formatSmallSearch({ smallSearch }: ProofResult, { source, style }: ProofDisplay): string[][] {
-  if (smallSearch === undefined) return [];
-  const values = smallSearch.constants.map(({ name, value }) => `${sanitize(name)} = ${formatValue(value)}`);
-  const size = values.length === 0 ? "" : ` at ${values.join(", ")}`;
-  const block = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : [style.strong(title + size), ...lines];
-  return [
-    block("Notes", formatNoteLines(smallSearch, source, style)),
-    block("Findings", formatFindingLines({ ...smallSearch, constraints: [] }, source, style)),
-  ];
+function withLevel(remarks: readonly Remark[], level: RemarkLevel): Remark[] {
+  return remarks.filter((remark) => levelOf(remark) === level);
+}
+
+function formatRemarkLists(search: Partial<SmallSearch>, { source, style }: ProofDisplay): string[][] {
+  // Without its caveat, a hidden race has a line for each assignment.
+  const remarks = remarksOf({ ...search, claims: [], callCaveat: undefined });
+  const block = (title: string, level: RemarkLevel): string[] => {
+    const lines = withLevel(remarks, level).map((remark) => `  ${formatRemarkLine(remark, source, style)}`);
+    return lines.length === 0 ? [] : [style.strong(title + formatSearchedSize(search.constants)), ...lines];
+  };
+  return [block("Notes", "note"), block("Findings", "doubt")];
 }
 
 function formatLemmaLines({ lemmas, status, claims, errors, language }: ProofResult): string[] {
@@ -122,10 +151,14 @@ function formatClaimLines(result: ProofResult, style: Style): string[] {
   });
 }
 
+function titleOf(claim: ClaimProof): string {
+  return isAboutDeadlock(claim) ? "the absence of deadlock" : sanitize(claim.name);
+}
+
 function listNames({ claims, errors }: ProofResult, status: ProofStatus): string[] {
   const names = claims
     .filter((claim) => claim.status === status)
-    .map((claim) => (isAboutDeadlock(claim) ? "the absence of deadlock" : sanitize(claim.name)));
+    .map(titleOf);
   return errors.status === status ? [...names, "the absence of errors"] : names;
 }
 

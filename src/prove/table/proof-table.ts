@@ -9,6 +9,9 @@ import { ownSize } from "../check/small-sizes.js";
 import { findCrashCaveat, mayHaveCrashCaveat, SPARE_CRASH_WORK } from "../crash-caveat.js";
 import { Deadline, OutOfTime } from "../deadline.js";
 import { Unencodable } from "../encode/system.js";
+import { checkForRemarks, needsCheck } from "../findings-stage.js";
+import { BRIEF } from "../finite/budget.js";
+import { joinSearches, restrictTo } from "../finite/small-search.js";
 import { DEFAULT_PROOF_SECONDS } from "../options.js";
 import { Problem, type ProofInput, ProofRefused, type Size } from "../problem.js";
 import { explainFlaw } from "../progress/explain.js";
@@ -16,7 +19,7 @@ import { proveClaims } from "../prove.js";
 import type { ProofVerdict } from "../result.js";
 import { scopeOf, withSize } from "../scope.js";
 import type { Solver } from "../solver/session.js";
-import { type Subject, withSpansIn } from "../verdicts.js";
+import { boundedChannelsOf, type Subject, withSpansIn } from "../verdicts.js";
 import { SECOND, workDone } from "../work.js";
 import { chooseArguments, TableArgument } from "./argument.js";
 import { type Cell, CellChecker, undecided } from "./cells.js";
@@ -24,6 +27,7 @@ import {
   claimRowsOf,
   type LineFlaw,
   type ProofTable,
+  provedClaimsOf,
   type TableCell,
   type TableColumn,
   type TableOptions,
@@ -57,7 +61,7 @@ export async function proofTable(input: ProofInput, solver: Solver, options: Tab
     else if (table.snapshot().status === "fails") table.stop(error.message);
     else throw new ProofRefused([{ source: table.model.source, ...error.diagnostic }]);
   }
-  return withCrashCaveat(table.snapshot(), table, options);
+  return withCrashCaveat(await table.withRemarks(table.snapshot()), table, options);
 }
 
 async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: TableOptions): Promise<ProofTable> {
@@ -91,6 +95,7 @@ class TableMaker {
   readonly cells: readonly Cell[];
   readonly deadline: Deadline;
   sizes: Sizes | undefined;
+  readonly #written: Problem;
   readonly #integers: readonly string[];
   readonly #heads = new Map<Subject, RowHead>();
   readonly #columns: readonly TableColumn[];
@@ -116,6 +121,7 @@ class TableMaker {
     this.#untried = untried;
     const found = foundRows(lemmasIn(lemmas), input);
     this.model = model;
+    this.#written = written;
     this.#integers = integers;
     this.problem = found.length === 0 ? problem : problem.withText(declarationsOf(found));
     const { claims, tree } = this.problem.model;
@@ -181,6 +187,24 @@ class TableMaker {
       const runs = lines.flatMap(({ refutation }) => refutation ?? []);
       await argument.refute(this, small, runs);
     }
+  }
+
+  /** Adds to a proof what `prove` would say about its claims. */
+  async withRemarks(table: ProofTable): Promise<ProofTable> {
+    const { model, sizes, deadline, options } = this;
+    const claims = provedClaimsOf(table);
+    if (claims.length === 0) return table;
+    let search = this.#searches.remarksAt(sizes?.confirming[0]);
+    try {
+      if (needsCheck(this.#written, claims)) {
+        const proof = { problem: this.#written, sizes, deadline, every: options.every };
+        const { whole, part } = await checkForRemarks(proof, claims, BRIEF.budget);
+        search = whole ?? joinSearches(search, part);
+      }
+    } catch (error) {
+      if (!(error instanceof OutOfTime)) throw error;
+    }
+    return { ...table, ...boundedChannelsOf(model), smallSearch: search && restrictTo(claims, search) };
   }
 
   /** Leaves all unfinished cells undecided. */

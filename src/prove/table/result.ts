@@ -22,6 +22,7 @@ export interface TableOptions extends Pick<ProofOptions, "every" | "seconds"> {
 
 export interface ProofTable
   extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal" | "crashCaveats">,
+    Pick<ProofResult, "smallSearch" | "boundedChannels">,
     Pick<ProofVerdict, "noInitialState" | "mayBeEmpty"> {
   /** Only `proved` is a proof: all cells can be `kept` while the guard is still working. */
   readonly status: "working" | "proved" | "not-inductive" | "fails" | "undecided";
@@ -142,3 +143,9 @@ export type Hint =
   | { readonly kind: "lemma"; readonly name: string; readonly formula: string; readonly excludes: readonly CellName[] }
   /** `reason` is a clause. `violation` is present if a row is false. */
   | { readonly kind: "none"; readonly reason: string; readonly violation?: ProofVerdict | undefined };
+
+/** Returns the claims of the spec that a table proves. */
+export function provedClaimsOf(table: ProofTable): (Pick<TableRow, "kind" | "name"> & ProofVerdict)[] {
+  if (table.status !== "proved") return [];
+  return claimRowsOf(table).map(({ kind, name }) => ({ kind, name, status: "proved" }));
+}

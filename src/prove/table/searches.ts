@@ -8,9 +8,10 @@ import { isPremise, isStatePremise } from "../check/obligations.js";
 import { compareSizes } from "../check/small-sizes.js";
 import { Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
+import { partialSearchOf, smallSearchOf } from "../finite/small-search.js";
 import type { Problem, Size } from "../problem.js";
 import { DeepSearch, type Refutations, searchBriefly } from "../refute/refute.js";
-import type { ProofVerdict } from "../result.js";
+import type { ProofVerdict, SmallSearch } from "../result.js";
 import type { Solver } from "../solver/session.js";
 import type { Subject } from "../verdicts.js";
 import type { TableCell, TableSearch } from "./result.js";
@@ -68,6 +69,12 @@ export class Searches {
     } finally {
       search.close();
     }
+  }
+
+  remarksAt(at: Size | undefined): SmallSearch | undefined {
+    const searched = this.#results.get(at)?.searched;
+    const constants = Object.entries(at ?? {}).map(([name, value]) => ({ name, value }));
+    return searched && (smallSearchOf(searched, constants) ?? partialSearchOf(searched, constants));
   }
 
   passedBy(subject: Subject): readonly TableSearch[] {

@@ -9,16 +9,16 @@ import { remarksOnCaveat } from "./of-caveats.js";
 import { isHiddenRace, type RemarkedClaim, remarkOnFinding, type Standing } from "./of-findings.js";
 import { listUncheckedAlgorithms } from "./of-pluscal.js";
 import { remarksOnWarnings, type Warning } from "./of-warnings.js";
+import { atSearchedSize, type ProofAssumptions, remarksOnProof } from "./of-proofs.js";
 
 type RemarkFields = Partial<
   Pick<CheckResult, "findings" | "notes" | "callCaveat" | "crashCaveats" | "assumes" | "pluscal" | "ownRemarks">
 >;
 
 /** The result of a check, a simulation or a proof. */
-export interface RemarkedResult extends RemarkFields {
-  readonly claims: readonly RemarkedClaim[];
+export interface RemarkedResult extends RemarkFields, ProofAssumptions {
   readonly checked?: readonly RemarkedClaim[] | undefined;
-  readonly smallSearch?: RemarkFields | undefined;
+  readonly smallSearch?: (RemarkFields & Partial<Pick<CheckResult, "constants">>) | undefined;
 }
 
 /**
@@ -28,9 +28,12 @@ export interface RemarkedResult extends RemarkFields {
  */
 export function remarksOf(result: RemarkedResult, warnings: readonly Warning[] = []): Remark[] {
   const standing = standingOf(result);
+  const { claims, smallSearch = {} } = result;
   return [
     ...remarksOnWarnings(warnings, standing.all),
-    ...[result.smallSearch ?? {}, result].flatMap((fields) => remarksIn(fields, result.claims, standing)),
+    ...remarksIn(smallSearch, claims, standing).map((remark) => atSearchedSize(remark, smallSearch.constants)),
+    ...remarksIn(result, claims, standing),
+    ...remarksOnProof(result),
   ].map((remark) => ({ ...remark, message: sanitize(remark.message) }));
 }
 

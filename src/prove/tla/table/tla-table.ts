@@ -1,10 +1,12 @@
 import type { SpecInput } from "../../../tla/core.js";
-import type { ProverOptions } from "../../options.js";
+import { restrictTo } from "../../finite/small-search.js";
+import { DEFAULT_PROOF_SECONDS, type ProverOptions } from "../../options.js";
 import type { ProofResult } from "../../result.js";
 import type { Solver } from "../../solver/session.js";
 import { hint } from "../../table/hint.js";
 import { proofTable } from "../../table/proof-table.js";
-import type { Hint, HintOptions, ProofTable, TableOptions } from "../../table/result.js";
+import { type Hint, type HintOptions, type ProofTable, provedClaimsOf, type TableOptions } from "../../table/result.js";
+import { searchModule } from "../empty-claims.js";
 import { formulasIn, tlaFormulas } from "../lemmas/lemmas.js";
 import { appended, definitionOf, freshNames, instancesOf, missingModules } from "../lemmas/module-text.js";
 import { invariantNames } from "../lemmas/written.js";
@@ -18,15 +20,19 @@ export async function tlaTable(input: SpecInput, solver: Solver, options: TableO
   const task = taskOf(input, options);
   const { proof } = task;
   const onProgress = (table: ProofTable) => options.onProgress?.(restateTable(table, task));
+  const { every = [], seconds = DEFAULT_PROOF_SECONDS } = options;
+  const start = performance.now();
   try {
-    return restateTable(
-      await proofTable(proof.input, proof.solverFrom(solver), {
-        every: proof.every,
-        seconds: options.seconds,
-        onProgress,
-      }),
-      task,
-    );
+    const found = await proofTable(proof.input, proof.solverFrom(solver), { every: proof.every, seconds, onProgress });
+    const table = restateTable(found, task);
+    if (found.smallSearch === undefined) return table;
+    const claims = provedClaimsOf(table);
+    const search = await searchModule(proof, found.smallSearch, {
+      claims: claims.map(({ name }) => name),
+      every: [every].flat(),
+      seconds: seconds - (performance.now() - start) / 1000,
+    });
+    return { ...table, smallSearch: search && restrictTo(claims, search) };
   } catch (error) {
     throw proof.error(error);
   }
