@@ -1,3 +1,4 @@
+import { inventRemarks } from "../../support/invented-remarks.js";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -157,6 +158,19 @@ model big { holds Small }`;
     "file:///s",
   );
   expect(report).toMatchObject({ passed: false, text: expect.stringContaining("interrupted"), diagnostics: [] });
+});
+
+it("shows an unknown remark of each level at its place", async () => {
+  const text = "spec S  var x: 0..2 = 0  action A { x := 1 - x }  invariant Low: x < 2";
+  const { model } = compile(text);
+  if (model === undefined) throw new Error("the spec has errors");
+  const ownRemarks = inventRemarks(["Low"], { start: 8, end: 11 });
+  const spec = { file: "s.steps", text, files: {}, model: undefined, constants: {} };
+  const { diagnostics } = reportOf({ ...(await check(model)), ownRemarks }, model, spec, "file:///s");
+  const range = { start: positionOf(text, "var") };
+  expect(diagnostics).toMatchObject(
+    ownRemarks.map(({ level, message }) => ({ message, range, severity: ["doubt", "open"].includes(level) ? 2 : 3 })),
+  );
 });
 
 it("says what the verdict assumes", async () => {

@@ -1,0 +1,49 @@
+import { expect, it } from "vitest";
+import { check } from "../../src/check/check.js";
+import { withRemarks } from "../../src/engine/remark.js";
+import type { ProofTable } from "../../src/prove/table/result.js";
+import { inventRemark, STRICT_STATUSES } from "../../test/support/invented-remarks.js";
+import { headlineOf } from "../proof/headline.js";
+import { checkSpec } from "../worker/check.js";
+import { modelOf } from "../worker/compile.js";
+
+const text = "spec S  var x: 0..2 = 0  action A { x := 1 - x }  invariant Low: x < 2";
+const spec = { file: "s.steps", text, files: {}, model: undefined, constants: {} };
+const context = { signal: new AbortController().signal, progress: () => undefined };
+const levels = Object.keys(STRICT_STATUSES);
+const isWarning = (level: string): boolean => level !== "assumption" && level !== "note";
+
+it.each(levels)("a check and its HTML report show an unknown remark of the level %s", async (level) => {
+  for (const claims of [["Low"], []]) {
+    const remark = inventRemark(level, claims);
+    const result = withRemarks(await check(await modelOf(spec)), [remark]);
+    const report = await checkSpec({ spec, result }, context);
+    if (report.errors !== undefined) throw new Error("the spec has errors");
+    const listed = [...report.findings, ...report.notes].map(({ message }) => message);
+    expect([report.headline, ...report.assumed, ...listed].join()).toContain(remark.message);
+    expect(report.hasGap).toBe(claims.length > 0 && isWarning(level));
+  }
+});
+
+it.each(levels)("a proof table shows an unknown remark of the level %s", (level) => {
+  const remark = inventRemark(level, ["Low"]);
+  const table: ProofTable = {
+    status: "proved",
+    constants: [],
+    every: undefined,
+    columns: [],
+    rows: [{ kind: "written", name: "Low", formula: "x < 2", span: undefined, cells: [] }],
+    smallSearch: { constants: [], states: 2, findings: [], notes: [], ownRemarks: [remark] },
+  };
+  expect(headlineOf(table, () => false)).toMatchObject({
+    tone: isWarning(level) ? "warn" : "good",
+    text: expect.stringContaining(remark.message),
+  });
+});
+
+it("lists a warning about the claim of a module", async () => {
+  const module = "---- MODULE M ----\nVARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x\nZero == x = 0\n====";
+  const files = { "M.cfg": "SPECIFICATION Spec PROPERTY Zero" };
+  const report = await checkSpec({ spec: { ...spec, file: "M.tla", text: module, files } }, context);
+  expect(report).toMatchObject({ status: "holds", notes: [{ code: "W0304" }] });
+});
