@@ -45,5 +45,5 @@ it("lists a warning about the claim of a module", async () => {
   const module = "---- MODULE M ----\nVARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x\nZero == x = 0\n====";
   const files = { "M.cfg": "SPECIFICATION Spec PROPERTY Zero" };
   const report = await checkSpec({ spec: { ...spec, file: "M.tla", text: module, files } }, context);
-  expect(report).toMatchObject({ status: "holds", notes: [{ code: "W0304" }] });
+  expect(report).toMatchObject({ status: "holds", hasGap: true, notes: [{ code: "W0304" }] });
 });

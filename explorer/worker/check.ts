@@ -21,11 +21,11 @@ import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatRejectionLines } from "../../src/report/rejected-log.js";
 import { formatRemarkSentence } from "../../src/report/remarks/format.js";
 import { LEVELS, levelOf } from "../../src/report/remarks/levels.js";
-import { levelOfWarning, withoutAccepted } from "../../src/report/remarks/of-warnings.js";
+import { levelOfWarning, type Warning, withoutAccepted } from "../../src/report/remarks/of-warnings.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { formatFaultMessage, formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { plain } from "../../src/report/style.js";
-import { formatCrashTraces } from "../../src/report/text.js";
+import { formatCrashTraces, formatEvidenceBlocks } from "../../src/report/text.js";
 import { holdsWithoutClaim, listForgotten, listShownNotes, listUnchecked } from "../../src/report/unchecked-claims.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
 import { formatBasis, formatHeadline, formatWalkLines } from "../../src/report/verdict.js";
@@ -64,7 +64,7 @@ export type CheckReport =
       readonly noStart: readonly string[];
       /** For a rejected log: the record, the false conjuncts and the last state, as lines of text. */
       readonly rejection?: string | undefined;
-      /** The counterexamples of the caveats about crashes, as text. */
+      /** The evidence of the remarks, as text. */
       readonly crashTraces: readonly string[];
       /** The result, if its traces need the opposite `SpecInput.isRenewed`. The outcomes then have none. */
       readonly ofOtherVersion?: CheckResult;
@@ -153,17 +153,14 @@ export async function checkSpec(
     return expected.has(claim.name) ? 2 : unnamed.has(claim.name) ? 0 : 1;
   };
   const claims = wholeClaims(result).toSorted((one, other) => rank(one) - rank(other));
-  const verdict = describeVerdict(result, model, spec);
+  const warnings = withoutAccepted(compiled.diagnostics, spec.pluscal).filter((each) => levelOfWarning(each));
+  const verdict = describeVerdict(result, model, spec, warnings);
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
   const notes = listShownNotes(result);
-  const crashTraces = caveatsOf(result)
-    .filter(isSerious)
-    .flatMap((each) => formatCrashTraces(each, { style: plain, source, full: false, lanes: false }));
   // The headline has the other levels, and `assumes` has a shorter form.
   const remarks = remarksOf({ ...result, notes, assumes: undefined });
   const withLevel = (level: RemarkLevel): Remark[] => remarks.filter((each) => levelOf(each) === level);
-  const warnings = withoutAccepted(compiled.diagnostics, spec.pluscal).filter((each) => levelOfWarning(each));
   const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
   const fault = result.faults[0]?.fault;
   return {
@@ -171,7 +168,7 @@ export async function checkSpec(
     isTimedOut: result.cut?.kind === "time",
     noStart: formatBlocked(result.noStart ?? []),
     rejection: result.rejection && formatRejectionLines(result.rejection, plain).slice(1).join("\n"),
-    crashTraces: crashTraces.map((lines) => lines.join("\n")),
+    crashTraces: formatEvidence(result, source),
     ...verdict,
     comment: result.walks && result.status === "fails" ? undefined : model.chosen?.doc,
     basis: [formatBasis(result), ...formatWalkLines(result)].join(" "),
@@ -190,8 +187,18 @@ export async function checkSpec(
       name,
       entry: notes.find((each) => each.entry && each.name === name)?.entry,
     })),
-    hasGap: hasGap(result),
+    hasGap: hasGap(result, warnings),
   };
+}
+
+/** The repairs are among the advice. */
+function formatEvidence(result: CheckResult, source: Source): string[] {
+  const display = { style: plain, source, full: false, lanes: false };
+  const caveats = caveatsOf(result).filter(isSerious);
+  return [
+    ...caveats.flatMap((each) => formatCrashTraces(each, display)),
+    ...(result.ownRemarks ?? []).flatMap((each) => formatEvidenceBlocks({ ...each, repair: undefined }, display)),
+  ].map((lines) => lines.join("\n"));
 }
 
 function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table: Source): SpecError {
@@ -200,23 +207,25 @@ function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table
   return { message, ...placeIn(source, inFile, source.name === table.name) };
 }
 
-function hasGap(result: CheckResult): boolean {
-  return holdsWithoutClaim(result) || listForgotten(result).length > 0 || remarksOf(result).some(qualifiesClaim);
+function hasGap(result: CheckResult, warnings: readonly Warning[]): boolean {
+  return (
+    holdsWithoutClaim(result) || listForgotten(result).length > 0 || remarksOf(result, warnings).some(qualifiesClaim)
+  );
 }
 
 function qualifiesClaim(remark: Remark): boolean {
   return remark.claims.length > 0 && LEVELS[levelOf(remark)].qualifies;
 }
 
-function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {
-  const whole = formatHeadline(result, plain);
+function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput, warnings: readonly Warning[]) {
+  const whole = formatHeadline(result, plain, false, warnings);
   // The search is not the reason why an inductive invariant holds.
   const headline = result.claims.some(isInductive) ? whole.replace(/: every reachable state[^.]*/, "") : whole;
   const found = Object.keys(constants).length === 0 ? findSurprises(result, model) : undefined;
   if (found === undefined) return { headline, surprises: undefined };
   const surprises = [...found.missing, ...found.unexpected, ...found.others];
   if (result.status === "incomplete") return { headline, surprises };
-  if (result.status === "holds" && surprises.length === 0 && hasGap(result)) return { headline, surprises };
+  if (result.status === "holds" && surprises.length === 0 && hasGap(result, warnings)) return { headline, surprises };
   const isOtherVerdict = result.status === "holds" ? found.missing.length > 0 : found.unexpected.length > 0;
   const remark = surprises.length === 0 ? "As expected." : isOtherVerdict ? "Unexpected!" : "But not as expected.";
   const open = surprises.length === 0 ? listUnconfirmed(result, model) : [];

@@ -4,6 +4,7 @@ import { withRemarks } from "../../src/engine/remark.js";
 import { partialSearchOf, smallSearchOf, withFindings } from "../../src/prove/finite/small-search.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
+import { formatProofJson } from "../../src/prove/report/json.js";
 import { formatProof } from "../../src/prove/report/text.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
 import { type ProofTable, provedClaimsOf } from "../../src/prove/table/result.js";
@@ -32,6 +33,9 @@ it("shows an unknown remark of each level on an unrefuted claim", async () => {
     expect(remarksOf(result)).toEqual(invented);
     const report = formatProof(result, { style: plain, source: model.source });
     for (const { message } of invented) expect(report.split(message)).toHaveLength(2);
+    expect(report).toContain("In doubt: Low.");
+    const { remarks } = JSON.parse(formatProofJson(result, model.source));
+    expect(remarks).toMatchObject(invented.map(({ span: _, ...remark }) => remark));
   }
   const sized = withFindings(proof, smallSearchOf(checked, [{ name: "N", value: 2 }]));
   expect(remarksOf(sized)[0]?.message).toMatch(/^at N = 2, /);

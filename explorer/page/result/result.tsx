@@ -125,7 +125,10 @@ function Done({ session, spec, report }: DoneProps) {
     <>
       <div class={`verdict ${tone}`} role="status">
         <div class="headline">
-          <strong>{headline}</strong> <Meaning outcomes={outcomes} shown={session.shown.value?.outcome} />
+          <strong>
+            <Prose text={headline} />
+          </strong>{" "}
+          <Meaning outcomes={outcomes} shown={session.shown.value?.outcome} />
           {remark && <span class="remark">{remark}</span>}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>

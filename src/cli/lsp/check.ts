@@ -57,6 +57,7 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
       present(compilation.model),
       { ...explorerSpec(path, compilation, chosen), model },
       uri,
+      compiled.diagnostics,
     );
     const dataFiles = compilation.input?.data?.files.flatMap((file) => [
       resolve(dirname(path), file.path),

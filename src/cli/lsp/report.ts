@@ -14,6 +14,7 @@ import { formatDuration, pluralize } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { formatRemarkSentence } from "../../report/remarks/format.js";
 import { LEVELS, levelOf } from "../../report/remarks/levels.js";
+import type { Warning } from "../../report/remarks/of-warnings.js";
 import { remarksOf } from "../../report/remarks/remarks.js";
 import { formatDuring, formatFaultMessage } from "../../report/runtime-errors.js";
 import { formatStateLines } from "../../report/state.js";
@@ -35,7 +36,13 @@ const SEVERITY = { error: 1, warning: 2, information: 3 } as const;
 const MAX_STEPS = 200;
 
 /** @param uri the document of the spec */
-export function reportOf(result: CheckResult, model: Outline, spec: ExplorerSpec, uri: string): CheckedModel {
+export function reportOf(
+  result: CheckResult,
+  model: Outline,
+  spec: ExplorerSpec,
+  uri: string,
+  warnings: readonly Warning[] = [],
+): CheckedModel {
   const outcomes = model.chosen === undefined ? [] : compareExpectations(result, model.chosen);
   const failed = outcomes.filter((outcome) => !outcome.passed);
   const hasPassed = model.chosen === undefined ? result.status === "holds" : failed.length === 0;
@@ -47,9 +54,9 @@ export function reportOf(result: CheckResult, model: Outline, spec: ExplorerSpec
   return {
     kind: "checked",
     passed: hasPassed,
-    text: textOf(result, hasPassed),
+    text: textOf(result, hasPassed, warnings),
     diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.remarks()],
-    document: JSON.parse(formatJson(result, model.source)),
+    document: JSON.parse(formatJson(result, model.source, undefined, warnings)),
     ...(!isCancelled && { result }),
     trace: firstTrace(result, model),
     spec,
@@ -63,8 +70,8 @@ function firstTrace({ faults, claims }: CheckResult, model: Outline): Trace | un
 }
 
 /** `✓ Holds — 765 states in 0.1 s`, `✗ Fails: Two — 12 states in 4 ms` */
-function textOf(result: CheckResult, hasPassed: boolean): string {
-  const headline = formatHeadline(result, plain).replace(/: every reachable state[^.]*/, "");
+function textOf(result: CheckResult, hasPassed: boolean, warnings: readonly Warning[]): string {
+  const headline = formatHeadline(result, plain, false, warnings).replace(/: every reachable state[^.]*/, "");
   const [verdict, ...caveats] = headline.replace(/\.$/, "").split(". ");
   const sign = hasPassed ? "✓" : result.status === "incomplete" ? "?" : "✗";
   const expected = hasPassed && result.status === "fails" ? ", as expected" : "";

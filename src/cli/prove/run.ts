@@ -1,4 +1,3 @@
-import { withoutAccepted } from "../../report/remarks/of-warnings.js";
 import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation, SpecOptions } from "../../node/compile-file.js";
@@ -10,6 +9,7 @@ import { formatProofJson } from "../../prove/report/json.js";
 import { formatProof, formatSettled } from "../../prove/report/text.js";
 import type { ProofProgress, ProofResult } from "../../prove/result.js";
 import { sanitize } from "../../report/printable-text.js";
+import { withoutAccepted } from "../../report/remarks/of-warnings.js";
 import type { TraceDisplay } from "../../report/trace.js";
 import { loadFile, printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";

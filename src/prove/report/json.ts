@@ -1,13 +1,17 @@
-import { remarksOf } from "../../report/remarks/remarks.js";
-import type { Warning } from "../../report/remarks/of-warnings.js";
 import type { Source, Span } from "../../base/source.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
 import { toCrashCaveatJson, toFaultJson, toRemarksJson, toTraceJson } from "../../report/formats/json.js";
+import type { Warning } from "../../report/remarks/of-warnings.js";
+import { remarksOf } from "../../report/remarks/remarks.js";
 import type { ClaimProof, CounterexampleToInduction, LineProof, ProofResult, ProofVerdict } from "../result.js";
 import { hasErrorVerdict } from "./verdicts.js";
 
 /** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
-export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source, warnings: readonly Warning[] = []): string {
+export function formatProofJson(
+  { smt: _, ...result }: ProofResult,
+  source: Source,
+  warnings: readonly Warning[] = [],
+): string {
   const placed = ({ span, ...remark }: { readonly span: Span }) => ({ ...remark, at: toSpanJson(span, source) });
   const toClaimJson = ({ span, ...claim }: ClaimProof | LineProof) => ({
     ...toVerdictJson(claim, source),

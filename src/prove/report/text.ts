@@ -1,5 +1,3 @@
-import { type Warning, withoutAccepted } from "../../report/remarks/of-warnings.js";
-import { nameDoubtfulWarnings } from "../../report/strict.js";
 import type { Remark, RemarkLevel } from "../../engine/remark.js";
 import { describeMailboxes } from "../../report/advice/assumed.js";
 import { caveatsOf } from "../../report/advice/crashes.js";
@@ -10,7 +8,9 @@ import { formatRemarkLine, formatRemarkSentence } from "../../report/remarks/for
 import { levelOf } from "../../report/remarks/levels.js";
 import { listUncheckedAlgorithms } from "../../report/remarks/of-pluscal.js";
 import { formatSearchedSize, MAY_BE_EMPTY } from "../../report/remarks/of-proofs.js";
+import { type Warning, withoutAccepted } from "../../report/remarks/of-warnings.js";
 import { remarksOf } from "../../report/remarks/remarks.js";
+import { nameDoubtfulWarnings } from "../../report/strict.js";
 import type { Style } from "../../report/style.js";
 import { fillAdvice, formatCrashBlocks, formatEvidenceBlocks, formatHeadingLines } from "../../report/text.js";
 import { inLanguage } from "../../report/values.js";
@@ -50,7 +50,9 @@ function formatBlocks(result: ProofResult, display: ProofDisplay, warnings: read
     formatHeadingLines(result, style),
     ...formatEvidence(result, display),
     ...all.flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
-    ...[...(smallSearch?.ownRemarks ?? []), ...(ownRemarks ?? [])].flatMap((each) => formatEvidenceBlocks(each, display)),
+    ...[...(smallSearch?.ownRemarks ?? []), ...(ownRemarks ?? [])].flatMap((each) =>
+      formatEvidenceBlocks(each, display),
+    ),
     formatLemmaLines(result),
     formatConjectureLines(result),
     ...formatRemarkLists(smallSearch ?? {}, display),
@@ -156,9 +158,7 @@ function titleOf(claim: ClaimProof): string {
 }
 
 function listNames({ claims, errors }: ProofResult, status: ProofStatus): string[] {
-  const names = claims
-    .filter((claim) => claim.status === status)
-    .map(titleOf);
+  const names = claims.filter((claim) => claim.status === status).map(titleOf);
   return errors.status === status ? [...names, "the absence of errors"] : names;
 }
 

@@ -25,6 +25,7 @@ export function listAdvice(result: CheckResult, outline: Outline): readonly Sugg
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...result.claims.flatMap((claim) => adviseOnClaim(claim, { outline, source: outline.source })),
     ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
+    ...(result.ownRemarks ?? []).flatMap(({ repair }) => (repair ? { text: sanitize(repair.advice) } : [])),
     ...[...growing, ...adviseOnSize(result, outline, true, false)].map((text) => ({ text })),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];

@@ -8,8 +8,8 @@ import { toClause } from "./format.js";
 import { remarksOnCaveat } from "./of-caveats.js";
 import { isHiddenRace, type RemarkedClaim, remarkOnFinding, type Standing } from "./of-findings.js";
 import { listUncheckedAlgorithms } from "./of-pluscal.js";
-import { remarksOnWarnings, type Warning } from "./of-warnings.js";
 import { atSearchedSize, type ProofAssumptions, remarksOnProof } from "./of-proofs.js";
+import { remarksOnWarnings, type Warning } from "./of-warnings.js";
 
 type RemarkFields = Partial<
   Pick<CheckResult, "findings" | "notes" | "callCaveat" | "crashCaveats" | "assumes" | "pluscal" | "ownRemarks">

@@ -1,4 +1,3 @@
-import { inventRemarks } from "../../support/invented-remarks.js";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -9,6 +8,7 @@ import { check, compile } from "../../../src/index.js";
 import { Editor, positionOf } from "../../support/editor.js";
 import { temporaryFolder } from "../../support/files.js";
 import { writeFiles } from "../../support/imports.js";
+import { inventRemarks } from "../../support/invented-remarks.js";
 import { RACE, raceConfig } from "../../support/race-module.js";
 
 const folder = temporaryFolder(afterAll);
