@@ -1,6 +1,7 @@
 import { cached } from "../../base/cached.js";
 import type { Warning } from "../../base/warning.js";
 import type { Datum } from "../../engine/datum.js";
+import { mix } from "../../engine/draws.js";
 import type { Slowdown } from "../../engine/note.js";
 import { SearchCounters } from "../../engine/search-counters.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -29,7 +30,8 @@ import type { State } from "./state.js";
 /*
  * Output, registers and random numbers. Only assumptions, the search and postconditions print and write registers.
  * States are evaluated again to describe them: that prints nothing, and its writes last until the next state.
- * Random numbers depend on the seed and the state alone, so a state always has the same successors.
+ * In a search, random numbers depend on the seed and the state alone, so a state always has the same successors.
+ * A state of a walk adds its level and the key of that walk. So each step draws anew, and a replay draws the same.
  */
 
 /** Keys of `TLCGet` whose values never change. */
@@ -77,8 +79,11 @@ export class Effects {
   state: State | undefined;
   /** The state in `Machine.next`; undefined while `Next` makes it. */
   after: State | undefined;
+  /** `State.walkKey` of the initial states that are being listed. */
+  walkKey: number | undefined;
   /** Counts the random numbers, and the reads of counters and of registers that the search has written. */
   volatileReads = 0;
+  randomNumbers = 0;
   /** As in TLC, a successor counts as `generated` in its constraints, and a new state as `found` in its invariants. */
   pending: "generated" | "found" | undefined;
   /** True if `TLCSet("exit", TRUE)` was evaluated in this search or walk. */
@@ -246,13 +251,15 @@ export class Effects {
     const text = Array.from(this.state?.values ?? [], (value) => show(heap, value)).join() + (this.#salt?.() ?? "");
     let hash = options.seed ?? 0;
     for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-    return hash;
+    const { walkKey } = this.state ?? this;
+    return walkKey === undefined ? hash : mix(mix(walkKey, this.state?.level ?? 0), hash);
   }
 
   /** A Weyl sequence with the finaliser of MurmurHash3. */
   #random(bound: number): number {
     this.#machine.evaluator.wideSets.effects += 1;
     this.volatileReads += 1;
+    this.randomNumbers += 1;
     this.#stream ??= this.#startOfStream();
     this.#stream = (this.#stream + 0x9e3779b9) | 0;
     let bits = Math.imul(this.#stream ^ (this.#stream >>> 16), 0x85ebca6b);

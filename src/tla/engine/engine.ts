@@ -3,6 +3,7 @@ import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects } from "../../engine/engine.js";
 import { withNotes } from "../../engine/note.js";
 import { dataFilesMember } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -80,7 +81,8 @@ export function engineOf(
       })),
     counters: countersOf(machine),
     untakenArms: (taken) => findUntakenArms(model, taken),
-    withEmptyClaims: (result, arms) => withEmptyClaims(result, machine, arms),
+    withEmptyClaims: (result, arms) =>
+      withEmptyClaims(withRemarks(result, machine.randomCalls.remarksOnSearch(result, arms)), machine, arms),
     watch: (counters) => machine.effects.watch(counters),
     effects: effectsOf(machine),
     reportSlowdowns: (listener) => {
@@ -142,8 +144,9 @@ function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<Stat
     (result.exact || isAtEnd) && result.status !== "fails"
       ? checkPostconditions(machine, result, result.unexplored)
       : { faults: [] };
+  const samples = faults.length > 0 ? [] : machine.randomCalls.remarksOnPostconditions(result);
   const concluded: CheckResult = {
-    ...withNotes(result, machine.spec.notes),
+    ...withNotes(withRemarks(result, samples), machine.spec.notes),
     status: faults.length > 0 ? "fails" : result.status,
     ...verdicts,
     faults: [...result.faults, ...faults],

@@ -12,6 +12,7 @@ import { DrawnActions } from "./drawn-actions.js";
 import { Effects } from "./effects.js";
 import { initialClaimCode } from "./initial-claims.js";
 import { compileLevelBound, levelBoundOf } from "./level-bounds.js";
+import { RandomCalls } from "./notes/random-calls.js";
 import { Requirements } from "./vacuity/requirements.js";
 
 /** Plain data. Machines with equal specs and options have the same branches, in the same order. */
@@ -69,6 +70,7 @@ export type Predicate = () => boolean;
 export class Machine {
   readonly evaluator: Evaluator;
   readonly effects: Effects;
+  readonly randomCalls: RandomCalls;
   /** One value for each of `Spec.variables`. */
   readonly now: Int32Array;
   readonly next: Int32Array;
@@ -108,12 +110,14 @@ export class Machine {
     readonly watch: AsymmetryWatch | undefined = undefined,
   ) {
     this.effects = new Effects(this);
+    this.randomCalls = new RandomCalls(spec);
     const { hooks, onWarning, onConstant } = this.effects;
     const { countsWitnesses, seed, memoises } = options;
     this.evaluator = new Evaluator(spec, heap, {
       hooks,
       onWarning,
       onConstant,
+      onDraw: this.randomCalls.onDraw,
       countsWitnesses,
       seed,
       memoises,
@@ -127,9 +131,10 @@ export class Machine {
     this.instances = instances;
     this.#transitionOf = instances.map(({ transition }) => transition);
     this.claims = this.behaviour === undefined ? [] : claimsOf(this.evaluator);
-    // `everystep tlc` reports no empty claims.
+    // `everystep tlc` reports neither empty claims nor samples.
     this.requirements = new Requirements(this.evaluator, options.staysInConstraints ? [] : this.claims);
     this.firstPremiseArm = this.evaluator.arms.reserve(this.requirements.premises.length);
+    if (!options.staysInConstraints) this.randomCalls.reserve(this.evaluator);
     this.checksDeadlock = options.checksDeadlock ?? spec.checksDeadlock;
   }
 
@@ -233,6 +238,7 @@ export class Machine {
           values: next,
           level: effects.state.level + 1,
           before: effects.state,
+          walkKey: effects.state.walkKey,
           instance: this.instance,
         };
         now.set(next);

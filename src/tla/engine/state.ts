@@ -13,6 +13,8 @@ export interface State {
   readonly before?: State | undefined;
   /** The index into `Machine.instances` of the action that led here on that path. */
   readonly instance?: number | undefined;
+  /** The seed of the random values of its walk. Undefined in a search. */
+  readonly walkKey?: number | undefined;
   /** Undefined if only `values` identifies it. */
   readonly identity?: Readonly<Identity> | undefined;
 }
@@ -30,7 +32,9 @@ export function successorOf(machine: Machine, before: State): State {
   const { next, instance, effects } = machine;
   effects.pending = "generated";
   try {
-    return identified(machine, { values: next.slice(), level: before.level + 1, before, instance }, false);
+    const state = { values: next.slice(), level: before.level + 1, before, instance };
+    const { walkKey } = before;
+    return identified(machine, walkKey === undefined ? state : { ...state, walkKey }, false);
   } finally {
     effects.pending = undefined;
   }

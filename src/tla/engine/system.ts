@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import type { Draws } from "../../engine/draws.js";
+import { type Draws, keyAt, mix } from "../../engine/draws.js";
 import {
   type Fault,
   resultOrFault,
@@ -18,6 +18,11 @@ import { mayDisagreeWithNext, originsOf } from "./origins.js";
 import { type CountPossible, compilePossible } from "./possible.js";
 import { hashValues, haveSameValues, load, type State, successorOf } from "./state.js";
 import { probedClaims, stateProbesOf } from "./vacuity/probes.js";
+
+/** A walk draws again this often while its random values rule out all initial states. */
+const MAX_INITIAL_DRAWS = 1000;
+
+type InitialVisitor = Parameters<TransitionSystem<State>["initial"]>[0];
 
 /** A branch out of a state. `instance` is an index into `Machine.instances`. */
 export type Ending = { readonly transition: number; readonly instance: number } & (
@@ -85,13 +90,33 @@ export class TlaSystem implements TransitionSystem<State> {
     this.constraints = this.#constraints.length + machine.spec.actionConstraints.length;
   }
 
-  initial(visitor: { state(state: State): boolean; fault(fault: Fault): boolean }): void {
+  initial(visitor: InitialVisitor): void {
+    if (this.draws !== undefined && this.#hasEffects) this.#beginWalk(this.draws, visitor);
+    else this.#listInitial(visitor);
+  }
+
+  #beginWalk(draws: Draws, visitor: InitialVisitor): void {
+    const { effects } = this.#machine;
+    const { successors } = draws;
+    try {
+      for (let tries = 0; tries < MAX_INITIAL_DRAWS; tries++) {
+        const { randomNumbers } = effects;
+        effects.walkKey = mix(keyAt(draws.seed, draws.start), tries);
+        this.#listInitial(visitor);
+        if (draws.successors > successors || effects.randomNumbers === randomNumbers) return;
+      }
+    } finally {
+      effects.walkKey = undefined;
+    }
+  }
+
+  #listInitial(visitor: InitialVisitor): void {
     const machine = this.#machine;
     const { now, effects } = machine;
     const visit = (): boolean => {
       const values = now.slice();
       effects.countInitial();
-      const state = identified(machine, { values, level: 1 }, true);
+      const state = identified(machine, { values, level: 1, walkKey: effects.walkKey }, true);
       const goesOn = effects.aside(() => {
         const fault = this.#countPossible?.(state);
         return fault === undefined ? visitor.state(state) : visitor.fault(fault);

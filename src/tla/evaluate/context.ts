@@ -112,6 +112,7 @@ export interface Runtime {
   readonly watch: AsymmetryWatch | undefined;
   readonly warn: (warning: Warning) => void;
   readonly onConstant: ((definition: Definition) => void) | undefined;
+  readonly onDraw: ((offset: number) => void) | undefined;
   gate: Gate | undefined;
   /** Undefined on a scratch heap. */
   scratch: Scratch | undefined;

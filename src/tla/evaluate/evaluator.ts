@@ -50,6 +50,8 @@ export interface EvaluatorOptions {
   readonly watch?: AsymmetryWatch | undefined;
   /** Called after a constant definition that may have effects was evaluated. */
   readonly onConstant?: Runtime["onConstant"];
+  /** Called with the offset of a call that draws one of several values. */
+  readonly onDraw?: Runtime["onDraw"];
   /** Called for an `EXCEPT` outside the domain, and for an action that omits a variable of its subscript. */
   readonly onWarning?: ((warning: Warning) => void) | undefined;
 }
@@ -91,8 +93,9 @@ export class Evaluator {
   constructor(
     readonly spec: Spec,
     readonly heap: Heap,
-    { hooks, countsWitnesses = false, seed = 0, memoises, watch, onConstant, onWarning = () => {} }: EvaluatorOptions,
+    options: EvaluatorOptions,
   ) {
+    const { hooks, countsWitnesses = false, seed = 0, memoises, watch, onConstant, onWarning = () => {} } = options;
     this.now = new Int32Array(spec.variables.length);
     this.next = new Int32Array(spec.variables.length);
     this.wideSets = new WideSets(heap);
@@ -118,6 +121,7 @@ export class Evaluator {
       watch,
       warn: onWarning,
       onConstant,
+      onDraw: options.onDraw,
       gate: undefined,
       scratch: undefined,
       depth: 0,

@@ -99,10 +99,16 @@ function watched(term: TermOf<"native">, context: Context): Native | undefined {
 
 function gated(found: Native, { expr }: TermOf<"native">, context: Context): Native {
   if (found.hasEffect === undefined && found.access === undefined) return found;
-  const run: Native["run"] = (...operands) => {
+  const { natives, onDraw } = context.run;
+  const random = (bound: number, isIrrelevant = false): number => {
+    if (bound > 1 && !isIrrelevant) onDraw?.(expr.span.start);
+    return natives.random(bound);
+  };
+  const reporting = { ...natives, random };
+  const run: Native["run"] = (_, ...operands) => {
     context.run.gate?.before(expr);
     if (found.access !== "environment") context.run.heap.forbidRestart();
-    return found.run(...operands);
+    return found.run(reporting, ...operands);
   };
   return { ...found, run };
 }

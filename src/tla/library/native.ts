@@ -15,8 +15,8 @@ export interface Hooks {
   mayWrite?(isRepeatable: boolean): boolean;
   /** Shows a line of output. */
   print(text: string): void;
-  /** Returns a whole number from 0 to `bound - 1`. */
-  random(bound: number): number;
+  /** Returns a whole number from 0 to `bound - 1`. `isIrrelevant`: all numbers lead to the same result. */
+  random(bound: number, isIrrelevant?: boolean): number;
   /** `TLCGet(key)` */
   get(key: Value): Value;
   /** `TLCSet(key, value)` */

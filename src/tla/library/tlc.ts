@@ -252,7 +252,8 @@ function randomSubsets(context: NativeContext, picks: Value, meanSize: Value, se
     throw new ValueError("range", message);
   }
   requireRoom("RandomSetOfSubsets", count);
-  const isDrawn = (): boolean => context.random(elements.length) < mean;
+  const isCertain = mean === 0 || mean === elements.length;
+  const isDrawn = (): boolean => context.random(elements.length, isCertain) < mean;
   const subsets = Array.from({ length: count }, () => sortedSetOf(h, elements.filter(isDrawn)));
   return setOf(h, subsets);
 }

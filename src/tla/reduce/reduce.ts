@@ -25,6 +25,7 @@ export function resetDeadLocals(
   const spec = specWithResets(model.spec.input, options);
   const machine = new Machine(spec, Heap.create(spec.order), options);
   machine.effects.onPrint = model.machine.effects.onPrint;
+  for (const offset of model.machine.randomCalls.offsets) machine.randomCalls.onDraw(offset);
   return { ...model, spec, machine, ...mark, reduction: { original: model, locals: resets } };
 }
 

@@ -38,6 +38,7 @@ export function withTimeBound(model: TlaModel): TlaModel | undefined {
   machine.effects.onPrint = onPrint;
   for (const definition of evaluatedConstants) machine.effects.evaluatedConstants.add(definition);
   for (const [offset, warning] of warnings) machine.effects.warnings.set(offset, warning);
+  for (const offset of model.machine.randomCalls.offsets) machine.randomCalls.onDraw(offset);
   const [timeBound] = bounds.toSorted((one, other) => one.seconds - other.seconds);
   return { ...model, spec, machine, timeBound, timedSpec: model.spec };
 }
