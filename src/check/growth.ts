@@ -2,7 +2,8 @@ import { isStackOverflow } from "../base/limits.js";
 import { present } from "../base/present.js";
 import { type Datum, partsOf } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
-import type { CheckNote } from "../engine/note.js";
+import { type CheckNote, withNotes } from "../engine/note.js";
+import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -14,7 +15,7 @@ import type { SearchResult } from "./outcome/search-result.js";
 
 /** The measures of a value. They include the values inside it. */
 interface Size {
-  /** The elements of its collections. */
+  /** The elements of its collections, and the fields of its records. */
   elements: number;
   /** Its greatest absolute number, and the sum of all. A large constant field hides a counter from the first. */
   number: number;
@@ -23,11 +24,18 @@ interface Size {
   characters: number;
 }
 
+interface Measured extends Size {
+  /** The elements of its outermost collections, then those of the collections in them, and so on. */
+  readonly members: number[];
+}
+
+const MAX_NESTING = 8;
+
 /** How often a measure must have exceeded all earlier ones. Bounded numbers do that a few times by chance. */
 const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
 /** With fewer records, a note is early. Guards often allow three of a kind, and a sum includes bounded fields. */
 const EVIDENT_RECORDS: Size = { elements: 5, number: 5, sum: 25, characters: 5 };
-const UNITS = { elements: "elements", number: "in magnitude", sum: "in sum", characters: "characters" };
+const UNITS = { elements: "nested values", number: "in magnitude", sum: "in sum", characters: "characters" };
 /** The elements that are measured in all. */
 const MAX_WORK = 500_000;
 /** Measuring also ends if a value has grown by this factor. It may double with each step. */
@@ -48,7 +56,8 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
       const [first = 0, most] = [series[0], Math.max(...series)];
       if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) return [];
       if (counts.depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) return [];
-      const growth = `from ${first} to at least ${most} ${UNITS[measure]}`;
+      const members = measure === "elements" ? growingMembers(states.map((sizes) => present(sizes[slot]))) : undefined;
+      const growth = members ? describeGrowth(members, "elements") : describeGrowth(series, UNITS[measure]);
       const note = { kind: "variable grows", name, span } as const;
       if (result.language !== "tla" && !isGrowing(series, EVIDENT_RECORDS[measure]))
         return [{ ...note, message: `${name} grows so far, ${growth}, as it may in a finite model`, isEarly: true }];
@@ -58,6 +67,26 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
     });
     return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);
   });
+}
+
+/** Removes the notes of `growingVariables`. */
+export function withoutGrowth({ notes = [], ...result }: CheckResult, model: Outline): CheckResult {
+  const names =
+    languageOf(model)
+      .unbounded?.(model)
+      .map(({ name }) => name) ?? [];
+  const kept = notes.filter(({ kind, name }) => kind !== "variable grows" || !names.includes(name));
+  return withNotes(result, kept);
+}
+
+function describeGrowth(series: readonly number[], unit: string): string {
+  return `from ${series[0]} to at least ${Math.max(...series)} ${unit}`;
+}
+
+/** Returns the sizes of the outermost collections that grow: the messages, and neither mailboxes nor fields. */
+function growingMembers(sizes: readonly Measured[]): readonly number[] | undefined {
+  const byNesting = Array.from({ length: MAX_NESTING }, (_, at) => sizes.map(({ members }) => members[at] ?? 0));
+  return byNesting.find((series) => isGrowing(series, MIN_RECORDS.elements));
 }
 
 /** True if a series sets records until its end, and its later values are greater on average. */
@@ -75,7 +104,7 @@ function isGrowing(series: readonly number[], minRecords: number): boolean {
 }
 
 function measureSample<S>(engine: Engine<S>, search: SearchResult<S>) {
-  const states: (readonly Size[])[] = [];
+  const states: (readonly Measured[])[] = [];
   const sample = search.sample(true);
   try {
     let work = 0;
@@ -96,10 +125,11 @@ function measureSample<S>(engine: Engine<S>, search: SearchResult<S>) {
   return { states, isComplete: states.length === sample.length };
 }
 
-function sizeOf(value: Datum): Size {
-  const size = { elements: -1, number: 0, sum: 0, characters: 0 };
-  const pending = [value];
-  for (let datum = pending.pop(); datum !== undefined; datum = pending.pop()) {
+function sizeOf(value: Datum): Measured {
+  const size: Measured = { elements: -1, number: 0, sum: 0, characters: 0, members: [] };
+  const pending = [{ datum: value, nesting: 0 }];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const { datum, nesting } = next;
     size.elements += 1;
     if (typeof datum === "number") {
       size.number = Math.max(size.number, Math.abs(datum));
@@ -107,7 +137,12 @@ function sizeOf(value: Datum): Size {
     }
     if (typeof datum !== "object" || datum === null) continue;
     if ("string" in datum) size.characters = Math.max(size.characters, datum.string.length);
-    else for (const part of partsOf(datum)) pending.push(part);
+    else {
+      const parts = partsOf(datum);
+      const isCollection = "set" in datum || "seq" in datum || "function" in datum;
+      if (isCollection && nesting < MAX_NESTING) size.members[nesting] = (size.members[nesting] ?? 0) + parts.length;
+      for (const part of parts) pending.push({ datum: part, nesting: nesting + Number(isCollection) });
+    }
   }
   return size;
 }

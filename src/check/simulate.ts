@@ -13,6 +13,7 @@ import { Simulation, type SimulationProgress } from "../search/walk/simulation.j
 import { walkCode } from "../search/walk/walk-code.js";
 import { headOf } from "./build-result.js";
 import { withSwitches } from "./choose-engine.js";
+import { restateProperties, withAlwaysInvariants } from "./cut-off/properties.js";
 import { type DescribedWalks, describeWalks } from "./describe-walks.js";
 import { interpreterFor } from "./find-slowdowns.js";
 import { monitor } from "./monitor/monitored.js";
@@ -33,7 +34,7 @@ export interface SimulateOptions {
   readonly runs?: number | undefined;
   /** Maximum number of steps in each run. Default 100. */
   readonly steps?: number | undefined;
-  /** As for `check`. Only invariants, step invariants and deadlock are checked. */
+  /** As for `check`. Only invariants, step invariants, deadlock and a named property `always p` are checked. */
   readonly claims?: readonly string[] | undefined;
   /** As for `check`. Both engines produce the same runs. */
   readonly engine?: "reference" | "generated" | undefined;
@@ -84,11 +85,20 @@ export async function simulate(model: Outline, wanted: InternalOptions = {}): Pr
       compileWalker(walked, claims, options, onRefused),
     );
   };
-  const monitored = monitor(model, wanted.claims, SIMULATED);
-  if (monitored === undefined) return run(model, 1);
-  const { notSelected: _, ...result } = await simulateMonitored(model, monitored, run);
   const selected = selectClaims(model, wanted.claims);
-  return { ...result, ...listClaims(model, selected, simulatedClaims(model, selected)) };
+  // A property that is not named must change neither the runs of a seed nor their status.
+  const { model: walked, partial } = withAlwaysInvariants(model, wanted.claims === undefined ? [] : selected);
+  const monitored = monitor(walked, wanted.claims, SIMULATED);
+  if (monitored === undefined && walked === model) return run(model, 1);
+  const { notSelected: _, ...result } = await (monitored ? simulateMonitored(walked, monitored, run) : run(walked, 1));
+  const hasFailed = (claim: number): boolean => result.claims.some(({ name }) => name === claimOf(claim, model).name);
+  const checked = simulatedClaims(walked, selected).filter((claim) => !partial.includes(claim) || hasFailed(claim));
+  return {
+    ...result,
+    ...restateProperties(result, model, walked),
+    ...(result.shortened && { shortened: restateProperties(result.shortened, model, walked) }),
+    ...listClaims(model, selected, checked),
+  };
 }
 
 function listClaims(model: Outline, selected: readonly number[], checked: readonly number[]) {

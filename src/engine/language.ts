@@ -51,6 +51,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
    * @param hasOldResets true for the model that release 0.4.0 searched, which may have more states
    */
   reduce?(model: M, selected: readonly number[], hasOldResets?: boolean): M | undefined;
+  /** Makes an invariant of each `selected` property that requires `always p`. TLA+ has such claims from the start. */
+  alwaysInvariants?(model: M, selected: readonly number[]): AlwaysInvariants;
   /** Makes `linearizable` claims invariants of added variables. */
   monitor?(model: M, claims: readonly number[]): Monitored;
   /** Returns a model that has `Outline.timeBound` in place of the constraints on the time, if it has any. */
@@ -92,6 +94,13 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   dataFiles?(model: M): readonly { readonly path: string; readonly size: number }[];
   /** Returns notes on what any check of the model leaves out. A result has them unless it fails. */
   omissions?(model: M): readonly CheckNote[];
+}
+
+/** A model with the steps of the original. Its claims keep their names and indices. */
+export interface AlwaysInvariants {
+  readonly model: Outline;
+  /** The properties that require more than their invariants. */
+  readonly partial: readonly number[];
 }
 
 /** A model with the steps of the original. Its added constraints are `PENDING` and `FEW_ORDERS`. */

@@ -113,6 +113,8 @@ export type { SymmetryUsed };
 export interface WalksAfterCut {
   readonly runs: Count;
   readonly steps: Count;
+  /** The claims that the runs have checked in full, besides deadlock. If it is missing: all kinds of invariants. */
+  readonly checked?: readonly string[] | undefined;
   /** True if a run had a violation, but memory or an interrupt ended its replay. */
   readonly isUnconfirmed?: boolean | undefined;
 }

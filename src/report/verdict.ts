@@ -252,16 +252,17 @@ function formatCut({ cut, unexplored, exact, isCutAmongInitial }: CheckResult): 
   return `${formatCutReason(cut)}, ${then}`;
 }
 
-export function formatWalkLines({ walks, status, cut }: CheckResult): string[] {
+export function formatWalkLines({ walks, status, cut, claims }: CheckResult): string[] {
   if (walks === undefined || cut === undefined) return [];
   if (walks.isUnconfirmed)
-    return ["Then a random run met a violation, but its replay was stopped. Try `everystep simulate`."];
+    return ["Then a random run met a violation, but its replay was stopped. Try `everystep simulate --time 1m`."];
   const runs = `${pluralize(walks.runs, "random run")} of ${pluralize(walks.steps, "step")} in all`;
-  return [
-    status === "fails"
-      ? `The search was ${formatCutReason(cut)}, and ${runs} followed.`
-      : `Then ${runs} found no violation.`,
-  ];
+  if (status === "fails") return [`The search was ${formatCutReason(cut)}, and ${runs} followed.`];
+  const open = claims.filter((claim) => claim.kind !== "deadlock" && claim.status === "undecided");
+  const isChecked = ({ kind, name }: ClaimResult) => walks.checked?.includes(name) ?? kind.endsWith("invariant");
+  const unchecked = open.filter((claim) => !isChecked(claim)).map(({ name }) => name);
+  const found = open.some(isChecked) ? "violation" : "deadlock or error";
+  return [[`Then ${runs} found no ${found}.`, ...formatUnchecked(unchecked, false)].join(" ")];
 }
 
 /** `825 states (3 initial), 2,550 steps, depth 35, in 420 ms.` */

@@ -11,6 +11,7 @@ import { hasPart } from "../typed/ir/visit.js";
 import type { ExprChoices, RefinedModel } from "../typed/program/atoms.js";
 import type { Program } from "../typed/program/program.js";
 import { magnitudeOf } from "../typed/values/domain.js";
+import { alwaysInvariants } from "./always-invariants.js";
 import { crashVariant } from "./crashes/variants.js";
 import { engineOf, interpret } from "./engine.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
@@ -40,6 +41,7 @@ export const steps: Language<Model> = {
     ),
   compile: (model, claims, options?: CompileProgramOptions) => compileModel(programOf(model), claims, options),
   compileInduction: (model, choices: ExprChoices) => compileInduction(programOf(model), choices),
+  alwaysInvariants,
   monitor: addMonitors,
   reduce: resetDeadLocals,
   partialOrders,

@@ -35,6 +35,7 @@ describe("walks after a cut-off", () => {
   it.each([
     ["deadlock", specWith("", "n < 30")],
     ["Step", specWith("step invariant Step: n' < 30")],
+    ["Low", specWith("property Low: always n < 30")],
     ["assert", specWith("action Test { when n >= 30  assert false }")],
     ["Far", specWith("action On { when n >= 12  n += 1 }\ninvariant Far: n < 120", "n < 12")],
   ])("find %s", async (name, model) => {
@@ -58,6 +59,26 @@ describe("walks after a cut-off", () => {
     const { status, walks, counts } = await checkThenWalk(DEEP, limit);
     expect(counts.states).toBeGreaterThanOrEqual(100_000);
     expect([status, walks]).toEqual(["incomplete", undefined]);
+  });
+
+  it("name the claims that they have not checked", async () => {
+    const result = await checkThenWalk(specWith("invariant Other: n >= 0\nreachable Far: n == 4000"), LIMIT);
+    expect(result.walks?.checked).toEqual(["Other"]);
+    expect(formatVerdictLines(result, plain).join()).toContain("found no violation. Not checked: Far.");
+  });
+
+  it.each([
+    ["n < 30", []],
+    ["true", [expect.stringMatching(/^inbox grows so far, from 0 to at least \d elements/)]],
+  ])("drop the note on growth only if they end by themselves: %s", async (guard, messages) => {
+    const model = modelOf(`spec Mail
+      type Msg = Hello(a: 1..4, b: 1..1)
+      channel inbox: 1..4 of Msg
+      var n: 0..30 = 0
+      action Tell(p in 1..4, a in 1..4) { when ${guard}  n := (n + 1) mod 31  send Hello(a, 1) to inbox[p] }
+      done when true`);
+    const { notes = [] } = await checkThenWalk(model, LIMIT);
+    expect(notes.map(({ message }) => message)).toEqual(messages);
   });
 
   it("do not follow a search of TLA+", async () => {

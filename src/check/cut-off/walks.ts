@@ -8,16 +8,19 @@ import { Simulation, type SimulationSettings } from "../../search/walk/simulatio
 import { walkCode } from "../../search/walk/walk-code.js";
 import { check, type InternalOptions } from "../check.js";
 import { describeWalks } from "../describe-walks.js";
+import { withoutGrowth } from "../growth.js";
 import { type Failures, monitor, restateFailures, withoutLinearizable } from "../monitor/monitored.js";
+import { claimOf } from "../outcome/claim-outcome.js";
 import { startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { finish, SIMULATED, simulatedClaims } from "../simulate.js";
 import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
 import { refutable } from "../temporal/early-refutation.js";
+import { restateProperties, withAlwaysInvariants } from "./properties.js";
 
 /*
  * A search that is cut off has seen only the shallow states, so random walks follow it. They can make a claim fail,
- * with a trace that the interpreter has replayed. They change nothing else. See docs/internals/walks.md.
+ * with a trace that the interpreter has replayed. They change no other verdict. See docs/internals/walks.md.
  */
 
 /** A smaller search was probably meant as a quick look. */
@@ -80,8 +83,9 @@ function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
 }
 
 async function walk(given: Outline, result: CheckResult, options: InternalOptions): Promise<CheckResult> {
-  const monitored = monitor(given, options.claims, SIMULATED);
-  const model = monitored?.model ?? given;
+  const { model: walked, partial } = withAlwaysInvariants(given, selectClaims(given, options.claims));
+  const monitored = monitor(walked, options.claims, SIMULATED);
+  const model = monitored?.model ?? walked;
   const { signal, seconds = Infinity } = options;
   const clock = startClock({});
   const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
@@ -103,7 +107,10 @@ async function walk(given: Outline, result: CheckResult, options: InternalOption
       seconds: result.seconds + clock.elapsed(),
       activity,
     });
-  const walks = { runs: 0, steps: 0, ...result.walks };
+  const names = claims.filter((claim) => !partial.includes(claim)).map((claim) => claimOf(claim, model).name);
+  const checked = [...new Set([...(result.walks?.checked ?? []), ...names])];
+  const walks = { runs: 0, steps: 0, ...result.walks, checked };
+  let hasOnlyFiniteRuns = false;
   let end = 0;
   for (const round of ROUNDS) {
     end += round.share * limit;
@@ -113,6 +120,8 @@ async function walk(given: Outline, result: CheckResult, options: InternalOption
     await inTimeSlices({ advance }, report("taking random runs")).finally(() => simulation.endThreads());
     walks.runs += simulation.runs;
     walks.steps += simulation.steps;
+    // The last round has the longest walks.
+    if (simulation.runs > 0) hasOnlyFiniteRuns = simulation.endings.done === simulation.runs;
     if (simulation.failing.length === 0) continue;
     options.onProvisional?.({ ...result, walks: { ...walks, isUnconfirmed: true } });
     // As after a violation in the search, the replay has no time limit.
@@ -124,10 +133,11 @@ async function walk(given: Outline, result: CheckResult, options: InternalOption
       },
     };
     const described = describeWalks(engine, simulation, settings, "failures", shortening);
-    const found = await finish(described, report("shortening a trace"));
+    const found = restateProperties(await finish(described, report("shortening a trace")), given, walked);
     return { ...withFailures(result, monitored ? restateFailures(found, monitored) : found), walks };
   }
-  return walks.steps === 0 ? result : { ...result, walks };
+  if (walks.steps === (result.walks?.steps ?? 0)) return result;
+  return { ...(hasOnlyFiniteRuns ? withoutGrowth(result, given) : result), walks };
 }
 
 function settingsOf(

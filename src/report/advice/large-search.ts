@@ -18,7 +18,7 @@ const STATES_OF_LONG_SEARCH = 1_000_000;
 const MAX_QUOTED_LENGTH = 100;
 const MAX_NAMED_CLAIMS = 10;
 
-const SIMULATE = '`everystep simulate` looks for bugs at any size. See "Large models" in the manual.';
+const SIMULATE = '`everystep simulate --time 1m` looks for bugs at any size. See "Large models" in the manual.';
 const AFTER_INTERRUPT =
   "If `--time` or `--max-states` ends the search, the report names types that can be `symmetric`.";
 

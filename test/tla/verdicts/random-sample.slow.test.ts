@@ -43,7 +43,7 @@ describe.each([undefined, "reference"] as const)("a check with the engine %s", (
   ])("calls %j a sample", async (parts, claims) => {
     const result = await check(modelOf(parts), { engine });
     expect(result).toMatchObject({ status: "holds", ownRemarks: [{ code: "random sample", level: "doubt", claims }] });
-    expect(formatHeadline(result, plain)).toMatch(/^Holds for one random sample\./);
+    expect(formatHeadline(result, plain)).toMatch(/^Holds, but in doubt.*one sample/);
   });
 
   it.each<Parts>([

@@ -37,10 +37,9 @@ export class RandomCalls {
   /** Returns the remarks on the draws of the assumptions, and of a search with these `Counters.arms`. */
   remarksOnSearch({ status, claims }: CheckResult, arms: ArmSet): Remark[] {
     if (this.#arms.size + this.offsets.size === 0) return [];
-    const { assumptions, invariants, properties, checksDeadlock } = this.#spec;
+    const { assumptions, invariants, properties } = this.#spec;
     const standing = claims
       .filter((claim) => claim.status.startsWith("holds") || (claim.status === "undecided" && status !== "fails"))
-      .filter(({ kind }) => kind !== "deadlock" || checksDeadlock)
       .map(({ name }) => name);
     if (status === "fails" && standing.length === 0) return [];
     const claimed = [...invariants, ...properties];
