@@ -20,7 +20,7 @@ const mocks = ["test/**/*.mocks.test.ts"];
 const built = [
   "test/cli/**/*.test.ts",
   "test/compat/**/*.test.ts",
-  "test/project/!(imports).test.ts",
+  "test/project/*.test.ts",
   "test/steps/diagnostics/golden.test.ts",
   "test/{search,tla}/**/*workers.test.ts",
 ];

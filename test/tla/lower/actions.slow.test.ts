@@ -39,7 +39,7 @@ describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
     expect(compared).toMatchObject({ failures: { error: 0, result: 0 } });
   });
 
-  test.each(actions)("%s, in a search", { tags: "slow" }, async (_, action) => {
+  test.each(actions)("%s, in a search", async (_, action) => {
     const { engine, counts } = await checkForced(() => modelWith(action));
     expect(engine.isLowered).toBe(true);
     expect(counts.states).toBeGreaterThan(12);
@@ -50,20 +50,20 @@ test.each([
   ["ACTION_CONSTRAINT Up Near CONSTRAINT Small", "holds"],
   ["PROPERTY Grows Starts", "holds"],
   ["PROPERTY Rises", "fails"],
-])("%s", { tags: "slow" }, async (config, status) => {
+])("%s", async (config, status) => {
   const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
     Grows == [][y \\subseteq y']_y Rises == [][Up]_x Starts == x = 0`;
   expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
 });
 
-test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", { tags: "slow" }, async () => {
+test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", async () => {
   const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
   const { engine, counts, findings } = await checkForced(() => modelOf(body, ""));
   expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
   expect(findings).toMatchObject([{ unassigned: ["y"] }]);
 });
 
-test("a value has one encoding, however it was made", { tags: "slow" }, async () => {
+test("a value has one encoding, however it was made", async () => {
   const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
     Next == \\/ kind = "sequence" /\\ UNCHANGED kind /\\ Len(x) < 2 /\\ \\E n \\in 1..2 : x' = Append(x, n)
             \\/ kind = "sequence" /\\ UNCHANGED kind /\\ x # <<>> /\\ x' = Tail(x)
@@ -73,7 +73,7 @@ test("a value has one encoding, however it was made", { tags: "slow" }, async ()
   expect([engine.isLowered, counts.states]).toEqual([true, 10]);
 });
 
-test("the evaluator keeps a model whose claim about initial states is false", { tags: "slow" }, async () => {
+test("the evaluator keeps a model whose claim about initial states is false", async () => {
   const { status, engine } = await checkForced(() => modelOf(`${START} Next == ${GROW} P == x = 1`, "PROPERTY P"));
   expect([status, engine.isLowered]).toEqual(["fails", undefined]);
 });
