@@ -7,13 +7,12 @@ import { withoutRemarksOn } from "../../src/check/outcome/carry-remarks.js";
 import { status } from "../../src/cli/exit-status.js";
 import { withRemarks } from "../../src/engine/remark.js";
 import { check, compile, formatReport, remarksOf, simulate } from "../../src/index.js";
-import { loadRun, type Run, saveRun } from "../../src/node/saved-run.js";
+import { type Run, saveRun } from "../../src/node/saved-run.js";
 import { formatInduction } from "../../src/report/induction.js";
 import { formatStrictLines, strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
 import { traceInProcess } from "../compat/trace-in-process.js";
-import { root } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { inventRemark, inventRemarks, STRICT_STATUSES } from "../support/invented-remarks.js";
 import { violations } from "../support/schema.js";
@@ -99,6 +98,18 @@ describe("remarks", () => {
   });
 });
 
+const LEADER = `spec Leader
+var lock: bool = false
+procedure acquire() { a: when not lock  lock := true }
+procedure release() { r: lock := false }
+process P(i in 1..2) {
+  var leads: bool = false
+  s: acquire()  leads := true
+  w: release()  leads := false
+}
+invariant One: not (P(1).leads and P(2).leads)
+`;
+
 describe("evidence", () => {
   it("of a variant is shown, but never replayed on the spec", async () => {
     const { claims, faults } = (await checkFlip("x < 1")).result;
@@ -117,9 +128,11 @@ describe("evidence", () => {
     expect((await traceInProcess(save({ result, source }), [])).stderr).toContain("ownRemarks[0]");
   });
 
-  it.each(["mermaid", "markdown", "svg"])("of a hidden race that 0.7.0 has saved is drawn as %s", async (format) => {
-    const path = join(root, "test/compat/cb69f6fd/runs/call_caveat.run");
-    expect(remarksOf(loadRun(path).result).filter(({ code }) => code === "hidden race")).toHaveLength(1);
+  it.each(["mermaid", "markdown", "svg"])("of a hidden race is drawn as %s", async (format) => {
+    const leader = present(compile(LEADER, { name: "leader.steps" }).model);
+    const result = await check(leader, { engine: "reference" });
+    expect(remarksOf(result)).toMatchObject([{ code: "hidden race", level: "doubt", claims: ["One"] }]);
+    const path = save({ result, source: leader.source });
     expect((await traceInProcess(path, ["--format", format])).stdout).toContain("one more label at a call");
   });
 });
