@@ -1,5 +1,4 @@
 import type { Span } from "../base/source.js";
-import type { ArmSet } from "../engine/arms.js";
 import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { LoweredModel, Lowering, LoweringLimits } from "../engine/language.js";
 import type { CheckNote } from "../engine/note.js";
@@ -159,8 +158,8 @@ export type StartSearch<S> = (
 export interface InternalOptions extends CheckOptions {
   /** Called if the check has ended by itself, before its traces are replayed. `violated`: see `violatedInSearch`. */
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
-  /** Called at the end with `Counters.arms` of the search. */
-  readonly onArms?: ((arms: ArmSet) => void) | undefined;
+  /** Finds the claims that hold only because fairness forces a branch. */
+  readonly examinesFairness?: boolean | undefined;
   /** Called before each search of a variant, with the result to report if that search never returns. */
   readonly onProvisional?: ((result: CheckResult) => void) | undefined;
   /** True if the check may be terminated at any time. Its last progress then gives the counts of the result. */

@@ -14,12 +14,14 @@ import { profileOf } from "./outcome/profile.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
 import type { ExploredCheck } from "./run-search.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
+import { examineFairness } from "./temporal/examine-fairness.js";
 
 /** A check whose verdicts are final. */
 export interface DecidedCheck<S> extends ExploredCheck<S> {
   /** `temporalOutcomes` and those of the inductive steps. */
   readonly outcomes: TemporalOutcomes;
   readonly cut: Cut | undefined;
+  withForcedBranches(result: CheckResult): CheckResult;
 }
 
 /** Checks the inductive steps, and determines what cut the check short. If nothing did, calls `onDecided`. */
@@ -35,10 +37,11 @@ export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S
   const cut: Cut | undefined = isInterpreterFull
     ? { kind: "memory", limit: check.memory.limit }
     : cutOf(end, options, { states: search.counters.states, failure });
+  const withForcedBranches = await examineFairness(check);
   options.onMemoryLimit?.(undefined);
   if (end !== "stopped") progress.announce(search.counters, "preparing the report");
   if (cut === undefined) options.onDecided?.(violatedInSearch(engine, searchResult));
-  return { ...check, outcomes, cut };
+  return { ...check, outcomes, cut, withForcedBranches };
 }
 
 /** A share of the limit, since the search may still hold all of it. */
@@ -71,7 +74,6 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     ...profileOf(engine, search, { engine: engineUsed.name, ...phases }),
     ...(notLowered !== undefined && { notLowered }),
   });
-  options.onArms?.((searchResult.evaluations ?? engine.counters).arms ?? []);
   const states = searchResult.insideStates?.bind(searchResult);
   const concluded = grantAcceptance(engine.conclude?.(result, { states, stop }) ?? result);
   const original = model.reduction?.original ?? model;
@@ -80,7 +82,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
   const growth =
     hasAdvanced || result.cut?.kind === "max-states" ? growingVariables(engine, searchResult, concluded) : [];
-  return withNotes(concluded, [...omissions, ...growth, ...check.slowdowns.notes]);
+  return withNotes(check.withForcedBranches(concluded), [...omissions, ...growth, ...check.slowdowns.notes]);
 }
 
 function cutOf(

@@ -4,7 +4,6 @@ import type { Span } from "../base/source.js";
 import type { CompiledModel } from "./abi/abi.js";
 import type { EffectMode } from "./abi/hosted.js";
 import type { InductionCode } from "./abi/induction.js";
-import type { ArmSet } from "./arms.js";
 import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
 import type { Ending } from "./ending.js";
 import type { Engine, Query } from "./engine.js";
@@ -68,8 +67,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   emptySteps?(model: M): readonly LabelOutline[];
   /** For a model with crashes, returns one in which the claims with such a caveat fail; undefined if none can. */
   crashVariant?(model: M, kind: CrashCaveatKind): CrashVariant | undefined;
-  /** Returns undefined if the `arms` of a search show that no step with fairness has a stuttering branch to choose. */
-  stutterVariant?(model: M, arms: ArmSet): StutterVariant | undefined;
+  /** Returns the stuttering branches that counterexamples choose under `FairChoices.unforced`. */
+  forcedBranches?(model: M, failed: readonly Pick<ClaimResult, "name" | "trace">[]): readonly Finding[];
   joinedCode?(model: M): readonly JoinedCode[];
   /** Returns undefined if the spec has errors with these labels. */
   labelVariant?(model: M, joined: readonly JoinedCode[], checksDeadlock: boolean): LabelVariant | undefined;
@@ -123,13 +122,6 @@ export interface CrashVariant {
   restate?(claim: ClaimResult): ClaimResult;
   /** @param steps those of all counterexamples */
   repair?(steps: readonly TraceStep[]): CrashRepair;
-}
-
-/** A model whose fairness lets a process or an action choose a stuttering branch for ever. */
-export interface StutterVariant {
-  readonly model: Outline;
-  /** Returns the branches that the counterexamples choose. */
-  findingsOf(failed: readonly ClaimResult[]): readonly Finding[];
 }
 
 /** A model in which some joined code has steps of its own. It lacks the refinements if these reject its labels. */

@@ -1,5 +1,6 @@
 import type { Span } from "../base/source.js";
 import type { Atom, RefinedSpec, ViewPart } from "./abi/parts.js";
+import type { ArmSet } from "./arms.js";
 import type { AssumedFairness } from "./assumed.js";
 import type { Engine } from "./engine.js";
 import type { Formula, Formulas } from "./ltl.js";
@@ -18,6 +19,8 @@ export interface TemporalSemantics<S> {
   /** Why no property can be decided, as a clause. */
   readonly doubt?: string | undefined;
   readonly fairness: Fairness;
+  /** Missing if the language reports no forced branches. */
+  readonly choices?: FairChoices<S>;
   /** Defined if formulas state the fairness. Each `Property` has the same. */
   readonly assumed?: { readonly formulas: Formulas; readonly assumptions: Assumptions };
   /** See `Assumed.fairness`. It may have repeats. */
@@ -89,6 +92,23 @@ export interface Fairness {
   actorWhere(actor: number, isTrue: (condition: number) => boolean): number;
   /** Returns the group with permuted arguments. It is added if it is new. */
   permuteGroup(group: number, by: Permutation): number;
+}
+
+/** A choice is a state in which a fair group has both a stuttering and a changing branch. */
+export interface FairChoices<S> {
+  /** False if `Counters.arms` of a search show that no step with fairness has stuttered. */
+  hasStuttered(arms: ArmSet): boolean;
+  /** Returns the actor of each stuttering branch, in order. A branch that duplicates a message does not count. */
+  stutteringActors(state: S): readonly number[];
+  /** Returns the groups that have a stuttering branch. A group for an outcome has none. */
+  stutteringIn(state: S): readonly number[];
+  /** The same, from the actors of the state's stuttering steps, and the truths of `atoms` in it. */
+  stutteringOf(actors: readonly number[], isTrue: (atom: number) => boolean): readonly number[];
+  readonly atoms: readonly Atom[];
+  /** Returns the actor of the same step outside these groups. */
+  without(actor: number, groups: readonly number[]): number;
+  /** Returns semantics with the same `fairness`, whose steps belong to no group that could stutter instead. */
+  unforced(): TemporalSemantics<S>;
 }
 
 export interface Condition extends Atom {

@@ -19,7 +19,7 @@ import { findEmptySteps } from "./findings/empty-steps.js";
 import { endingOf } from "./findings/ending.js";
 import { frozenReads } from "./findings/frozen-variables.js";
 import { labelVariant } from "./findings/joined-steps.js";
-import { stutterVariant } from "./findings/stuttering-branches.js";
+import { findForcedBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
@@ -48,7 +48,7 @@ export const steps: Language<Model> = {
   symmetricTypes: findSymmetricTypes,
   emptySteps: findEmptySteps,
   crashVariant,
-  stutterVariant,
+  forcedBranches: findForcedBranches,
   joinedCode: ({ tree }) => tree.joined ?? [],
   labelVariant,
   refinement: { isPlain: (model, refined: RefinedModel) => isPlain(refined, model) },

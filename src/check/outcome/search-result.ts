@@ -19,8 +19,8 @@ export interface Predicates<S> {
 }
 
 /** The graph of the reachable states, with the predicates of claims. */
-export interface GraphWithPredicates<S> {
-  readonly graph: GrowingGraph<S>;
+export interface GraphWithPredicates<S, G = GrowingGraph<S>> {
+  readonly graph: G;
   readonly predicates: Predicates<S>;
   /** Defined for a graph of orbits, whose steps have labels in place of actors. */
   readonly labels?: OrbitLabels<S> | undefined;
@@ -34,6 +34,8 @@ export interface OrbitLabels<S> extends Labels {
   truthsOf(claim: number): (atom: number, label: number) => boolean;
   /** True if a step predicate of the claim, or a condition of fairness, has an error on some step. */
   hasFault(claim: number): boolean;
+  /** Returns the label of the same step outside these groups. */
+  without(label: number, groups: readonly number[]): number;
 }
 
 /** The steps of an abstract spec between the mapped states of a search. */

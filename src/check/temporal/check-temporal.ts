@@ -87,7 +87,7 @@ async function decideAfterSearch<S>(
     );
     const cut = await decideAll(temporal, cuttingConstraints(engine.model, search), options.stop, progress);
     if (cut === "memory") temporal.giveUp("there is not enough memory for the state graph");
-    return { ...temporal.results, cut };
+    return { ...temporal.results, cut, forced: temporal.forced };
   } catch (error) {
     const failure = reasonOf(error);
     const reason = `the state graph cannot be kept on disk (${failure})`;
@@ -145,7 +145,7 @@ async function decideAll<S>(
 }
 
 /** Does the work in time slices. Returns what ended it early. */
-async function runToEnd(
+export async function runToEnd(
   work: TimeSliced<void>,
   stop: (() => boolean) | undefined,
   between: () => void,

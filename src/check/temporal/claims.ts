@@ -14,6 +14,7 @@ import type { GraphWithPredicates, SearchResult } from "../outcome/search-result
 import { faultIn, traceOf } from "../outcome/trace.js";
 import { checkAbstractFairness } from "./abstract-fairness.js";
 import { findFairnessProblems } from "./assumed-fairness.js";
+import { ForcedBranches } from "./forced-branches.js";
 import { graphClaims } from "./graph-claims.js";
 import { MAY_FAIL, OrbitClaims } from "./orbit-claims.js";
 import { checkProperty, findIdleFairness } from "./properties.js";
@@ -29,6 +30,8 @@ export interface TemporalOutcomes {
   /** What ended it early: `stop`, exhausted memory, or a disk that could not be read. */
   readonly cut: "stopped" | "memory" | "disk" | undefined;
   readonly failure?: string | undefined;
+  /** Defined if a claim may hold only because fairness forces a branch. Its `find` has not yet run. */
+  readonly forced?: Pick<ForcedBranches<unknown>, "find" | "findings" | "open"> | undefined;
 }
 
 export interface GraphOptions {
@@ -60,6 +63,8 @@ export class TemporalClaims<S> implements Work {
   readonly #faults: FaultResult[] = [];
   readonly #findings: Finding[] = [];
   readonly #search: SearchResult<S>;
+  /** The claims that no fair behaviour of the graph violates. */
+  readonly #unrefuted: number[] = [];
 
   constructor(
     engine: Engine<S>,
@@ -118,6 +123,13 @@ export class TemporalClaims<S> implements Work {
       findings: this.#findings,
       inconclusive: this.#inconclusive,
     };
+  }
+
+  get forced(): TemporalOutcomes["forced"] {
+    const [engine, semantics, search] = [this.#engine, this.#semantics, this.#search];
+    const { arms = [] } = search.evaluations ?? engine.counters;
+    if (this.#unrefuted.length === 0 || !semantics.choices?.hasStuttered(arms)) return undefined;
+    return new ForcedBranches({ ...present(this.#source), engine, semantics, search }, this.#unrefuted);
   }
 
   /** The results that more states cannot change: violations and errors. Undefined if there are none. */
@@ -200,6 +212,7 @@ export class TemporalClaims<S> implements Work {
 
   /** If constraints exclude states, the claim is undecided: a behaviour outside them could violate it. */
   #passOnBehaviours(claim: number): Outcome {
+    this.#unrefuted.push(claim);
     const outcome = this.#pass(this.#semantics.staysInConstraints ? "states" : "behaviours");
     if (isGranted(outcome) || !isGranted(this.#pass("states"))) return outcome;
     const { chosen, claims } = this.#engine.model;

@@ -5,18 +5,20 @@ import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
 import {
   type Atom,
+  type FairChoices,
   type Property,
   type RefinedSpec,
   type TemporalSemantics,
   TooManyCases,
 } from "../../engine/temporal.js";
-import { isExhaustion } from "../../engine/time-slices.js";
+import { isExhaustion, type TimeSliced } from "../../engine/time-slices.js";
 import { EvaluationFault, type Truth } from "../../engine/transition-system.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import { branchOfStep, type EachStep, type GrowingGraph, type Growth } from "../../liveness/state-graph.js";
 import { GraphBuilder } from "../../search/graph/build-graph.js";
 import { MappedSteps } from "../../search/graph/mapped-steps.js";
 import { StepPredicateTable } from "../../search/graph/step-predicates.js";
+import { findStutteringSteps } from "../../search/graph/stuttering-steps.js";
 import type { RetainedStates } from "../../search/packed/retained-states.js";
 import type { PathState } from "../../search/path.js";
 import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
@@ -317,6 +319,20 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   holdsIn(claim: number, state: number): Truth {
     const value = this.#built.truths(present(this.#numbers.get(claim)?.[0])).at(state);
     return value < FAULT ? value === TRUE : this.#semantics.holdsIn(claim, this.state(state));
+  }
+
+  /** Visits the states in which fair groups may stutter. */
+  findStutteringGroups(
+    choices: FairChoices<S>,
+    visit: (state: number, groups: readonly number[]) => void,
+  ): TimeSliced<void> {
+    const { retained, compiledModel, decode } = this.#source;
+    return findStutteringSteps(
+      retained,
+      present(compiledModel.fairChoices?.(choices.atoms)),
+      (state) => choices.stutteringActors(retained.values?.archived ? decode(state) : this.state(state)),
+      (state, actors, isTrue) => visit(state, choices.stutteringOf(actors, isTrue)),
+    );
   }
 
   #beginGraph(): GraphBuilder {

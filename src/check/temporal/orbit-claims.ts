@@ -57,7 +57,7 @@ export class OrbitClaims<S> {
   readonly #labels: OrbitLabels<S>;
 
   /** @param engine that of the spec itself */
-  constructor(engine: Engine<S>, { graph, predicates }: GraphWithPredicates<S>, labels: OrbitLabels<S>) {
+  constructor(engine: Engine<S>, { graph, predicates }: GraphWithPredicates<S, StateGraph<S>>, labels: OrbitLabels<S>) {
     this.#engine = engine;
     this.#graph = graph;
     this.#predicates = predicates;

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { FAULT, type LabelDecoder, labelWords, TRUE } from "../../engine/abi/abi.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import { Permutations } from "../../engine/permutations.js";
@@ -75,6 +76,12 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
     return this.#hasFaultyCondition || this.#semantics.fairnessFault !== undefined || this.#faultyClaims.has(claim);
   }
 
+  without(number: number, groups: readonly number[]): number {
+    const label = present(this.#labels[number]);
+    if (!label.groups.some((group) => groups.includes(group))) return number;
+    return this.#numberOf({ ...label, groups: label.groups.filter((group) => !groups.includes(group)) });
+  }
+
   decode(actor: number, words: Int32Array): number {
     const conditions = labelWords.truths + this.#predicates.length;
     const actorHere = this.#semantics.fairness.actorWhere(actor, (condition) => {
@@ -101,7 +108,10 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
   #add(actor: number, permutation: number, truths: readonly number[]): number {
     for (const [at, { claim }] of this.#predicates.entries())
       if ((truths[at] ?? 0) >= FAULT) this.#faultyClaims.add(claim);
-    const groups = this.#semantics.fairness.groupsOf(actor);
+    return this.#numberOf({ groups: this.#semantics.fairness.groupsOf(actor), permutation, truths });
+  }
+
+  #numberOf({ groups, permutation, truths }: Label): number {
     const key = `${groups} ${permutation} ${truths}`;
     const number = this.#numbers.get(key) ?? this.#labels.push({ groups, permutation, truths }) - 1;
     this.#numbers.set(key, number);

@@ -140,6 +140,8 @@ export interface CompiledModel extends MayBeHosted {
   storage?(): StateStorage;
   /** Compiles predicates of states. If `hasActors` is false, all actors are 0. Undefined if this is not a spec. */
   statePredicates?(atoms: readonly Atom[], hasActors?: boolean): CompiledStatePredicates;
+  /** The same, with the branches that count for `FairChoices`. Successors are not permuted. */
+  fairChoices?(atoms: readonly Atom[]): CompiledStatePredicates;
   /** Compiles predicates of steps. */
   stepPredicates?(atoms: readonly Atom[]): CompiledStepPredicates;
   /** Compiles the view of a state: the values of some expressions. An error is a value of its own. */

@@ -1,8 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import type { ArmSet } from "../../engine/arms.js";
-import type { StutterVariant } from "../../engine/language.js";
 import { writtenName } from "../../engine/outline.js";
 import type { ClaimResult, Finding, Trace } from "../../engine/result.js";
 import { decodeState } from "../../typed/interpreter/semantics/decode-state.js";
@@ -10,10 +8,8 @@ import { Frame, State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { eachBranch, type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { groupName } from "../../typed/interpreter/temporal/fairness.js";
-import { hasStuttered } from "../../typed/program/fair-choices.js";
 import { interpret } from "../engine.js";
 import type { Model } from "../model.js";
-import { withoutForcedBranches } from "./unforced-choices.js";
 
 /*
  * Finds branches such as the second one of `away: either { skip } or { goto away }` in a fair process. It looks like
@@ -21,21 +17,16 @@ import { withoutForcedBranches } from "./unforced-choices.js";
  * a claim fails once fairness no longer does that. The loop of the counterexample shows which branch it is.
  */
 
-export function stutterVariant(model: Model, arms: ArmSet): StutterVariant | undefined {
-  if (!hasStuttered(model, arms)) return undefined;
-  return { model: withoutForcedBranches(model), findingsOf: (failed) => findingsOf(failed, model) };
-}
-
 /** The branches of one process or action instance in a state. Each is the list of its arms. */
 interface Choice {
   readonly source: TransitionSource;
   readonly stuttering: (readonly number[])[];
   readonly changing: (readonly number[])[];
-  /** The fair groups of the changing branches. */
+  /** The fair groups of the stuttering branches. */
   readonly groups: Set<number>;
 }
 
-function findingsOf(failed: readonly ClaimResult[], model: Model): Finding[] {
+export function findForcedBranches(model: Model, failed: readonly Pick<ClaimResult, "name" | "trace">[]): Finding[] {
   // The copies of a label have the same place.
   const byPlace = new Map<number, { readonly choice: Choice; readonly claims: Set<string> }>();
   for (const { name, trace } of failed)
@@ -49,7 +40,7 @@ function findingsOf(failed: readonly ClaimResult[], model: Model): Finding[] {
   }));
 }
 
-/** Returns the choices in a loop that can stutter or change the state, for a fair group that the loop never takes. */
+/** Returns the steps in a loop that can stutter for a fair group which is enabled there, but is never taken. */
 function findForcedChoices({ states, loop }: Trace, model: Model): Choice[] {
   if (loop === undefined) return [];
   const cycle = states.slice(loop.start).map(({ values }) => decodeState(values, model));
@@ -57,15 +48,21 @@ function findForcedChoices({ states, loop }: Trace, model: Model): Choice[] {
   const taken = new Set<number>();
   const choices = cycle.flatMap((state, at) => {
     const groupsByBranch: (readonly number[])[] = [];
+    const enabled = new Set<number>();
     semantics.steps(state, (next, _, actor) => {
-      const groups = next.equals(state) ? [] : semantics.fairness.groupsOf(actor);
-      if (next.equals(present(cycle[(at + 1) % cycle.length]))) for (const group of groups) taken.add(group);
-      groupsByBranch.push(groups);
+      const isStuttering = next.equals(state);
+      groupsByBranch.push(isStuttering ? semantics.choices.stutteringIn(state, [actor]) : []);
+      for (const group of isStuttering ? [] : semantics.fairness.groupsOf(actor)) {
+        enabled.add(group);
+        if (next.equals(present(cycle[(at + 1) % cycle.length]))) taken.add(group);
+      }
       return true;
     });
-    return choicesIn(state, groupsByBranch, model);
+    const forced = semantics.choices.stutteringIn(state).filter((group) => enabled.has(group));
+    const withChoice = groupsByBranch.map((groups) => groups.filter((group) => forced.includes(group)));
+    return choicesIn(state, withChoice, model);
   });
-  return choices.filter(({ stuttering, groups }) => stuttering.length > 0 && [...groups].some((g) => !taken.has(g)));
+  return choices.filter(({ groups }) => [...groups].some((group) => !taken.has(group)));
 }
 
 /** `groupsByBranch` has an entry for each branch that ends in a successor. */

@@ -4,6 +4,7 @@ import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import { hasCrashes } from "../ir/crashes.js";
 import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
+import { withoutDuplicates } from "../program/fair-choices.js";
 import { armWordsOf } from "../program/full-mailboxes.js";
 import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
@@ -57,6 +58,7 @@ export function compileModel(
     hasSleepSets: sleepSets !== undefined,
     storage: () => storageOf(program, layout),
     statePredicates: (atoms: readonly ExprAtom[], hasActors = true) => statePredicates(program, atoms, hasActors),
+    fairChoices: (atoms: readonly ExprAtom[]) => statePredicates(withoutDuplicates(program), atoms, true),
     stepPredicates: (atoms: readonly ExprAtom[]) => stepPredicates(program, atoms),
     view: (parts: readonly ExprPart[]) => stateView(program, parts),
     mappedSteps: (refined: RefinedModel) => mappedSteps(program, refined, symmetry),

@@ -150,8 +150,6 @@ export interface Action extends Narration {
   readonly name: string;
   readonly doc: string | undefined;
   readonly fairness: Fairness;
-  /** If present, `fairness` counts only the steps of which this is true. It has no errors, and no text has it. */
-  readonly fairWhen?: Expr;
   /** Every pattern of every binder is one parameter, in order. */
   readonly parameters: readonly Binder[];
   readonly body: Block;
@@ -193,8 +191,6 @@ export interface Process {
   readonly name: string;
   readonly doc: string | undefined;
   readonly fairness: Fairness;
-  /** See `Action.fairWhen`. */
-  readonly fairWhen?: Expr;
   /** True if it has `on crash`. */
   readonly mayCrash?: true;
   /** Undefined for a single process. */

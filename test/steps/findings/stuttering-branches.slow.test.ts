@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check, type InternalOptions } from "../../../src/check/check.js";
+import { check, type InternalOptions, type Progress } from "../../../src/check/check.js";
 import { compile } from "../../../src/index.js";
 import { formatFinding } from "../../../src/report/findings.js";
 
@@ -32,6 +32,13 @@ procedure retry() { while true { let ok = rpc()  if ok { break } } }
 ${fairness}process C { start: retry()  end: x := 1 }\n`;
 const CALL = "either reply { return true } or timeout { return false }";
 
+const queue = (onBad: string, kind = "", fairness = "fair ") => `channel c of bool max 2${kind && `, ${kind}`}
+init { send false to c  send true to c }
+${fairness}process W { while true { work: receive good from c  if good { x := 1 } else { ${onBad} } } }\n`;
+const REQUEUE = "send good to c";
+const ASSIGN = "action A(n in 0..1) { x := n }\n";
+const ACTIVITY = "checking with weaker fairness";
+
 describe("a branch of a fair step that only stutters", () => {
   it.each([
     [process(STAY), "P.a { goto a }"],
@@ -56,6 +63,15 @@ describe("a branch of a fair step that only stutters", () => {
     ["fair action A { either { x := 1 } or { skip } }", "A { skip }"],
     ["fair action A((m, n) in {(x, 1)}, k in m..n) { either { x := k } or { skip } }", "A { skip }"],
     ["def Try { either { x := 1 } or { skip } }\naction A { Try }\nfairness weak: A", "A { skip }"],
+    [
+      `${process("either { when i == 0  goto a } or { when i == 1 }", "")}fairness weak: P(_)`,
+      "P.a { when i == 0  goto a }",
+    ],
+    [queue(REQUEUE), `W.work { ${REQUEUE} }`],
+    [queue(REQUEUE, "duplicating"), `W.work { ${REQUEUE} }`],
+    [`${ASSIGN}fairness weak: A(_)`, `A ${ASSIGN.trim()}`],
+    ["action A { x := 1 }\naction B { flag := true }\nfairness weak: A or B", "B action B { flag := true }"],
+    ["fair action A(n in 0..149) { either { x := 1 } or { skip } }", "A { skip }"],
   ])("is found in %j", async (declarations, branch) => {
     expect(await branchesIn(declarations)).toEqual([branch]);
   });
@@ -65,7 +81,12 @@ describe("a branch of a fair step that only stutters", () => {
   it.each([
     process("while flag { skip }", "strongly fair ") + FLIP,
     process("either { when flag  goto a } or { when not flag }", "strongly fair ") + FLIP,
-    `${process("either { when i == 0  goto a } or { when i == 1 }", "")}fairness weak: P(_)`,
+    queue("skip", "duplicating"),
+    queue("skip", "fifo, duplicating"),
+    `${queue("skip", "duplicating", "")}fairness weak: W.work`,
+    queue(REQUEUE, "fifo"),
+    `${queue(REQUEUE)}fairness weak: W when x' == 1`,
+    `${ASSIGN}fairness weak(n in 0..1): A(n)`,
     retry("return not flag", "strongly fair ") + FLIP,
     process("either { x := 2 } or { skip }"),
     "fair process P { a: either { x := 1 } or { x := 1  goto a }  on crash { when x == 0  goto a } }",
@@ -88,10 +109,33 @@ describe("a branch of a fair step that only stutters", () => {
     expect(findings).toMatchObject([{ name: "C.rpc.call", claims: ["Set"] }]);
   });
 
-  it("costs no search if no choice stutters", async () => {
-    const onProvisional = () => expect.unreachable();
-    const step = "either { skip } or { when flag  flag := false  goto a }";
-    expect(await branchesIn(process(step), { onProvisional })).toEqual([]);
+  it.each([
+    [STAY, true],
+    ["either { skip } or { when flag  flag := false  goto a }", false],
+  ])("needs no search, and is sought only if a step stutters: %s", async (step, isSought) => {
+    const activities: unknown[] = [];
+    const onProgress = ({ activity }: Progress) => activities.push(activity);
+    await branchesIn(process(step), { isSupervised: true, onProgress, onProvisional: () => expect.unreachable() });
+    expect(activities.includes(ACTIVITY)).toBe(isSought);
+  });
+
+  it.each(["reference", "generated"] as const)("is left open by an interrupt of the %s engine", async (engine) => {
+    const controller = new AbortController();
+    const onProgress = ({ activity }: Progress) => activity === ACTIVITY && controller.abort();
+    const options: InternalOptions = { engine, isSupervised: true, onProgress, signal: controller.signal };
+    const ownRemarks = [{ code: "variant unfinished", level: "open", claims: ["Set"] }];
+    const result = await check(modelOf(HEAD + process(STAY)), options);
+    expect(result).toMatchObject({ status: "holds", cut: undefined, ownRemarks });
+  });
+
+  it.each([true, false])("is found for a refinement, with symmetry %s", async (symmetry) => {
+    const read = () => "spec Goal\nvar x: 0..2 = 0\nfair action Set { x := 1 }";
+    const steps = `type Id = symmetric 2\nfair process P(i in Id) { a: ${STAY}  b: x := 1 }`;
+    const { model } = compile(`${HEAD}${steps}\nrefines Goal from "goal.steps" with { x = x }`, { read });
+    for (const engine of ["reference", "generated"] as const) {
+      const { findings } = await check(present(model), { engine, symmetry });
+      expect(findings.at(-1)).toMatchObject({ name: "P.a", claims: ["Set", "Goal"] });
+    }
   });
 
   it("has advice that shows the bug", async () => {

@@ -7,7 +7,7 @@ import type { Permutation } from "../../../engine/permutations.js";
 import type { FairGroup, Fairness } from "../../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../../engine/transition-system.js";
 import type { Expr, FairnessGroup, StepPart, Stepper, StepReference } from "../../ir/ir.js";
-import { type ExprCondition, trueAtom } from "../../program/atoms.js";
+import { type ExprAtom, type ExprCondition, trueAtom } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
@@ -31,6 +31,10 @@ interface DeclaredGroup {
   readonly members: readonly Member[];
   /** Index into `Actors.conditions`; undefined if the steps count from every state. */
   readonly condition: number | undefined;
+  /** True if the declaration itself says which change it forces. */
+  readonly namesOutcome: boolean;
+  /** Index into `Actors.stutterAtoms`; undefined if no member has a part. */
+  readonly stutterAtom: number | undefined;
 }
 
 /** An actor that has a number for each set of groups to which its steps belong. */
@@ -61,6 +65,10 @@ export class Actors implements Fairness {
   readonly #actors = ImmutableMap<List<string | Value>, number>().asMutable();
   readonly #groupsOf: (readonly number[])[] = [[]];
   readonly conditions: ExprCondition[] = [];
+  /** For each group that names a label or a branch: whether it has a stuttering branch. */
+  readonly stutterAtoms: ExprAtom[] = [];
+  /** By actor and group: the actor that lacks this group. */
+  readonly #without = new Map<number, Map<number, number>>();
   readonly #variants = new Map<number, ActorVariants>();
   readonly #instances: GroupInstance[] = [];
   /** By actor: the group that the word `fair` gives it. */
@@ -71,8 +79,6 @@ export class Actors implements Fairness {
     const declared = resultOrFault(() => program.model.fairness.flatMap((each) => this.#declare(each)));
     this.#declared = Array.isArray(declared) ? declared : [];
     this.fault = Array.isArray(declared) ? undefined : declared;
-    for (const { fairWhen } of [...program.model.actions, ...program.model.processes])
-      if (fairWhen) this.conditions.push({ ...trueAtom(fairWhen), about: "step" });
   }
 
   groupsOf(actor: number): readonly number[] {
@@ -104,6 +110,27 @@ export class Actors implements Fairness {
     return variant;
   }
 
+  /** Returns the groups of a stuttering step. `isTrue` evaluates one of `stutterAtoms` in its state. */
+  stutteringGroupsOf(actor: number, isTrue: (atom: number) => boolean): readonly number[] {
+    const variants = this.#variants.get(actor);
+    if (variants === undefined) return this.groupsOf(actor);
+    const counted = variants.conditional.filter(
+      ({ namesOutcome, stutterAtom }) => !namesOutcome && (stutterAtom === undefined || isTrue(stutterAtom)),
+    );
+    return [...variants.always, ...counted.map(({ group }) => group)];
+  }
+
+  actorWithout(actor: number, groups: readonly number[]): number {
+    let rest = actor;
+    for (const group of this.groupsOf(actor)) if (groups.includes(group)) rest = this.#leave(rest, group);
+    return rest;
+  }
+
+  #leave(actor: number, group: number): number {
+    const known = cached(this.#without, actor, () => new Map<number, number>());
+    return cached(known, group, () => this.#groupsOf.push(this.groupsOf(actor).filter((each) => each !== group)) - 1);
+  }
+
   permuteGroup(group: number, by: Permutation): number {
     const { values, groupFor } = present(this.#instances[group]);
     return present(groupFor(values.map((value) => permuteUntyped(value, by))));
@@ -121,7 +148,7 @@ export class Actors implements Fairness {
   }
 
   #addActor(stepper: Exclude<Stepper, { kind: "lose" }>, values: readonly Value[]): number {
-    const [index, { fairness, fairWhen, name }] = this.#stepperOf(stepper);
+    const [index, { fairness, name }] = this.#stepperOf(stepper);
     const named = this.#declared.filter(({ members }) =>
       members.some(
         ({ kind, index: other, wanted }) => kind === stepper.kind && other === index && hasArguments(values, wanted),
@@ -130,10 +157,8 @@ export class Actors implements Fairness {
     const instance: GroupInstance = { values, groupFor: (others) => this.#ownGroups.get(this.actor(stepper, others)) };
     const own =
       fairness === "none" ? [] : [this.#addGroup({ strength: fairness, name: groupName(name, values) }, instance)];
-    const ownCondition = fairWhen && this.conditions.findIndex(({ expr }) => expr === fairWhen);
-    const all = [...own.map((group) => ({ group, members: [], condition: ownCondition })), ...named];
-    const always = all.filter(({ condition }) => condition === undefined).map(({ group }) => group);
-    const conditional = all.filter(({ condition }) => condition !== undefined);
+    const always = [...own, ...named.filter(({ condition }) => condition === undefined).map(({ group }) => group)];
+    const conditional = named.filter(({ condition }) => condition !== undefined);
     const actor = this.#groupsOf.push(always) - 1;
     this.#ownGroups.set(actor, own[0]);
     if (conditional.length > 0)
@@ -144,6 +169,7 @@ export class Actors implements Fairness {
   #declare({ strength, binders, group, condition, writtenCondition: written, span }: FairnessGroup): DeclaredGroup[] {
     const frame = new Frame(this.#program);
     const declared: DeclaredGroup[] = [];
+    const stutters = group.some(({ part }) => part !== undefined) ? stutterTestOf(group, span) : undefined;
     const groups = ImmutableMap<List<Value>, number>().asMutable();
     forEachChoice(binders, frame, (values) => {
       groups.set(List(values), this.groups.length);
@@ -151,13 +177,16 @@ export class Actors implements Fairness {
       const members = group.map((step) => memberOf(step, frame));
       const steps = members.map((member) => this.#nameOf(member)).join(" or ");
       const about = condition && frame.summaryOf(condition).isStep ? "step" : "state";
-      const outcome = written && frame.summaryOf(written).isStep ? valuesText(written, group, frame) : "";
+      const namesOutcome = written !== undefined && frame.summaryOf(written).isStep;
+      const outcome = namesOutcome ? valuesText(written, group, frame) : "";
       const name = written === undefined ? steps : `${steps} when ${frame.text(written.span)}${outcome}`;
       const names = frame.boundOf(namesOfBinders(binders));
       declared.push({
         group: this.#addGroup({ strength, name, declared: span }, instance),
         members,
         condition: condition && this.conditions.push({ ...trueAtom(condition), names, about }) - 1,
+        namesOutcome,
+        stutterAtom: stutters && this.stutterAtoms.push({ ...trueAtom(stutters), names }) - 1,
       });
       return true;
     });
@@ -191,6 +220,13 @@ export function listDeclaredFairness(program: Program): AssumedFairness[] {
     ),
     ...fairness.filter(({ condition }) => condition === undefined).map(describe),
   ];
+}
+
+function stutterTestOf(group: readonly StepReference[], span: FairnessGroup["span"]): Expr {
+  const node = { type: { kind: "bool" }, span } as const;
+  return group
+    .map((step): Expr => ({ kind: "enabled", ...node, step, stutters: true }))
+    .reduce((left, right) => ({ kind: "or", ...node, left, right }));
 }
 
 function memberOf({ kind, index, arguments: values, part }: StepReference, frame: Frame): Member {

@@ -14,24 +14,31 @@ import { Frame, State } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
 import { eachBranch, type TransitionSource, transitionSources } from "../semantics/successors.js";
 import { findAvoidedBranches, findIdleWithoutFairness } from "./avoided-branches.js";
+import { InterpretedChoices } from "./choices.js";
 import { Actors, listDeclaredFairness, NO_ACTOR } from "./fairness.js";
 import { finestPropertyOf, propertyOf } from "./property-to-ltl.js";
 import { type EngineOfProgram, type InterpretedMapping, refinementOf } from "./refinement.js";
 
 export class InterpretedSemantics implements TemporalSemantics<State> {
   readonly fairness: Actors;
+  readonly choices: InterpretedChoices;
   fairnessFault: TemporalSemantics<State>["fairnessFault"];
   readonly #system: Interpreter;
   readonly #engineOf: EngineOfProgram;
   readonly #origins: readonly TransitionSource[];
   readonly #mayBeFair: readonly boolean[];
   readonly #isRecorded: boolean;
+  readonly #isUnforced: boolean;
 
-  constructor(system: Interpreter, engineOf: EngineOfProgram) {
+  /** @param unforced the fairness of the semantics whose `choices.unforced` this is */
+  constructor(system: Interpreter, engineOf: EngineOfProgram, unforced?: Actors) {
     const { program } = system;
     this.#system = system;
     this.#engineOf = engineOf;
-    this.fairness = new Actors(program);
+    this.#isUnforced = unforced !== undefined;
+    this.fairness = unforced ?? new Actors(program);
+    const weaken = () => new InterpretedSemantics(system, engineOf, this.fairness);
+    this.choices = new InterpretedChoices(program, this.fairness, this.#actor.bind(this), weaken);
     this.fairnessFault = this.fairness.fault && { fault: this.fairness.fault, state: undefined };
     this.#origins = transitionSources(program.model);
     this.#mayBeFair = this.#origins.map(({ stepper }) => this.fairness.mayBeFair(stepper));
@@ -67,11 +74,13 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
   steps(state: State, visit: (next: State, branch: number, actor: number) => boolean): void {
     const actorIn = this.#actorsIn(state);
     const frame = this.#system.frame(state);
+    const stuttering = this.#isUnforced ? this.choices.stutteringIn(state) : [];
     let branch = 0;
     eachBranch(this.#system.program.model, this.#isRecorded ? frame.startTrail() : frame, {
       end: (after, transition, running) => {
         const next = new State(after.values, state);
-        return visit(next, branch++, actorIn(this.#actor(after, transition, running), next));
+        const actor = actorIn(this.#actor(after, transition, running), next);
+        return visit(next, branch++, this.fairness.actorWithout(actor, stuttering));
       },
       fault: () => {
         branch += 1;

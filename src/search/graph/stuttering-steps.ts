@@ -1,0 +1,85 @@
+import { present } from "../../base/present.js";
+import { type CompiledStatePredicates, TRUE } from "../../engine/abi/abi.js";
+import type { TimeSliced } from "../../engine/time-slices.js";
+import type { RetainedStates } from "../packed/retained-states.js";
+import { GraphBlock } from "./batch.js";
+import { BLOCK, BRANCH, BRANCHES } from "./batch-code.js";
+import { UntilDrop } from "./until-drop.js";
+
+/** Returns the actor of each stuttering branch of a state, in order. */
+type ActorsOf = (state: number) => readonly number[];
+
+/** Receives a state, the actors of its stuttering steps, and the predicates of the code in that state. */
+type VisitStuttering = (state: number, actors: readonly number[], isTrue: (atom: number) => boolean) => void;
+
+/**
+ * Visits the expanded states that have stuttering steps, in order. The graph lacks these steps, so code enumerates the
+ * branches again. It looks up no successor.
+ *
+ * @throws RangeError if there is no memory
+ */
+export function* findStutteringSteps(
+  retained: RetainedStates,
+  model: CompiledStatePredicates,
+  actorsOf: ActorsOf,
+  visit: VisitStuttering,
+): TimeSliced<void> {
+  const createBlocks = (branches: number) => {
+    const load = GraphBlock.loader(retained, model, branches);
+    return new UntilDrop(retained.values, () => new StutteringBlock(retained, load()));
+  };
+  let blocks = createBlocks(BRANCHES);
+  try {
+    for (let first = 0; first < retained.finished; ) {
+      const block = blocks.current;
+      const count = Math.min(BLOCK, retained.values?.blockSize ?? BLOCK, retained.finished - first);
+      block.load(first, count);
+      const done = block.expand(count);
+      block.visitStates(first, done, actorsOf, visit);
+      block.makeRoom();
+      if (done === 0) blocks = createBlocks(8 * block.plan.branches);
+      retained.values?.relieve(done);
+      first += done;
+      yield;
+    }
+  } catch (error) {
+    throw blocks.existing?.isFull ? new RangeError("no memory for more values") : error;
+  }
+}
+
+class StutteringBlock extends GraphBlock {
+  /** The actors of the graph, by those of compiled code. */
+  readonly #actors = new Map<number, number>();
+
+  visitStates(first: number, count: number, actorsOf: ActorsOf, visit: VisitStuttering): void {
+    const { plan } = this;
+    for (let at = 0, branch = 0; at < count; at++) {
+      const { words } = this.views;
+      const address = plan.states + at * plan.state;
+      const actors: number[] = [];
+      let interpreted: readonly number[] | undefined;
+      for (const end = words[(plan.ends >>> 2) + at] ?? 0; branch < end; branch++) {
+        const out = (plan.out + BRANCH * branch) >>> 2;
+        const target = plan.targets + ((words[out] ?? 0) - 1) * plan.state;
+        if (!hasSameWords(words, address >>> 2, target >>> 2, plan.words)) continue;
+        const compiled = words[out + 1] ?? 0;
+        if (!this.#actors.has(compiled)) {
+          interpreted ??= actorsOf(first + at);
+          this.#actors.set(compiled, present(interpreted[actors.length]));
+        }
+        actors.push(present(this.#actors.get(compiled)));
+      }
+      if (actors.length > 0) visit(first + at, actors, (atom) => this.call(`truthIn${atom}`, address) === TRUE);
+    }
+  }
+
+  protected override clearHeap(): void {
+    super.clearHeap();
+    this.#actors.clear();
+  }
+}
+
+function hasSameWords(words: Int32Array, one: number, other: number, count: number): boolean {
+  for (let word = 0; word < count; word++) if (words[one + word] !== words[other + word]) return false;
+  return true;
+}
