@@ -30,6 +30,7 @@ export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
   const { tone, title, text }: Headline =
     (table && headlineOf(table, isLemma)) ??
     (failure ? { tone: "warn", title: TITLES[failure.kind], text: describeFailure(failure) } : progressOf(job));
+  const hasProof = table?.status === "proved" && tone !== "expected";
   return (
     <div class={`verdict ${tone}`} role="status">
       <strong>
@@ -38,7 +39,7 @@ export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
       <p aria-hidden={tone === "running"}>
         <Prose text={text} />
         {job.isSettling.value && " Deciding whether the rows are true …"}
-        {tone === "good" && size !== undefined && job.every.length === 0 && (
+        {hasProof && size !== undefined && job.every.length === 0 && (
           <>
             {" "}
             <button type="button" class="link" onClick={() => chooseProof({ every: job.preferred })}>
@@ -46,7 +47,7 @@ export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
             </button>
           </>
         )}
-        {tone === "good" && session.spec.value.lab !== undefined && " Check gives you the grade."}
+        {hasProof && session.spec.value.lab !== undefined && " Check gives you the grade."}
       </p>
     </div>
   );

@@ -161,6 +161,8 @@ export async function checkSpec(
   // The headline has the other levels, and `assumes` has a shorter form.
   const remarks = remarksOf({ ...result, notes, assumes: undefined });
   const withLevel = (level: RemarkLevel): Remark[] => remarks.filter((each) => levelOf(each) === level);
+  // As in the terminal, the cuts of constraints stand among the findings, which are folded.
+  const cuts = remarks.filter(({ code }) => code === "cut off by a constraint");
   const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
   const fault = result.faults[0]?.fault;
   return {
@@ -178,10 +180,10 @@ export async function checkSpec(
     fault: fault && placeNote({ message: formatFaultMessage(fault, source), span: fault.span }, source),
     advice: result.rejection ? [] : listAdvice(result, model),
     modelAdvice: verdict.surprises === undefined ? [] : adviseOnModel(result, model),
-    findings: withLevel("doubt").map((each) => placeNote(each, source)),
+    findings: [...withLevel("doubt"), ...cuts].map((each) => placeNote(each, source)),
     notes: [
       ...warnings.map((each) => specError(each, compiled.source, spec)),
-      ...withLevel("note").map((each) => placeNote(each, source)),
+      ...withLevel("note").flatMap((each) => (cuts.includes(each) ? [] : placeNote(each, source))),
     ],
     unchecked: listUnchecked(result).map((name) => ({
       name,
