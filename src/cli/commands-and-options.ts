@@ -179,6 +179,7 @@ function test(): Command {
   return addResourceOptions(command)
     .option("--time <duration>", "limit the check of each model: 30s, 5m", parseDuration)
     .option("--shard <part/parts>", "check one part of the models: 2/4 is the second of four", parseShard)
+    .option("--strict", "fail on doubts, unless the model has `// @accept CODE`")
     .option("--junit <file>", "write a JUnit report to this file")
     .option("--root <folder>", "read other specs from this folder (default: each spec's)")
     .option("--no-symmetry", "visit every state; skip expected counts that assume symmetry")
@@ -188,9 +189,14 @@ function test(): Command {
       formatExamples(
         "everystep test",
         "everystep test specs/dijkstra.steps",
-        "everystep test specs --junit results.xml",
+        "everystep test specs --strict --junit results.xml",
         "everystep test specs --shard 2/4 --time 5m",
-      ) + formatStatuses({ 0: "every model has the expected result", 1: "a model does not", 3: "interrupted" }),
+      ) +
+        formatStatuses({
+          0: "every model has the expected result",
+          1: "a model does not",
+          3: "interrupted, or --strict has an open question",
+        }),
     )
     .action(run(async () => (await import("./test.js")).runTest));
 }

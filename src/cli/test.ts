@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import type { ChosenModel } from "../base/claims.js";
+import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
@@ -13,9 +14,9 @@ import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, wr
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
-import { caveatsOf, describeCrashCaveat, isSerious } from "../report/advice/crashes.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
+import { applyStrict, joinTestRemarks, listTestRemarks, listUnaccepted } from "../report/remarks/of-tests.js";
 import {
   formatJunit,
   formatOutcome,
@@ -42,6 +43,7 @@ export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "a
   readonly shard: Shard | undefined;
   readonly root: string | undefined;
   readonly symmetry: boolean;
+  readonly strict?: boolean | undefined;
   readonly engine: EngineName | undefined;
 }
 
@@ -77,6 +79,7 @@ async function testFiles(
   let checkOfFailure: string | undefined;
   let hasInvalidSpec = false;
   let hasFailure = false;
+  let hasUndecided = false;
   /** True if this thread has reported for a terminated one. */
   let isTerminated = false;
   const isOver = (): boolean => isTerminated || signal.aborted;
@@ -100,6 +103,7 @@ async function testFiles(
       const { outcome, hasRun, isUndecided, unnamed = [] } = tested;
       hasInvalidSpec ||= !hasRun;
       hasFailure ||= outcome.failures.length > 0 && !isUndecided;
+      hasUndecided ||= isUndecided;
       if (unnamed.length > 0) unchecked.set(each.file, unnamed);
       if (tested.doubts !== undefined) warnings.add(tested.doubts);
       if (outcome.counts && outcome.proved === undefined && outcome.failures.length > 0)
@@ -135,7 +139,7 @@ async function testFiles(
   }
   if (hasInvalidSpec) return status.wrong;
   if (hasFailure) return status.fails;
-  return isOver() ? status.incomplete : status.holds;
+  return isOver() || hasUndecided ? status.incomplete : status.holds;
 }
 
 function inCheckout<T extends { readonly file: string }>(test: T): T {
@@ -178,13 +182,14 @@ function notRun({ file, model, line }: Omit<TestCase, "compilation" | "error">, 
 async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<CaseResult> {
   if (each.compilation === undefined) return notRun(each, each.error ?? "");
   const compilation = each.compilation();
-  const { model } = compilation;
+  const { model, diagnostics } = compilation;
   const place = { file: each.file, model: each.model, line: lineOf(compilation) };
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
   const searched = expectsOnlyProofs(model.chosen)
     ? withoutSearch(model, model.chosen)
-    : (await runSearch(model, model.chosen, command, signal)).searched;
-  const { isUndecided, ...outcome } = await addProofs(searched, model, command, signal);
+    : (await runSearch(model, model.chosen, diagnostics, command, signal)).searched;
+  const tested = await addProofs(searched, model, compilation, command, signal);
+  const { isUndecided, ...outcome } = settleRemarks(tested, model.source.slice(present(model.chosen).span), command);
   const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
   return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed, doubts: doubtsIn(compilation) };
 }
@@ -216,13 +221,14 @@ async function runConfig(
   const uncheckedAlgorithms = (model.pluscal ?? [])
     .filter((each) => each.checked === "file" && !compilation.renewed?.files.includes(each.file))
     .map((each) => algorithmIn(each.file));
-  const { isUndecided, ...outcome } = await addProofs(
+  const tested = await addProofs(
     withUndecided(searched, uncheckedAlgorithms),
     { ...model, chosen },
+    compilation,
     command,
     signal,
-    compilation.renewed,
   );
+  const { isUndecided, ...outcome } = settleRemarks(tested, input?.config.text ?? "", command);
   const isListed = (claim: string) =>
     input?.config.text
       .replace(/\\\*.*/g, "")
@@ -235,22 +241,31 @@ async function runConfig(
 
 /** If an algorithm differs from its translation, both must have the verdicts. The counts are those of the file. */
 async function searchVersions(
-  { compilation: { model, renewed }, chosen, afterSearch }: CompiledTest,
+  { compilation: { model, renewed, diagnostics }, chosen, afterSearch }: CompiledTest,
   command: TestCommand,
   signal: AbortSignal,
 ): Promise<ModelResult> {
-  const ofFile = await runSearch(present(model), chosen, command, signal);
+  const ofFile = await runSearch(present(model), chosen, diagnostics, command, signal);
   const hasViolation = ofFile.result.claims.some((claim) => claim.status === "fails");
   const searched = withUndecided(ofFile.searched, hasViolation ? afterSearch : []);
   if (renewed === undefined || searched.failures.length > 0) return searched;
   const verdicts = { ...chosen, expectations: chosen.expectations.filter((each) => !("count" in each)) };
-  const { searched: other, result } = await runSearch(present(renewed.compilation.model), verdicts, command, signal);
+  const algorithm = present(renewed.compilation.model);
+  const { searched: other, result } = await runSearch(algorithm, verdicts, [], command, signal);
   if (needsEdits(result, renewed)) return withUndecided(searched, renewed.files.map(algorithmIn));
   const failures = other.failures.map((text) => `in the algorithm, which differs from its translation: ${text}`);
-  return { ...searched, failures, isUndecided: other.isUndecided, seconds: searched.seconds + other.seconds };
+  const remarks = joinTestRemarks(searched.remarks, other.remarks);
+  return { ...searched, failures, remarks, isUndecided: other.isUndecided, seconds: searched.seconds + other.seconds };
 }
 
 type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided">;
+
+/** Drops the remarks that the text of the model accepts, and applies `--strict` to the others. */
+function settleRemarks(tested: ModelResult, text: string, { strict }: TestCommand): ModelResult {
+  const remarks = listUnaccepted(tested.remarks ?? [], text);
+  if (!strict || tested.failures.length > 0 || tested.isUndecided) return { ...tested, remarks };
+  return { ...tested, ...applyStrict(remarks) };
+}
 
 /** Returns the result of a model that expects only proofs, before these. */
 function withoutSearch(model: Outline, chosen: ChosenModel | undefined, more: readonly string[] = []): ModelResult {
@@ -271,6 +286,7 @@ function algorithmIn(file: string): string {
 async function runSearch(
   model: Outline,
   chosen: ChosenModel | undefined,
+  warnings: readonly Diagnostic[],
   command: TestCommand,
   signal: AbortSignal,
 ): Promise<{ readonly searched: ModelResult; readonly result: CheckResult }> {
@@ -294,25 +310,25 @@ async function runSearch(
   const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;
   if (failures.length > 0 && isAtLimit) failures.push(`memory was full. ${origin ?? "Use more --memory."}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
-  const caveats = caveatsOf(result).filter(isSerious).map(describeCrashCaveat);
-  const searched = { ...compared, failures, caveats, counts: result.counts, seconds: result.seconds, isUndecided };
+  const remarks = listTestRemarks(result, model.source, warnings);
+  const searched = { ...compared, failures, remarks, counts: result.counts, seconds: result.seconds, isUndecided };
   return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
 }
 
 async function addProofs(
   searched: ModelResult,
   model: Outline,
+  compilation: Pick<FileCompilation<Outline>, "renewed" | "diagnostics">,
   { time, memory }: TestCommand,
   signal: AbortSignal,
-  renewed?: FileCompilation["renewed"],
 ): Promise<ModelResult> {
   if (model.chosen?.proofs === undefined || searched.failures.length > 0) return searched;
   // The main thread must not apply the time limit of the search to the proofs.
   send({ kind: "decided" });
   const { testProofs } = await import("./prove/expected-proofs.js");
-  const proofs = await testProofs(model, { seconds: time, signal, mayKeepThread: memory === undefined }, renewed);
-  const caveats = [...new Set([...(searched.caveats ?? []), ...proofs.caveats])];
-  return { ...searched, ...proofs, caveats, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
+  const proofs = await testProofs(model, { seconds: time, signal, mayKeepThread: memory === undefined }, compilation);
+  const remarks = joinTestRemarks(searched.remarks, proofs.remarks);
+  return { ...searched, ...proofs, remarks, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
 }
 
 /** Returns what ended a check before it could decide the expectations; undefined if nothing did. */

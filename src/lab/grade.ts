@@ -4,6 +4,7 @@ import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
 import { type CheckOptions, checkClaims } from "../check/check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
+import type { Remark } from "../engine/remark.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import type { Solver } from "../prove/solver/session.js";
 import { joinWords } from "../report/phrases.js";
@@ -19,8 +20,9 @@ import { compareRuns } from "./exact.js";
 import { findHint } from "./hint.js";
 import { indent } from "./hint-builder.js";
 import { type AnsweredLab, insertAnswer } from "./insert-answer.js";
-import type { Case, Grade, Lab, Trial } from "./lab.js";
+import { type Case, type Grade, type Lab, REMARKS_SKIPPED, type Trial } from "./lab.js";
 import { findDeadLabel, suspectFindings, withoutKnown } from "./new-findings.js";
+import { findFurtherRemarks, withoutKnownRemarks } from "./new-remarks.js";
 import { describeProof, notEstablished } from "./proofs.js";
 import { runTest } from "./run-test.js";
 import { Secrets } from "./secrets.js";
@@ -31,6 +33,8 @@ export interface GradeOptions extends Pick<CheckOptions, "memory" | "signal" | "
   readonly seconds?: number | undefined;
   /** Finds a run that shows why the answer is wrong. Default true. */
   readonly hint?: boolean | undefined;
+  /** Notes the remarks of a right answer that need further searches. Default true. */
+  readonly remarks?: boolean | undefined;
   /** Called before each case of a model or test. */
   readonly onStage?: ((stage: Stage) => void) | undefined;
   /** Called only if a proof is due. Returns the solver, or why there is none. */
@@ -42,6 +46,8 @@ export interface GradeOptions extends Pick<CheckOptions, "memory" | "signal" | "
 export interface Stage {
   readonly model: string;
   readonly isTest: boolean;
+  /** True if the answer is right, and only its remarks are still sought. */
+  readonly isDecided?: boolean;
   /** Continues the cause of a limit: "in the model `b`; `a` passed". */
   readonly text: string;
 }
@@ -60,7 +66,7 @@ export async function gradeAnswer(given: Lab, file: Source, options: GradeOption
   const known = cached(rightAnswers, given, () => new Map<string, Verdict>());
   const key = JSON.stringify([...taken.written, ...taken.helpers].map(({ span }) => taken.source.slice(span)));
   const verdict = known.get(key) ?? (await new Grading(given, insertAnswer(given, taken), options).run());
-  if (verdict.status === "right") known.set(key, verdict);
+  if (verdict.status === "right" && options.remarks !== false) known.set(key, verdict);
   return { ...verdict, ignored };
 }
 
@@ -72,9 +78,19 @@ const rightAnswers = new WeakMap<Lab, Map<string, Verdict>>();
 /** The findings of the solution, by the case of a model. */
 const solutionFindings = new WeakMap<Lab, Map<Case, readonly Finding[]>>();
 
+/** The further remarks of the solution, by the name of a model. */
+const solutionRemarks = new WeakMap<Lab, Map<string, readonly Remark[]>>();
+
+interface CheckedCase {
+  readonly model: Model;
+  readonly values: Case;
+  readonly result: CheckResult;
+}
+
 class Grading {
   readonly #notes = new Set<string>();
-  readonly #results = new Map<string, CheckResult>();
+  /** The last case of each model. */
+  readonly #checked = new Map<string, CheckedCase>();
   readonly #start = performance.now();
 
   constructor(
@@ -118,6 +134,7 @@ class Grading {
     }
     const objection = await this.#prove();
     if (objection !== undefined) return objection;
+    if (lab.hasSolution && this.options.remarks !== false) await this.#noteRemarks();
     return { status: "right", cause: "", diagnostics: [], ...(this.#notes.size > 0 && { notes: [...this.#notes] }) };
   }
 
@@ -126,6 +143,36 @@ class Grading {
     const spent = (performance.now() - this.#start) / 1000;
     return { memory, signal, engine, seconds: seconds === undefined ? undefined : Math.max(0.001, seconds - spent) };
   };
+
+  /** Runs after all that decides the mark, so that it takes no time from that. */
+  async #noteRemarks(): Promise<void> {
+    for (const [name, { model, values, result }] of this.#checked) {
+      this.options.onStage?.({ model: name, isTest: false, isDecided: true, text: "in the search for remarks" });
+      const remarks = await findFurtherRemarks(model, result, this.#remaining());
+      if (remarks?.length === 0) continue;
+      const known = remarks && (await this.#remarksOfSolution(name, values));
+      if (remarks === undefined || known === undefined) {
+        this.#notes.add(REMARKS_SKIPPED);
+        return;
+      }
+      const secrets = new Secrets(this.answered.lab, model);
+      for (const remark of withoutKnownRemarks(remarks, known)) this.#notes.add(secrets.remark(remark));
+    }
+  }
+
+  /** Returns undefined at a limit. */
+  async #remarksOfSolution(name: string, values: Case): Promise<readonly Remark[] | undefined> {
+    const { lab } = this.answered;
+    const known = cached(solutionRemarks, lab, () => new Map<string, readonly Remark[]>());
+    if (known.has(name)) return known.get(name);
+    const { model } = solutionOf(lab)({ model: name, constants: constantsOf(values) });
+    if (model === undefined) return [];
+    const result = await checkQuickly(this.given, model, () => ({ ...this.#remaining(), continue: true }));
+    const remarks = await findFurtherRemarks(model, result, this.#remaining());
+    if (remarks === undefined || remarks.some(({ level }) => level === "open")) return undefined;
+    known.set(name, remarks);
+    return remarks;
+  }
 
   /** Proofs come last, so that most wrong answers need no solver. */
   async #prove(): Promise<Verdict | undefined> {
@@ -137,7 +184,7 @@ class Grading {
       const solver = (await this.options.loadSolver?.()) ?? "the prover was not asked";
       if (typeof solver === "string") return { ...notEstablished(proof, solver), model, diagnostics: [] };
       const { runProof } = await import("./run-proof.js");
-      const result = present(this.#results.get(model));
+      const { result } = present(this.#checked.get(model));
       const checked = { lab, answer: compile(model), solution: undefined, result, options: this.#remaining() };
       const found = await runProof(proof, checked, solver);
       if (found === undefined) continue;
@@ -157,7 +204,7 @@ class Grading {
     if (model?.chosen === undefined) return invalid(answer.diagnostics);
     const secrets = new Secrets(lab, model);
     const { result, cause, isCut } = await checkModel(this.given, model, model.chosen, secrets, this.#remaining);
-    this.#results.set(name, result);
+    this.#checked.set(name, { model, values, result });
     const input = () => {
       const solution = lab.hasSolution ? solutionOf(lab)({ model: name, constants: constantsOf(values) }) : undefined;
       return { lab, answer, solution, result, options: this.#remaining() };

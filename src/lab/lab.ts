@@ -75,7 +75,7 @@ export interface Grade {
   readonly model?: string;
   /** The values of its `@each` marks, as text. */
   readonly constants?: Readonly<Record<string, string>>;
-  /** Of a right answer: its findings that the solution does not have, and the tests for which it is too costly. */
+  /** Of a right answer: its remarks that the solution does not have, and the tests for which it is too costly. */
   readonly notes?: readonly string[];
   readonly hint?: Hint;
 }
@@ -91,3 +91,6 @@ export interface Hint {
   /** The text that the spans of `result` refer to: the lab with the answer in it. */
   readonly source: Source;
 }
+
+/** The note of a right answer whose search for remarks has reached a limit. */
+export const REMARKS_SKIPPED = "too costly for the search for doubts";

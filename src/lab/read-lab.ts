@@ -78,7 +78,8 @@ type Report = (diagnostic: Diagnostic) => void;
 
 /** Returns the lab that the marks of a spec describe, without its cases. */
 export function markedLab(spec: Spec, source: Source, read: Lab["read"], report: Report = () => {}): Lab {
-  const all = marksIn(source.text);
+  // `@accept` is for `everystep test`.
+  const all = marksIn(source.text).filter(({ word }) => word !== "accept");
   const marks = all.flatMap((mark) => {
     const { start } = mark.span;
     const below = start < spec.name.span.start ? undefined : spec.declarations.find(({ span }) => span.end > start);

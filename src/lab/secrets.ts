@@ -1,8 +1,10 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import { lineAt } from "../base/sources/locate.js";
+import type { Remark } from "../engine/remark.js";
 import type { ClaimResult, FaultResult, Finding, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";
 import { formatFinding } from "../report/findings.js";
+import { joinWords } from "../report/phrases.js";
 import type { Model } from "../steps/model.js";
 import type { Declaration } from "../steps/syntax/ast.js";
 import { hiddenFiles } from "./hidden-imports.js";
@@ -78,6 +80,13 @@ export class Secrets {
   finding(finding: Finding): string {
     if (!this.#covers(finding)) return formatFinding(finding);
     return `${"claim" in finding ? finding.claim : "a hidden part of the lab"} has the finding "${finding.kind}"`;
+  }
+
+  /** Returns the sentence of a remark. Its message can quote any declaration but a model, wherever its span is. */
+  remark({ code, claims, message }: Remark): string {
+    if (this.#hidden.every(({ kind }) => kind === "model")) return message;
+    const visible = claims.filter((name) => !this.#hasName(name, "claim", "refines", "linearizable"));
+    return `a check has the remark "${code}"${visible.length === 0 ? "" : ` on ${joinWords(visible)}`}`;
   }
 
   /** True if the lines of an argument, and their flaws, quote nothing that is hidden. */

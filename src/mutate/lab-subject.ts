@@ -30,7 +30,7 @@ export function labSubject(lab: Lab): Subject {
       const models = declarationsOf(lab.spec.declarations, "model").map(({ name }) => compile({ model: name.text }));
       const original = await checkOriginals(models, limits);
       if (original.status !== "checked") return original;
-      const { status, cause } = await gradeAnswer(lab, lab.source, { ...limits, hint: false });
+      const { status, cause } = await gradeAnswer(lab, lab.source, { ...limits, hint: false, remarks: false });
       if (status === "right" || status === "unproved") return original;
       return { status: status === "limit" ? status : "wrong", reason: cause };
     },
@@ -75,7 +75,7 @@ async function checkAnswer(
       model?.chosen && compareExpectations(result, model.chosen).some((e) => !e.passed),
   );
   if (!isRejectedByCount) {
-    const { status, model, cause } = await gradeAnswer(given, file, { ...limits, hint: false });
+    const { status, model, cause } = await gradeAnswer(given, file, { ...limits, hint: false, remarks: false });
     if (status === "limit" || status === "unproved") return { status: "undecided", reason: cause };
     if (status !== "right") return { status: "noticed", by: { kind: "grade", model, message: cause } };
     const cases = passed.flatMap((each, at) =>

@@ -5,6 +5,10 @@ import { formatHistoryLines } from "./history/text.js";
 import { formatDuration, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { escapeXml, padToWidth, sanitize, widthOf } from "./printable-text.js";
+import { formatRemarkSentence } from "./remarks/format.js";
+import { levelOf } from "./remarks/levels.js";
+import type { TestRemark } from "./remarks/of-tests.js";
+import { levelOfWarning } from "./remarks/of-warnings.js";
 import { plain, type Style } from "./style.js";
 
 /** The result of one model of one spec in `everystep test`. */
@@ -25,8 +29,8 @@ export interface TestOutcome {
   readonly unconfirmed?: readonly string[] | undefined;
   /** The claims and other parts of the model that have no verdict, although that fails no test. */
   readonly undecided?: readonly string[] | undefined;
-  /** Sentences on how the verdicts depend on the rules for crashes. They fail no test. */
-  readonly caveats?: readonly string[] | undefined;
+  /** What qualifies the claims that hold, unless it is among the failures. */
+  readonly remarks?: readonly TestRemark[] | undefined;
   readonly seconds: number;
 }
 
@@ -51,8 +55,17 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
   const names = (outcome.unconfirmed ?? []).map(sanitize);
   const notes = names.length === 0 ? [] : [`The proof's self-check is incomplete for ${joinWords(names)}.`];
   if (hasPassed && outcome.undecided?.length) notes.push(`Not decided: ${joinWords(outcome.undecided.map(sanitize))}.`);
-  notes.push(...(outcome.caveats ?? []));
+  notes.push(...(outcome.remarks ?? []).filter((remark) => !isOfFile(remark)).map(formatRemark));
   return [line, ...[...outcome.failures, ...notes].map(indent)].join("\n");
+}
+
+/** True if the report lists it once, after all models. */
+function isOfFile(remark: TestRemark): boolean {
+  return levelOfWarning(remark) !== undefined || remark.code === "no model checks";
+}
+
+function formatRemark(remark: TestRemark): string {
+  return levelOf(remark) === "doubt" ? `! ${remark.message}${remark.place}` : formatRemarkSentence(remark);
 }
 
 /** Returns a text for each `linearizable` claim that fails, unless the model expects that. */
@@ -121,19 +134,20 @@ function formatTotals(outcomes: readonly JunitCase[]): string {
   return `tests="${outcomes.length}" failures="${failures}" errors="0"${skipped} time="${seconds.toFixed(3)}"`;
 }
 
-function formatCaseLines({ file, line = 1, model, failures, seconds, reason, caveats = [] }: JunitCase): string[] {
+function formatCaseLines({ file, line = 1, model, failures, seconds, reason, remarks = [] }: JunitCase): string[] {
   const name = model ?? "spec";
   const place = `classname="${escapeXml(toClassName(file))}" file="${escapeXml(file)}" line="${line}"`;
   const open = `    <testcase name="${escapeXml(name)}" ${place} time="${seconds.toFixed(3)}"`;
   if (reason !== undefined) return [`${open}>`, `      <skipped message="${escapeXml(reason)}"/>`, "    </testcase>"];
-  if (failures.length === 0 && caveats.length > 0)
-    return [`${open}>`, `      <system-out>${escapeXml(caveats.join(" "))}</system-out>`, "    </testcase>"];
-  if (failures.length === 0) return [`${open}/>`];
+  const remarked = remarks.map(formatRemark).map(escapeXml).join("\n");
+  const output = remarked === "" ? [] : [`      <system-out>${remarked}</system-out>`];
+  if (failures.length === 0) return remarked === "" ? [`${open}/>`] : [`${open}>`, ...output, "    </testcase>"];
   const message = failures.map((failure) => failure.split("\n", 1)[0]).join("; ");
   const text = [...failures.flatMap((failure) => failure.split("\n")), `    at ${name} (${file}:${line}:1)`];
   return [
     `${open}>`,
     `      <failure message="${escapeXml(message)}">${text.map(escapeXml).join("\n")}</failure>`,
+    ...output,
     "    </testcase>",
   ];
 }

@@ -2,6 +2,7 @@ import { afterAll, expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { listUnmet, unreducedOptions } from "../../src/check/expectations.js";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
+import { applyStrict, listTestRemarks, listUnaccepted } from "../../src/report/remarks/of-tests.js";
 import { compile } from "../../src/steps/compile.js";
 import type { Model } from "../../src/steps/model.js";
 import { projectFiles } from "../support/files.js";
@@ -40,13 +41,15 @@ async function resultOf(model: Model, options: CheckOptions): Promise<CheckResul
   return { ...result, seconds: 0, engine: { name: "reference", refused: undefined } };
 }
 
-/** Does what `everystep test` does after its search. */
+/** Does what `everystep test --strict` does after its search. */
 async function expectAsWritten(model: Model, whole: CheckResult): Promise<void> {
   const chosen = present(model.chosen);
   expect(chosen.proofs, "CI runs only the proofs of specs/proofs/").toBeUndefined();
   const options = unreducedOptions(whole, chosen);
   const unreduced = options && (await check(model, { continue: true, ...options }));
   expect(listUnmet(whole, chosen, unreduced)).toEqual([]);
+  const remarks = listUnaccepted(listTestRemarks(whole, model.source), model.source.slice(chosen.span));
+  expect(applyStrict(remarks).failures).toEqual([]);
 }
 
 test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))(

@@ -24,6 +24,8 @@ export interface GradeJob {
   readonly answer: { readonly file: string; readonly text: string } | undefined;
   readonly hasDetails: boolean;
   readonly costly?: readonly Stage[];
+  /** See `GradeOptions`. */
+  readonly remarks?: boolean;
 }
 
 /** Number of diagnostics that are reported for one answer. */
@@ -34,9 +36,9 @@ export function prepareGrading({ path, text, files, isColoured }: GradeSetup): J
   const { lab } = readLab(text, { name: path, read: storedReader(files) });
   if (lab === undefined) throw new Error("the lab has errors");
   const style = isColoured ? coloured : plain;
-  return async ({ answer, hasDetails, costly }, { memory }, onStage) => {
+  return async ({ answer, hasDetails, costly, remarks }, { memory }, onStage) => {
     const source = answer === undefined ? lab.source : new Source(answer.file, answer.text);
-    const options = { memory, hint: hasDetails, onStage, costly, loadSolver };
+    const options = { memory, hint: hasDetails, onStage, costly, remarks, loadSolver };
     const run = () => gradeAnswer(lab, source, options);
     const { diagnostics: all, hint, ...grade } = await (lab.proofs.length > 0 ? withLessOptimising(run) : run());
     if (!hasDetails) return grade;

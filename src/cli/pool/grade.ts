@@ -2,7 +2,7 @@ import { readFileSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { storedReader } from "../../base/sources/read-log.js";
 import { handoutOf } from "../../lab/handout.js";
-import type { Lab } from "../../lab/lab.js";
+import { type Lab, REMARKS_SKIPPED } from "../../lab/lab.js";
 import { readLab } from "../../lab/read-lab.js";
 import { attempt } from "../../node/attempt.js";
 import { refuseTla } from "../../node/compile-file.js";
@@ -135,8 +135,15 @@ async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, comm
   const seconds = Math.round(outcome.seconds * 1000) / 1000;
   if (outcome.kind === "done") return { ...outcome.value, seconds };
   const { costly = [] } = job;
-  if (outcome.kind !== "crash" && outcome.stage?.isTest && costly.length < MAX_COSTLY)
-    return gradeIn(pool, { ...job, costly: [...costly, outcome.stage] }, command);
+  const stage = outcome.kind === "crash" ? undefined : outcome.stage;
+  if (stage?.isTest && costly.length < MAX_COSTLY)
+    return gradeIn(pool, { ...job, costly: [...costly, stage] }, command);
+  // A process that dies names no stage.
+  const mayBeDecided = stage === undefined ? outcome.kind !== "time" : stage.isDecided;
+  if (mayBeDecided && job.remarks !== false) {
+    const graded = await gradeIn(pool, { ...job, remarks: false }, command);
+    return graded.status === "right" ? { ...graded, notes: [...(graded.notes ?? []), REMARKS_SKIPPED] } : graded;
+  }
   // The search for a hint may be what exceeded the limit, and a grade must not depend on it.
   if (job.hasDetails) return gradeIn(pool, { ...job, hasDetails: false }, command);
   if (outcome.kind === "crash")
@@ -145,7 +152,6 @@ async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, comm
     outcome.kind === "memory"
       ? `${formatSize(command.memory)} of memory`
       : `${formatTimeLimit(command.time)} of processor time`;
-  const { stage } = outcome;
   const cause = `not decided within ${limit}${stage === undefined ? "" : ` ${stage.text}`}`;
   return { status: "limit", cause, ignored: [], ...(stage && { model: stage.model }), seconds };
 }

@@ -4,7 +4,7 @@ import type { FileCompilation } from "../../node/compile-file.js";
 import type { SerialProofOptions } from "../../node/prove-in-thread.js";
 import { proveVersions } from "../../node/prove-versions.js";
 import { describeSearch, describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
-import { describeCrashCaveat } from "../../report/advice/crashes.js";
+import { joinTestRemarks, listTestRemarks, type TestRemark } from "../../report/remarks/of-tests.js";
 import { inLanguage } from "../../report/values.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
 import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups.js";
@@ -16,7 +16,7 @@ export interface TestedProofs {
   readonly proved: number;
   readonly ranges: readonly string[];
   readonly unconfirmed: readonly string[];
-  readonly caveats: readonly string[];
+  readonly remarks: readonly TestRemark[];
   /** Unmet expectations, and the commands that show them. */
   readonly failures: readonly string[];
   readonly seconds: number;
@@ -28,20 +28,20 @@ type Limits = Pick<SerialProofOptions, "seconds" | "signal" | "mayKeepThread">;
 export async function testProofs(
   model: Outline,
   { seconds = TEST_SECONDS, ...limits }: Limits,
-  renewed?: FileCompilation["renewed"],
+  { renewed, diagnostics }: Pick<FileCompilation<Outline>, "renewed" | "diagnostics">,
 ): Promise<TestedProofs> {
   const start = performance.now();
   const failures: string[] = [];
   const ranges: string[] = [];
   const unconfirmed = new Set<string>();
-  const caveats: string[] = [];
+  const remarks: TestRemark[][] = [];
   let proved = 0;
   for (const group of groupProofs(model)) {
     const unmet = await listUnmet(
-      { model, ...(renewed && { renewed }) },
+      { model, diagnostics, ...(renewed && { renewed }) },
       group,
       { seconds, ...limits },
-      { ranges, unconfirmed, caveats },
+      { ranges, unconfirmed, remarks },
     );
     proved += group.claims.length - unmet.length;
     if (unmet.length > 0) failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group)}`);
@@ -49,30 +49,30 @@ export async function testProofs(
   return {
     proved,
     ranges,
-    caveats,
+    remarks: remarks.reduce((known, more) => joinTestRemarks(known, more), []),
     unconfirmed: [...unconfirmed],
     failures,
     seconds: (performance.now() - start) / 1000,
   };
 }
 
-/** Returns a sentence for each claim that is not proved. Adds to `ranges`, `unconfirmed` and `caveats`. */
+/** Returns a sentence for each claim that is not proved. Adds to `ranges`, `unconfirmed` and `remarks`. */
 async function listUnmet(
-  versions: Pick<FileCompilation<Outline>, "model" | "renewed">,
+  versions: Pick<FileCompilation<Outline>, "model" | "renewed" | "diagnostics">,
   { claims, every }: ProofGroup,
   limits: Limits,
-  { ranges, unconfirmed, caveats }: { ranges: string[]; unconfirmed: Set<string>; caveats: string[] },
+  { ranges, unconfirmed, remarks }: { ranges: string[]; unconfirmed: Set<string>; remarks: TestRemark[][] },
 ): Promise<string[]> {
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   try {
-    const { result } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }));
+    const { result, source } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }));
     const doubt = result.errors.mayBeEmpty ? " (not shown to have initial states)" : "";
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}${doubt}`));
     const searched = result.claims.filter(({ method }) => method === "search");
     const states = searched[0]?.states;
     if (states !== undefined) ranges.push(`${searched.map(({ name }) => name).join(", ")} ${describeSearch(states)}`);
-    caveats.push(...(result.crashCaveats ?? []).map(describeCrashCaveat));
+    remarks.push(listTestRemarks(result, source, versions.diagnostics));
     for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
       unconfirmed.add(name);
     return claims.flatMap((claim) => {

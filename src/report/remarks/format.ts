@@ -12,7 +12,7 @@ export function formatRemarkLine(remark: Remark, source: Source | undefined, sty
 }
 
 /** Returns the message as a sentence, for a headline. The name of a claim keeps its spelling. */
-export function formatRemarkSentence({ message, claims }: Remark): string {
+export function formatRemarkSentence({ message, claims }: Pick<Remark, "message" | "claims">): string {
   const capitalize = (word: string): string =>
     claims.includes(word) ? word : word.charAt(0).toUpperCase() + word.slice(1);
   return `${sanitize(message).replace(/^[a-z]+\b/, capitalize)}.`;

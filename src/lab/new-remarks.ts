@@ -1,0 +1,37 @@
+/* Finds the remarks of a right answer that the solution does not have. They change no mark. */
+import { checkWithCaveats } from "../check/caveats.js";
+import { type CheckOptions, checkClaims } from "../check/check.js";
+import { isGranted } from "../check/outcome/grant-holds.js";
+import type { Remark } from "../engine/remark.js";
+import type { CheckResult } from "../engine/result.js";
+import { LEVELS, levelOf } from "../report/remarks/levels.js";
+import { remarksOf } from "../report/remarks/remarks.js";
+import type { Model } from "../steps/model.js";
+
+/**
+ * Returns what qualifies the verdicts of a whole check, except the findings of `known`. Returns undefined at a limit.
+ *
+ * @param known the result of `checkClaims`. That search is repeated only if fairness can matter
+ */
+export async function findFurtherRemarks(
+  model: Model,
+  known: CheckResult,
+  options: CheckOptions,
+): Promise<readonly Remark[] | undefined> {
+  const { claims, findings, engine } = known;
+  const hasLiveness = claims.some((claim) => ["property", "refines"].includes(claim.kind) && isGranted(claim));
+  const checkFirst = async (first: CheckOptions) =>
+    hasLiveness ? checkClaims(model, { ...first, engine: engine.name }) : known;
+  const whole = await checkWithCaveats(model, { ...options, continue: true }, checkFirst, checkClaims);
+  if (whole.cut !== undefined) return undefined;
+  const noted = remarksOf({ claims, findings }).map(({ message }) => message);
+  return remarksOf(whole).filter((remark) => LEVELS[levelOf(remark)].qualifies && !noted.includes(remark.message));
+}
+
+/** Compares codes and claims. Messages have the labels and locals that each answer names in its own way. */
+export function withoutKnownRemarks(remarks: readonly Remark[], known: readonly Remark[]): Remark[] {
+  return remarks.filter(({ code, claims }) => {
+    const alike = known.filter((each) => each.code === code);
+    return alike.length === 0 || claims.some((claim) => !alike.some((each) => each.claims.includes(claim)));
+  });
+}

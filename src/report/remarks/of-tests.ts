@@ -1,0 +1,82 @@
+/* Selects the remarks that `everystep test` shows, and applies `--strict` to them. */
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Source } from "../../base/source.js";
+import type { Remark } from "../../engine/remark.js";
+import { formatPlace } from "../findings.js";
+import { plain } from "../style.js";
+import { LEVELS, levelOf, strictStatusOf } from "./levels.js";
+import { type RemarkedResult, remarksOf } from "./remarks.js";
+
+/** A remark without its traces. */
+export interface TestRemark extends Pick<Remark, "code" | "level" | "claims" | "message"> {
+  /** Follows the message: `  (queue.steps:4:1)`. It may be empty. */
+  readonly place: string;
+}
+
+const HOLDING: readonly (string | undefined)[] = ["holds", "holds within", "proved"];
+
+/**
+ * Returns the remarks that qualify a claim which holds or is proved. One about the whole spec qualifies all of them. A
+ * trace needs no trust, so a model that only shows a failure gets no such remark.
+ */
+export function listTestRemarks(
+  result: RemarkedResult,
+  source: Source,
+  warnings: readonly Diagnostic[] = [],
+): TestRemark[] {
+  const holding = result.claims.filter(({ kind, status }) => kind !== "deadlock" && HOLDING.includes(status));
+  const isOnlyTraces =
+    result.claims.some(({ status }) => status === "fails") && holding.every(({ kind }) => kind === "reachable");
+  const isRelevant = ({ claims, evidence }: Remark): boolean => {
+    if (holding.some(({ name }) => claims.includes(name))) return true;
+    // `deadlock` also stands for assertions and errors, which no model expects.
+    const isGeneral = claims.length === 0 || claims.includes("deadlock");
+    return isGeneral && (!isOnlyTraces || evidence !== undefined);
+  };
+  // A test checks both an algorithm and its translation, or lists the algorithm as undecided.
+  return remarksOf({ ...result, pluscal: [] }, warnings)
+    .filter((remark) => LEVELS[levelOf(remark)].qualifies && isRelevant(remark))
+    .map(({ code, level, claims, message, span }) => {
+      return { code, level, claims, message, place: formatPlace(span, source, plain) };
+    });
+}
+
+/** Adds the remarks of another search or proof of the same model, unless they repeat one. */
+export function joinTestRemarks(first: readonly TestRemark[] = [], second: readonly TestRemark[] = []): TestRemark[] {
+  // The message of a proof can begin with a size: "at N = 2, ".
+  const isNew = ({ message }: TestRemark) => !first.some((each) => `, ${message}`.endsWith(`, ${each.message}`));
+  return [...first, ...second.filter(isNew)];
+}
+
+const ACCEPT = /^(?:(?!\/\/|\\\*).)*(?:\/\/|\\\*)[ \t]*@accept[ \t]([^:\n]*)(?::(.*))?/gm;
+
+/**
+ * Removes the remarks that a comment accepts: `// @accept CODE`, or `// @accept CODE: NAME, NAME`. The names must
+ * include all claims of the remark, or else a name in its message that is no such claim.
+ *
+ * @param text a `model` declaration, or a TLA+ configuration
+ */
+export function listUnaccepted(remarks: readonly TestRemark[], text: string): TestRemark[] {
+  const comments = [...text.matchAll(ACCEPT)];
+  return remarks.filter(({ code, claims, message }) => {
+    const lists = comments.filter(([, written]) => written?.trim() === code).map(([, , list]) => list);
+    if (lists.includes(undefined)) return false;
+    const names = namesIn(lists.join(","));
+    if (claims.length > 0 && claims.every((claim) => names.includes(claim))) return false;
+    return !namesIn(message).some((name) => names.includes(name) && !claims.includes(name));
+  });
+}
+
+/** `P.wait` and `M!Send` are one name each. */
+function namesIn(text: string): readonly string[] {
+  return text.match(/[\p{L}\p{N}_]+(?:[.!][\p{L}\p{N}_]+)*/gu) ?? [];
+}
+
+/** Returns a failure for each remark that `--strict` does not pass, and the other remarks. */
+export function applyStrict(all: readonly TestRemark[]) {
+  const remarks = all.filter((remark) => strictStatusOf([remark]) === "holds");
+  const failures = all
+    .filter((remark) => !remarks.includes(remark))
+    .map(({ code, message, place }) => `expected no \`${code}\`, but ${message}${place}`);
+  return { failures, remarks, isUndecided: strictStatusOf(all) === "incomplete" };
+}

@@ -1,0 +1,133 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import * as supervised from "../../src/cli/supervisor/supervised-check.js";
+import * as terminal from "../../src/cli/terminal.js";
+import { runTest, type TestCommand } from "../../src/cli/test.js";
+import { type Remark, withRemarks } from "../../src/engine/remark.js";
+import { check } from "../../src/index.js";
+import * as versions from "../../src/node/prove-versions.js";
+import { folderWith } from "../cli/specs.js";
+import { inventRemark, STRICT_STATUSES } from "../support/invented-remarks.js";
+
+afterEach(() => void vi.restoreAllMocks());
+
+type Files = Record<string, string>;
+
+/** Runs `everystep test` in this thread, and adds remarks to each search. */
+async function run(files: Files, strict: boolean, added: readonly Remark[] = []) {
+  const folder = folderWith(files);
+  const junit = join(folder, "out.xml");
+  let text = "";
+  vi.spyOn(terminal, "writeOut").mockImplementation((part) => {
+    text += part;
+  });
+  vi.spyOn(supervised, "checkSupervised").mockImplementation(async (model, options) =>
+    withRemarks(await check(model, options), added),
+  );
+  const unset = { time: undefined, shard: undefined, root: undefined };
+  const command: TestCommand = { ...unset, junit, strict, symmetry: true, engine: "reference" };
+  const status = await runTest([folder], command);
+  return { status, text, xml: readFileSync(junit, "utf8") };
+}
+
+const steps = (expected: string, more = ""): Files => ({
+  "a.steps": `spec A
+var x: 0..2 = 0
+action Flip { x := 1 - x }
+invariant Low: x < 2
+${expected.includes("Zero") ? "invariant Zero: x == 0" : ""}
+${more}
+model m {
+  ${expected}
+}`,
+});
+
+const tla = (config: string, fairness = "WF_x(x' = 1 - x)"): Files => ({
+  "M.tla": `---- MODULE M ----
+EXTENDS Naturals
+VARIABLE x
+Spec == x = 0 /\\ [][x' = 1 - x]_x /\\ ${fairness}
+Low == x < 2
+Live == <>(x = 1)
+====`,
+  "M.cfg": `${config}\nSPECIFICATION Spec`,
+});
+
+/** Expects the text in both reports, and that only `--strict` changes the status. */
+async function expectRemark(files: Files, message: string, isShown: boolean, status: number, added?: Remark[]) {
+  for (const strict of [false, true]) {
+    const found = await run(files, strict, added);
+    expect(found.status, found.text).toBe(strict ? status : 0);
+    expect([found.text.includes(message), found.xml.includes(message)]).toEqual([isShown, isShown]);
+    expect(found.xml.includes("<failure")).toBe(found.status !== 0);
+  }
+}
+
+describe.each(Object.entries(STRICT_STATUSES))("an invented %s", (level, status) => {
+  const remark = inventRemark(level, ["Low"]);
+  const isShown = level !== "assumption" && level !== "note";
+
+  test("reaches the test of a search", async () => {
+    for (const files of [steps("holds Low"), steps(""), tla("\\* @everystep holds Low")])
+      await expectRemark(files, remark.message, isShown, status, [remark]);
+  });
+
+  test("reaches the test of a proof", async () => {
+    const result = {
+      claims: [{ name: "Low", kind: "invariant", status: "proved" }],
+      errors: { status: "proved" },
+      ownRemarks: [remark],
+    };
+    vi.spyOn(versions, "proveVersions").mockImplementation(
+      async ({ model }) => ({ result, source: model?.source }) as unknown as versions.ProvedVersion,
+    );
+    await expectRemark(steps("proved Low"), remark.message, isShown, status);
+  });
+
+  test("is left out for a claim that fails as expected", async () => {
+    await expectRemark(steps("holds Low  fails Zero"), remark.message, false, 0, [inventRemark(level, ["Zero"])]);
+  });
+});
+
+test.each([
+  ["holds Low", 1],
+  ["holds Low  fails Zero", 1],
+  ["fails Zero", 0],
+  ["holds Low // @accept step never taken", 0],
+  ["holds Low // @accept step never taken: Other, Reset\r", 0],
+  ["holds Low // @accept step never taken: Res", 1],
+  ["holds Low // @accept step never taken:", 1],
+  ["holds Low // @accept label never reached", 1],
+  ["holds Low // // @accept step never taken", 1],
+  ["holds Low // @accept step never taken\n}\nmodel other { holds Low", 1],
+])("a step that is never taken, in a model with %j", async (expected, status) => {
+  const files = steps(expected, "action Reset { when x == 2  x := 0 }");
+  await expectRemark(files, "Reset is never taken", status === 1, status);
+});
+
+test("accepting a doubt about one claim keeps it for another", async () => {
+  const remark = { ...inventRemark("doubt", ["Low", "deadlock"]), message: "Low is moonlit" };
+  const accepting = (names: string) => steps(`holds Low // @accept ${remark.code}: ${names}`);
+  await expectRemark(accepting("Low"), remark.message, true, 1, [remark]);
+  await expectRemark(accepting("Low, deadlock"), remark.message, false, 0, [remark]);
+});
+
+test("liveness without a fair behaviour is in doubt, unless the configuration accepts that", async () => {
+  const [config, fairness, message] = ["\\* @everystep holds Live", "WF_x(x' = 2)", "no behaviour satisfies"];
+  await expectRemark(tla(config), message, false, 0);
+  await expectRemark(tla(config, fairness), message, true, 1);
+  const { text } = await run(tla(`${config}\n\\* @accept no fair behaviour`, fairness), true);
+  expect(text).not.toContain(message);
+});
+
+test("a warning and an unchecked claim fail a strict test", async () => {
+  await expectRemark(steps("holds Low", "invariant Other: x < 1"), "no model checks Other", true, 1);
+  const { status, text } = await run(steps("", "step invariant Idle: x' != x or 1' == 2"), true);
+  expect([status, text]).toEqual([1, expect.stringContaining("expected no `W0106`")]);
+});
+
+test("a doubt outweighs an open question", async () => {
+  const added = ["open", "doubt"].map((level) => inventRemark(level, ["Low"]));
+  expect((await run(steps("holds Low"), true, added)).status).toBe(1);
+});
