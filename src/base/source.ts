@@ -164,3 +164,7 @@ export function isInside(inner: Span | undefined, outer: Span): boolean {
 export function characterAt(offset: number): Span {
   return { start: offset, end: offset + 1 };
 }
+
+/** Stands for bytes of a file that are not UTF-8. Unicode reserves this noncharacter for use inside a program. */
+export const UNDECODABLE = "\ufdd0";
+export const NOT_UTF8 = "E0705";

@@ -49,6 +49,9 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
   const unbounded = languageOf(engine.model).unbounded?.(engine.model) ?? [];
   if (unbounded.length === 0 || counts.depth <= MIN_RECORDS.elements) return [];
   const { states, isComplete } = measureSample(engine, search);
+  const hasOpenInvariant = result.claims.some(
+    ({ kind, status, linearizable }) => kind.endsWith("invariant") && status === "undecided" && !linearizable,
+  );
   return unbounded.flatMap(({ name, span }) => {
     const slot = engine.variables.findIndex((each) => each.name === name);
     const notes = (["elements", "number", "sum", "characters"] as const).flatMap((measure): CheckNote[] => {
@@ -62,7 +65,9 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
       if (result.language !== "tla" && !isGrowing(series, EVIDENT_RECORDS[measure]))
         return [{ ...note, message: `${name} grows so far, ${growth}, as it may in a finite model`, isEarly: true }];
       const advice = "a constraint ends the search, but assumes that the real system stays inside";
-      const message = `${name} grows so far, ${growth}, which may be a bug; ${advice}`;
+      const mayProve = hasOpenInvariant && (measure === "number" || measure === "sum");
+      const proof = mayProve ? "`everystep prove` needs no bound; " : "";
+      const message = `${name} grows so far, ${growth}, which may be a bug; ${proof}${advice}`;
       return [{ ...note, message }];
     });
     return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);

@@ -72,6 +72,8 @@ export interface Engine<S> {
   withEmptyClaims?(result: CheckResult, arms: ArmSet): CheckResult;
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
   identity?(): readonly unknown[];
+  /** Returns another `identity`, under which an earlier release searched the same states. */
+  formerIdentity?(): readonly unknown[] | undefined;
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
   watch?(counters: SearchCounters): void;
   /** Defined if the language has effects, such as output. */

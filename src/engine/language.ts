@@ -10,6 +10,7 @@ import type { Engine, Query } from "./engine.js";
 import type { History } from "./history.js";
 import type { CheckNote } from "./note.js";
 import type { LabelOutline, Outline } from "./outline.js";
+import type { Remark } from "./remark.js";
 import type { ClaimResult, Finding, LanguageName, Trace, TraceStep, Wait } from "./result.js";
 import type { SymmetricType, SymmetryGoal } from "./symmetric-types.js";
 import type { InductionChoices, RefinedSpec, ViewPart } from "./temporal.js";
@@ -111,6 +112,8 @@ export interface Monitored {
   readonly seeStuttering: readonly string[];
   /** @param trace a counterexample in `model` */
   historyOf(claim: string, trace: Trace): History;
+  /** Returns the suspicions that the text raises about a failure of a claim, or about its lack. */
+  remarksOn(claim: string, isViolated: boolean): readonly Remark[];
 }
 
 /** A model with other rules for crashes, and with the claims and the text of the original. */

@@ -33,6 +33,8 @@ export type RemarkBasis = "text" | "witness" | "all states";
 
 /** The codes of `ownRemarks`. */
 export const REMARKS = {
+  "call seen before its first step": { level: "note", basis: "text" },
+  "call without an arm": { level: "caveat", basis: "text" },
   "random sample": { level: "doubt", basis: "witness" },
   "variant unfinished": { level: "open", basis: "witness" },
 } as const satisfies Record<string, { level: RemarkLevel; basis: RemarkBasis }>;

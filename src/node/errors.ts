@@ -1,5 +1,6 @@
 import { CallError, callError } from "../base/call-error.js";
 import { type Diagnostic, didYouMean } from "../base/diagnostic.js";
+import { NOT_UTF8 } from "../base/source.js";
 import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
 import type { LanguageName } from "../engine/result.js";
@@ -55,7 +56,7 @@ export function binaryFile(path: string): CallError {
 /** `offset`: that of the first invalid byte. */
 export function notUtf8(path: string, offset: number): CallError {
   return callError(
-    "E0705",
+    NOT_UTF8,
     `\`${path}\` is not UTF-8: the byte at offset ${offset} is not part of any character`,
     "save it with the encoding UTF-8",
   );

@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import {
   accessSync,
   closeSync,
@@ -13,8 +14,10 @@ import {
 } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { limits } from "../base/limits.js";
+import { UNDECODABLE } from "../base/source.js";
 import type { Read } from "../base/sources/read-log.js";
 import { suggest } from "../base/suggest.js";
+import { languageOfFile } from "../engine/language.js";
 import { isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import {
@@ -47,7 +50,7 @@ type OnSize = (bytes: number) => void;
  */
 export function readSpec(path: string): string {
   const bytes = readBytes(path, limits.fileSize.value);
-  return refuseEmpty(decodeText(bytes, path, hasEnding(path, ".tla") ? decodeModule : decodeUtf8), path);
+  return refuseEmpty(decodeText(bytes, path, languageOfFile(path) === "tla" ? decodeTla : decodeUtf8), path);
 }
 
 export function refuseEmpty(text: string, path: string): string {
@@ -147,12 +150,12 @@ function decodeUtf8(bytes: Buffer, path: string): string {
 }
 
 /**
- * Accepts comments in another encoding, as TLC does. Invalid bytes become U+FFFD, which no token has but a string.
- * There it could make two strings equal, so it must not follow a quote in its line.
+ * Accepts comments in another encoding, as TLC does. Invalid bytes could make two strings equal, so those after a quote
+ * are marked, and the lexer refuses them if they are in a string. The others become U+FFFD, as checkpoints expect.
  */
-function decodeModule(bytes: Buffer, path: string): string {
+function decodeTla(bytes: Buffer): string {
   const text = new TextDecoder().decode(bytes);
-  return /"[^"\n]*\ufffd/.test(text) ? decodeUtf8(bytes, path) : text;
+  return isUtf8(bytes) ? text : text.replace(/"[^\n]*/g, (rest) => rest.replaceAll("\ufffd", UNDECODABLE));
 }
 
 /** Returns the offset of the first byte that is not valid UTF-8. */

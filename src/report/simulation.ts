@@ -6,7 +6,7 @@ import { listUncheckedAlgorithms } from "./remarks/of-pluscal.js";
 import { listAssumptionLines, listHeadlineSentences } from "./remarks/placement.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
-import { formatClaimBlock, formatHeadingLines, formatRemarkBlocks } from "./text.js";
+import { formatClaimBlocks, formatHeadingLines, formatRemarkBlocks } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
 import { formatUnchecked, listForgotten, listShownNotes } from "./unchecked-claims.js";
 import { inLanguage } from "./values.js";
@@ -30,7 +30,7 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
     const blocks = [
       formatHeadingLines(result, style),
       ...faults.map((fault) => formatFaultLines(fault, options)),
-      ...failing.map((claim) => formatClaimBlock(claim, options)),
+      ...formatClaimBlocks(failing, options),
     ];
     if (blocks.length === 1 && result.sample !== undefined) {
       const steps = pluralize(result.sample.states.length - 1, "step");

@@ -24,6 +24,7 @@ import type { RemarkedResult } from "./remarks/remarks.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import { formatStrictLines } from "./strict.js";
 import type { Style } from "./style.js";
+import { groupByTrace } from "./titled-traces.js";
 import { formatTraceLines, isBrief, type SourceDisplay, type TraceOptions } from "./trace.js";
 import { listShownNotes } from "./unchecked-claims.js";
 import { formatBrief, inLanguage } from "./values.js";
@@ -72,7 +73,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       rejection === undefined ? [] : formatRejectionLines(rejection, style, full),
       formatHeadingLines(result, style),
       ...faults.map((fault) => formatFaultLines(fault, options)),
-      ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
+      ...formatClaimBlocks(shown, options, (claim) => (claim === commented ? chosen?.doc : undefined)),
       ...caveatsOf(result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
       ...formatRemarkBlocks(result, options, {
         notes: formatNoteLines({ notes }, options.source, style, full),
@@ -178,11 +179,28 @@ function isShown({ status, kind, trace }: ClaimResult, { hasWitnesses: witnesses
   return status === "fails" || (witnesses && kind === "reachable");
 }
 
-/** Formats a claim with its counterexample or witness, and the reasons. `comment` is that of the model. */
+/** Formats several claims. Those with the same counterexample follow each other, and only the first shows it. */
+export function formatClaimBlocks(
+  claims: readonly ClaimResult[],
+  options: TraceOptions & AdviceOptions,
+  commentOf?: (claim: ClaimResult) => string | undefined,
+): string[][] {
+  return groupByTrace(claims).flatMap((group) =>
+    group.map((claim) => formatClaimBlock(claim, options, commentOf?.(claim), group)),
+  );
+}
+
+/**
+ * Formats a claim with its counterexample or witness, and the reasons.
+ *
+ * @param comment that of the model
+ * @param group the claims that share the trace
+ */
 export function formatClaimBlock(
   claim: ClaimResult,
   options: TraceOptions & AdviceOptions,
   comment?: string,
+  group: readonly ClaimResult[] = [claim],
 ): string[] {
   const { style } = options;
   const name = formatClaimName(claim);
@@ -200,8 +218,13 @@ export function formatClaimBlock(
   const marked = formatMark(claim, claim.trace);
   const fair = formatFairnessLines(claim.trace, style);
   const { choices } = claim;
-  const display = { ...options, marked, choices, causes: claim.why && [claim.why, ...claim.why.parts] };
-  const traceText = formatTraceLines(claim.trace, display, claim.induction?.error?.step);
+  const causes = group.flatMap((each) => (each.why ? [each.why, ...each.why.parts] : []));
+  const display = { ...options, marked, choices, causes: claim.why && causes };
+  const [first = claim] = group;
+  const traceText =
+    first === claim
+      ? formatTraceLines(claim.trace, display, claim.induction?.error?.step)
+      : [`  The trace is the same as for ${first.kind === "deadlock" ? "the deadlock" : formatClaimName(first)}.`];
   const noReturn = choices === undefined ? [] : formatNoReturnLines(choices, states, describeAvoidance(claim), style);
   const suggested = adviseOnClaim(claim, options).flatMap(({ text }) => fillAdvice(text));
   const induction = formatInductionLines(claim, style);

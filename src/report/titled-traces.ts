@@ -1,11 +1,13 @@
+import { isRefinement } from "../base/claims.js";
 import type { CrashEdit } from "../engine/crash-caveat.js";
 import type { History } from "../engine/history.js";
 import type { Remark } from "../engine/remark.js";
-import type { CheckResult, Explanation, Trace, TraceStep } from "../engine/result.js";
+import type { CheckResult, ClaimResult, Explanation, Trace, TraceStep } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatBlocked } from "./blocked-steps.js";
 import { formatClaimName } from "./claims.js";
 import { formatWhen } from "./loop-fairness.js";
+import { isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { remarksOf } from "./remarks/remarks.js";
 import { formatFaultTitle } from "./runtime-errors.js";
@@ -95,4 +97,28 @@ function listClaimTraces(claims: CheckResult["claims"], status: "fails" | "holds
     if (claim.history !== undefined) return [{ title, trace: claim.trace, violated, history: claim.history }];
     return [{ title, trace: claim.trace, violated, why: violated === undefined ? undefined : claim.why }];
   });
+}
+
+/** Groups the claims that one printed counterexample can serve. */
+export function groupByTrace(claims: readonly ClaimResult[]): readonly (readonly ClaimResult[])[] {
+  const groups: [ClaimResult, ...ClaimResult[]][] = [];
+  for (const claim of claims) {
+    const group = groups.find(([first]) => isSameTrace(plainTraceOf(first), plainTraceOf(claim)));
+    if (group === undefined) groups.push([claim]);
+    else group.push(claim);
+  }
+  return groups;
+}
+
+/** Returns a counterexample, unless its rows show something that belongs to this claim alone. */
+function plainTraceOf({ status, kind, trace, choices }: ClaimResult): Trace | undefined {
+  return status !== "fails" || isRefinement(kind) || choices !== undefined || trace?.arbitrary ? undefined : trace;
+}
+
+function isSameTrace(one: Trace | undefined, other: Trace | undefined): boolean {
+  if (one === undefined || other === undefined || one.states.length !== other.states.length) return false;
+  const stepsOf = ({ states, loop }: Trace) =>
+    JSON.stringify([states.map(({ step }) => step), loop?.start, loop?.back]);
+  const hasSameStates = one.states.every(({ values }, at) => isSameDatum(values, other.states[at]?.values));
+  return hasSameStates && stepsOf(one) === stepsOf(other);
 }

@@ -63,7 +63,6 @@ export function formatVerdictLines(
     );
   }
   if (result.engine.isUnmemoised) lines.push(UNMEMOISED);
-  if (result.engine.isLowered) lines.push(style.faint("The model was lowered to compiled code."));
   const { interpreted = [] } = result.engine;
   if (interpreted.length > 0) {
     lines.push(`The reference interpreter explored all states again for ${joinWords(interpreted.map(sanitize))}.`);

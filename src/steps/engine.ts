@@ -28,6 +28,7 @@ import {
 } from "../typed/symmetry/order-dependence.js";
 import { toDatum } from "../typed/values/datum.js";
 import { symmetricIn } from "../typed/values/permute.js";
+import { mayReadOwnFrames } from "./crashes/own-frames.js";
 import { executedSpans } from "./executed-spans.js";
 import { withoutSwitchedOff } from "./findings/switched-off.js";
 import { findUntakenArms } from "./findings/untaken-arms.js";
@@ -85,6 +86,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     withEmptyClaims: (result, arms) => withUntestedCalls(result, arms, model),
     conclude: (result) => withoutSwitchedOff(result, program),
     identity: () => identityOf(program),
+    formerIdentity: () => formerIdentityOf(program),
   };
 }
 
@@ -95,15 +97,21 @@ function definitionNames({ tree }: Model): readonly string[] {
 }
 
 /** Constants from outside follow the text in any order, so their values count. */
-function identityOf({ model, constants }: Program): readonly unknown[] {
+function identityOf({ model, constants }: Program, hasCrashMark = withTree(model).readsLostFrames): readonly unknown[] {
   const text = model.source.text.slice(0, withTree(model).tree.spec.span.end);
   const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
   const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
   const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
   // The checkpoints that older releases made of such a spec have states of other types.
   const marks = withTree(model).isCorrected ? ["without display"] : [];
-  if (withTree(model).readsLostFrames) marks.push("values at the crash");
+  if (hasCrashMark) marks.push("values at the crash");
   return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text), ...marks];
+}
+
+function formerIdentityOf(program: Program): readonly unknown[] | undefined {
+  const { readsLostFrames, claims } = withTree(program.model);
+  if (!readsLostFrames || claims.some(({ refinement }) => refinement?.abstract.readsLostFrames)) return undefined;
+  return mayReadOwnFrames(program) ? undefined : identityOf(program, false);
 }
 
 function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State> | undefined {

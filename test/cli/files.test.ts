@@ -13,13 +13,14 @@ function skipAsRoot(context: TestContext): void {
 }
 
 it.each([
-  ["comments", "(* caf\xe9*) ASSUME TRUE \\* \xe8", 0, /^$/],
+  ["comments", '(* "caf\xe9" *) ASSUME "a" # "b" \\* \xe8', 0, /^$/],
   ["strings", 'ASSUME "\xe9" = "\xe8"', 2, /E0705/],
   ["a string of two lines", 'ASSUME "\n\xe9" = "\n\xe8"', 2, /error/],
   ["names", "caf\xe9 == TRUE ASSUME caf\xe8", 2, /error/],
   ["names of PlusCal", "(* --algorithm A { variable x\xe9 = 0; { x\xe8 := 1 } } *)", 2, /error/],
 ])("a module with Latin-1 in %s", (_, body, status, error) => {
-  const cwd = folderWith({ "M.tla": Buffer.from(`---- MODULE M ----\n${body}\n====`, "latin1"), "M.cfg": "" });
+  const config = Buffer.from("\\* Z\xe4hler", "latin1");
+  const cwd = folderWith({ "M.tla": Buffer.from(`---- MODULE M ----\n${body}\n====`, "latin1"), "M.cfg": config });
   expect(check(cwd, "M.tla")).toMatchObject({ status, stderr: expect.stringMatching(error) });
 });
 

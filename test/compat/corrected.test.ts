@@ -1,10 +1,17 @@
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { workerExpander } from "../../src/check/cluster-search.js";
 import { fingerprintOf } from "../../src/cli/cluster/run-files.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { checkFile } from "../../src/node/check-file.js";
+import { interpret } from "../../src/steps/engine.js";
 import { compileTla } from "../../src/tla/compile.js";
+import { folderWith } from "../cli/specs.js";
 import { modelOf } from "../support/spec.js";
+import { traceInProcess } from "./trace-in-process.js";
 
 /* A search on a cluster that an earlier release began is continued only if its spec still has the same meaning. */
 
@@ -50,4 +57,42 @@ test.each([
 ====`;
   const { model } = compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "SPECIFICATION Spec" } });
   expect(isMarked(present(model))).toBe(expected);
+});
+
+test.each([
+  ["x := P(3 - i).write.b", true],
+  ["let j = 3 - i  x := page(j)", true],
+  ["for j in 1..2 { if j != i { x := P(j).k } }", true],
+  ["pick j in 1..2 { when j != i  x := page(j) }", true],
+  ["x := P(i).write.b", false],
+  ["x := P(2).k", false],
+  ["x := P(x).k", false],
+  ["x := page(3 - i)  x := page(x)", false],
+  ["x := page(page(3 - i))", false],
+  ["for j in 1..2 { x := page(j) }", false],
+  ["when exists j in 1..2: P(j).k == 2", false],
+])("`on crash { %s }` has the states that 0.6.0 gave it: %s", (recovery, expected) => {
+  const model = modelOf(`spec S  var x: 1..2 = 1  def page(m: 1..2) = P(m).write.b
+    procedure write(b: 1..2) { put: x := b }
+    process P(i in 1..2) { start: for k in 1..2 { write(k)  more: skip }  on crash { ${recovery}  goto done } }`);
+  expect(model.readsLostFrames).toBe(true);
+  expect(interpret(model, []).formerIdentity?.() !== undefined).toBe(expected);
+});
+
+const CRASHES = fileURLToPath(new URL("crashes", import.meta.url));
+
+test("a checkpoint of 0.6.0 is resumed unless a crash reads its own calls", async () => {
+  const folder = folderWith({});
+  cpSync(CRASHES, folder, { recursive: true });
+  const resume = (name: string) =>
+    checkFile(join(folder, `${name}.steps`), { checkpoint: join(folder, `${name}.saved`), workers: 1 });
+  expect((await resume("peer")).result.counts).toMatchObject({ states: 58_368, steps: 353_280 });
+  await expect(resume("pages")).rejects.toMatchObject({
+    diagnostic: { code: "E0761", hint: expect.stringMatching(/^start again/) },
+  });
+});
+
+test("a saved run is drawn with a step that a correction has removed", async () => {
+  const drawn = await traceInProcess(join(CRASHES, "oldrun.run"), ["--format", "svg"]);
+  expect(drawn).toMatchObject({ status: 0, stderr: "", stdout: expect.stringContaining("crash") });
 });

@@ -16,7 +16,7 @@ needs("library", "declarations", "validators", "page");
 const here = join(root, "test/compat");
 const folders = readdirSync(here, { withFileTypes: true })
   .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
-  .filter((name) => name !== "cluster");
+  .filter((name) => name !== "cluster" && name !== "crashes");
 const releases = folders.filter((name) => name !== "tla" && name !== "archive");
 
 /** The files of a release with this ending, without it. */

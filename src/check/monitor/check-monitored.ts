@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import { FEW_ORDERS, PENDING } from "../../engine/history.js";
 import type { Monitored } from "../../engine/language.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { InternalOptions } from "../check.js";
 import { mapEvidence } from "../outcome/carry-remarks.js";
@@ -101,5 +102,8 @@ function restate(result: CheckResult, monitored: Monitored): CheckResult {
     faults.length > 0 && claim.linearizable && isGranted(claim) ? { ...claim, ...withheld } : claim,
   );
   const remarked = mapEvidence(result, (evidence) => restateFailures(evidence, monitored));
-  return withoutLimitOnOrders({ ...remarked, claims: judged, faults, constraints });
+  const remarks = judged.flatMap((claim) =>
+    claim.status === "fails" || isGranted(claim) ? monitored.remarksOn(claim.name, claim.status === "fails") : [],
+  );
+  return withRemarks(withoutLimitOnOrders({ ...remarked, claims: judged, faults, constraints }), remarks);
 }

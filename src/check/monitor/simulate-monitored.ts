@@ -1,6 +1,7 @@
 import { PENDING } from "../../engine/history.js";
 import type { Monitored } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import { restateFailures, restateTrace, withoutLinearizable } from "./monitored.js";
 
@@ -16,8 +17,12 @@ export async function simulateMonitored(
   const hasLeftOut = monitored.seeStuttering.length > 0;
   const isShared = hasLeftOut || monitored.model.constraints.some(({ name }) => name === PENDING);
   const found = await simulate(monitored.model, isShared ? 0.5 : 1);
+  const isViolated = found.status === "fails";
+  const remarks = (isViolated ? found.claims : found.checked).flatMap(({ name }) =>
+    monitored.remarksOn(name, isViolated),
+  );
   const first: SimulationResult = {
-    ...found,
+    ...withRemarks(found, remarks),
     ...restateFailures(found, monitored),
     ...(found.shortened && { shortened: restateFailures(found.shortened, monitored) }),
     sample: found.sample && restateTrace(found.sample, monitored),

@@ -39,6 +39,9 @@ export function findSharedAccesses(
   const [code, { variables }] = [present(engine.code ?? engine.actions), engine];
   const after = trace.loop?.back ?? failing;
   const steps = [...trace.states.slice(1).map(({ step }) => step), ...(after === undefined ? [] : [after])];
+  // An action of TLA+ that reads a register or draws a number may have other branches than during the search. So may a
+  // step that a release recorded before its meaning was corrected.
+  const mayLackStep = engine.code === undefined || model.isCorrected || model.readsLostFrames;
   let state: unknown;
   return steps.map((step, at) => {
     const values = trace.states[at]?.values ?? [];
@@ -47,10 +50,9 @@ export function findSharedAccesses(
     const wanted = step && identityOf(step);
     const branches = (step ? code.branches(state, step) : []).filter((branch) => identityOf(branch.step) === wanted);
     // Each state follows from the one before it, so comparing the last one checks them all.
-    const isCertain = branches.length === 1 && at < steps.length - 1 && engine.code !== undefined;
+    const isCertain = branches.length === 1 && at < steps.length - 1 && !mayLackStep;
     const branch = isCertain ? branches[0] : branches.find((each) => isSameDatum(valuesOf(engine, each.next), next));
-    // An action of TLA+ that reads a register or draws a number may have other branches than during the search.
-    if (branch === undefined && engine.code === undefined) {
+    if (branch === undefined && mayLackStep) {
       state = undefined;
       return [];
     }

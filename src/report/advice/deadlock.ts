@@ -16,7 +16,7 @@ import type { Suggestion } from "./suggestion.js";
 const MAX_NAMED = 3;
 /** About the most characters of a message. */
 const MAX_MESSAGE = 80;
-const UNBLOCK = "Let another step make the condition true, or take locks in one order.";
+const UNBLOCK = "Let another step make the condition true.";
 const ALL_IDLE = "Every process is done or waits for new work.";
 const MISSING_STEP = "If work remains, that is a bug: a step is missing, or its condition is too strong.";
 const IF_END_IS_RIGHT = "Only if the real system may end like this";

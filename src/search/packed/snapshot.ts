@@ -107,13 +107,9 @@ export class VerifiedCheckpoint implements SavedBytes {
 }
 
 /** Returns `SearchHead.spec`. */
-export function specChecksum<S>(engine: Engine<S>): string {
+export function specChecksum<S>(engine: Engine<S>, own = engine.identity?.()): string {
   const { source, reduction } = engine.model;
-  const identity = engine.identity?.() ?? [
-    source.text,
-    engine.constants,
-    ...source.others.map((each) => each.source.text),
-  ];
+  const identity = own ?? [source.text, engine.constants, ...source.others.map((each) => each.source.text)];
   return checksumOf(
     bytesOf(JSON.stringify(reduction ? [...identity, { ...reduction, original: undefined }] : identity)),
   );
@@ -121,7 +117,9 @@ export function specChecksum<S>(engine: Engine<S>): string {
 
 /** True if the saved search is known to be of another spec. A change that leaves the code the same does not count. */
 export function isOfOtherSpec<S>({ spec, search }: SearchHead, engine: Engine<S>, model: CompiledModel): boolean {
-  return spec !== undefined && spec !== specChecksum(engine) && search.code !== fingerprint(model);
+  if (spec === undefined || spec === specChecksum(engine) || search.code === fingerprint(model)) return false;
+  const former = engine.formerIdentity?.();
+  return former === undefined || spec !== specChecksum(engine, former);
 }
 
 /** True if release 0.2.0, which mapped some states wrongly, has checked the saved steps with other code. */

@@ -24,7 +24,7 @@ import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
 import { Interpreter } from "../../typed/interpreter/semantics/interpreter.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
-import type { Binder, Block, Expr, Pattern, Statement, Type } from "../../typed/ir/ir.js";
+import type { Binder, Block, Expr, Pattern, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
 import { blocksOf, hasPart } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
@@ -65,6 +65,7 @@ export class SwitchedOff {
   /** What enables each copy of a step or block. */
   readonly #entries = new Map<string | Block, Condition[]>();
   readonly #passages = new Map<Block, Condition>();
+  readonly #continuations = new Map<Statement, Condition>();
   #expressions = 0;
 
   constructor(readonly program: Program) {
@@ -113,17 +114,36 @@ export class SwitchedOff {
     }
     const condition = allOf([outer, this.#passageOf(block, depth)]);
     cached(this.#entries, block, () => []).push(condition);
+    const passed = [condition];
+    let reached = condition;
     const assign = (slot: number, value: Expr): void =>
-      this.#switches.addAssignment(`${slot}`, this.#atomsIn(value, slot), condition);
+      this.#switches.addAssignment(`${slot}`, this.#atomsIn(value, slot), reached);
     for (const statement of block) {
       if (statement.kind === "assign") assign(statement.slot, statement.value);
       if (statement.kind === "send")
         assign(present(this.program.model.channels[statement.channel]).slot, statement.message);
-      if (statement.kind === "goto") this.#switches.addAssignment(`${process} at ${statement.label}`, [], condition);
+      if (statement.kind === "goto") this.#switches.addAssignment(`${process} at ${statement.label}`, [], reached);
       for (const [at, inner] of blocksOf(statement).entries())
-        this.#visit(inner, allOf([condition, this.#entryOf(statement, at)]), process, depth + 1);
+        this.#visit(inner, allOf([reached, this.#entryOf(statement, at)]), process, depth + 1);
+      const continuation = this.#continuationOf(statement, depth);
+      if (continuation !== ALWAYS && passed.push(continuation) <= MAX_DEPTH) reached = allOf([...passed]);
     }
     return condition;
+  }
+
+  /** Returns what is needed to get past a statement without jumping away: `ALWAYS` if it has no jump. */
+  #continuationOf(statement: Statement, depth: number): Condition {
+    if (statement.kind === "goto") return anyOf([]);
+    if (statement.kind === "for" || depth > MAX_DEPTH) return ALWAYS;
+    return cached(this.#continuations, statement, () => {
+      const blocks = blocksOf(statement);
+      const inside = (block: Block) => block.map((inner) => this.#continuationOf(inner, depth + 1));
+      if (blocks.flatMap(inside).every((each) => each === ALWAYS)) return ALWAYS;
+      const branches = blocks.map((block, at) =>
+        allOf([this.#entryOf(statement, at), this.#passageOf(block, depth + 1), ...inside(block)]),
+      );
+      return anyOf(branches);
+    });
   }
 
   #atomsIn(value: Expr, slot: number): readonly Atom[] {
@@ -161,7 +181,21 @@ export class SwitchedOff {
 
   #entryOf(statement: Statement, block: number): Condition {
     if (statement.kind === "if") return this.#conditionOf(statement.condition, block === 0);
+    if (statement.kind === "match") return this.#entryOfArm(statement, block);
     return "binders" in statement ? this.#haveElements(statement.binders) : ALWAYS;
+  }
+
+  /** A constant subject switches off the arms of other variants, and those after its own. */
+  #entryOfArm({ subject, arms }: StatementNode<"match">, arm: number): Condition {
+    if (subject.kind !== "constant" || subject.type.kind !== "variants") return ALWAYS;
+    const [name] = atomsOf(this.#valueOf(subject));
+    const variant = subject.type.variants.findIndex((each) => each.name === name);
+    const own = arms.findIndex(
+      ({ pattern }) => pattern.kind === "variant" && pattern.variant === variant && pattern.arguments.length === 0,
+    );
+    const { pattern } = present(arms[arm]);
+    const isOfOther = pattern.kind === "variant" && pattern.variant !== variant;
+    return isOfOther || (own >= 0 && own < arm) ? opened("flag") : ALWAYS;
   }
 
   #haveElements(binders: readonly Pick<Binder, "set">[]): Condition {

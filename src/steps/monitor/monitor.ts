@@ -10,6 +10,7 @@ import type { Model } from "../model.js";
 import { Calls } from "./calls.js";
 import { addMarks } from "./findings.js";
 import { historyOf } from "./history.js";
+import { findEarlyReads, findMissingArms } from "./remarks.js";
 import { type MonitorParts, withUpdates } from "./steps.js";
 import { Terms } from "./terms.js";
 import { Ways } from "./ways.js";
@@ -33,6 +34,10 @@ export function addMonitors(original: Model, claims: readonly number[]): Monitor
     variables: original.variables.length,
     seeStuttering: original.claims.filter(usesTaken).map(({ name }) => name),
     historyOf: (claim, trace) => historyOf(trace, present(added.get(claim)), model),
+    remarksOn(claim, isViolated) {
+      const calls = added.get(claim)?.calls;
+      return calls ? (isViolated ? findEarlyReads : findMissingArms)(claim, calls, original) : [];
+    },
   };
 }
 

@@ -91,8 +91,11 @@ export function engineOf(
     setReplaying: (isOn) => {
       machine.effects.isReplaying = isOn;
     },
-    conclude: (result, search) =>
-      conclude(model, { ...result, findings: result.findings.map((each) => steps.processes.reword(each)) }, search),
+    conclude: (result, search) => {
+      const findings = result.findings.map((each) => steps.processes.reword(each));
+      const faults = result.faults.map((each) => steps.processes.explainLocals(each));
+      return conclude(model, { ...result, findings, faults }, search);
+    },
     identity: () => fingerprintOf(machine),
   };
   return engine;

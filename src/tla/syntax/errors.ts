@@ -1,6 +1,6 @@
 import { type Diagnostic, type Extra, error } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
-import type { Span } from "../../base/source.js";
+import { NOT_UTF8, type Span } from "../../base/source.js";
 
 /** Ends parsing at the first error. Only `attempt` catches it. */
 export class Refusal extends Error {
@@ -27,6 +27,10 @@ export const syntaxError = refusal("E0851");
 export const precedenceError = refusal("E0852");
 export const configError = refusal("E0853");
 const limitError = refusal("E0854");
+
+export function undecodableString(span: Span): Refusal {
+  return refusal(NOT_UTF8)(span, "this string is not UTF-8", { hint: "save the file with the encoding UTF-8" });
+}
 
 export function tooDeep(span: Span, levels: number): Refusal {
   const hint = "move parts of it into definitions, and write long conjunctions and disjunctions as bullet lists";

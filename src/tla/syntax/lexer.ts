@@ -1,7 +1,7 @@
 import { observeMemory } from "../../base/memory-observer.js";
-import type { Span } from "../../base/source.js";
+import { type Span, UNDECODABLE } from "../../base/source.js";
 import { formatCodePoint } from "../../base/suggest.js";
-import { type Refusal, syntaxError } from "./errors.js";
+import { type Refusal, syntaxError, undecodableString } from "./errors.js";
 import { SPELLINGS } from "./operators.js";
 
 export interface Token extends Span {
@@ -187,7 +187,10 @@ class Lexer {
   #string(): Token {
     const { text } = this;
     for (let at = this.#at + 1; ; at += 2) {
+      const from = at;
       at += this.#match(STRING_PART, at);
+      if (text.slice(from, at).includes(UNDECODABLE))
+        throw undecodableString({ start: this.start + from, end: this.start + at });
       if (text[at] === '"') return this.#take("string", at + 1 - this.#at);
       if (text[at] !== "\\") {
         throw this.#refuse(this.#at, at - this.#at, 'this string has no closing `"`', "a string ends on its own line");

@@ -148,6 +148,7 @@ const WITHOUT_ROW: readonly string[] = [
   "copies the code up to the next label",
   // The tests of these forms follow them.
   "` before the first label",
+  "with a label that no step reads",
   "write `…` before this statement",
   "` after the declaration of",
   "say which elements it can have",

@@ -1,5 +1,5 @@
 import { cached } from "../../../base/cached.js";
-import type { AlgorithmProcess, Finding, TraceStep, TraceVariable, Wait } from "../../../engine/result.js";
+import type { AlgorithmProcess, FaultResult, Finding, TraceStep, TraceVariable, Wait } from "../../../engine/result.js";
 import type { ProcessPosition } from "../../../engine/step-code.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
@@ -107,6 +107,21 @@ export class Processes {
     if (label === undefined) return finding;
     const what = finding.kind === "step never taken" ? "is never taken" : "never changes anything";
     return { ...finding, message: `the step at label ${label.name} of ${label.routine.name} ${what}` };
+  }
+
+  /** Adds a hint to an error in a formula that takes the locals of all processes for one value. */
+  explainLocals(found: FaultResult): FaultResult {
+    const { fault, step } = found;
+    if (step !== undefined || fault.kind !== "type" || fault.hint !== undefined) return found;
+    const hasProcesses = this.places.some((place) => place?.process.self !== undefined);
+    const name = fault.parts.find(({ text }) => {
+      const owner = this.#ownerOf(text);
+      const isWhole = !fault.parts.some((other) => other.text.startsWith(`${text}[`));
+      return isWhole && owner !== undefined && (owner.kind === "procedure" ? hasProcesses : isProcessSet(owner));
+    })?.text;
+    if (name === undefined) return found;
+    const hint = `\`${name}\` has one value for each process: write \`${name}[p]\` for that of the process \`p\``;
+    return { ...found, fault: { ...fault, hint } };
   }
 
   positions(state: State): readonly ProcessPosition[] {

@@ -1,0 +1,137 @@
+import { present } from "../../base/present.js";
+import { catchFault } from "../../engine/transition-system.js";
+import { matches } from "../../typed/interpreter/semantics/binders.js";
+import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { elementsIn, iterate } from "../../typed/interpreter/semantics/sets.js";
+import type { Block, Expr, Pattern, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { membersOf, type Program } from "../../typed/program/program.js";
+import { toDatum } from "../../typed/values/datum.js";
+import { bindingsOf } from "../../typed/values/evaluation-rules.js";
+import type { Value } from "../../typed/values/value.js";
+
+/**
+ * False only if constants show that each `on crash` reads the calls and loops of other members alone. Release 0.6.0
+ * blanked only those of the crashing member too early, so it gave such a spec the same states.
+ */
+export function mayReadOwnFrames(program: Program): boolean {
+  return program.model.processes.some(({ parameter, labels }, process) => {
+    const crashes = labels.flatMap(({ body: [first] }) =>
+      first?.kind === "either" && first.hasCrash ? first.branches.slice(1) : [],
+    );
+    const members = parameter === undefined ? [undefined] : membersOf(process, program);
+    return members.some((member) => {
+      const reads = new OwnReads(new Frame(program, []), process, member);
+      if (parameter !== undefined) reads.bind({ kind: "binding", binding: parameter }, member);
+      return crashes.some((block) => reads.mayBeInBlock(block));
+    });
+  });
+}
+
+/** The most elements of a `for` or `pick` that are tried. */
+const MAX_CASES = 32;
+
+class OwnReads {
+  /** The names that have a constant value in the frame. */
+  readonly #known = new Set<number>();
+
+  constructor(
+    readonly frame: Frame,
+    readonly process: number,
+    readonly member: Value | undefined,
+  ) {}
+
+  bind(pattern: Pattern, value: Value | undefined): void {
+    const isKnown = value !== undefined && pattern.kind === "binding" && matches(pattern, value, this.frame);
+    for (const { number } of bindingsOf(pattern)) this.#known[isKnown ? "add" : "delete"](number);
+  }
+
+  mayBeInBlock(block: Block): boolean {
+    for (const statement of block) {
+      if (ownExpressions(statement).some((expr) => this.#mayBeIn(expr)) || this.#mayBeInside(statement)) return true;
+      if (statement.kind === "let") this.bind(statement.pattern, this.#valueOf(statement.value));
+      if (statement.kind === "when" && this.#isFalse(statement.condition)) return false;
+    }
+    return false;
+  }
+
+  #mayBeInside(statement: Statement): boolean {
+    if (statement.kind === "for" || statement.kind === "pick") return this.#mayBeInCases(statement);
+    const blocks =
+      statement.kind === "if" && this.#isFalse(statement.condition) ? [statement.else] : blocksOf(statement);
+    return blocks.some((block) => this.mayBeInBlock(block));
+  }
+
+  #mayBeInCases({ binders: [binder], body }: StatementNode<"for" | "pick">): boolean {
+    const pattern = binder?.patterns[0];
+    if (!binder || !pattern || binder.set.type.kind !== "set" || !this.#isConstant(binder.set))
+      return this.mayBeInBlock(body);
+    const list = (): readonly (Value | undefined)[] => {
+      const values: Value[] = [];
+      for (const value of iterate(elementsIn(binder.set, this.frame)))
+        if (values.push(value) > MAX_CASES) return [undefined];
+      return values;
+    };
+    const mayRead = catchFault(list, () => [undefined]).some((value) => {
+      this.bind(pattern, value);
+      return this.mayBeInBlock(body);
+    });
+    this.bind(pattern, undefined);
+    return mayRead;
+  }
+
+  #mayBeIn(expr: Expr): boolean {
+    const { definitions } = this.frame.program.model;
+    const isRead = (part: Expr): boolean => this.#isCell(part) || part.kind === "enabled";
+    if (!hasPart(expr, definitions, isRead)) return false;
+    if (isRead(expr) || expr.kind === "recursiveCall") return true;
+    if (expr.kind === "apply" && this.#isCell(expr.target)) return this.#mayBeMember(expr.key);
+    if (expr.kind === "let") return this.#mayBeInScope([expr.pattern], [expr.value], expr.body);
+    if (expr.kind === "call") {
+      const { parameters, body, result } = present(definitions[expr.definition]);
+      const patterns = parameters.map((binding): Pattern => ({ kind: "binding", binding }));
+      return result !== undefined || this.#mayBeInScope(patterns, expr.arguments, body);
+    }
+    const children: Expr[] = [];
+    eachChild(expr, (child) => children.push(child));
+    return children.some((child) => this.#mayBeIn(child));
+  }
+
+  #mayBeInScope(patterns: readonly Pattern[], bound: readonly Expr[], body: Expr): boolean {
+    if (bound.some((expr) => this.#mayBeIn(expr))) return true;
+    const values = bound.map((expr) => this.#valueOf(expr));
+    for (const [at, pattern] of patterns.entries()) this.bind(pattern, values[at]);
+    return this.#mayBeIn(body);
+  }
+
+  #mayBeMember(key: Expr): boolean {
+    const value = this.#valueOf(key);
+    if (value === undefined || this.member === undefined) return true;
+    return JSON.stringify(toDatum(value)) === JSON.stringify(toDatum(this.member));
+  }
+
+  #isCell(expr: Expr): boolean {
+    if (expr.kind !== "variable") return false;
+    const { role, scope } = present(this.frame.program.model.variables[expr.slot]);
+    const isOfOther = role.kind === "local" && role.process !== this.process;
+    return scope !== undefined && scope.kind !== "temporary" && !isOfOther;
+  }
+
+  #isFalse(expr: Expr): boolean {
+    return expr.kind === "and" ? this.#isFalse(expr.left) || this.#isFalse(expr.right) : this.#valueOf(expr) === false;
+  }
+
+  #isConstant(expr: Expr): boolean {
+    const { free } = this.frame.summaryOf(expr);
+    return free !== undefined && [...free].every((number) => this.#known.has(number));
+  }
+
+  #valueOf(expr: Expr): Value | undefined {
+    if (!this.#isConstant(expr)) return undefined;
+    return catchFault(
+      () => evaluate(expr, this.frame),
+      () => undefined,
+    );
+  }
+}
