@@ -81,7 +81,7 @@ export function withoutGrowth({ notes = [], ...result }: CheckResult, model: Out
       .unbounded?.(model)
       .map(({ name }) => name) ?? [];
   const kept = notes.filter(({ kind, name }) => kind !== "variable grows" || !names.includes(name));
-  return withNotes(result, kept);
+  return withNotes<CheckResult>(result, kept);
 }
 
 function describeGrowth(series: readonly number[], unit: string): string {

@@ -226,6 +226,16 @@ Counted == TLCGet("distinct") = 0`;
     expect([error.construct, store.files.size]).toEqual([construct, 0]);
   });
 
+  test.each([
+    [2, ["random sample"]],
+    [4, []],
+  ])("reports a random constant only if it is read: at x = %i", async (x, codes) => {
+    const next = `Next == x' = (x + 1) % 4 /\\ (x = ${x} => N > 0)`;
+    const model = tla(`VARIABLE x\nN == RandomElement(1..9)\nInit == x = 0\n${next}`, "");
+    const { ownRemarks = [] } = await checkOnLocalCluster(model, {}, { partitions: 2 });
+    expect(ownRemarks.map(({ code }) => code)).toEqual(codes);
+  });
+
   test("goes on after a later Print, and is refused only if another effect runs", async () => {
     const withEffectAt = (x: number) =>
       tla(

@@ -64,6 +64,11 @@ it("the rules of TLC have no remark", async () => {
   expect((await check(modelOf({ init: `x = ${DRAW}` }, true))).ownRemarks).toBeUndefined();
 });
 
+it("a deadlock names the guard that its draw has made false", async () => {
+  const { claims } = await simulate(modelOf({ next: `${DRAW} # 4 /\\ x' = x` }), { runs: 1 });
+  expect(claims).toMatchObject([{ kind: "deadlock", waits: [{ name: "Next" }] }]);
+});
+
 describe.each([false, true])("a simulation that picks the action first: %s", (picksActionFirst) => {
   const RARE = "RandomElement(1..99)";
   it.each<[Parts, number, number]>([

@@ -82,6 +82,7 @@ export class StepDescriber {
     };
     evaluator.wideSets.beginEnumeration();
     load(this.#machine, state);
+    this.#machine.effects.beginState();
     const walk = new Walk(evaluator, false, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
     let isComplete = true;
     for (const [index, action] of instances.entries()) {
@@ -105,6 +106,7 @@ export class StepDescriber {
       return true;
     };
     load(this.#machine, state);
+    this.#machine.effects.beginState();
     const walk = new Walk(evaluator, false, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
     for (const [index, action] of instances.entries()) {
       if (only?.includes(action) === false) continue;
