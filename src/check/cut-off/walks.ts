@@ -1,4 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { inTimeSlices } from "../../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
@@ -134,7 +135,9 @@ async function walk(given: Outline, result: CheckResult, options: InternalOption
     };
     const described = describeWalks(engine, simulation, settings, "failures", shortening);
     const found = restateProperties(await finish(described, report("shortening a trace")), given, walked);
-    return { ...withFailures(result, monitored ? restateFailures(found, monitored) : found), walks };
+    const failed = withFailures(result, monitored ? restateFailures(found, monitored) : found);
+    const remarks = found.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
+    return { ...withRemarks(failed, remarks), walks };
   }
   if (walks.steps === (result.walks?.steps ?? 0)) return result;
   return { ...(hasOnlyFiniteRuns ? withoutGrowth(result, given) : result), walks };
