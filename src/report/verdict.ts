@@ -122,7 +122,9 @@ const SPELLED_OUT: readonly Finding["kind"][] = ["no fair behaviour", "class not
 function formatDoubted({ status, claims, findings, pluscal }: CheckResult, warnings: readonly Warning[]): string[] {
   if (status !== "holds") return [];
   const others = findings.filter((each) => !SPELLED_OUT.includes(each.kind) && !isHiddenRace(each));
-  const doubted = remarksOf({ claims, findings: others }).flatMap((each) => each.claims);
+  const claimsOf = (some: readonly Finding[]) => remarksOf({ claims, findings: some }).flatMap((each) => each.claims);
+  const vacuous = claimsOf(findings.filter(({ kind }) => kind === "no fair behaviour"));
+  const doubted = claimsOf(others).filter((name) => !vacuous.includes(name));
   const names = new Set(claims.filter(({ name }) => doubted.includes(name)).map(formatClaimName));
   const namesTranslation = listUncheckedAlgorithms(pluscal).length > 0;
   const causes = nameDoubtfulWarnings(namesTranslation ? withoutAccepted(warnings, "file") : warnings);
@@ -136,7 +138,9 @@ function formatDoubted({ status, claims, findings, pluscal }: CheckResult, warni
 export function listCaveats(result: CheckResult): string[] {
   const { findings, claims, pluscal } = result;
   const isUnfair = findings.some(({ kind }) => kind === "no fair behaviour");
-  const holding = claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
+  const holding = claims.filter(
+    ({ kind, status }) => (kind === "property" || kind === "refines") && status.startsWith("holds"),
+  );
   const vacuous = isUnfair ? holding.map(formatClaimName) : [];
   const classes = findings.flatMap((each) => (each.kind === "class not used" ? [sanitize(each.name)] : []));
   const sentence = (names: string[], one: string, several: string, rest: string): string[] =>
