@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compile, createLanguageService } from "../../../src/index.js";
-import { isDoubt, listDoubts } from "../../../src/report/strict.js";
+import { isDoubt, nameDoubtfulWarnings } from "../../../src/report/strict.js";
 
 /* Text that means something else in Python. */
 
@@ -18,7 +18,7 @@ var q: seq of 1..2 = []
 function proposals(declarations: string, library = ""): readonly (string | undefined)[] {
   const { model, diagnostics } = compile(HEAD + declarations, { read: () => `spec Library\n${library}` });
   expect(model, diagnostics[0]?.message).toBeDefined();
-  expect(listDoubts(diagnostics, false)).toEqual([]);
+  expect(nameDoubtfulWarnings(diagnostics)).toEqual([]);
   return diagnostics.filter(isDoubt).map(({ hint }) => hint?.split("`")[1]);
 }
 
