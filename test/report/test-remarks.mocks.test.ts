@@ -64,6 +64,14 @@ async function expectRemark(files: Files, message: string, isShown: boolean, sta
   }
 }
 
+function stubProof(more: Partial<versions.ProvedVersion["result"]>): void {
+  const claims = [{ name: "Low", kind: "invariant", status: "proved" }];
+  const result = { claims, errors: { status: "proved" }, ...more };
+  vi.spyOn(versions, "proveVersions").mockImplementation(
+    async ({ model }) => ({ result, source: model?.source }) as unknown as versions.ProvedVersion,
+  );
+}
+
 describe.each(Object.entries(STRICT_STATUSES))("an invented %s", (level, status) => {
   const remark = inventRemark(level, ["Low"]);
   const isShown = level !== "assumption" && level !== "note";
@@ -74,14 +82,7 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented %s", (level, status)
   });
 
   test("reaches the test of a proof", async () => {
-    const result = {
-      claims: [{ name: "Low", kind: "invariant", status: "proved" }],
-      errors: { status: "proved" },
-      ownRemarks: [remark],
-    };
-    vi.spyOn(versions, "proveVersions").mockImplementation(
-      async ({ model }) => ({ result, source: model?.source }) as unknown as versions.ProvedVersion,
-    );
+    stubProof({ ownRemarks: [remark] });
     await expectRemark(steps("proved Low"), remark.message, isShown, status);
   });
 
@@ -130,4 +131,11 @@ test("a warning and an unchecked claim fail a strict test", async () => {
 test("a doubt outweighs an open question", async () => {
   const added = ["open", "doubt"].map((level) => inventRemark(level, ["Low"]));
   expect((await run(steps("holds Low"), true, added)).status).toBe(1);
+});
+
+test("a claim that is empty at the prover's size is in doubt, unless the model's own search tests it", async () => {
+  const finding = { kind: "true of every behaviour", claim: "Low", text: "", span: { start: 0, end: 1 } } as const;
+  stubProof({ smallSearch: { constants: [{ name: "N", value: 1 }], states: 1, findings: [finding], notes: [] } });
+  await expectRemark(steps("proved Low"), "at N = 1, Low is always true", true, 1);
+  await expectRemark(steps("holds Low  proved Low"), "Low is always true", false, 0);
 });

@@ -4,6 +4,7 @@ import type { FileCompilation } from "../../node/compile-file.js";
 import type { SerialProofOptions } from "../../node/prove-in-thread.js";
 import { proveVersions } from "../../node/prove-versions.js";
 import { describeSearch, describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
+import type { ProofResult } from "../../prove/result.js";
 import { joinTestRemarks, listTestRemarks, type TestRemark } from "../../report/remarks/of-tests.js";
 import { inLanguage } from "../../report/values.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
@@ -72,7 +73,7 @@ async function listUnmet(
     const searched = result.claims.filter(({ method }) => method === "search");
     const states = searched[0]?.states;
     if (states !== undefined) ranges.push(`${searched.map(({ name }) => name).join(", ")} ${describeSearch(states)}`);
-    remarks.push(listTestRemarks(result, source, versions.diagnostics));
+    remarks.push(listTestRemarks(withoutSearched(result, versions.model), source, versions.diagnostics));
     for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
       unconfirmed.add(name);
     return claims.flatMap((claim) => {
@@ -86,4 +87,13 @@ async function listUnmet(
     if (!(error instanceof SpecError)) throw error;
     return claims.map((claim, at) => unmet(claim, `the proof is refused${at === 0 ? `\n${error.message}` : ""}`));
   }
+}
+
+/** A claim may be empty at the prover's smallest size only. If the model expects `holds`, its own search decides. */
+function withoutSearched(result: ProofResult, model: Outline | undefined): ProofResult {
+  const { smallSearch } = result;
+  if (smallSearch === undefined) return result;
+  const searched = model?.chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.claim : [])) ?? [];
+  const findings = smallSearch.findings.filter((each) => !("claim" in each && searched.includes(each.claim)));
+  return { ...result, smallSearch: { ...smallSearch, findings } };
 }
