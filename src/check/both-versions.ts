@@ -2,6 +2,8 @@
 import type { PlusCalUsed, Renewed } from "../base/pluscal.js";
 import type { CheckResult, Status } from "../engine/result.js";
 import { withRemarksOfOther } from "./outcome/carry-remarks.js";
+import { startClock, withTimeLimit } from "./progress.js";
+import { listUnrefuted, withUnfinished } from "./unfinished.js";
 
 /** A result, and the compilation that its spans and traces belong to. */
 export interface Checked<C> {
@@ -24,7 +26,7 @@ export async function checkBothVersions<C extends { readonly renewed?: Renewed<C
   compilation: C,
   { seconds, check, mayContinue = () => true }: Versions<C>,
 ): Promise<Checked<C>> {
-  const start = performance.now();
+  const clock = startClock({ seconds });
   const ofFile = await check(compilation, seconds);
   const { renewed } = compilation;
   if (renewed === undefined) return { compilation, result: ofFile };
@@ -33,18 +35,19 @@ export async function checkBothVersions<C extends { readonly renewed?: Renewed<C
     const status = ofFile.status === "holds" ? "incomplete" : ofFile.status;
     return { compilation, result: withVerdicts({ ...ofFile, status }, renewed, ofFile.status, "incomplete") };
   }
-  const rest = seconds && Math.max(0, seconds - (performance.now() - start) / 1000);
-  const found = await check(renewed.compilation, rest);
+  const found = await check(renewed.compilation, clock.secondsLeft());
   if (needsEdits(found, renewed))
     return { compilation, result: amended(ofFile, renewed, { error: found.faults[0]?.fault.message }) };
-  const ofAlgorithm = seconds && found.cut?.kind === "time" ? { ...found, cut: { ...found.cut, seconds } } : found;
+  const ofAlgorithm = withTimeLimit(found, seconds);
   const isWorse = WORST_LAST.indexOf(ofAlgorithm.status) > WORST_LAST.indexOf(ofFile.status);
   const worse = isWorse
     ? withRemarksOfOther(ofAlgorithm, ofFile, "translation")
     : withRemarksOfOther(ofFile, ofAlgorithm, "algorithm");
+  const open = !isWorse && found.cut !== undefined && ofFile.cut === undefined ? listUnrefuted(found) : [];
+  const result = withUnfinished(worse, "the check of the algorithm", open);
   return {
     compilation: isWorse ? renewed.compilation : compilation,
-    result: withVerdicts(worse, renewed, ofFile.status, ofAlgorithm.status),
+    result: withVerdicts(result, renewed, ofFile.status, ofAlgorithm.status),
   };
 }
 

@@ -4,6 +4,7 @@ import type { Span } from "../base/source.js";
 import { spanBefore } from "../engine/crash-caveat.js";
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
+import { type Remark, remarkOn } from "../engine/remark.js";
 import type { CallCaveat, CheckResult, ClaimResult, FaultResult, Finding } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import { isGranted } from "./outcome/grant-holds.js";
@@ -22,7 +23,7 @@ export interface CallQuestion {
 }
 
 /** What a result gains. It is empty if the claims also hold with the labels. */
-export type CallAnswer = Pick<CheckResult, "callCaveat" | "findings" | "notes">;
+export type CallAnswer = Pick<CheckResult, "callCaveat" | "findings" | "notes" | "ownRemarks">;
 
 /** The outcome of the claims with some labels. */
 interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
@@ -30,6 +31,8 @@ interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
   readonly broken: readonly string[];
   /** Those that would do so perhaps only because an `at` or the fairness lacks the new label. */
   readonly outdated: readonly string[];
+  /** The failures of those that hold only if a process counts as `at` its next label before it has run the code. */
+  readonly suspected: readonly ClaimResult[];
 }
 
 const DEADLOCK = "deadlock";
@@ -60,12 +63,13 @@ export async function findCallCaveat(question: CallQuestion, check: CheckVariant
     needed = joined;
   }
   const notes = first.outdated.map((name) => noteOnOutdated(name, question));
-  return { ...answerOf({ ...question, joined: needed }, trial), notes };
+  const ownRemarks = first.suspected.map((claim) => remarkOnSuspected(claim, question));
+  return { ...answerOf({ ...question, joined: needed }, trial), notes, ownRemarks };
 }
 
 function openTrial(claims: readonly string[], reason: string): Trial {
   const undecided = claims.length === 0 ? undefined : { claims, reason };
-  return { claims: [], faults: [], broken: [], outdated: [], undecided };
+  return { claims: [], faults: [], broken: [], outdated: [], suspected: [], undecided };
 }
 
 async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<Trial> {
@@ -85,24 +89,40 @@ async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<T
   const lost = found.claims.filter((claim) => asked.includes(claim.name) && !hasPassed(claim, found));
   const failed = lost.filter((claim) => claim.status === "fails" || faultsOf(claim, found).length > 0);
   let broken = failed.filter((claim) => !variant.mayBeUnfair(claim));
+  const unconfirmed: ClaimResult[] = [];
+  let suspected: readonly ClaimResult[] = [];
+  let unfinished = found;
   for (const model of variant.widened) {
     if (broken.length === 0) break;
     const again = await search(model, namesOf(broken));
     const holding = namesOf(again.claims.filter((claim) => hasPassed(claim, again)));
-    broken = broken.filter(({ name }) => !holding.includes(name));
+    const isCut = again.cut !== undefined || again.status === "incomplete";
+    const standing = namesOf(again.claims.filter((claim) => isCut && isUnrefuted(claim, again)));
+    const unknown = broken.filter(({ name }) => standing.includes(name) && !holding.includes(name));
+    if (unknown.length > 0) unfinished = again;
+    if (model === variant.ahead) suspected = broken.filter(({ name }) => holding.includes(name));
+    unconfirmed.push(...unknown);
+    broken = broken.filter((claim) => !holding.includes(claim.name) && !unknown.includes(claim));
   }
   const restore = (span: Span): Span => spanBefore(editsOf(question.joined), span);
-  const open = [...lost.filter((claim) => !failed.includes(claim)), ...missing.map((name) => ({ name }))];
-  return {
-    claims: broken
+  const open = [
+    ...lost.filter((claim) => !failed.includes(claim)),
+    ...unconfirmed,
+    ...missing.map((name) => ({ name })),
+  ];
+  const failuresOf = (claims: readonly ClaimResult[]): ClaimResult[] =>
+    claims
       .filter(({ status }) => status === "fails")
-      .map((each) => ({ ...each, span: each.span && restore(each.span) })),
+      .map((each) => ({ ...each, span: each.span && restore(each.span) }));
+  return {
+    claims: failuresOf(broken),
+    suspected: failuresOf(suspected),
     faults: broken
       .flatMap((claim) => faultsOf(claim, found))
       .map((each) => ({ ...each, fault: { ...each.fault, span: restore(each.fault.span) } })),
     broken: namesOf(broken),
     outdated: namesOf(failed.filter((claim) => !broken.includes(claim))),
-    undecided: undecidedIn(found, open, missing.length > 0 ? NEEDS_CHANGES : "that search ended in an error"),
+    undecided: undecidedIn(unfinished, open, missing.length > 0 ? NEEDS_CHANGES : "that search ended in an error"),
   };
 }
 
@@ -114,6 +134,12 @@ function faultsOf({ kind, name }: ClaimResult, { faults }: CheckResult): FaultRe
 export function hasPassed(claim: ClaimResult, result: CheckResult): boolean {
   const isAllowed = claim.kind === DEADLOCK && claim.status === "not selected" && result.exact;
   return (isGranted(claim) || isAllowed) && faultsOf(claim, result).length === 0;
+}
+
+/** Like `hasPassed`, for a search that is cut off. */
+export function isUnrefuted(claim: ClaimResult, result: CheckResult): boolean {
+  const isChecked = claim.status !== "not selected" || claim.kind === DEADLOCK;
+  return isChecked && claim.status !== "fails" && faultsOf(claim, result).length === 0;
 }
 
 function namesOf(claims: readonly ClaimResult[]): string[] {
@@ -140,6 +166,12 @@ function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNot
   const message = `${subject} would fail with a label ${places.join(" and ")}, ${excuse}`;
   const { span } = model.claims.find((each) => each.name === name) ?? present(joined[0]);
   return { kind: "branch never taken", code: "possible hidden race", name, message, span };
+}
+
+function remarkOnSuspected(claim: ClaimResult, question: CallQuestion): Remark {
+  const { span, message } = noteOnOutdated(claim.name, question);
+  const evidence = { claims: [claim], faults: [], premise: "with one more label at a call" };
+  return remarkOn("possible hidden race", { claims: [claim.name], span, message, evidence });
 }
 
 function placeOf({ place }: JoinedCode, { source }: Outline): string {

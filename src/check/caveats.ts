@@ -1,20 +1,25 @@
 import { withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
+import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
-import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, unanswered } from "./call-caveat.js";
+import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, isUnrefuted, unanswered } from "./call-caveat.js";
 import type { InternalOptions } from "./check.js";
 import { listCrashQuestions } from "./crash-caveats.js";
+import { type Clock, startClock } from "./progress.js";
+import { SearchLog } from "./search-log.js";
 import { type Amendment, answerAll, type Check, type Question } from "./variant-search.js";
 
 /** Runs `checkFirst`, and then `check` on the variants of the model. */
 export async function checkWithCaveats(
   model: Outline,
-  options: InternalOptions,
+  given: InternalOptions,
   checkFirst: (options: InternalOptions) => Promise<CheckResult>,
   check: Check,
 ): Promise<CheckResult> {
+  const clock = startClock(given);
+  const options = { ...given, log: new SearchLog(model, given) };
   const result = await checkFirst({ ...options, examinesFairness: options.induct === undefined });
-  return withCaveats(result, model, options, check);
+  return withCaveats(result, model, options, check, clock);
 }
 
 /** Adds what variants of the model show about the claims of a result. That changes no status and no count. */
@@ -23,25 +28,38 @@ export async function withCaveats(
   model: Outline,
   options: InternalOptions,
   check: Check,
+  clock: Clock,
 ): Promise<CheckResult> {
-  if (options.induct !== undefined) return result;
-  const questions = result.exact ? [...listCallQuestions(result, model), ...listCrashQuestions(result, model)] : [];
-  return questions.length === 0 ? result : answerAll(questions, result, options, check);
+  const isAtLimit = result.cut !== undefined && result.counts.states > 0 && !options.signal?.aborted;
+  if (options.induct !== undefined || !(result.exact || isAtLimit)) return result;
+  const questions = [...listCallQuestions(result, model), ...listCrashQuestions(result, model)];
+  return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
 }
 
 function listCallQuestions(first: CheckResult, model: Outline): Question[] {
-  const holding = first.claims.filter((claim) => hasPassed(claim, first));
-  const names = holding.map(({ name }) => name);
+  const isAsked = first.exact ? hasPassed : isUnrefuted;
+  const names = first.claims.filter((claim) => isAsked(claim, first)).map(({ name }) => name);
   const question = callQuestionOf(model, names);
   if (question === undefined) return [];
   const add =
-    ({ findings, notes = [], ...caveat }: CallAnswer): Amendment =>
-    (result) =>
-      withNotes({ ...result, ...caveat, findings: [...result.findings, ...findings] }, notes);
+    (answer: CallAnswer): Amendment =>
+    (result) => {
+      const { findings, notes = [], ownRemarks = [], ...caveat } = first.exact ? answer : withOnlyFailures(answer);
+      const amended: CheckResult = { ...result, ...caveat, findings: [...result.findings, ...findings] };
+      return withRemarks(withNotes(amended, notes), ownRemarks);
+    };
   return [
     {
+      name: "labels",
+      doubt: { search: "the search for races at calls", claims: question.claims },
       leaveOpen: (reason) => add(unanswered(question, reason)),
       answer: async (check) => add(await findCallCaveat(question, check)),
     },
   ];
+}
+
+function withOnlyFailures({ callCaveat, ...rest }: CallAnswer): CallAnswer {
+  return callCaveat && rest.findings.length > 0
+    ? { ...rest, callCaveat: { ...callCaveat, undecided: undefined } }
+    : rest;
 }

@@ -23,7 +23,9 @@ import { prepare } from "./prepare.js";
 import { checkPartialOrders, partialOrdersOf } from "./reduce/partial-order.js";
 import { reducedCheck } from "./reduce/reduce.js";
 import { explore } from "./restarts.js";
+import type { SearchLog } from "./search-log.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
+import type { SearchSize } from "./variant-search.js";
 
 /** Options of a check. The memory limits do not apply if `engine` is `reference`. */
 export interface CheckOptions extends Bounds {
@@ -115,7 +117,7 @@ export interface Search<S> extends SearchResult<S> {
   /** Returns a snapshot between two pieces; undefined if the search cannot be continued. */
   snapshot?(): Snapshot | undefined;
   /** If defined, other processes search, and this waits for them in place of `advance`. */
-  follow?(onProgress: (workers: number) => void): Promise<void>;
+  follow?(onProgress: (workers: number) => unknown): Promise<void>;
   /** Ends the threads of a search that will not go on. */
   abandon?(): void;
   /** The search itself, if it can pause. */
@@ -174,6 +176,15 @@ export interface InternalOptions extends CheckOptions {
   readonly maxSteps?: number | undefined;
   /** True if a search with this many states and no violation has to stop, as it would at the time limit. */
   readonly mustYield?: ((states: number) => boolean) | undefined;
+  /** Awaited between two time slices, so that other searches can run meanwhile. */
+  readonly onPause?: ((size: SearchSize) => Promise<void>) | undefined;
+  /** The log of the whole check, and the name of this search in it. Checkpoints store names. The first has none. */
+  readonly log?: SearchLog | undefined;
+  readonly searchName?: string | undefined;
+  /** True if this search runs in a pause of an earlier one. */
+  readonly isPreview?: boolean | undefined;
+  /** True if `keeper` also gets the complete search, before its temporal claims are decided. */
+  readonly isSavedAtEnd?: boolean | undefined;
   /** Replaces `memory` if the check falls back to the reference interpreter. */
   readonly interpreterMemory?: number | undefined;
   /** Called when a search is compiled, and when the claims are decided. `limit`: that of a running interpreter. */

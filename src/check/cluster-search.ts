@@ -16,6 +16,7 @@ import type { Arrival, PathState } from "../search/path.js";
 import { withCaveats } from "./caveats.js";
 import { type CheckOptions, checkAsItIs, checkClaims, checkWith, type Search, type SearchOptions } from "./check.js";
 import { checkMonitored } from "./monitor/check-monitored.js";
+import { startClock } from "./progress.js";
 import { ReplayedEvents } from "./replayed-events.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { reductionOf } from "./symmetry-reduction.js";
@@ -58,8 +59,9 @@ export async function checkOnCluster(model: Outline, options: CheckOptions, begi
     );
   const memory = options.memory ?? LOCAL_MEMORY;
   const checkLocally: Check = (searched, later) => checkAsItIs(searched, { ...later, memory });
+  const clock = startClock(options);
   const result = await checkMonitored(model, options, checkRemotely, checkLocally);
-  return withCaveats(result, model, { ...options, memory }, checkClaims);
+  return withCaveats(result, model, options, (variant, later) => checkClaims(variant, { ...later, memory }), clock);
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */
@@ -139,7 +141,7 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
     return this.counters.end === undefined;
   }
 
-  async follow(onProgress: (workers: number) => void): Promise<void> {
+  async follow(onProgress: (workers: number) => unknown): Promise<void> {
     const { counters } = this;
     try {
       const { files, poll } = await this.#begin();
@@ -148,7 +150,7 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
       while (counters.end === undefined) {
         const { workers, failure } = await poll();
         await this.#update(tracer);
-        onProgress(workers);
+        await onProgress(workers);
         if (counters.end === undefined && failure !== undefined) this.#fail(failure);
       }
       // A search that is cut off shows nothing about the symmetry.

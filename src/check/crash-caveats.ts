@@ -25,6 +25,7 @@ export function listCrashQuestions(result: CheckResult, model: Outline): Questio
     const { variant, claims } = question;
     const supported = claims.filter((name) => !variant.excluded?.claims.includes(name));
     return {
+      name: question.kind,
       leaveOpen: (reason) => add(undecidedCaveat(question, reason)),
       answer: async (check) => add(caveatOf(question, await check(variant.model, supported))),
     };
@@ -32,12 +33,19 @@ export function listCrashQuestions(result: CheckResult, model: Outline): Questio
 }
 
 function add(caveat: CrashCaveat | undefined): Amendment {
-  return (result) => (caveat ? { ...result, crashCaveats: [...(result.crashCaveats ?? []), caveat] } : result);
+  return (result) => {
+    if (caveat === undefined || (!result.exact && caveat.claims.length + caveat.faults.length === 0)) return result;
+    const added = result.exact ? caveat : { ...caveat, undecided: undefined };
+    return { ...result, crashCaveats: [...(result.crashCaveats ?? []), added] };
+  };
 }
 
 function listQuestions(result: CheckResult, model: Outline): CrashQuestion[] {
   return SUBJECTS.flatMap(([kind, isSubject]) => {
-    const claims = result.claims.filter((claim) => isGranted(claim) && isSubject(claim)).map(({ name }) => name);
+    // A part of the states cannot show that only a crash leads to a goal.
+    const isAsked = (claim: ClaimResult): boolean =>
+      result.exact ? isGranted(claim) : kind === "crash at done" && (isGranted(claim) || claim.status === "undecided");
+    const claims = result.claims.filter((claim) => isAsked(claim) && isSubject(claim)).map(({ name }) => name);
     const variant = claims.length === 0 ? undefined : languageOf(model).crashVariant?.(model, kind);
     return variant === undefined ? [] : { kind, variant, claims, faults: result.faults };
   });

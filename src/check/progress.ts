@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import type { Outline } from "../engine/outline.js";
+import type { CheckResult } from "../engine/result.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import type { CheckOptions, InternalOptions, Progress } from "./check.js";
 import { describeWideStep } from "./find-slowdowns.js";
@@ -11,12 +12,23 @@ export interface Clock {
   elapsed(): number;
   /** Returns the same plus the seconds of the checkpoint that the check continues. */
   totalSeconds(): number;
+  /** Returns what is left of the time limit, if there is one. */
+  secondsLeft(): number | undefined;
 }
 
 export function startClock(options: CheckOptions): Clock {
   const start = performance.now();
   const elapsed = (): number => (performance.now() - start) / 1000;
-  return { elapsed, totalSeconds: () => (options.from?.seconds ?? 0) + elapsed() };
+  return {
+    elapsed,
+    totalSeconds: () => (options.from?.seconds ?? 0) + elapsed(),
+    secondsLeft: () => options.seconds && Math.max(0, options.seconds - elapsed()),
+  };
+}
+
+/** A later search has only the rest of the time, but its result names the limit of the whole check. */
+export function withTimeLimit(result: CheckResult, seconds = 0): CheckResult {
+  return result.cut?.kind === "time" ? { ...result, cut: { kind: "time", seconds } } : result;
 }
 
 /** Seconds between two reports within one time slice: among the initial states, and later. */

@@ -14,6 +14,7 @@ import {
   saveSnapshot,
 } from "./run-search.js";
 import { reductionOf } from "./symmetry-reduction.js";
+import { graphClaims } from "./temporal/graph-claims.js";
 
 /*
  * A check may need several searches. Each has the plan of the one before, with one change:
@@ -80,13 +81,19 @@ async function searchAndDecide<S>(check: PreparedCheck<S>, plan: SearchPlan<S>):
   const searched = await runBoundedSearch(check, plan);
   const next = restartAfterSearch(searched);
   if (next !== undefined) return { next };
-  if (searched.search.counters.end === "stopped") saveSnapshot(check, searched.search);
+  if (searched.search.counters.end === "stopped" || isWorthSaving(searched)) saveSnapshot(check, searched.search);
   try {
     return acceptOrRestart(await decideTemporalClaims(searched));
   } catch (error) {
     if (!searched.engineUsed.isLowered) throw error;
     return { next: restart(plan, { notLowered: reasonOf(error, check.model) }) };
   }
+}
+
+/** The check of temporal claims has no snapshots. If it is stopped, a resumed check repeats only that part. */
+function isWorthSaving<S>({ options, model, selected, plan, search: { counters } }: SearchedCheck<S>): boolean {
+  if (!options.isSavedAtEnd || counters.end !== "exhausted") return false;
+  return graphClaims(model, selected).length > 0 && counters.expanded > (plan.from?.head.search.counts.expanded ?? 0);
 }
 
 /** Returns the plan of the next search; undefined if the results of this one are valid. */

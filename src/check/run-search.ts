@@ -64,11 +64,16 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
   });
   const begun = clock.elapsed();
   if (!options.continue) initialStates.endIfWrong(first.search, stop);
-  await first.search.follow?.(progress.report);
+  const pause = () => options.onPause?.({ counts: leader().search.counters, engine: leader().engineUsed });
+  await first.search.follow?.((workers) => {
+    progress.report(workers);
+    return pause();
+  });
   try {
     await inTimeSlices(moving ?? first, () => {
       progress.report();
       if (options.keeper?.due()) saveSnapshot(check, leader().search);
+      return pause();
     });
   } catch (error) {
     first.abandon();

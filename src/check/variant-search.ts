@@ -1,8 +1,10 @@
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
-import type { CheckResult, CrashCaveat } from "../engine/result.js";
+import type { CheckResult, Counts, CrashCaveat } from "../engine/result.js";
 import type { InternalOptions } from "./check.js";
-import { startClock } from "./progress.js";
+import { isGranted } from "./outcome/grant-holds.js";
+import { type Clock, startClock, withTimeLimit } from "./progress.js";
+import { isCutByCaller, STOPPED, withUnfinished } from "./unfinished.js";
 
 /* Searches variants of a model after its check, each within a budget of work. */
 
@@ -16,12 +18,20 @@ export type Amendment = (result: CheckResult) => CheckResult;
 
 /** Whether some verdicts depend on a rule of the language. */
 export interface Question {
+  /** Names its searches in checkpoints. */
+  readonly name: string;
+  /** Present if the answer can be a finding about these claims. `search` is a noun phrase. */
+  readonly doubt?: { readonly search: string; readonly claims: readonly string[] };
   answer(check: CheckVariant): Promise<Amendment>;
   /** @param reason a clause */
   leaveOpen(reason: string): Amendment;
 }
 
 export type Check = (model: Outline, options: InternalOptions) => Promise<CheckResult>;
+
+export interface SearchSize extends Pick<CheckResult, "engine"> {
+  readonly counts: Pick<Counts, "states" | "steps" | "depth">;
+}
 
 /** A variant may have this many times the states, steps and depth of its model, and the spare ones. */
 const GROWTH = 4;
@@ -32,40 +42,71 @@ const STATES = {
   reference: { spare: 5000, max: 200_000 },
 };
 
-/** Amends a result, within the time that its search has left. */
+/** After a search that has used up its time, the variants get this share of the limit, and at most these seconds. */
+const GRACE = { share: 0.1, seconds: 0.5 };
+
+/** Amends a result, within the time that its check has left. A result that is cut off gains only failures. */
 export async function answerAll(
   questions: readonly Question[],
   result: CheckResult,
   options: InternalOptions,
   check: Check,
+  clock: Clock,
 ): Promise<CheckResult> {
-  const clock = startClock({});
-  const totalSeconds = (): number => result.seconds + clock.elapsed();
-  const checkVariant: CheckVariant = async (variant, claims, own) => {
-    await options.reclaimMemory?.();
-    const spent = totalSeconds() - (options.from?.seconds ?? 0);
-    const { states, steps, depth } = result.counts;
-    const activity = "checking a variant of the spec";
-    const found = await check(variant, {
-      ...optionsAfter(result, options),
-      // An error of the model itself would end the search too early.
-      ...(result.faults.length === 0 && own),
-      claims,
-      seconds: options.seconds && Math.max(0, options.seconds - spent),
-      onProgress: ({ queue }) =>
-        options.onProgress?.({ states, steps, depth, queue, activity, seconds: totalSeconds() }),
-    });
-    if (found.cut && found.counts.steps > maxStepsAfter(result)) return cutAtSteps(found, maxStepsAfter(result));
-    return found.cut?.kind === "time" ? { ...found, cut: { kind: "time", seconds: options.seconds ?? 0 } } : found;
-  };
+  const checkVariant = variantChecker(result, options, check, clock);
   let amended = result;
   for (const [at, question] of questions.entries()) {
-    const open = questions.slice(at).map((each) => each.leaveOpen("that search was stopped"));
-    options.onProvisional?.(open.reduce((known, amend) => amend(known), amended));
-    const amend = await answerIfSupported(question, checkVariant);
+    options.onProvisional?.(result.exact ? questions.slice(at).reduce(withStopped, amended) : amended);
+    const open = new Set<string>();
+    let count = 0;
+    const amend = await answerIfSupported(question, async (variant, claims, own) => {
+      const searchName = `${question.name} ${count++} for ${claims.join()}`;
+      // An error of the model itself would end the search too early.
+      const found = await checkVariant(variant, { ...(result.faults.length === 0 && own), claims, searchName });
+      if (result.exact && isCutByCaller(found.cut, options))
+        for (const each of found.claims)
+          if (claims.includes(each.name) && each.status !== "fails" && !isGranted(each)) open.add(each.name);
+      return found;
+    });
     amended = amend(amended);
+    if (question.doubt) amended = withUnfinished(amended, question.doubt.search, [...open]);
   }
-  return { ...amended, seconds: totalSeconds() };
+  return { ...amended, seconds: clock.totalSeconds() };
+}
+
+function withStopped(result: CheckResult, { leaveOpen, doubt }: Question): CheckResult {
+  const open = leaveOpen(STOPPED)(result);
+  return doubt ? withUnfinished(open, doubt.search, doubt.claims) : open;
+}
+
+function variantChecker(result: CheckResult, options: InternalOptions, check: Check, clock: Clock): Check {
+  const { states, steps, depth } = result.counts;
+  const activity = "checking a variant of the spec";
+  // An earlier slice of a resumed check may have reported a failure that it found in this time.
+  const hasGrace = !result.exact || options.from !== undefined;
+  const grace = hasGrace ? Math.min(GRACE.seconds, GRACE.share * (options.seconds ?? 0)) : 0;
+  const rest = startClock({ seconds: options.seconds && Math.max(grace, clock.secondsLeft() ?? 0) });
+  return async (variant, own) => {
+    await options.reclaimMemory?.();
+    const found = await check(variant, {
+      ...optionsAfter(result, options),
+      ...(!result.exact && limitsAfterCut(result, options)),
+      ...own,
+      seconds: rest.secondsLeft(),
+      onProvisional: undefined,
+      onProgress: ({ queue }) =>
+        options.onProgress?.({ states, steps, depth, queue, activity, seconds: clock.totalSeconds() }),
+    });
+    if (found.cut && found.counts.steps > maxStepsAfter(result)) return cutAtSteps(found, maxStepsAfter(result));
+    return withTimeLimit(found, options.seconds);
+  };
+}
+
+/** A variant that got further than the search of the model could be blamed for a bug of the model itself. */
+function limitsAfterCut(result: CheckResult, options: InternalOptions): InternalOptions {
+  const reached = result.cut?.kind === "max-depth" ? (options.maxStates ?? Infinity) : result.counts.states;
+  const maxSteps = options.maxSteps ?? maxStepsAfter(result);
+  return { maxStates: Math.min(reached, STATES[result.engine.name].spare), maxSteps };
 }
 
 async function answerIfSupported(question: Question, check: CheckVariant): Promise<Amendment> {
@@ -78,14 +119,14 @@ async function answerIfSupported(question: Question, check: CheckVariant): Promi
   }
 }
 
-/** Keeps the resources and reductions of a check, but not its checkpoints and listeners. */
+/** Keeps the resources and reductions of a check, but not its listeners. `SearchLog` adds the checkpoints. */
 export function withoutListeners(options: InternalOptions): InternalOptions {
   const { keeper, from, why, onRestart, onProfile, onDecided, onSlowdown, mustYield, ...kept } = options;
   return kept;
 }
 
 /** Returns the options of a search with a budget. */
-export function optionsAfter(result: CheckResult, options: InternalOptions): InternalOptions {
+export function optionsAfter(result: SearchSize, options: InternalOptions): InternalOptions {
   const { counts, engine } = result;
   const { spare, max } = STATES[engine.name];
   return {
@@ -99,7 +140,7 @@ export function optionsAfter(result: CheckResult, options: InternalOptions): Int
 }
 
 /** Few states can have many steps, for example if each restart doubles the range of a `pick`. */
-function maxStepsAfter({ counts, engine }: CheckResult): number {
+function maxStepsAfter({ counts, engine }: SearchSize): number {
   return GROWTH * counts.steps + STEPS_PER_SPARE_STATE * STATES[engine.name].spare;
 }
 

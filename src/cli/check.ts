@@ -2,6 +2,7 @@ import { present } from "../base/present.js";
 import type { Checked } from "../check/both-versions.js";
 import { checkThenWalk } from "../check/cut-off/walks.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
+import { isUnfinished } from "../check/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Profile, Progress } from "../index.js";
@@ -120,7 +121,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const style = styleFor(command.format === "text" ? process.stdout : process.stderr);
   const notes = check.explainCut(result, model) + (isOfModel ? formatSurprises(result, model, style) : "");
   if (notes !== "") (command.format === "text" ? writeOut : writeError)(notes);
-  if (check.saved !== undefined && result.cut !== undefined) printResumeHint(check.saved, check.settings);
+  if (check.saved !== undefined && isUnfinished(result)) printResumeHint(check.saved, check.settings);
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");

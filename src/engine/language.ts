@@ -132,6 +132,8 @@ export interface LabelVariant {
   readonly model: Outline;
   /** The same, but a process at a new label is also `at` its neighbours. Empty if no `at` names them. */
   readonly widened: readonly Outline[];
+  /** The model in which such a process is also `at` the label that follows. */
+  readonly ahead: Outline;
   /** True if the counterexample may be fair only because a new label changes what the fairness means. */
   mayBeUnfair(failed: ClaimResult): boolean;
 }

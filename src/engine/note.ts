@@ -41,6 +41,11 @@ export interface Slowdown extends Pick<UnplacedNote, "name" | "message"> {
 /** The name of the slowdown for a `WideStep`. */
 export const WIDE_STEP = "branches";
 
+/** True if a remark says the same, and has the evidence too. */
+export function isRepeatedBy(remarks: readonly { readonly message: string }[], note: CheckNote): boolean {
+  return remarks.some(({ message }) => message === note.message);
+}
+
 export function withNotes<R extends { readonly notes?: readonly CheckNote[] | undefined }>(
   result: R,
   notes: readonly CheckNote[],

@@ -35,6 +35,7 @@ export type RemarkBasis = "text" | "witness" | "all states";
 export const REMARKS = {
   "call seen before its first step": { level: "note", basis: "text" },
   "call without an arm": { level: "caveat", basis: "text" },
+  "possible hidden race": { level: "note", basis: "witness" },
   "random sample": { level: "doubt", basis: "witness" },
   "variant unfinished": { level: "open", basis: "witness" },
 } as const satisfies Record<string, { level: RemarkLevel; basis: RemarkBasis }>;

@@ -13,11 +13,11 @@ export interface Work {
   advance(pieces: number): boolean;
 }
 
-/** Does all of the work. `between` is called after each slice but the last. */
-export async function inTimeSlices(work: Work, between: () => void): Promise<void> {
+/** Does all of the work. `between` is awaited after each slice but the last. */
+export async function inTimeSlices(work: Work, between: () => unknown): Promise<void> {
   const sliceSize = new SliceSize();
   while (sliceSize.runSlice(work)) {
-    between();
+    await between();
     await new Promise<void>((resolve) => schedule(resolve));
   }
 }

@@ -2,6 +2,7 @@ import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import { suggest } from "../base/suggest.js";
+import { isUnfinished } from "../check/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
@@ -207,7 +208,7 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     const report = formatCheck(result, { ...display, warnings }) + check.explainCut(result, model);
     const writer = check.saved?.writer;
     const isUnsaved = writer && !writer.hasSaved && !writer.hasFailed && check.saved?.from?.path !== writer.path;
-    if (result.cut !== undefined && isUnsaved) onNotice(writer.describeUnsaved());
+    if (isUnfinished(result) && isUnsaved) onNotice(writer.describeUnsaved());
     check.saved?.finish(result);
     const { files = [], input } = filesOf(compilation);
     const run = await withoutUnreadVariables({ result, source, files, ...(input && { input }) });

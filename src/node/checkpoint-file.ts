@@ -1,6 +1,7 @@
 import { closeSync, existsSync, fsyncSync, openSync, readSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { Packr } from "msgpackr";
+import type { CheckResult } from "../engine/result.js";
 import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
 import { replaceFile } from "./atomic-write.js";
 import { BlockReader, BlockWriter, DamagedFile } from "./checksummed-blocks.js";
@@ -13,7 +14,9 @@ import {
   notACheckpoint,
 } from "./errors.js";
 import { readError, refuseUnwritable } from "./files.js";
+import { decodeLoneSurrogates, encodeLoneSurrogates } from "./lone-surrogates.js";
 import { describeError, loadValidators, type SavedHead } from "./saved-file-types.js";
+import { findInconsistentTrace } from "./saved-run.js";
 
 /*
  * A checkpoint: the text `everystep checkpoint` and a line break, one byte with the version of the format, then blocks
@@ -23,7 +26,9 @@ import { describeError, loadValidators, type SavedHead } from "./saved-file-type
  */
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
-const FORMAT = 8;
+const FORMAT = 9;
+/** The format of a checkpoint without results of other searches. */
+const ARCHIVE_FORMAT = 8;
 /** The formats of a search without an archive. */
 const LOWERED_FORMAT = 7;
 const UNLOWERED_FORMAT = 6;
@@ -82,10 +87,16 @@ function hasMagic(file: number): boolean {
   return readSync(file, start, 0, start.length, null) === start.length && start.equals(MAGIC);
 }
 
+function formatOf({ search, ofFile }: SavedHead): number {
+  if (search.log !== undefined || ofFile !== undefined) return FORMAT;
+  if (search.search.archive !== undefined) return ARCHIVE_FORMAT;
+  return search.shapes === undefined ? UNLOWERED_FORMAT : LOWERED_FORMAT;
+}
+
 function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): void {
-  const older = head.search.shapes === undefined ? UNLOWERED_FORMAT : LOWERED_FORMAT;
-  writeSync(file, Buffer.concat([MAGIC, Buffer.of(head.search.search.archive === undefined ? older : FORMAT)]));
-  const packed = packr.pack(head);
+  const format = formatOf(head);
+  writeSync(file, Buffer.concat([MAGIC, Buffer.of(format)]));
+  const packed = packr.pack(format === FORMAT ? encodeLoneSurrogates(head) : head);
   const length = Buffer.alloc(4);
   length.writeUInt32LE(packed.length);
   const writer = new BlockWriter(file);
@@ -130,6 +141,12 @@ export class OpenCheckpoint implements Checkpoint {
 
   get head(): SearchHead {
     return this.fileHead.search;
+  }
+
+  /** See `SavedHead`. */
+  get ofFile(): CheckResult | undefined {
+    const { ofFile } = this.fileHead;
+    return ofFile === undefined ? undefined : this.#describeErrors(() => validResult(ofFile));
   }
 
   get seconds(): number {
@@ -177,6 +194,7 @@ export class OpenCheckpoint implements Checkpoint {
     const head = unpackHead(packed);
     const { SavedHead: isHead } = loadValidators();
     if (!isHead(head)) throw new DamagedFile(describeError(isHead));
+    for (const { result } of head.search.log?.earlier ?? []) validResult(result);
     return head;
   }
 
@@ -190,6 +208,15 @@ export class OpenCheckpoint implements Checkpoint {
   }
 }
 
+function validResult(result: unknown): CheckResult {
+  const run: unknown = { result, source: { name: "", text: "" } };
+  const { SavedRun: isRun } = loadValidators();
+  if (!isRun(run)) throw new DamagedFile(describeError(isRun));
+  const wrong = findInconsistentTrace(run.result);
+  if (wrong !== undefined) throw new DamagedFile(`\`result.${wrong}\` is invalid`);
+  return run.result;
+}
+
 function openForReading(path: string): number {
   try {
     return openSync(path, "r");
@@ -200,7 +227,7 @@ function openForReading(path: string): number {
 
 function unpackHead(bytes: Uint8Array): unknown {
   try {
-    return packr.unpack(bytes);
+    return decodeLoneSurrogates(packr.unpack(bytes));
   } catch {
     throw new DamagedFile("its head cannot be read");
   }

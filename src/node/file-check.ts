@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import { type Checked, checkBothVersions, withVerdicts } from "../check/both-versions.js";
+import { isUnfinished } from "../check/unfinished.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult } from "../index.js";
 import { adviseOnSize } from "../report/advice/large-search.js";
@@ -79,20 +80,26 @@ export class FileCheck {
   ): Promise<Checked<FileCompilation<Outline>>> {
     const { writer, from } = this.saved ?? {};
     let saving = { keeper: writer, from };
-    const check = ({ model }: FileCompilation<Outline>, seconds: number | undefined) =>
-      this.#searchOne(present(model), { ...run, ...saving, seconds }, model?.dataError ? undefined : onCluster);
+    const known = compiled.renewed && from?.ofFile;
+    const check = async (compilation: FileCompilation<Outline>, seconds: number | undefined) => {
+      if (known !== undefined && compilation === compiled) return known;
+      const model = present(compilation.model);
+      const options = { ...run, ...saving, seconds, isSavedAtEnd: writer !== undefined };
+      return this.#searchOne(model, options, model.dataError ? undefined : onCluster);
+    };
     const { renewed } = compiled;
     if (renewed !== undefined && from?.fileHead.asked.hasFileHeld) {
-      writer?.noteFileHeld();
+      writer?.noteFileChecked();
       const result = await check(renewed.compilation, run.seconds);
       return { compilation: renewed.compilation, result: withVerdicts(result, renewed, "holds", result.status) };
     }
-    const mayContinue = async ({ status, cut }: CheckResult): Promise<boolean> => {
+    const mayContinue = async (ofFile: CheckResult): Promise<boolean> => {
+      const { status, cut } = ofFile;
       if (onCluster) this.#host.onNotice("To check the algorithm too, use `--pluscal algorithm` and another store.");
       if (onCluster || (writer !== undefined && cut !== undefined)) return false;
-      saving = { keeper: status === "holds" ? writer : undefined, from: undefined };
-      saving.keeper?.noteFileHeld();
-      if (cut === undefined) this.#host.onSecondSearch?.(status);
+      saving = { keeper: isUnfinished(ofFile) ? undefined : writer, from: known && from };
+      saving.keeper?.noteFileChecked(ofFile);
+      if (cut === undefined && known === undefined) this.#host.onSecondSearch?.(status);
       await this.reclaim();
       return true;
     };

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
+import { isUnfinished } from "../check/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { CheckResult } from "../index.js";
 import { sanitize } from "../report/printable-text.js";
@@ -10,7 +11,7 @@ import { OpenCheckpoint, refuseForeignFile, saveCheckpoint, spareOf } from "./ch
 import { changedSpec, checkpointsUnsupported, otherSpec } from "./errors.js";
 import type { EngineName } from "./resource-limits.js";
 import { type CheckFlags, refuseDifferentOptions, restoreFlags, settingsOf, specPathOf } from "./result-options.js";
-import type { CheckSettings } from "./saved-file-types.js";
+import type { CheckSettings, SavedHead } from "./saved-file-types.js";
 import { readVersion } from "./version.js";
 
 export interface CheckpointOptions {
@@ -127,9 +128,9 @@ export function openResumableCheck(
       };
       writer = new CheckpointSaver(path, every, { version: readVersion(), asked: settings }, { ...listener, onSaving });
     },
-    finish({ cut }) {
+    finish(result) {
       close();
-      if (cut === undefined) writer?.remove();
+      if (!isUnfinished(result)) writer?.remove();
     },
     close,
   };
@@ -152,7 +153,7 @@ export class CheckpointSaver implements CheckpointWriter {
   /** True if a checkpoint could not be written, which is already reported. */
   hasFailed = false;
   readonly #every: number;
-  #head: { readonly version: string; readonly asked: CheckSettings };
+  #head: Omit<SavedHead, "search" | "seconds">;
   readonly #listener: CheckpointListener;
   /** True if a checkpoint of this check may be at `spareOf(path)`. */
   #hasSpare = false;
@@ -176,9 +177,10 @@ export class CheckpointSaver implements CheckpointWriter {
     removeDrafts(path);
   }
 
-  /** Marks later checkpoints as those of the second search: see `CheckSettings.hasFileHeld`. */
-  noteFileHeld(): void {
-    this.#head = { ...this.#head, asked: { ...this.#head.asked, hasFileHeld: true } };
+  /** Marks later checkpoints as those of an algorithm. Without a result, the translation in its file has held. */
+  noteFileChecked(ofFile?: CheckResult): void {
+    const mark = ofFile ? { ofFile } : { asked: { ...this.#head.asked, hasFileHeld: true } };
+    this.#head = { ...this.#head, ...mark };
   }
 
   /** Called when a checkpoint is loaded: that time adds nothing to save. */

@@ -34,6 +34,8 @@ export interface SavedHead {
   readonly asked: CheckSettings;
   readonly seconds: number;
   readonly search: SearchHead;
+  /** The `CheckResult` of the translation in a file, if the search is that of its differing algorithm. */
+  readonly ofFile?: unknown;
 }
 
 /** The settings of a check on which its result depends. */
@@ -51,7 +53,7 @@ export interface CheckSettings {
   readonly library?: readonly string[] | undefined;
   /** Absent for `.steps`, and in the checkpoints of 0.3.0, which checked the file. */
   readonly pluscal?: PlusCalChoice | undefined;
-  /** True if the search is that of an algorithm, after the differing translation in its file has held. */
+  /** Releases up to 0.7.0 save this in place of `SavedHead.ofFile`, if the translation has held. */
   readonly hasFileHeld?: boolean | undefined;
   readonly constants: readonly (readonly [name: string, value: string])[];
   readonly claims: readonly string[] | undefined;

@@ -94,7 +94,7 @@ function unpack(path: string, bytes: Uint8Array): unknown {
 }
 
 /** Finds a trace with a state that lacks values, or a loop that begins nowhere. */
-function findInconsistentTrace(result: CheckResult): string | undefined {
+export function findInconsistentTrace(result: CheckResult): string | undefined {
   const { claims, faults, constraints, crashCaveats = [], callCaveat, ownRemarks = [] } = result;
   const ofCalls = [...(callCaveat?.claims ?? []), ...(callCaveat?.faults ?? [])];
   const traces: readonly (readonly [string, Trace | undefined])[] = [

@@ -1,5 +1,6 @@
-import { callQuestionOf, findCallCaveat } from "../check/call-caveat.js";
+import { callQuestionOf, unanswered } from "../check/call-caveat.js";
 import { check } from "../check/check.js";
+import { listUnrefuted } from "../check/unfinished.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import type { Sizes } from "./check/every.js";
@@ -116,14 +117,10 @@ async function checkSmall(given: Model, claims: readonly string[], budget: Budge
   if (!result.exact && constraints.length > 0)
     result = await checkUntil(deadline, { ...model, constraints }, options, check);
 
-  // A check tries labels only after a complete search.
-  const unrefuted = claims.filter(
-    (name) => !result.claims.some((each) => each.name === name && each.status === "fails"),
-  );
+  // These limits are not the user's, and `callCaveat` says what they leave open.
+  const ownRemarks = result.ownRemarks?.filter(({ level }) => level !== "open" || !result.callCaveat?.undecided);
+  const unrefuted = listUnrefuted(result).filter((name) => claims.includes(name));
   const question = result.exact ? undefined : callQuestionOf(model, unrefuted);
-  if (question === undefined) return result;
-  const answer = await findCallCaveat(question, (variant, some) =>
-    checkUntil(deadline, variant, { ...options, claims: some }),
-  );
-  return { ...result, callCaveat: answer.callCaveat, findings: [...result.findings, ...answer.findings] };
+  const callCaveat = result.callCaveat ?? (question && unanswered(question, "that search was cut off").callCaveat);
+  return { ...result, ownRemarks, ...(callCaveat && { callCaveat }) };
 }

@@ -1,4 +1,4 @@
-import type { CheckNote } from "../engine/note.js";
+import { type CheckNote, isRepeatedBy } from "../engine/note.js";
 import type { CheckResult } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { joinWords } from "./phrases.js";
@@ -24,7 +24,8 @@ export function listShownNotes(result: CheckResult | SimulationResult, isFull = 
   const isUnlikely = ({ kind, isEarly }: CheckNote): boolean =>
     (kind === "predicate not checked" && checksClaim(result)) ||
     (kind === "variable grows" && (isEarly || isShallow(result)));
-  return (result.notes ?? []).filter((note) => isFull || !isUnlikely(note));
+  const { notes = [], ownRemarks = [] } = result;
+  return notes.filter((note) => !isRepeatedBy(ownRemarks, note) && (isFull || !isUnlikely(note)));
 }
 
 /** Returns the claims that no model of a `.steps` spec checks, or the candidates for a TLA+ model without claims. */

@@ -57,7 +57,8 @@ export async function checkThenWalk(model: Outline, options: InternalOptions = {
   const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
   const searchSeconds = (1 - SHARE) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, SHARE * seconds) : 0);
   const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= searchSeconds;
-  const searched: InternalOptions = { ...options, mustYield };
+  // The walks of a resumed check would be the same again, so they get only the time of grace.
+  const searched: InternalOptions = options.from === undefined ? { ...options, mustYield } : options;
   const result = await check(model, searched);
   if (!isWorthWalking(result) || options.signal?.aborted) return result;
   options.onProvisional?.(result);

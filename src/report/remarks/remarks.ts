@@ -1,4 +1,4 @@
-import { type CheckNote, NO_PLACE } from "../../engine/note.js";
+import { type CheckNote, isRepeatedBy, NO_PLACE } from "../../engine/note.js";
 import type { Remark } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { describeAssumed } from "../advice/assumed.js";
@@ -60,7 +60,7 @@ function remarksIn(fields: RemarkFields, claims: readonly RemarkedClaim[], stand
     ...ownRemarks,
     ...unplaced("fairness assumed", "assumption", standing.liveness, fairness),
     ...unplaced("senders wait", "assumption", standing.all, mailboxes),
-    ...notes.map(remarkOnNote),
+    ...notes.filter((note) => !isRepeatedBy(ownRemarks, note)).map(remarkOnNote),
   ];
 }
 

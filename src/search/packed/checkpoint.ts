@@ -106,7 +106,9 @@ export type Position = Pick<SavedSearch, "next" | "levelEnd">;
 
 export function headOf(parts: SearchParts, { next, levelEnd }: Position): SavedSearch {
   const { model, workers, counters, foundStates, delayed } = parts;
-  const { states, initial, outside, steps, depth, expanded, level } = counters;
+  const { states, initial, outside, steps, depth, expanded } = counters;
+  // A complete search has entered an empty level, and does so again when it is resumed.
+  const level = counters.end === "exhausted" ? counters.level - 1 : counters.level;
   const { words } = workers.worker.views;
   const cells = heapCells.map((at) => (words[at >>> 2] ?? 0) >>> 0);
   return {
@@ -253,8 +255,26 @@ export interface SearchHead extends SymmetryNote {
   readonly spec?: string | undefined;
   /** `LoweredModel.shapes` if the search is lowered. */
   readonly shapes?: string | undefined;
-  /** The checksum of the other members. */
+  /** The checksum of the members above. */
   readonly sum?: string | undefined;
+  /** Present if the check has results of other searches. See check/search-log.ts. */
+  readonly log?: SavedLog | undefined;
+}
+
+export interface SavedLog {
+  /** Identifies the model, its claims and its limits. */
+  readonly check: string;
+  /** The name of the saved search. */
+  readonly running: string;
+  readonly earlier: readonly EarlierSearch[];
+}
+
+export interface EarlierSearch {
+  readonly name: string;
+  /** A `CheckResult`. */
+  readonly result: unknown;
+  /** False if the search has to run again. */
+  readonly isFinal: boolean;
 }
 
 /** Names of the parts of a model, by their numbers in a search. */

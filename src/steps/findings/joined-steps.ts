@@ -35,7 +35,8 @@ export function labelVariant(
   );
   const checked = { ...labelled, claims };
   const model = checksDeadlock && !original.isDeadlockAllowed ? checked : withDeadlockAllowed(checked);
-  const widened = [withWiderAt(model, added, "before"), withWiderAt(model, added, "after")];
+  const ahead = withWiderAt(model, added, "after");
+  const widened = [withWiderAt(model, added, "before"), ahead];
   const changesFairness = (step: TraceStep): boolean =>
     model.processes.some(
       ({ name, labels }, process) =>
@@ -45,7 +46,7 @@ export function labelVariant(
     );
   const mayBeUnfair = ({ name, trace }: ClaimResult): boolean =>
     claims.some((each) => each.name === name && isLiveness(each, model)) && stepsInto(trace).some(changesFairness);
-  return { model, widened: widened.filter((each) => each !== model), mayBeUnfair };
+  return { model, widened: widened.filter((each) => each !== model), ahead, mayBeUnfair };
 }
 
 /** Returns the steps that lead to the labels at which processes are in the loop of a trace. */

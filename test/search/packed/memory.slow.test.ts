@@ -158,9 +158,9 @@ describe("a search that is handed over", () => {
     ]);
   });
 
-  it("has nothing to go on with at its end", () => {
+  it("has nothing left to expand at its end", () => {
     const search = searched(counters(2, 5));
-    expect([search.counters.end, search.save()]).toEqual(["exhausted", undefined]);
+    expect([search.counters.end, search.save()?.search.next]).toEqual(["exhausted", search.counters.states]);
   });
 
   it("is refused when it is of another model", () => {

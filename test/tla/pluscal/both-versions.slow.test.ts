@@ -121,8 +121,11 @@ test("a module that needs its edits does not hide the algorithm of another", asy
   expect((await checkFile(path)).result.status).toBe("fails");
 });
 
-test("a checkpoint resumes the search of the algorithm", async () => {
-  const path = saved(PLAIN.replace("add: x := x + 1", "add: while (x < 5000) x := x + 1"), "SPECIFICATION Spec");
+test.each([
+  ["holds", PLAIN],
+  ["fails", edited(PLAIN, "10")],
+])("a checkpoint resumes the search of the algorithm, after a translation that %s", async (file, text) => {
+  const path = saved(text.replace("add: x := x + 1", "add: while (x < 5000) x := x + 1"), "SPECIFICATION Spec");
   const checkpoint = `${path}.checkpoint`;
   // The profile is the last event of the first search.
   const stop = new AbortController();
@@ -132,10 +135,10 @@ test("a checkpoint resumes the search of the algorithm", async () => {
     onProfile: () => stop.abort(),
     onNotice() {},
   });
-  expect(first.result.pluscal?.[0]?.verdicts).toEqual({ file: "holds", algorithm: "incomplete" });
+  expect(first.result.pluscal?.[0]?.verdicts).toEqual({ file, algorithm: "incomplete" });
   const { result } = await checkFile(path, { resume: checkpoint });
-  expect(result.pluscal?.[0]?.verdicts).toEqual({ file: "holds", algorithm: "fails" });
-  expect([result.counts.states, existsSync(checkpoint)]).toEqual([5002, false]);
+  expect(result.pluscal?.[0]?.verdicts).toEqual({ file, algorithm: "fails" });
+  expect([result.counts.states, existsSync(checkpoint)]).toEqual([file === "holds" ? 5002 : 2, false]);
 });
 
 test("a saved run has the algorithm that fails", () => {

@@ -1,0 +1,126 @@
+import { asUnsupported } from "../engine/abi/unsupported.js";
+import type { Outline } from "../engine/outline.js";
+import type { CheckResult } from "../engine/result.js";
+import { engineFactoryOf } from "../languages.js";
+import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../search/packed/checkpoint.js";
+import { specChecksum } from "../search/packed/snapshot.js";
+import type { InternalOptions } from "./check.js";
+import { type Clock, startClock } from "./progress.js";
+import { selectClaims } from "./select-claims.js";
+import { isResumable } from "./unfinished.js";
+import type { Check } from "./variant-search.js";
+
+/*
+ * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A
+ * resumed check requests the same searches again: it gets these results, and then continues that search.
+ */
+
+interface Entry extends EarlierSearch {
+  readonly result: CheckResult;
+}
+
+const FIRST = "";
+
+/** An unfinished preview is repeated only with this many times its seconds. */
+const PREVIEW_GROWTH = 2;
+
+export class SearchLog {
+  readonly #model: Outline;
+  readonly #options: InternalOptions;
+  readonly #clock: Clock;
+  readonly #entries = new Map<string, Entry>();
+  /** True once a search is unfinished. The checkpoint then has to remain that of this search. */
+  #isSuspended = false;
+  #identity: string | undefined;
+
+  /** @throws the error of `options.from` if its results are those of another check */
+  constructor(model: Outline, options: InternalOptions) {
+    this.#model = model;
+    this.#options = options;
+    this.#clock = startClock(options);
+    const { from } = options;
+    if (from?.head.log === undefined) return;
+    const reason = "it is of another spec, or of other claims or limits";
+    if (from.head.log.check !== this.#identify()) throw from.foreign?.(reason) ?? from.damaged(reason);
+    for (const each of from.head.log.earlier) this.#entries.set(each.name, each as Entry);
+  }
+
+  has(name: string): boolean {
+    return this.#entries.has(name);
+  }
+
+  /** Returns the result of the search `options.searchName`. */
+  async run(check: Check, model: Outline, options: InternalOptions): Promise<CheckResult> {
+    const { searchName: name = FIRST, isPreview, seconds = Infinity, maxSteps = Infinity } = options;
+    const known = this.#entries.get(name);
+    if (known?.isFinal) return { ...known.result, seconds: this.#clock.totalSeconds() };
+    const isUnsaved = isPreview || this.#isSuspended;
+    if (known && isUnsaved && seconds <= PREVIEW_GROWTH * known.result.seconds) return known.result;
+
+    const result = await (isUnsaved ? check(model, options) : this.#runSaved(name, check, model, options));
+    // A preview has a smaller budget.
+    const isFinal = isPreview
+      ? !result.cut && !isResumable(result)
+      : !isResumable(result) || result.counts.steps > maxSteps;
+    if (!isFinal && !isPreview) this.#isSuspended = true;
+    if (!isFinal && known && known.result.counts.states > result.counts.states)
+      return { ...known.result, cut: result.cut };
+    if (isFinal || isPreview) this.#entries.set(name, { name, result, isFinal });
+    return result;
+  }
+
+  async #runSaved(name: string, check: Check, model: Outline, options: InternalOptions): Promise<CheckResult> {
+    const { keeper, from } = this.#options;
+    const isResumed = from !== undefined && name === (from.head.log?.running ?? FIRST);
+    const saving = {
+      keeper: keeper && this.#keeperOf(name, keeper, isResumed),
+      from: isResumed ? withoutLog(from) : undefined,
+    };
+    try {
+      return await check(model, { ...options, ...saving });
+    } catch (error) {
+      if (name === FIRST || keeper === undefined || asUnsupported(error) === undefined) throw error;
+      // The reference interpreter has no snapshots.
+      return check(model, options);
+    }
+  }
+
+  #keeperOf(running: string, keeper: CheckpointWriter, isResumed: boolean): CheckpointWriter {
+    let hasUnsavedResults = running !== FIRST && !isResumed;
+    return {
+      due: () => hasUnsavedResults || keeper.due(),
+      keep: (snapshot) => {
+        hasUnsavedResults = false;
+        const earlier = [...this.#entries.values()];
+        const log = earlier.length > 0 && { log: { check: this.#identify(), running, earlier } };
+        keeper.keep({ ...snapshot, head: { ...snapshot.head, ...log } }, this.#clock.totalSeconds());
+      },
+    };
+  }
+
+  #identify(): string {
+    const model = this.#model;
+    const { claims, maxStates, maxDepth, continue: mayContinue = false } = this.#options;
+    this.#identity ??= JSON.stringify([
+      specChecksum(engineFactoryOf(model)(model, [])),
+      model.chosen?.name,
+      model.isDeadlockAllowed === true,
+      selectClaims(model, claims),
+      [maxStates, maxDepth, mayContinue],
+    ]);
+    return this.#identity;
+  }
+}
+
+function withoutLog(from: Checkpoint): Checkpoint {
+  const { log, ...head } = from.head;
+  if (log === undefined) return from;
+  return {
+    head,
+    seconds: from.seconds,
+    take: (into) => from.take(into),
+    end: () => from.end(),
+    damaged: (what) => from.damaged(what),
+    foreign: (what) => from.foreign?.(what) ?? from.damaged(what),
+  };
+}
