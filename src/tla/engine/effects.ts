@@ -68,6 +68,7 @@ export class Effects {
   onFirstWarning: ((warning: Warning) => void) | undefined;
   /** The first warning at each offset. */
   readonly warnings = new Map<number, Warning>();
+  readonly onDraw = (offset: number): void => this.#machine.randomCalls.onDraw(offset);
   onPrint: ((text: string) => void) | undefined;
   onSlowdown: (slowdown: Slowdown) => void = () => {};
   /** The constant definitions whose effects have taken place. */

@@ -81,15 +81,15 @@ export function graphProgram(host: Host, parameters: GraphParameters): readonly 
     steps.successors(visitor);
     return 0;
   };
-  const { warnings } = machine.effects;
+  const countEvents = (): number => machine.effects.warnings.size + machine.randomCalls.offsets.size;
   const truths = parameters.atoms.map(
     (_, index): Operation =>
       (state) => {
         host.load(state);
-        const known = warnings.size;
+        const known = countEvents();
         const truth = labels.truth(index);
-        // The first worker then evaluates the state again, and finds the warning itself.
-        return host.isHelper && warnings.size > known ? FAULT : truth;
+        // The first worker then evaluates the state again, and finds the warning or the draw itself.
+        return host.isHelper && countEvents() > known ? FAULT : truth;
       },
   );
   return [expand, ...truths];

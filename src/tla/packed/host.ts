@@ -70,6 +70,7 @@ export class Host {
     this.#representative = new Int32Array(spec.variables.length);
     // In another thread, any verdict makes the first worker repeat the batch, and find the warning there.
     this.machine.effects.onFirstWarning = origin?.onWarning ?? (() => this.verdict(0, 0, FALSE, 0));
+    this.machine.randomCalls.onFirstDraw = origin?.onDraw;
   }
 
   get recorder(): HostEvaluator["recorder"] {

@@ -60,6 +60,14 @@ describe.each([undefined, "reference"] as const)("a check with the engine %s", (
   });
 });
 
+it("a draw counts if only the graph for liveness needs it", async () => {
+  const units = `N == ${DRAW}\nLive == <>[](x = 77 => N > 0)`;
+  const model = modelOf({ units, next: "x' = (x + 1) % 90", config: "PROPERTY Live" });
+  // A profiled search records no steps.
+  const result = await check(model, { onProfile: () => {} });
+  expect(result).toMatchObject({ engine: { name: "generated" }, ownRemarks: [{ claims: ["Live"] }] });
+});
+
 it("the rules of TLC have no remark", async () => {
   expect((await check(modelOf({ init: `x = ${DRAW}` }, true))).ownRemarks).toBeUndefined();
 });

@@ -11,6 +11,7 @@ import { bodyOf, type Evaluator, reachedFrom, searchedIn } from "../../evaluate/
 export class RandomCalls {
   /** The offsets of the calls that have drawn in this machine. */
   readonly offsets = new Set<number>();
+  onFirstDraw: ((offset: number) => void) | undefined;
   readonly #spec: Spec;
   readonly #arms = new Map<number, number>();
   #evaluator: Evaluator | undefined;
@@ -23,6 +24,7 @@ export class RandomCalls {
     if (this.offsets.has(offset)) return;
     this.offsets.add(offset);
     this.#take(offset);
+    this.onFirstDraw?.(offset);
   };
 
   /** Reserves the bits. Splitting `Next` or a claim may have drawn before. */
