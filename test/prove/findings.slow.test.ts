@@ -6,6 +6,7 @@ import { seeksOnlyLemmas } from "../../src/prove/report/partial-result.js";
 import { formatProof } from "../../src/prove/report/text.js";
 import type { ProofProgress, ProofResult } from "../../src/prove/result.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
+import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { plain } from "../../src/report/style.js";
 import { moduleOf } from "./finite/support.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
@@ -65,6 +66,11 @@ it("has the findings of a settled verdict before it seeks lemmas", async () => {
   expect(kindsOf(reports.splice(0).find(seeksOnlyLemmas)?.result)).toEqual([EMPTY]);
   await proveTla(moduleOf("Init == x = 0\nNext == x' = 1 - x\nInv == x > 5 => x = 7"), solver, options);
   expect(kindsOf(reports.find(seeksOnlyLemmas)?.result)).toEqual(["left side never true"]);
+});
+
+it("has the fairness of a proof among its remarks", async () => {
+  const remarks = remarksOf(await prove({ text: specOf("skip") }, solver, limits));
+  expect(remarks).toMatchObject([{ code: "fairness assumed", level: "assumption", claims: ["Served"] }]);
 });
 
 it("announces no lemmas if the search has proved no claim", async () => {

@@ -58,7 +58,9 @@ export function withFindings(result: ProofResult, search: SmallSearch | undefine
 }
 
 /** Keeps what bears on the unrefuted claims. A claim that fails at another size is not empty. */
-export function restrictTo(claims: RemarkedResult["claims"], search: SmallSearch): SmallSearch {
+export function restrictTo(verdicts: RemarkedResult["claims"], search: SmallSearch): SmallSearch {
+  // The fairness of a proof would be a remark of its own.
+  const claims = verdicts.map(({ kind, name, status }) => ({ kind, name, status }));
   // `deadlock` also stands for the errors of steps, which every proof covers.
   const standing = ["deadlock", ...claims.flatMap(({ name, status }) => (status === "fails" ? [] : name))];
   const isRelevant = (part: Partial<SmallSearch>): boolean =>
