@@ -135,12 +135,10 @@ async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, comm
   const seconds = Math.round(outcome.seconds * 1000) / 1000;
   if (outcome.kind === "done") return { ...outcome.value, seconds };
   const { costly = [] } = job;
-  const stage = outcome.kind === "crash" ? undefined : outcome.stage;
-  if (stage?.isTest && costly.length < MAX_COSTLY)
+  const { stage } = outcome;
+  if (outcome.kind !== "crash" && stage?.isTest && costly.length < MAX_COSTLY)
     return gradeIn(pool, { ...job, costly: [...costly, stage] }, command);
-  // A process that dies names no stage.
-  const mayBeDecided = stage === undefined ? outcome.kind !== "time" : stage.isDecided;
-  if (mayBeDecided && job.remarks !== false) {
+  if (stage?.isDecided) {
     const graded = await gradeIn(pool, { ...job, remarks: false }, command);
     return graded.status === "right" ? { ...graded, notes: [...(graded.notes ?? []), REMARKS_SKIPPED] } : graded;
   }

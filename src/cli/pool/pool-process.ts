@@ -29,7 +29,7 @@ export function runPoolProcess(script: URL): void {
     if (meter !== undefined) process.send?.(outcome(meter.stop()), () => {});
     meter = undefined;
   };
-  const crash = (message: string): void => report((seconds) => ({ kind: "crash", message, seconds }));
+  const crash = (message: string): void => report((seconds) => ({ kind: "crash", message, seconds, stage }));
   const exceed = (kind: "time" | "memory"): void => report((seconds) => ({ kind, seconds, stage }));
   const start = ({ memory }: JobLimits): Worker => {
     const workerData: CommandData = { isTerminal: { stdout: false, stderr: false }, termination: undefined };

@@ -21,7 +21,7 @@ export type JobOutcome<Result> = { readonly seconds: number } & (
   /** `time`, `memory`: the job exceeded that limit. `closed`: the pool was closed first. */
   | { readonly kind: "time" | "memory" | "closed"; readonly stage?: Stage | undefined }
   /** The job threw an error, or its process died. `message` has one line. */
-  | { readonly kind: "crash"; readonly message: string }
+  | { readonly kind: "crash"; readonly message: string; readonly stage?: Stage | undefined }
 );
 
 /** The reply of the thread to a request. */
