@@ -122,7 +122,9 @@ export class HintBuilder {
   }
 
   #resultOf(shown: Shown): CheckResult {
-    const empty = { ...this.#input.result, claims: [], faults: [], findings: [], constraints: [], noStart: undefined };
+    // A remark can quote hidden text.
+    const { ownRemarks: _, ...result } = this.#input.result;
+    const empty = { ...result, claims: [], faults: [], findings: [], constraints: [], noStart: undefined };
     if ("fault" in shown) return { ...empty, faults: [this.#secrets.fault(shown.fault)] };
     if ("claim" in shown) return { ...empty, claims: [this.#secrets.claim(shown.claim)] };
     const trace = this.#secrets.trace(shown.trace);
