@@ -5,6 +5,7 @@ import { languageOf } from "../languages.js";
 import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED } from "../search/packed/search.js";
 import { buildResult } from "./build-result.js";
 import type { CheckOptions } from "./check.js";
+import { examineFairness } from "./examine-fairness.js";
 import { growingVariables } from "./growth.js";
 import { checkInductiveSteps } from "./induction.js";
 import { MemoryWatch } from "./memory-watch.js";
@@ -14,7 +15,6 @@ import { profileOf } from "./outcome/profile.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
 import type { ExploredCheck } from "./run-search.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
-import { examineFairness } from "./temporal/examine-fairness.js";
 
 /** A check whose verdicts are final. */
 export interface DecidedCheck<S> extends ExploredCheck<S> {

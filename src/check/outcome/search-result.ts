@@ -1,7 +1,8 @@
 import type { Counters, Symmetry } from "../../engine/engine.js";
 import type { Permutation, Permutations } from "../../engine/permutations.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
-import type { FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
+import type { FairChoices, FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
+import type { TimeSliced } from "../../engine/time-slices.js";
 import type { Truth } from "../../engine/transition-system.js";
 import type { Labels } from "../../liveness/orbit-product.js";
 import type { PredicateTable } from "../../liveness/product.js";
@@ -16,7 +17,11 @@ export interface Predicates<S> {
   tableFor(claim: number, property: Property<S>): PredicateTable;
   /** Evaluates the predicate of an `always possible` in a state. */
   holdsIn(claim: number, state: number): Truth;
+  /** Visits at least the expanded states in which some fair group has a stuttering branch. */
+  findStutteringGroups(choices: FairChoices<S>, visit: VisitGroups): TimeSliced<void>;
 }
+
+export type VisitGroups = (state: number, groups: readonly number[]) => void;
 
 /** The graph of the reachable states, with the predicates of claims. */
 export interface GraphWithPredicates<S, G = GrowingGraph<S>> {

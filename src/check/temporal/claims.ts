@@ -31,7 +31,7 @@ export interface TemporalOutcomes {
   readonly cut: "stopped" | "memory" | "disk" | undefined;
   readonly failure?: string | undefined;
   /** Defined if a claim may hold only because fairness forces a branch. Its `find` has not yet run. */
-  readonly forced?: Pick<ForcedBranches<unknown>, "find" | "findings" | "open"> | undefined;
+  readonly forced?: Pick<ForcedBranches<unknown>, "find" | "failed" | "open"> | undefined;
 }
 
 export interface GraphOptions {

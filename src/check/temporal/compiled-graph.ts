@@ -22,7 +22,7 @@ import { findStutteringSteps } from "../../search/graph/stuttering-steps.js";
 import type { RetainedStates } from "../../search/packed/retained-states.js";
 import type { PathState } from "../../search/path.js";
 import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
-import type { Predicates } from "../outcome/search-result.js";
+import type { Predicates, VisitGroups } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
 import { verifyLoweredGraph } from "./lowered-graph.js";
 import type { StepLabels } from "./step-labels.js";
@@ -321,11 +321,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     return value < FAULT ? value === TRUE : this.#semantics.holdsIn(claim, this.state(state));
   }
 
-  /** Visits the states in which fair groups may stutter. */
-  findStutteringGroups(
-    choices: FairChoices<S>,
-    visit: (state: number, groups: readonly number[]) => void,
-  ): TimeSliced<void> {
+  findStutteringGroups(choices: FairChoices<S>, visit: VisitGroups): TimeSliced<void> {
     const { retained, compiledModel, decode } = this.#source;
     return findStutteringSteps(
       retained,

@@ -1,15 +1,13 @@
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
-import type { Finding, Trace } from "../../engine/result.js";
-import type { FairChoices, TemporalSemantics } from "../../engine/temporal.js";
+import type { Trace } from "../../engine/result.js";
+import type { TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
-import { languageOf } from "../../languages.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
 import { checkAbstractFairness } from "./abstract-fairness.js";
-import { CompiledGraph } from "./compiled-graph.js";
 import { OrbitClaims } from "./orbit-claims.js";
 import { checkProperty } from "./properties.js";
 import { refinementChecks } from "./refinement.js";
@@ -21,7 +19,7 @@ import { refinementChecks } from "./refinement.js";
  */
 
 /** A graph on which some claims that depend on fairness have no counterexample. */
-export interface CheckedGraph<S> extends GraphWithPredicates<S, StateGraph<S>> {
+interface CheckedGraph<S> extends GraphWithPredicates<S, StateGraph<S>> {
   readonly engine: Engine<S>;
   readonly semantics: TemporalSemantics<S>;
   readonly search: SearchResult<S>;
@@ -30,7 +28,8 @@ export interface CheckedGraph<S> extends GraphWithPredicates<S, StateGraph<S>> {
 export class ForcedBranches<S> {
   readonly #checked: CheckedGraph<S>;
   readonly #open: Set<number>;
-  readonly #failed: { readonly name: string; readonly trace: Trace }[] = [];
+  /** The claims that fail under weaker fairness. */
+  readonly failed: { readonly name: string; readonly trace: Trace }[] = [];
 
   constructor(checked: CheckedGraph<S>, claims: readonly number[]) {
     this.#checked = checked;
@@ -42,16 +41,11 @@ export class ForcedBranches<S> {
     return [...this.#open];
   }
 
-  get findings(): readonly Finding[] {
-    const { model } = this.#checked.engine;
-    return languageOf(model).forcedBranches?.(model, this.#failed) ?? [];
-  }
-
   *find(): TimeSliced<void> {
     const weaker = yield* withWeakerFairness(this.#checked);
     for (const claim of this.#open) {
       const trace = weaker && (yield* findCounterexample(claim, weaker));
-      if (trace !== undefined) this.#failed.push({ name: claimOf(claim, this.#checked.engine.model).name, trace });
+      if (trace !== undefined) this.failed.push({ name: claimOf(claim, this.#checked.engine.model).name, trace });
       this.#open.delete(claim);
     }
   }
@@ -59,7 +53,7 @@ export class ForcedBranches<S> {
 
 /** Returns undefined if no group has a choice in any state. */
 function* withWeakerFairness<S>(checked: CheckedGraph<S>): TimeSliced<CheckedGraph<S> | undefined> {
-  const { engine, semantics, graph, labels } = checked;
+  const { engine, semantics, graph, predicates, labels } = checked;
   const choices = present(semantics.choices);
   const numbering = labels ?? choices;
   let { actors } = graph;
@@ -74,9 +68,7 @@ function* withWeakerFairness<S>(checked: CheckedGraph<S>): TimeSliced<CheckedGra
       actors.set(step, weaker);
     }
   };
-  yield* graph instanceof CompiledGraph
-    ? graph.findStutteringGroups(choices, leaveGroups)
-    : findStutteringGroups(graph, choices, leaveGroups);
+  yield* predicates.findStutteringGroups(choices, leaveGroups);
   if (actors === graph.actors) return undefined;
   return {
     ...checked,
@@ -84,17 +76,6 @@ function* withWeakerFairness<S>(checked: CheckedGraph<S>): TimeSliced<CheckedGra
     semantics: choices.unforced(),
     graph: withActors(graph, actors),
   };
-}
-
-function* findStutteringGroups<S>(
-  graph: StateGraph<S>,
-  choices: FairChoices<S>,
-  visit: (state: number, groups: readonly number[]) => void,
-): TimeSliced<void> {
-  for (let state = 0; state < graph.states; state++) {
-    if (!graph.isOpen(state)) visit(state, choices.stutteringIn(graph.state(state)));
-    yield;
-  }
 }
 
 const STEPS_PER_COPY = 1 << 12;

@@ -1,8 +1,9 @@
-import type { Property, TemporalSemantics } from "../../engine/temporal.js";
+import type { FairChoices, Property, TemporalSemantics } from "../../engine/temporal.js";
+import type { TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt, type Truth } from "../../engine/transition-system.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
-import type { Predicates } from "../outcome/search-result.js";
+import type { Predicates, VisitGroups } from "../outcome/search-result.js";
 
 export class InterpretedPredicates<S> implements Predicates<S> {
   readonly #semantics: TemporalSemantics<S>;
@@ -19,6 +20,13 @@ export class InterpretedPredicates<S> implements Predicates<S> {
 
   holdsIn(claim: number, state: number): Truth {
     return this.#semantics.holdsIn(claim, this.#graph.state(state));
+  }
+
+  *findStutteringGroups(choices: FairChoices<S>, visit: VisitGroups): TimeSliced<void> {
+    for (let state = 0; state < this.#graph.states; state++) {
+      if (!this.#graph.isOpen(state)) visit(state, choices.stutteringIn(this.#graph.state(state)));
+      yield;
+    }
   }
 }
 

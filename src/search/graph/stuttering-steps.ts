@@ -52,24 +52,27 @@ class StutteringBlock extends GraphBlock {
   readonly #actors = new Map<number, number>();
 
   visitStates(first: number, count: number, actorsOf: ActorsOf, visit: VisitStuttering): void {
-    const { plan } = this;
-    for (let at = 0, branch = 0; at < count; at++) {
-      const { words } = this.views;
-      const address = plan.states + at * plan.state;
+    const { states, ends, out, targets, state: bytes, words: length } = this.plan;
+    let address = states;
+    const isTrue = (atom: number): boolean => this.call(`truthIn${atom}`, address) === TRUE;
+    let { words } = this.views;
+    for (let at = 0, branch = 0; at < count; at++, address += bytes) {
+      // A predicate that grows the memory detaches the view.
+      if (words.length === 0) ({ words } = this.views);
       const actors: number[] = [];
       let interpreted: readonly number[] | undefined;
-      for (const end = words[(plan.ends >>> 2) + at] ?? 0; branch < end; branch++) {
-        const out = (plan.out + BRANCH * branch) >>> 2;
-        const target = plan.targets + ((words[out] ?? 0) - 1) * plan.state;
-        if (!hasSameWords(words, address >>> 2, target >>> 2, plan.words)) continue;
-        const compiled = words[out + 1] ?? 0;
+      for (const end = words[(ends >>> 2) + at] ?? 0; branch < end; branch++) {
+        const word = (out + BRANCH * branch) >>> 2;
+        const target = targets + ((words[word] ?? 0) - 1) * bytes;
+        if (!hasSameWords(words, address >>> 2, target >>> 2, length)) continue;
+        const compiled = words[word + 1] ?? 0;
         if (!this.#actors.has(compiled)) {
           interpreted ??= actorsOf(first + at);
           this.#actors.set(compiled, present(interpreted[actors.length]));
         }
         actors.push(present(this.#actors.get(compiled)));
       }
-      if (actors.length > 0) visit(first + at, actors, (atom) => this.call(`truthIn${atom}`, address) === TRUE);
+      if (actors.length > 0) visit(first + at, actors, isTrue);
     }
   }
 

@@ -1,10 +1,11 @@
-import { remarkOn, withRemarks } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
-import { reasonOf } from "../../search/storage/memory-budget.js";
-import { claimOf } from "../outcome/claim-outcome.js";
-import { isGranted } from "../outcome/grant-holds.js";
-import type { ExploredCheck } from "../run-search.js";
-import { runToEnd } from "./check-temporal.js";
+import { remarkOn, withRemarks } from "../engine/remark.js";
+import type { CheckResult } from "../engine/result.js";
+import { languageOf } from "../languages.js";
+import { reasonOf } from "../search/storage/memory-budget.js";
+import { claimOf } from "./outcome/claim-outcome.js";
+import { isGranted } from "./outcome/grant-holds.js";
+import type { ExploredCheck } from "./run-search.js";
+import { runToEnd } from "./temporal/check-temporal.js";
 
 const ENDS = { stopped: "was stopped", memory: "ran out of memory", disk: "could not use the disk" };
 
@@ -31,5 +32,6 @@ export async function examineFairness<S>(check: ExploredCheck<S>): Promise<(resu
       const message = `it is not known whether ${name} holds only because fairness forces a branch: that check ${end}`;
       return remarkOn("variant unfinished", { claims: [name], span, message });
     });
-  return (result) => withRemarks({ ...result, findings: [...result.findings, ...forced.findings] }, remarks);
+  const findings = languageOf(model).forcedBranches?.(model, forced.failed) ?? [];
+  return (result) => withRemarks({ ...result, findings: [...result.findings, ...findings] }, remarks);
 }
