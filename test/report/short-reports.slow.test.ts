@@ -13,7 +13,6 @@ async function reportOf(text: string, options: CheckOptions = {}): Promise<strin
   return formatCheck(result, {
     style: plain,
     source: model.source,
-    hasWitnesses: false,
     ...selectionOf(model, undefined),
   });
 }

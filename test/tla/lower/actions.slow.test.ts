@@ -34,7 +34,7 @@ describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
   ];
   const modelWith = (action: string) => modelOf(`${START} Next == (${GROW}) \\/ (${action})`, "", { countsWitnesses });
 
-  test.each(actions)("%s", { tags: countsWitnesses ? [] : "slow" }, (_, action) => {
+  test.each(actions)("%s", (_, action) => {
     const compared = compareLowered(modelWith(action) as TlaModel);
     expect(compared).toMatchObject({ failures: { error: 0, result: 0 } });
   });
