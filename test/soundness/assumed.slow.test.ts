@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { type CheckOptions, check } from "../../src/check/check.js";
+import { type CheckOptions, check, type InternalOptions } from "../../src/check/check.js";
 import { type CheckResult, compile, formatReport } from "../../src/index.js";
 import { formatAssumedLines } from "../../src/report/advice/assumed.js";
 import { formatInduction } from "../../src/report/induction.js";
@@ -143,6 +143,24 @@ describe("a full mailbox", () => {
     const search = { ...saved.head.search, arms: saved.head.search.arms?.slice(0, -4) };
     const from = restored({ head: { ...saved.head, sum: undefined, search }, bytes: saved.bytes.subarray(0, -8) });
     expect(namedIn(await check(grid(), { from }))).toEqual(["c", "d", "e", "f"]);
+  });
+
+  test.each([
+    ["x := true", [1, 0]],
+    ["receive m from c  x := m", [1, 0]],
+    ["pick b in {false, true} { x := b }", [0, 1, 0]],
+  ])("is where 0.7.0 has stored it, beside the fair step `%s`", async (step, arms) => {
+    const model = modelOf(`spec S  channel c of bool max 1  channel d of bool max 1  var x: bool = false
+      init { send true to c }  fair action A { ${step} }  done when true  property L: eventually x`);
+    const all: Saved[] = [];
+    const keep = ({ head, pieces }: Snapshot) => {
+      const former = { ...head, sum: undefined, search: { ...head.search, arms } };
+      all.push({ head: structuredClone(former), bytes: Buffer.concat([...pieces()]).subarray(0, -8) });
+    };
+    const options: InternalOptions = { keeper: { due: () => false, keep }, isSavedAtEnd: true };
+    const whole = await check(model, options);
+    const resumed = await check(model, { from: restored(present(all[0])) });
+    expect([namedIn(resumed), resumed.findings]).toEqual([["c"], whole.findings]);
   });
 });
 

@@ -1,13 +1,14 @@
 import { cached } from "../../base/cached.js";
 import { type ArmSet, hasArm, wordsFor } from "../../engine/arms.js";
 import { withoutCrash } from "../ir/crashes.js";
-import type { Block, Model, StepReference } from "../ir/ir.js";
+import type { Block, Fairness, Model, Statement, StepReference } from "../ir/ir.js";
 import { eachStatement } from "../ir/visit.js";
 import type { Program } from "./program.js";
 
 /*
  * Fairness can force a branch only if a step with fairness stutters. A search records in one bit whether any has. That
- * can be an action, or a step of a process that may end at its own label.
+ * can be an action, or a step of a process that may end at its own label. It needs a second branch: its own, or that of
+ * another step in a declared group. So the busy wait of a fair process does not count.
  */
 
 const known = new WeakMap<Model, ReadonlySet<Block>>();
@@ -16,13 +17,14 @@ const known = new WeakMap<Model, ReadonlySet<Block>>();
 export function fairChoicesOf(model: Model): ReadonlySet<Block> {
   return cached(known, model, () => {
     if (!model.claims.some(({ kind }) => kind === "property" || kind === "refines")) return new Set<Block>();
-    const actions = model.actions.filter(
-      ({ fairness }, index) => fairness !== "none" || isInFairGroup("action", index, model),
-    );
-    const labels = model.processes
-      .filter(({ fairness }, index) => fairness !== "none" || isInFairGroup("process", index, model))
-      .flatMap((process) => process.labels.filter(({ body }, label) => mayStay(body, label)));
-    return new Set([...actions, ...labels].map(({ body }) => body));
+    const select = (kind: StepReference["kind"], index: number, fairness: Fairness, bodies: readonly Block[]) =>
+      isInFairGroup(kind, index, model) ? bodies : bodies.filter((body) => fairness !== "none" && mayBranch(body));
+    const actions = model.actions.flatMap(({ fairness, body }, index) => select("action", index, fairness, [body]));
+    const labels = model.processes.flatMap((process, index) => {
+      const staying = process.labels.map(({ body }) => body).filter(mayStay);
+      return select("process", index, process.fairness, staying);
+    });
+    return new Set([...actions, ...labels]);
   });
 }
 
@@ -43,22 +45,37 @@ function isInFairGroup(kind: StepReference["kind"], index: number, { fairness }:
 }
 
 function mayStay(body: Block, label: number): boolean {
-  let isTarget = false;
-  eachStatement(withoutCrash(body), {
-    statement: (each) => {
-      isTarget ||= each.kind === "goto" && each.label === label;
-    },
-  });
-  return isTarget;
+  return hasStatement(body, (each) => each.kind === "goto" && each.label === label);
 }
 
-/**
- * Returns the word of `Counters.arms` that has only this bit. So it counts as set if a checkpoint lacks it. The unused
- * words before it are those in which 0.7.0 has a bit for fewer steps, and its full mailboxes.
- */
+function mayBranch(body: Block): boolean {
+  return hasStatement(body, ({ kind }) => kind === "either" || kind === "pick" || kind === "receive");
+}
+
+function hasStatement(body: Block, isWanted: (statement: Statement) => boolean): boolean {
+  let isFound = false;
+  eachStatement(withoutCrash(body), {
+    statement: (each) => {
+      isFound ||= isWanted(each);
+    },
+  });
+  return isFound;
+}
+
+const mailboxWords = new WeakMap<Model, number>();
+
+/** Returns where full mailboxes begin in `Counters.arms`. Before them, 0.7.0 stores a bit for fewer fair steps. */
+export function firstMailboxWordOf(model: Model): number {
+  return cached(mailboxWords, model, () => {
+    const isFormerChoice = (each: Statement) => each.kind === "either" || (each.kind === "pick" && !each.isOfLoop);
+    const hasUnusedWord = [...fairChoicesOf(model)].some((body) => hasStatement(body, isFormerChoice));
+    return wordsFor(model.arms?.length ?? 0) + (hasUnusedWord ? 1 : 0);
+  });
+}
+
+/** Returns the last word of `Counters.arms`, which has only this bit. So it counts as set if a checkpoint lacks it. */
 export function stutterWordOf(model: Model): number {
-  const unused = fairChoicesOf(model).size > 0 ? 1 + model.channels.filter(({ max }) => max !== undefined).length : 0;
-  return wordsFor(model.arms?.length ?? 0) + unused;
+  return firstMailboxWordOf(model) + model.channels.filter(({ max }) => max !== undefined).length;
 }
 
 export function hasStuttered(model: Model, arms: ArmSet): boolean {

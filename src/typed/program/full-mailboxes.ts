@@ -1,21 +1,20 @@
 import { type ArmSet, hasArm } from "../../engine/arms.js";
 import type { FullMailbox } from "../../engine/assumed.js";
 import type { Model } from "../ir/ir.js";
-import { fairChoicesOf, stutterWordOf } from "./fair-choices.js";
+import { fairChoicesOf, firstMailboxWordOf, stutterWordOf } from "./fair-choices.js";
 
 /*
- * `Counters.arms` ends with a word for each channel with a `max`. A `send` sets it to 1 if it finds a mailbox full. A
+ * `Counters.arms` has a word for each channel with a `max`. A `send` sets it to 1 if it finds a mailbox full. A
  * whole word takes only a store, and counts as set if a checkpoint lacks it.
  */
 
 export function fullWordOf(channel: number, model: Model): number {
-  const first = stutterWordOf(model) + (fairChoicesOf(model).size > 0 ? 1 : 0);
-  return first + model.channels.slice(0, channel).filter(({ max }) => max !== undefined).length;
+  return firstMailboxWordOf(model) + model.channels.slice(0, channel).filter(({ max }) => max !== undefined).length;
 }
 
 /** Returns the length of `Counters.arms`. */
 export function armWordsOf(model: Model): number {
-  return fullWordOf(model.channels.length, model);
+  return stutterWordOf(model) + (fairChoicesOf(model).size > 0 ? 1 : 0);
 }
 
 export function listFullMailboxes(model: Model, arms: ArmSet): FullMailbox[] {

@@ -111,8 +111,9 @@ describe("a branch of a fair step that only stutters", () => {
 
   it.each([
     [STAY, true],
+    ["if i == 1 and x == 0 { goto a }", false],
     ["either { skip } or { when flag  flag := false  goto a }", false],
-  ])("needs no search, and is sought only if a step stutters: %s", async (step, isSought) => {
+  ])("needs no search, and is sought only if a step with a choice stutters: %s", async (step, isSought) => {
     const activities: unknown[] = [];
     const onProgress = ({ activity }: Progress) => activities.push(activity);
     await branchesIn(process(step), { isSupervised: true, onProgress, onProvisional: () => expect.unreachable() });
