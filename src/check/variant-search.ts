@@ -90,7 +90,8 @@ function variantChecker(result: CheckResult, options: InternalOptions, check: Ch
     await options.reclaimMemory?.();
     const found = await check(variant, {
       ...optionsAfter(result, options),
-      ...(!result.exact && limitsAfterCut(result, options)),
+      // After a cut-off, the checkpoint remains that of the model.
+      ...(!result.exact && { ...limitsAfterCut(result, options), log: undefined }),
       ...own,
       seconds: rest.secondsLeft(),
       onProvisional: undefined,

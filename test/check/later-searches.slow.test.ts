@@ -144,6 +144,16 @@ describe("a check in slices", () => {
     await expect(check(modelOf(leader(RACE, COUNTER)), { from })).rejects.toThrow("another spec");
   });
 
+  it("continues with a higher limit of states, although variants were searched after the cut-off", async () => {
+    useCountingClock(10);
+    const model = modelOf(leader(NO_RACE, COUNTER));
+    const all: Saved[] = [];
+    const keep = ({ head, pieces }: Snapshot) =>
+      all.push({ head: structuredClone(head), bytes: Buffer.concat([...pieces()]) });
+    await check(model, { maxStates: 500, keeper: { due: () => true, keep } });
+    expect((await check(model, { from: restored(present(all.at(-1))) })).status).toBe("holds");
+  });
+
   it.each([60, 61])("continues a complete search with its property about %i", async (goal) => {
     const text = `spec Up\n${COUNTER}\ndone when true\nproperty Ends: eventually n >= ${goal}`;
     const { result, from } = await save(text, { isSavedAtEnd: true, continue: true });
