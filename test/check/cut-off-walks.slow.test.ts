@@ -1,11 +1,13 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check, type InternalOptions } from "../../src/check/check.js";
+import { check, type InternalOptions, type Progress } from "../../src/check/check.js";
 import { checkThenWalk } from "../../src/check/cut-off/walks.js";
 import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
+import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { compileTla } from "../../src/tla/index.js";
+import { restored, type Saved } from "../support/checkpoints.js";
 import { modelOf } from "../support/spec.js";
 
 /** The search drowns in the values of `noise` before `n` is 10. */
@@ -30,6 +32,25 @@ describe("walks after a cut-off", () => {
     expect(result.claims[1]?.trace?.states).toHaveLength(31);
     expect(formatVerdictLines(result, plain)[0]).toContain("may not be the shortest");
     expect((await checkThenWalk(DEEP, LIMIT)).walks).toEqual(result.walks);
+  });
+
+  it.each([
+    [1, "time"],
+    [8000, "max-states"],
+  ])("take time from a resumed search only if they are new: after %i s", async (seconds, kind) => {
+    let now = 0;
+    const clock = vi.spyOn(performance, "now").mockImplementation(() => (now += 10));
+    onTestFinished(() => clock.mockRestore());
+    const all: Saved[] = [];
+    const keep = ({ head, pieces }: Snapshot) =>
+      all.push({ head: structuredClone(head), bytes: Buffer.concat([...pieces()]) });
+    await check(DEEP, { maxStates: 1000, keeper: { due: () => all.length === 0, keep } });
+    const onProgress = ({ states }: Progress): void => {
+      if (states > 1000) now = Math.max(now, 8_500_000);
+    };
+    const from = { ...restored(present(all[0])), seconds };
+    const { cut } = await checkThenWalk(DEEP, { from, seconds: 10_000, maxStates: 400_000, onProgress });
+    expect(cut?.kind).toBe(kind);
   });
 
   it.each([

@@ -30,6 +30,9 @@ const MIN_STATES = 100_000;
 /** The share of the walks in the work of a check, or in its time limit. */
 const SHARE = 1 / 5;
 
+/** The walks of a resumed check have that share if its limit is this many times the seconds of its checkpoint. */
+const SLICE_GROWTH = 2;
+
 /** The end of a search takes time, so that the limit may have passed before the walks or their shortening begin. */
 const GRACE_SECONDS = 0.5;
 
@@ -57,8 +60,9 @@ export async function checkThenWalk(model: Outline, options: InternalOptions = {
   const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
   const searchSeconds = (1 - SHARE) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, SHARE * seconds) : 0);
   const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= searchSeconds;
-  // The walks of a resumed check would be the same again, so they get only the time of grace.
-  const searched: InternalOptions = options.from === undefined ? { ...options, mustYield } : options;
+  // Walks that an earlier slice has mostly taken get only the time of grace.
+  const hasNewWalks = seconds >= SLICE_GROWTH * (options.from?.seconds ?? 0);
+  const searched: InternalOptions = hasNewWalks ? { ...options, mustYield } : options;
   const result = await check(model, searched);
   if (!isWorthWalking(result) || options.signal?.aborted) return result;
   options.onProvisional?.(result);
