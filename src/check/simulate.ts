@@ -3,6 +3,7 @@ import { asUnsupported, type Unsupported } from "../engine/abi/unsupported.js";
 import type { EngineFactory } from "../engine/engine.js";
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
+import { withRemarks } from "../engine/remark.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { inTimeSlices, type Signal, type TimeSliced } from "../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../languages.js";
@@ -13,7 +14,7 @@ import { Simulation, type SimulationProgress } from "../search/walk/simulation.j
 import { walkCode } from "../search/walk/walk-code.js";
 import { headOf } from "./build-result.js";
 import { withSwitches } from "./choose-engine.js";
-import { restateProperties, withAlwaysInvariants } from "./cut-off/properties.js";
+import { findUnnamedProperties, restateProperties, withAlwaysInvariants } from "./cut-off/properties.js";
 import { type DescribedWalks, describeWalks } from "./describe-walks.js";
 import { interpreterFor } from "./find-slowdowns.js";
 import { monitor } from "./monitor/monitored.js";
@@ -79,6 +80,13 @@ export function simulatedClaims(model: Outline, selected: readonly number[]): nu
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function simulate(model: Outline, wanted: InternalOptions = {}): Promise<SimulationResult> {
+  const result = await simulateClaims(model, wanted);
+  if (result.status === "fails") return result;
+  const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selectClaims(model, undefined)) : [];
+  return withRemarks(result, [...(languageOf(model).remarksOnWalks?.(model) ?? []), ...unnamed]);
+}
+
+async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {
   const run = (walked: Outline, share: number): Promise<SimulationResult> => {
     const options = withSwitches({ ...wanted, seconds: wanted.seconds && share * wanted.seconds });
     return simulateWith(engineFactoryOf(walked, options.engine), walked, options, (claims, onRefused) =>

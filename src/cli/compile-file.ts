@@ -19,9 +19,9 @@ export async function loadFile(path: string, options: SpecOptions, format = "tex
 }
 
 /** Compiles the `.steps` spec in a file, and prints its diagnostics. Undefined if it has errors. */
-export function loadModel(path: string, options: SpecOptions, format = "text"): Model | undefined {
+export function loadModel(path: string, options: SpecOptions): Model | undefined {
   const compilation = compileFile(path, options, readSpec);
-  printDiagnostics(compilation, format);
+  printDiagnostics(compilation, "text");
   return compilation.model;
 }
 

@@ -2,14 +2,15 @@ import { isGranted } from "../check/outcome/grant-holds.js";
 import { isStateInvariant } from "../engine/outline.js";
 import type { InductionProgress } from "../index.js";
 import type { SpecOptions } from "../node/compile-file.js";
-import { refuseTla } from "../node/compile-file.js";
+import { compileFile, refuseTla } from "../node/compile-file.js";
 import { noInductionOf, unknownClaim } from "../node/errors.js";
 import { formatJson } from "../report/formats/json.js";
 import { formatInduction } from "../report/induction.js";
 import type { TraceDisplay } from "../report/trace.js";
-import { loadModel } from "./compile-file.js";
+import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { InductionLine } from "./progress.js";
+import { readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { styleFor, writeOut } from "./terminal.js";
@@ -32,7 +33,8 @@ export interface InductCommand extends SpecOptions, TraceDisplay {
 
 export async function runInduct(path: string, command: InductCommand): Promise<ExitStatus> {
   refuseTla("everystep induct", path);
-  const model = loadModel(path, command, command.format);
+  const { model, source, diagnostics } = compileFile(path, command, readSpec);
+  printDiagnostics({ source, diagnostics }, command.format);
   if (model === undefined) return status.wrong;
   if (model.claims.find(({ name }) => name === command.claim)?.linearizable) throw noInductionOf(command.claim);
   const invariants = model.claims.filter(isStateInvariant);
@@ -50,7 +52,8 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   const claim = result.claims.find(({ kind, name }) => kind !== "deadlock" && name === command.claim);
   if (claim === undefined) throw new Error("internal error: the claim has no result");
   const shown = { ...command, style: styleFor(process.stdout), source: model.source };
-  writeOut(command.format === "json" ? formatJson(result, model.source) : formatInduction(result, claim, shown));
+  if (command.format === "json") writeOut(formatJson(result, model.source, undefined, diagnostics));
+  else writeOut(formatInduction(result, claim, shown));
   if (claim.status === "fails" || result.faults.length > 0) return status.fails;
   return isGranted(claim) ? status.holds : status.incomplete;
 }

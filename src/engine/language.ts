@@ -94,6 +94,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   dataFiles?(model: M): readonly { readonly path: string; readonly size: number }[];
   /** Returns notes on what any check of the model leaves out. A result has them unless it fails. */
   omissions?(model: M): readonly CheckNote[];
+  /** Returns what a simulation leaves out, however many runs it takes. */
+  remarksOnWalks?(model: M): readonly Remark[];
 }
 
 /** A model with the steps of the original. Its claims keep their names and indices. */

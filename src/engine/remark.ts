@@ -35,7 +35,10 @@ export type RemarkBasis = "text" | "witness" | "all states";
 export const REMARKS = {
   "call seen before its first step": { level: "note", basis: "text" },
   "call without an arm": { level: "caveat", basis: "text" },
+  "checked only if named": { level: "note", basis: "text" },
+  "finding in other version": { level: "doubt", basis: "all states" },
   "possible hidden race": { level: "note", basis: "witness" },
+  "random constant": { level: "caveat", basis: "text" },
   "random sample": { level: "doubt", basis: "witness" },
   "variant unfinished": { level: "open", basis: "witness" },
 } as const satisfies Record<string, { level: RemarkLevel; basis: RemarkBasis }>;

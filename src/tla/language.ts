@@ -8,6 +8,7 @@ import { levelCall, unrepeatableCall } from "./engine/findings.js";
 import { hasKeys } from "./engine/identity.js";
 import type { TlaModel } from "./engine/model.js";
 import { guessedElements } from "./engine/notes/guesses.js";
+import { findRandomConstants } from "./engine/notes/random-calls.js";
 import { unboundedVariables } from "./engine/notes/unbounded.js";
 import { uncheckedPredicates } from "./engine/notes/unchecked.js";
 import { planEffects } from "./engine/run-time-effects.js";
@@ -30,6 +31,7 @@ export const tla: Language<TlaModel, State> = {
   withTimeBound,
   frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),
+  remarksOnWalks: ({ spec }) => findRandomConstants(spec),
   omissions: ({ spec, timedSpec = spec, listSiblings }) => [
     ...uncheckedPredicates(timedSpec, listSiblings),
     ...guessedElements(spec),

@@ -4,9 +4,13 @@ import { reportFailure } from "../../src/cli/report-failure.js";
 import { useLanguage } from "../../src/report/values.js";
 import type { Outcome } from "../support/command.js";
 
-/** Runs `everystep trace` in this process. Two calls must not overlap. */
-export async function traceInProcess(path: string, options: readonly string[]): Promise<Outcome> {
-  const args = ["trace", path, ...options];
+export function traceInProcess(path: string, options: readonly string[]): Promise<Outcome> {
+  return runInProcess("trace", [path, ...options]);
+}
+
+/** Runs a command in this process. Two calls must not overlap. */
+export async function runInProcess(command: string, options: readonly string[]): Promise<Outcome> {
+  const args = [command, ...options];
   vi.stubEnv("NO_COLOR", "1");
   const printed = { stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((name) =>
@@ -16,7 +20,7 @@ export async function traceInProcess(path: string, options: readonly string[]): 
     }),
   );
   try {
-    await createProgram("trace").parseAsync(args, { from: "user" });
+    await createProgram(command).parseAsync(args, { from: "user" });
     return { status: Number(process.exitCode), ...printed };
   } catch (error) {
     const status = reportFailure(error, args);

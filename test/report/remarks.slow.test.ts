@@ -1,9 +1,10 @@
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkBothVersions } from "../../src/check/both-versions.js";
 import { joinResults } from "../../src/check/monitor/join-results.js";
-import { withoutRemarksOn } from "../../src/check/outcome/carry-remarks.js";
+import { withoutRemarksOn, withRemarksOfOther } from "../../src/check/outcome/carry-remarks.js";
 import { status } from "../../src/cli/exit-status.js";
 import { withRemarks } from "../../src/engine/remark.js";
 import { check, compile, formatReport, remarksOf, simulate } from "../../src/index.js";
@@ -12,7 +13,7 @@ import { formatInduction } from "../../src/report/induction.js";
 import { formatStrictLines, strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
-import { traceInProcess } from "../compat/trace-in-process.js";
+import { runInProcess, traceInProcess } from "../compat/trace-in-process.js";
 import { temporaryFolder } from "../support/files.js";
 import { inventRemark, inventRemarks, STRICT_STATUSES } from "../support/invented-remarks.js";
 import { violations } from "../support/schema.js";
@@ -95,6 +96,26 @@ describe("remarks", () => {
     const versions = { seconds: undefined, check: async () => present(results.shift()) };
     const { result } = await checkBothVersions<object>({ renewed }, versions);
     expect(remarksOf(result)).toMatchObject([{ level: "open", message: expect.stringContaining("in the algorithm") }]);
+  });
+
+  it("name a finding that only the algorithm has", async () => {
+    const { result: vacuous } = await checkFlip("x == 2 => x == 0");
+    expect(formatHeadline(withRemarksOfOther(clean, vacuous, "algorithm"), plain)).toContain("Low has a finding");
+    expect(withRemarksOfOther(vacuous, vacuous, "algorithm")).toEqual(vacuous);
+  });
+
+  it("of a simulation say how to check `always p`", async () => {
+    const temporal = present(compile(`${source.text}property P: always x < 2`).model);
+    const options = { runs: 1, engine: "reference" } as const;
+    expect(formatReport(await simulate(temporal, options))).toContain("`--claim P`");
+    expect(remarksOf(await simulate(temporal, { ...options, claims: ["P"] }))).toEqual([]);
+  });
+
+  it("of `induct` include the warnings", async () => {
+    const path = join(temporaryFolder(), "flip.steps");
+    writeFileSync(path, `${source.text}def back(p) = always (p => eventually x == 0)\nproperty P: back(x == 1)`);
+    const { stdout } = await runInProcess("induct", [path, "--claim", "Low", "--workers", "1", "--format", "json"]);
+    expect(JSON.parse(stdout).remarks).toMatchObject([{ code: "W0104" }]);
   });
 });
 

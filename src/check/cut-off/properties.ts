@@ -1,5 +1,6 @@
 import type { AlwaysInvariants } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
+import { type Remark, remarkOn } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
 import type { Failures } from "../monitor/monitored.js";
 
@@ -7,6 +8,17 @@ import type { Failures } from "../monitor/monitored.js";
 
 export function withAlwaysInvariants(model: Outline, selected: readonly number[]): AlwaysInvariants {
   return languageOf(model).alwaysInvariants?.(model, selected) ?? { model, partial: [] };
+}
+
+/** Returns a note on each property that a simulation would check if it were named. */
+export function findUnnamedProperties(model: Outline, selected: readonly number[]): Remark[] {
+  const walked = withAlwaysInvariants(model, selected).model;
+  return model.claims
+    .filter(({ kind }, at) => kind !== walked.claims[at]?.kind)
+    .map(({ name, span }) => {
+      const message = `random runs can refute ${name} if you pass \`--claim ${name}\``;
+      return remarkOn("checked only if named", { claims: [name], span, message });
+    });
 }
 
 export function restateProperties({ claims, faults }: Failures, original: Outline, walked: Outline): Failures {

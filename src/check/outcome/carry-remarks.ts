@@ -1,7 +1,14 @@
 /* Carries `ownRemarks` from the result of one search into that of the whole check. */
 import { NO_PLACE } from "../../engine/note.js";
-import { REMARKS, type Remark, type RemarkBasis, type RemarkEvidence, withRemarks } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
+import {
+  REMARKS,
+  type Remark,
+  type RemarkBasis,
+  type RemarkEvidence,
+  remarkOn,
+  withRemarks,
+} from "../../engine/remark.js";
+import type { CheckResult, Finding } from "../../engine/result.js";
 
 function needsAllStates({ code }: Remark): boolean {
   const rows: Readonly<Record<string, { readonly basis: RemarkBasis }>> = REMARKS;
@@ -67,5 +74,22 @@ export function withRemarksOfOther(result: CheckResult, other: CheckResult, vers
     span: NO_PLACE,
     message: `in the ${version}, ${message}`,
   });
-  return withRemarks(result, (other.ownRemarks ?? []).filter((each) => !isKnown(each)).map(restate));
+  const remarks = [...(other.ownRemarks ?? []).filter((each) => !isKnown(each)), ...remarksOnFindings(result, other)];
+  return withRemarks(result, remarks.map(restate));
+}
+
+/** If both versions hold, names the findings on claims that only the other has. That is the algorithm. */
+function remarksOnFindings(result: CheckResult, other: CheckResult): Remark[] {
+  if (result.status !== "holds") return [];
+  const liveness = other.claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
+  const claimsOf = (finding: Finding): string[] => {
+    if (finding.kind === "no fair behaviour") return liveness.map(({ name }) => name);
+    return "claim" in finding ? [finding.claim] : [];
+  };
+  const doubted = result.findings.flatMap(claimsOf);
+  const names = new Set(other.findings.flatMap(claimsOf).filter((name) => !doubted.includes(name)));
+  return [...names].map((name) => {
+    const message = `${name} has a finding, which \`--pluscal algorithm\` shows`;
+    return remarkOn("finding in other version", { claims: [name], span: NO_PLACE, message });
+  });
 }

@@ -77,6 +77,16 @@ it("a deadlock names the guard that its draw has made false", async () => {
   expect(claims).toMatchObject([{ kind: "deadlock", waits: [{ name: "Next" }] }]);
 });
 
+it.each<[Parts, string[]]>([
+  [{ units: `N == ${DRAW}`, next: "x' = N" }, ["random constant"]],
+  [{ units: `CONSTANT N\nD == ${DRAW}`, next: "x' = N", config: "CONSTANT N <- D" }, ["random constant"]],
+  [{ units: `Unused == ${DRAW}`, next: `LET r == ${DRAW} IN x' = r` }, []],
+  [{ units: "Pick(s) == RandomElement(s)", init: "x = Pick(1..9)" }, []],
+])("a simulation says whether all runs share the sample of %j", async (parts, codes) => {
+  const { ownRemarks = [] } = await simulate(modelOf(parts), { runs: 1, engine: "reference" });
+  expect(ownRemarks.map(({ code }) => code)).toEqual(codes);
+});
+
 describe.each([false, true])("a simulation that picks the action first: %s", (picksActionFirst) => {
   const RARE = "RandomElement(1..99)";
   it.each<[Parts, number, number]>([

@@ -77,6 +77,30 @@ export class RandomCalls {
   }
 }
 
+/** Returns a remark on the first constant definition that draws. As in TLC, it does so only once. */
+export function findRandomConstants(spec: Spec): Remark[] {
+  const roots = searchedIn(spec);
+  const draws = drawsIn(roots);
+  if (draws.length === 0) return [];
+  const targets = [...reachedFrom(roots.map(({ expr }) => expr))].flatMap((expr) =>
+    expr.kind === "call" && expr.target.kind !== "parameter" ? [expr.target] : [],
+  );
+  for (const target of new Set(targets)) {
+    const definition = target.kind === "definition" ? target : target.definition;
+    if (definition === undefined || definition.isInLet || definition.parameters.length > 0) continue;
+    const parts = reachedFrom([definition.body]);
+    const draw = draws.find((each) => parts.has(each));
+    if (draw === undefined || [...parts].some(mayChange)) continue;
+    const message = `\`${definition.name}\` is constant, so all runs share one sample; draw in the step that uses it`;
+    return [remarkOn("random constant", { claims: [], span: draw.span, message })];
+  }
+  return [];
+}
+
+function mayChange(expr: Expr): boolean {
+  return (expr.kind === "call" && expr.target.kind === "variable") || /^TLC[GS]et/.test(operatorOf(expr) ?? "");
+}
+
 function operatorOf(call: Expr): string | undefined {
   const body = bodyOf(call);
   return body?.kind === "native" ? body.name : undefined;
