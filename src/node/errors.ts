@@ -199,7 +199,6 @@ export function newerCheckpoint(path: string, found: number, known: number): Cal
   );
 }
 
-/** `version`: that of the everystep that saved it. */
 export function incompatibleCheckpoint(path: string, why: string): CallError {
   const hint = "start again with `--anew`, and with `--checkpoint` in place of any `--resume`";
   return callError("E0761", `this everystep cannot resume the checkpoint \`${path}\`: ${why}`, hint);
