@@ -98,7 +98,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     const oneWay = `(${passed("i", "j")} and ${passed("j", "i")} => i == j)`;
     await page.locator("#lemma").fill(`forall i, j in Proc: ${flagUp} and ${oneWay}`);
     await page.keyboard.press("Enter");
-    await page.locator(".proof .verdict.good").waitFor();
+    await expectText(page, ".proof .verdict.warn").toMatch(/^Proved for every N >= 2.*Reason is always true/s);
     await page.getByRole("button", { name: "Check", exact: true }).click();
     await page.getByText("Solved", { exact: true }).waitFor();
   });
