@@ -43,6 +43,11 @@ export const REMARKS = {
   "variant unfinished": { level: "open", basis: "witness" },
 } as const satisfies Record<string, { level: RemarkLevel; basis: RemarkBasis }>;
 
+export function needsAllStates({ code }: Remark): boolean {
+  const rows: Readonly<Record<string, { readonly basis: RemarkBasis }>> = REMARKS;
+  return rows[code]?.basis === "all states";
+}
+
 export function remarkOn(code: keyof typeof REMARKS, content: Omit<Remark, "code" | "level">): Remark {
   return { code, level: REMARKS[code].level, ...content };
 }

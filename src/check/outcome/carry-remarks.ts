@@ -1,19 +1,7 @@
 /* Carries `ownRemarks` from the result of one search into that of the whole check. */
 import { NO_PLACE } from "../../engine/note.js";
-import {
-  REMARKS,
-  type Remark,
-  type RemarkBasis,
-  type RemarkEvidence,
-  remarkOn,
-  withRemarks,
-} from "../../engine/remark.js";
+import { needsAllStates, type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, Finding } from "../../engine/result.js";
-
-function needsAllStates({ code }: Remark): boolean {
-  const rows: Readonly<Record<string, { readonly basis: RemarkBasis }>> = REMARKS;
-  return rows[code]?.basis === "all states";
-}
 
 function mapRemarks(result: CheckResult, map: (remark: Remark) => Remark | readonly Remark[]): CheckResult {
   const { ownRemarks = [], ...rest } = result;

@@ -1,5 +1,5 @@
 import type { Span } from "../../base/source.js";
-import { REMARKS, type Remark } from "../../engine/remark.js";
+import { needsAllStates } from "../../engine/remark.js";
 import type { CheckResult, Finding, NamedValue } from "../../engine/result.js";
 import { isHiddenRace } from "../../report/remarks/of-findings.js";
 import { type RemarkedResult, remarksOf } from "../../report/remarks/remarks.js";
@@ -30,11 +30,6 @@ function allOf(result: CheckResult, constants: readonly NamedValue[]): SmallSear
 
 function needsOnlySomeStates(finding: Finding): boolean {
   return ["fair branch only stutters", "equal values add once"].includes(finding.kind) || isHiddenRace(finding);
-}
-
-function needsAllStates({ code }: Remark): boolean {
-  const rows: Readonly<Record<string, { readonly basis: string }>> = REMARKS;
-  return rows[code]?.basis === "all states";
 }
 
 /** Adds the remarks of a later search. The size is that of the first. */

@@ -147,7 +147,7 @@ refines Clock from "clock.steps" with { hr = h }`;
     await expect(refined(spec(ours, 'refines T from "t.steps"'), abstract)).rejects.toThrow(`E0617 ${message}`);
   });
 
-  test("of types that differ the one is told whose text says how", { tags: "slow" }, async () => {
+  test("names the type whose text shows the difference", { tags: "slow" }, async () => {
     const spec = (of: string, more: string) =>
       `spec S\ntype Pair = (Colour, bool)\ntype Colour = ${of}\nvar p: Pair = (red, true)\naction A { p := (red, true) }\n${more}`;
     const ours = spec("red | green", 'refines T from "t.steps"');
