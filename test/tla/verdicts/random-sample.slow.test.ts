@@ -82,6 +82,11 @@ it.each<[Parts, string[]]>([
   [{ units: `CONSTANT N\nD == ${DRAW}`, next: "x' = N", config: "CONSTANT N <- D" }, ["random constant"]],
   [{ units: `Unused == ${DRAW}`, next: `LET r == ${DRAW} IN x' = r` }, []],
   [{ units: "Pick(s) == RandomElement(s)", init: "x = Pick(1..9)" }, []],
+  [{ units: `ASSUME TLCSet(1, ${DRAW})`, next: "x' = TLCGet(1)" }, ["random constant"]],
+  [{ units: `N == ${DRAW}\nASSUME TLCSet("s:n", N)`, init: 'x = TLCGetOrDefault("s:n", 0)' }, ["random constant"]],
+  [{ units: `Store(k, v) == TLCSet(k, v)\nASSUME Store(1, ${DRAW})`, next: "x' = TLCGet(1)" }, ["random constant"]],
+  [{ units: `K == 2\nASSUME TLCSet(1, ${DRAW}) /\\ TLCSet(K, 0)`, next: "x' = TLCGet(K)" }, []],
+  [{ units: `ASSUME \\A k \\in 1..2 : TLCSet(k, ${DRAW})`, next: `x' = TLCGet("level") % 2` }, []],
 ])("a simulation says whether all runs share the sample of %j", async (parts, codes) => {
   const { ownRemarks = [] } = await simulate(modelOf(parts), { runs: 1, engine: "reference" });
   expect(ownRemarks.map(({ code }) => code)).toEqual(codes);

@@ -77,8 +77,12 @@ export class RandomCalls {
   }
 }
 
-/** Returns a remark on the first constant definition that draws. As in TLC, it does so only once. */
+/** Returns the remarks on draws that all runs share. As in TLC, these take place only once. */
 export function findRandomConstants(spec: Spec): Remark[] {
+  return [...findRandomDefinition(spec), ...findRandomRegister(spec)];
+}
+
+function findRandomDefinition(spec: Spec): Remark[] {
   const roots = searchedIn(spec);
   const draws = drawsIn(roots);
   if (draws.length === 0) return [];
@@ -91,10 +95,51 @@ export function findRandomConstants(spec: Spec): Remark[] {
     const parts = reachedFrom([definition.body]);
     const draw = draws.find((each) => parts.has(each));
     if (draw === undefined || [...parts].some(mayChange)) continue;
-    const message = `\`${definition.name}\` is constant, so all runs share one sample; draw in the step that uses it`;
-    return [remarkOn("random constant", { claims: [], span: draw.span, message })];
+    return [remarkOnShared(draw, `\`${definition.name}\` is constant`)];
   }
   return [];
+}
+
+/** Finds the first draw that an assumption stores in a register that the runs may read. */
+function findRandomRegister(spec: Spec): Remark[] {
+  for (const assumption of spec.assumptions) {
+    const draws = drawsIn([assumption]);
+    if (draws.length === 0) continue;
+    const reads = argumentsOf("TLCGet", searchedIn(spec));
+    for (const [key, ...stored] of argumentsOf("TLCSet", [assumption])) {
+      if (!reads.some(([read]) => mayRead(literalOf(read), literalOf(key)))) continue;
+      const parts = reachedFrom(stored);
+      const isPassedOn = stored.some((expr) => expr.kind === "call" && expr.target.kind === "parameter");
+      const draw = draws.find((each) => isPassedOn || parts.has(each));
+      if (draw !== undefined) return [remarkOnShared(draw, "an `ASSUME` stores this draw with `TLCSet`")];
+    }
+  }
+  return [];
+}
+
+function remarkOnShared({ span }: Expr, cause: string): Remark {
+  const message = `${cause}, so all runs share one sample; draw in the step that uses it`;
+  return remarkOn("random constant", { claims: [], span, message });
+}
+
+/** Returns the arguments of each call of a native operator whose name has this prefix. */
+function argumentsOf(prefix: string, roots: readonly Named[]): (readonly Expr[])[] {
+  return [...reachedFrom(roots.map(({ expr }) => expr))].flatMap((expr) =>
+    expr.kind === "call" && operatorOf(expr)?.startsWith(prefix) ? [expr.args] : [],
+  );
+}
+
+/** The key of a register; undefined if it is computed. */
+type Key = number | string | undefined;
+
+function literalOf(key: Expr | undefined): Key {
+  const expr = key && (bodyOf(key) ?? key);
+  return expr?.kind === "integer" || expr?.kind === "string" ? expr.value : undefined;
+}
+
+function mayRead(read: Key, written: Key): boolean {
+  if (typeof read === "string" && !read.startsWith("s:")) return read.startsWith("all");
+  return read === undefined || written === undefined || read === written;
 }
 
 function mayChange(expr: Expr): boolean {
