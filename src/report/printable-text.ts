@@ -2,10 +2,10 @@ import { eastAsianWidth } from "get-east-asian-width";
 
 /*
  * Specs and saved runs may come from other people. Their text is printed to a terminal only without control characters
- * and without marks that change the writing direction.
+ * and without marks that change the writing direction. U+FDD0 is `UNDECODABLE`.
  */
 
-const unsafe = /[\p{Cc}\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu;
+const unsafe = /[\p{Cc}\u200e\u200f\u2028-\u202e\u2066-\u2069\ufdd0\ufeff]/gu;
 
 /** Returns the text on one line, with each control character replaced by a visible sign of one column. */
 export function sanitize(text: string): string {

@@ -14,7 +14,7 @@ function skipAsRoot(context: TestContext): void {
 
 it.each([
   ["comments", '(* "caf\xe9" *) ASSUME "a" # "b" \\* \xe8', 0, /^$/],
-  ["strings", 'ASSUME "\xe9" = "\xe8"', 2, /E0705/],
+  ["strings", 'ASSUME "\xe9" = "\xe8"', 2, /E0705.*ASSUME "\ufffd" = "\ufffd"/s],
   ["a string of two lines", 'ASSUME "\n\xe9" = "\n\xe8"', 2, /error/],
   ["names", "caf\xe9 == TRUE ASSUME caf\xe8", 2, /error/],
   ["names of PlusCal", "(* --algorithm A { variable x\xe9 = 0; { x\xe8 := 1 } } *)", 2, /error/],
