@@ -4,12 +4,13 @@ import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
 import { needsModel } from "../pictures/figures.js";
 import { formatResult, selectionOf } from "../report/formats/format-result.js";
-import { type FigureFormat, type Format, isFigureFormat } from "../report/formats/formats.js";
+import { type FigureFormat, type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
+import { listTraces } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { type ColumnOptions, figureOfRun, printFigure } from "./figures.js";
+import { type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { compileAnySaved, compileSaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
@@ -29,6 +30,8 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   useLanguage(result.language);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
+  // The evidence for a remark does not count: scripts take E0723 to mean that no verdict has a trace.
+  if (isOfKind(format, "trace") && listTraces(result).length === 0) throw noTrace(path);
   const hasAdvice = result.claims.some(({ kind, trace }) => trace && (kind === "deadlock" || trace.loop));
   const hasModel = format === "text" && result.language !== "tla" && (result.model !== undefined || hasAdvice);
   const options = {
@@ -60,12 +63,11 @@ async function printRunFigure(
   format: FigureFormat,
   columns: ColumnOptions,
 ): Promise<ExitStatus> {
-  const { figure, variant } = await figureOfRun(run, format, columns);
+  const [figure] = listTraces(run.result);
   if (figure === undefined) throw noTrace(path);
-  const mayNeedModel = variant === undefined && needsModel(format, columns.column ?? []);
+  const mayNeedModel = needsModel(format, columns.column ?? []);
   const compilation = mayNeedModel ? (await compileAnySaved(run.source.name, run)).compilation : undefined;
   const loadModel = (): Outline => {
-    if (variant !== undefined) return variant;
     if (compilation?.model !== undefined) return compilation.model;
     if (compilation !== undefined) printDiagnostics(compilation, "text");
     throw damagedRun(path, "its spec has errors");

@@ -1,8 +1,6 @@
 import { copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { loadRun } from "../../src/node/saved-run.js";
-import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { everystep, needs, type Outcome, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { SHORT_RUN_FLAGS } from "../support/short-runs.js";
@@ -242,8 +240,6 @@ describe.each(folders)("what is stored in %s", (name) => {
         expect([itf.status, itf.stderr, mermaid.status, mermaid.stderr]).toEqual([0, "", 0, ""]);
         expect(JSON.parse(itf.stdout).states).toHaveLength(read(`${path}.itf`).states.length);
         expect(mermaid.stdout).toMatch(/^(sequenceDiagram|stateDiagram|flowchart)/m);
-      } else if (remarksOf(loadRun(`${path}.run`).result).some(({ evidence }) => evidence)) {
-        expect([itf.status, itf.stderr, mermaid.status, mermaid.stderr]).toEqual([0, "", 0, ""]);
       } else {
         expect([itf.stderr, mermaid.stderr]).toEqual([
           expect.stringContaining("E0723"),

@@ -149,11 +149,16 @@ describe("evidence", () => {
     expect((await traceInProcess(save({ result, source }), [])).stderr).toContain("ownRemarks[0]");
   });
 
-  it.each(["mermaid", "markdown", "svg"])("of a hidden race is drawn as %s", async (format) => {
+  it.each(["mermaid", "markdown", "svg"])("of a hidden race is drawn as %s by `check` alone", async (format) => {
     const leader = present(compile(LEADER, { name: "leader.steps" }).model);
     const result = await check(leader, { engine: "reference" });
     expect(remarksOf(result)).toMatchObject([{ code: "hidden race", level: "doubt", claims: ["One"] }]);
     const path = save({ result, source: leader.source });
-    expect((await traceInProcess(path, ["--format", format])).stdout).toContain("one more label at a call");
+    const refused = { status: 2, stdout: "", stderr: expect.stringContaining("E0723") };
+    expect(await traceInProcess(path, ["--format", format])).toMatchObject(refused);
+    const spec = `${path}.steps`;
+    writeFileSync(spec, LEADER);
+    const drawn = await runInProcess("check", [spec, "--engine", "reference", "--format", format]);
+    expect(drawn.stdout).toContain("one more label at a call");
   });
 });
