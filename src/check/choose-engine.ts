@@ -10,7 +10,7 @@ import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
 import { Dismissal } from "../search/packed/dismissal.js";
-import { hasOldStepChecks } from "../search/packed/snapshot.js";
+import { hasFormerMeaning, hasOldStepChecks } from "../search/packed/snapshot.js";
 import { TeamGrowth } from "../search/runtime/team-growth.js";
 import type { CheckOptions, InternalOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch, type CompiledSearchOptions } from "./compiled-search.js";
@@ -50,7 +50,7 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
       });
       const onGraph = graphClaims(engine.model, limits.selected);
       const arePlain = refinements.every((each) => language.refinement?.isPlain(model, each));
-      const doubt = limits.from && doubtAbout(limits.from.head, compiled, arePlain);
+      const doubt = limits.from && doubtAbout(limits.from.head, engine, compiled, arePlain);
       if (doubt !== undefined) options.onRestart?.(doubt);
       const dismissal = threads && new Dismissal(threads, () => reportDismissal(options, model));
       const growth = new TeamGrowth();
@@ -93,9 +93,15 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
 }
 
 /** Returns why a saved search has to start again, as a clause. */
-function doubtAbout(saved: SearchHead, compiled: CompiledModel, areRefinementsPlain: boolean): string | undefined {
+function doubtAbout<S>(
+  saved: SearchHead,
+  engine: Engine<S>,
+  compiled: CompiledModel,
+  areRefinementsPlain: boolean,
+): string | undefined {
   if (!areRefinementsPlain && hasOldStepChecks(saved, compiled))
     return "everystep 0.2.0 may have checked a refinement wrongly";
+  if (hasFormerMeaning(saved, engine, compiled)) return "an earlier release may have read wrong values in `on crash`";
   if (compiled.mayListViews && !saved.search.mayListViews)
     return "an earlier release may have lost states under this `VIEW` with `SYMMETRY`";
   return undefined;

@@ -72,8 +72,8 @@ export interface Engine<S> {
   withEmptyClaims?(result: CheckResult, arms: ArmSet): CheckResult;
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
   identity?(): readonly unknown[];
-  /** Returns another `identity`, under which an earlier release searched the same states. */
-  formerIdentity?(): readonly unknown[] | undefined;
+  /** Returns the `identity` from before a correction. `hasSameStates` is true only if that surely changed no step. */
+  formerIdentity?(): { readonly identity: readonly unknown[]; readonly hasSameStates: boolean } | undefined;
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
   watch?(counters: SearchCounters): void;
   /** Defined if the language has effects, such as output. */

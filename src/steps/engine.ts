@@ -108,10 +108,11 @@ function identityOf({ model, constants }: Program, hasCrashMark = withTree(model
   return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text), ...marks];
 }
 
-function formerIdentityOf(program: Program): readonly unknown[] | undefined {
+function formerIdentityOf(program: Program) {
   const { readsLostFrames, claims } = withTree(program.model);
-  if (!readsLostFrames || claims.some(({ refinement }) => refinement?.abstract.readsLostFrames)) return undefined;
-  return mayReadOwnFrames(program) ? undefined : identityOf(program, false);
+  if (!readsLostFrames) return undefined;
+  const mayDiffer = claims.some(({ refinement }) => refinement?.abstract.readsLostFrames) || mayReadOwnFrames(program);
+  return { identity: identityOf(program, false), hasSameStates: !mayDiffer };
 }
 
 function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State> | undefined {

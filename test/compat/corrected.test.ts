@@ -4,14 +4,14 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { workerExpander } from "../../src/check/cluster-search.js";
-import { fingerprintOf } from "../../src/cli/cluster/run-files.js";
+import { acceptedFingerprints, fingerprintOf } from "../../src/cli/cluster/run-files.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { checkFile } from "../../src/node/check-file.js";
 import { interpret } from "../../src/steps/engine.js";
 import { compileTla } from "../../src/tla/compile.js";
 import { folderWith } from "../cli/specs.js";
 import { modelOf } from "../support/spec.js";
-import { traceInProcess } from "./trace-in-process.js";
+import { runInProcess, traceInProcess } from "./trace-in-process.js";
 
 /* A search on a cluster that an earlier release began is continued only if its spec still has the same meaning. */
 
@@ -64,6 +64,12 @@ test.each([
   ["let j = 3 - i  x := page(j)", true],
   ["for j in 1..2 { if j != i { x := P(j).k } }", true],
   ["pick j in 1..2 { when j != i  x := page(j) }", true],
+  ["when exists j in 1..2: j != i and P(j).k == 2", true],
+  ["when forall j in 1..2: j == i or page(j) == 2", true],
+  ["x := sum(page(j) for j in {m in 1..2: m != i and P(m) at write})", true],
+  ["when forall j in 1..2: j != i or page(j) == 2", false],
+  ["when exists j in 1..2: j != x and P(j).k == 2", false],
+  ["when exists j, m in 1..2: j != i and P(m).k == 2", false],
   ["x := P(i).write.b", false],
   ["x := P(2).k", false],
   ["x := P(x).k", false],
@@ -76,19 +82,24 @@ test.each([
     procedure write(b: 1..2) { put: x := b }
     process P(i in 1..2) { start: for k in 1..2 { write(k)  more: skip }  on crash { ${recovery}  goto done } }`);
   expect(model.readsLostFrames).toBe(true);
-  expect(interpret(model, []).formerIdentity?.() !== undefined).toBe(expected);
+  expect(interpret(model, []).formerIdentity?.()?.hasSameStates).toBe(expected);
+  const expander = workerExpander(model, undefined, false);
+  const former = fingerprintOf(expander, { ...model, readsLostFrames: false });
+  expect(acceptedFingerprints(expander, model).includes(former)).toBe(expected);
 });
 
 const CRASHES = fileURLToPath(new URL("crashes", import.meta.url));
 
-test("a checkpoint of 0.6.0 is resumed unless a crash reads its own calls", async () => {
+test("a checkpoint of 0.6.0 is resumed, or starts again if a crash reads its own calls", async () => {
   const folder = folderWith({});
   cpSync(CRASHES, folder, { recursive: true });
   const resume = (name: string) =>
     checkFile(join(folder, `${name}.steps`), { checkpoint: join(folder, `${name}.saved`), workers: 1 });
   expect((await resume("peer")).result.counts).toMatchObject({ states: 58_368, steps: 353_280 });
-  await expect(resume("pages")).rejects.toMatchObject({
-    diagnostic: { code: "E0761", hint: expect.stringMatching(/^start again/) },
+  const saved = ["--checkpoint", join(folder, "pages.saved"), "--workers", "1"];
+  expect(await runInProcess("check", [join(folder, "pages.steps"), ...saved])).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining("The search starts again"),
   });
 });
 

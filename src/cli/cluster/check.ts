@@ -28,6 +28,7 @@ import { Jobs } from "./jobs.js";
 import { openStore, requireConditionalWrites } from "./open-store.js";
 import { type Connection, connectForJobs, orSilence, removeKeys, whyNoJobs } from "./queue.js";
 import {
+  acceptedFingerprints,
   filesOfSearch,
   fingerprintOf,
   hasOldResets,
@@ -185,9 +186,10 @@ class Watch {
         (at) => model.claims[at]?.name ?? "",
       );
       if (claims.length > 0) this.#say(`${joinWords([...new Set(claims)])} cannot be shown to hold: ${WITHOUT_GRAPH}.`);
-      const fingerprint = fingerprintOf(expander, reduceModel(searched, options).model);
+      const reduced = reduceModel(searched, options).model;
       const layout = expander.model.storage?.().layout;
-      return this.#begin(this.#opened.store, this.#opened.run, { isReduced, fingerprint, layout });
+      const own = { isReduced, fingerprint: fingerprintOf(expander, reduced), layout };
+      return this.#begin(this.#opened.store, this.#opened.run, own, acceptedFingerprints(expander, reduced));
     };
     try {
       const result = await checkOnCluster(model, options, begin);
@@ -212,11 +214,12 @@ class Watch {
     return { store, run };
   }
 
-  async #begin(store: Store, run: Run, own: SearchFile): Promise<RemoteSearch> {
+  async #begin(store: Store, run: Run, own: SearchFile, accepted: readonly string[]): Promise<RemoteSearch> {
     const search = this.#searches.length;
     const name = searchName(run, search);
     if ((await readJson(store, name)) === undefined) await createJson(store, name, own);
-    if ((await readJson<SearchFile>(store, name))?.fingerprint !== own.fingerprint) throw otherCode(run.version);
+    const stored = await readJson<SearchFile>(store, name);
+    if (stored === undefined || !accepted.includes(stored.fingerprint)) throw otherCode(run.version);
     const [jobs, files] = [new Jobs(this.#connection, run, search), filesOfSearch(store, run, search)];
     this.#searches.push({ jobs, files });
     const openLevel = async (): Promise<number> => ((await files.latest())?.level ?? -1) + 1;

@@ -33,7 +33,8 @@ export function otherSearch(store: string, difference: string): CallError {
 
 export function otherCode(version: string): CallError {
   const message = `the search was started with other code, by everystep ${version}`;
-  return callError("E0782", message, "use the same release of everystep on all machines");
+  const hint = "use the same release of everystep on all machines; after an upgrade, start again with another store";
+  return callError("E0782", message, hint);
 }
 
 export function notOnCluster(what: string, hint: string): CallError {

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Outline } from "../../engine/outline.js";
+import { languageOf } from "../../languages.js";
 import { crc32 } from "../../node/crc32.js";
 import type { Expander } from "../../search/cluster/expander.js";
 import { damaged, readJson, SearchFiles } from "../../search/cluster/files.js";
@@ -65,11 +66,18 @@ export function markName({ id }: Pick<Run, "id">, mark: "finished" | "stopped"):
 }
 
 /** @param searched the model with the resets of `--reduce`. Another release may have others, or none */
-export function fingerprintOf({ identity }: Expander, searched: Outline): string {
+export function fingerprintOf({ identity }: Expander, searched: Outline, isFormer = false): string {
   const resets = [...(searched.reduction?.locals ?? []), ...(searched.hasNewResets ? ["new resets"] : [])];
   const { isCorrected, readsLostFrames } = searched.reduction?.original ?? searched;
-  const mark = (isCorrected ? " corrected" : "") + (readsLostFrames ? " values at the crash" : "");
+  const mark = (isCorrected ? " corrected" : "") + (readsLostFrames && !isFormer ? " values at the crash" : "");
   return createHash("sha256").update(identity).update(resets.join()).update(mark).digest("hex");
+}
+
+/** Returns the fingerprints of the searches that this code can continue. Checkpoints follow the same rule. */
+export function acceptedFingerprints(expander: Expander, searched: Outline): readonly string[] {
+  const former = searched.readsLostFrames ? languageOf(searched).engine(searched, []).formerIdentity?.() : undefined;
+  const own = fingerprintOf(expander, searched);
+  return former?.hasSameStates ? [own, fingerprintOf(expander, searched, true)] : [own];
 }
 
 /** True if release 0.4.0 began the run, which then keeps the resets of that release. */

@@ -9,7 +9,7 @@ import { StoreError } from "../../search/cluster/store.js";
 import { PartitionFull } from "../../search/cluster/visited-states.js";
 import { DiskError } from "../../search/storage/disk.js";
 import { openStore } from "./open-store.js";
-import { filesOfSearch, fingerprintOf, hasOldResets, modelOf, type Run } from "./run-files.js";
+import { acceptedFingerprints, filesOfSearch, hasOldResets, modelOf, type Run } from "./run-files.js";
 
 /* A thread of a worker. It compiles the spec, and searches some partitions. The main thread keeps the leases. */
 
@@ -28,8 +28,8 @@ export type JobAnswer =
   /** No result: the level is committed already. */
   { readonly result: JobResult | undefined } | { readonly failure: string; readonly isFinal: boolean };
 
-/** Each job gets an answer, in order. Before these comes the fingerprint of the code, if it compiles. */
-export type Answer = { readonly fingerprint: string | undefined } | JobAnswer;
+/** Each job gets an answer, in order. Before these come the fingerprints that the code accepts, if it compiles. */
+export type Answer = { readonly fingerprints: readonly string[] } | JobAnswer;
 
 export async function serveJobs(): Promise<void> {
   const { port, store, run, search, isReduced, spill }: ThreadSetup = workerData.setup;
@@ -37,7 +37,7 @@ export async function serveJobs(): Promise<void> {
   const model = await modelOf(run);
   const reduced = model && reduceModel(monitoredModel(model, run.claims), { ...run, hasOldResets: hasOldResets(run) });
   const expander = reduced && workerExpander(reduced.model, run.claims, isReduced);
-  answer({ fingerprint: expander && fingerprintOf(expander, reduced.model) });
+  answer({ fingerprints: reduced && expander ? acceptedFingerprints(expander, reduced.model) : [] });
   if (expander === undefined) return;
   const files = filesOfSearch(openStore(store), run, search);
   const runner = new JobRunner(files, run, expander, () => (spill === false ? undefined : new SpillFiles(spill)));

@@ -87,7 +87,7 @@ export class Threads {
   /** Resolves when all have compiled the spec. */
   async haveFingerprint(wanted: string): Promise<boolean> {
     const answers = await Promise.all(this.#threads.map(({ firstAnswer }) => firstAnswer));
-    return answers.every((answer) => "fingerprint" in answer && answer.fingerprint === wanted);
+    return answers.every((answer) => "fingerprints" in answer && answer.fingerprints.includes(wanted));
   }
 
   run(level: number, partition: number): Promise<JobAnswer> {

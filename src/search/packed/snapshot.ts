@@ -119,7 +119,14 @@ export function specChecksum<S>(engine: Engine<S>, own = engine.identity?.()): s
 export function isOfOtherSpec<S>({ spec, search }: SearchHead, engine: Engine<S>, model: CompiledModel): boolean {
   if (spec === undefined || spec === specChecksum(engine) || search.code === fingerprint(model)) return false;
   const former = engine.formerIdentity?.();
-  return former === undefined || spec !== specChecksum(engine, former);
+  return !former?.hasSameStates || spec !== specChecksum(engine, former.identity);
+}
+
+/** True if the saved search is of this spec, but a correction may have changed its steps since. */
+export function hasFormerMeaning<S>(head: SearchHead, engine: Engine<S>, model: CompiledModel): boolean {
+  const former = engine.formerIdentity?.();
+  if (former === undefined || head.spec !== specChecksum(engine, former.identity)) return false;
+  return isOfOtherSpec(head, engine, model);
 }
 
 /** True if release 0.2.0, which mapped some states wrongly, has checked the saved steps with other code. */

@@ -4,7 +4,7 @@ import { matches } from "../../typed/interpreter/semantics/binders.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { elementsIn, iterate } from "../../typed/interpreter/semantics/sets.js";
-import type { Block, Expr, Pattern, Statement, StatementNode } from "../../typed/ir/ir.js";
+import type { Binder, Block, Expr, Pattern, Statement } from "../../typed/ir/ir.js";
 import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
 import { membersOf, type Program } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
@@ -29,7 +29,7 @@ export function mayReadOwnFrames(program: Program): boolean {
   });
 }
 
-/** The most elements of a `for` or `pick` that are tried. */
+/** The most elements of a binder that are tried. */
 const MAX_CASES = 32;
 
 class OwnReads {
@@ -57,28 +57,45 @@ class OwnReads {
   }
 
   #mayBeInside(statement: Statement): boolean {
-    if (statement.kind === "for" || statement.kind === "pick") return this.#mayBeInCases(statement);
+    if (statement.kind === "for" || statement.kind === "pick")
+      return this.#mayBeInCases(statement.binders, () => this.mayBeInBlock(statement.body));
     const blocks =
       statement.kind === "if" && this.#isFalse(statement.condition) ? [statement.else] : blocksOf(statement);
     return blocks.some((block) => this.mayBeInBlock(block));
   }
 
-  #mayBeInCases({ binders: [binder], body }: StatementNode<"for" | "pick">): boolean {
-    const pattern = binder?.patterns[0];
-    if (!binder || !pattern || binder.set.type.kind !== "set" || !this.#isConstant(binder.set))
-      return this.mayBeInBlock(body);
+  #mayBeInCases([binder, ...later]: readonly Binder[], mayBeInBody: () => boolean): boolean {
+    if (binder === undefined) return mayBeInBody();
+    if (this.#mayBeIn(binder.set)) return true;
+    const values = this.#candidatesIn(binder.set);
+    const mayRead = ([pattern, ...rest]: readonly Pattern[]): boolean =>
+      pattern === undefined
+        ? this.#mayBeInCases(later, mayBeInBody)
+        : values.some((value) => this.#with(pattern, value, () => mayRead(rest)));
+    return mayRead(binder.patterns);
+  }
+
+  #with(pattern: Pattern, value: Value | undefined, test: () => boolean): boolean {
+    this.bind(pattern, value);
+    const result = test();
+    this.bind(pattern, undefined);
+    return result;
+  }
+
+  /** Returns at least the elements of a set. Undefined stands for any value. */
+  #candidatesIn(set: Expr): readonly (Value | undefined)[] {
+    if (set.kind === "filter" && set.binder.patterns.length === 1) {
+      const pattern = present(set.binder.patterns[0]);
+      const mayPass = (): boolean => !this.#isFalse(set.predicate);
+      return this.#candidatesIn(set.binder.set).filter((value) => this.#with(pattern, value, mayPass));
+    }
+    if (set.type.kind !== "set" || !this.#isConstant(set)) return [undefined];
     const list = (): readonly (Value | undefined)[] => {
       const values: Value[] = [];
-      for (const value of iterate(elementsIn(binder.set, this.frame)))
-        if (values.push(value) > MAX_CASES) return [undefined];
+      for (const value of iterate(elementsIn(set, this.frame))) if (values.push(value) > MAX_CASES) return [undefined];
       return values;
     };
-    const mayRead = catchFault(list, () => [undefined]).some((value) => {
-      this.bind(pattern, value);
-      return this.mayBeInBlock(body);
-    });
-    this.bind(pattern, undefined);
-    return mayRead;
+    return catchFault(list, () => [undefined]);
   }
 
   #mayBeIn(expr: Expr): boolean {
@@ -92,6 +109,36 @@ class OwnReads {
       const { parameters, body, result } = present(definitions[expr.definition]);
       const patterns = parameters.map((binding): Pattern => ({ kind: "binding", binding }));
       return result !== undefined || this.#mayBeInScope(patterns, expr.arguments, body);
+    }
+    return this.#mayBeInParts(expr);
+  }
+
+  /** Skips the parts that constants keep from being evaluated. */
+  #mayBeInParts(expr: Expr): boolean {
+    const inCases = (binders: readonly Binder[], body: Expr) => this.#mayBeInCases(binders, () => this.#mayBeIn(body));
+    switch (expr.kind) {
+      case "quantifier":
+      case "function":
+        return inCases(expr.binders, expr.body);
+      case "map":
+        return inCases(expr.binders, expr.element);
+      case "filter":
+        return inCases([expr.binder], expr.predicate);
+      case "the":
+        return inCases([expr.binder], expr.body);
+      case "fold":
+        return this.#mayBeIn(expr.initial) || inCases([expr.binder], expr.body);
+      case "and":
+      case "implies":
+        return this.#mayBeIn(expr.left) || (!this.#isFalse(expr.left) && this.#mayBeIn(expr.right));
+      case "or":
+        return this.#mayBeIn(expr.left) || (!this.#isTrue(expr.left) && this.#mayBeIn(expr.right));
+      case "if":
+        return (
+          this.#mayBeIn(expr.condition) ||
+          (!this.#isFalse(expr.condition) && this.#mayBeIn(expr.then)) ||
+          (!this.#isTrue(expr.condition) && this.#mayBeIn(expr.else))
+        );
     }
     const children: Expr[] = [];
     eachChild(expr, (child) => children.push(child));
@@ -120,6 +167,10 @@ class OwnReads {
 
   #isFalse(expr: Expr): boolean {
     return expr.kind === "and" ? this.#isFalse(expr.left) || this.#isFalse(expr.right) : this.#valueOf(expr) === false;
+  }
+
+  #isTrue(expr: Expr): boolean {
+    return expr.kind === "or" ? this.#isTrue(expr.left) || this.#isTrue(expr.right) : this.#valueOf(expr) === true;
   }
 
   #isConstant(expr: Expr): boolean {
