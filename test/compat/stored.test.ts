@@ -15,7 +15,7 @@ const here = join(root, "test/compat");
 const folders = readdirSync(here, { withFileTypes: true })
   .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
   .filter((name) => name !== "cluster" && name !== "crashes");
-const releases = folders.filter((name) => name !== "tla" && name !== "archive");
+const releases = folders.filter((name) => !["tla", "archive", "later-search"].includes(name));
 
 /** The files of a release with this ending, without it. */
 function stored(folder: string, ending: string): string[] {
