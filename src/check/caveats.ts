@@ -1,6 +1,6 @@
 import { withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import { withRemarks } from "../engine/remark.js";
+import { RACE_SEARCH, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, isUnrefuted, unanswered } from "./call-caveat.js";
 import type { InternalOptions } from "./check.js";
@@ -51,7 +51,7 @@ function listCallQuestions(first: CheckResult, model: Outline): Question[] {
   return [
     {
       name: "labels",
-      doubt: { search: "the search for races at calls", claims: question.claims },
+      doubt: { search: RACE_SEARCH, claims: question.claims },
       leaveOpen: (reason) => add(unanswered(question, reason)),
       answer: async (check) => add(await findCallCaveat(question, check)),
     },

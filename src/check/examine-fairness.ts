@@ -1,3 +1,4 @@
+import { asUnsupported, type Unsupported } from "../engine/abi/unsupported.js";
 import { remarkOn, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
@@ -16,21 +17,29 @@ export async function examineFairness<S>(check: ExploredCheck<S>): Promise<(resu
   if (forced === undefined || !options.examinesFairness) return (result) => result;
   const activity = "checking with weaker fairness";
   let cut = earlierCut;
+  let refused: Unsupported | undefined;
   try {
     progress.announce(search.counters, activity);
     cut ??= await runToEnd(forced.find(), stop, () => progress.report(search.counters, { queue: 0, activity }));
   } catch (error) {
-    // This throws any error but that of a disk.
-    reasonOf(error);
-    cut = "disk";
+    refused = asUnsupported(error);
+    if (refused === undefined) {
+      // This throws any error but that of a disk.
+      reasonOf(error);
+      cut = "disk";
+    }
   }
-  const end = ENDS[cut ?? "stopped"];
+  // More time or room does not help after a refusal, so the check counts as finished.
+  const code = refused ? "forced branch undecided" : "variant unfinished";
+  const reason = refused
+    ? `the compiled engine does not support ${refused.construct}`
+    : `that check ${ENDS[cut ?? "stopped"]}`;
   const remarks = [...outcomes]
     .filter(([claim, outcome]) => forced.open.includes(claim) && isGranted(outcome))
     .map(([claim]) => {
       const { name, span } = claimOf(claim, model);
-      const message = `it is not known whether ${name} holds only because fairness forces a branch: that check ${end}`;
-      return remarkOn("variant unfinished", { claims: [name], span, message });
+      const message = `it is not known whether ${name} holds only because fairness forces a branch: ${reason}`;
+      return remarkOn(code, { claims: [name], span, message });
     });
   const findings = languageOf(model).forcedBranches?.(model, forced.failed) ?? [];
   return (result) => withRemarks({ ...result, findings: [...result.findings, ...findings] }, remarks);

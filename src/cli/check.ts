@@ -119,9 +119,11 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   // The expectations of a model are about its own constants.
   const isOfModel = Object.keys(command.constants ?? {}).length === 0 && command.format !== "json";
   const style = styleFor(command.format === "text" ? process.stdout : process.stderr);
-  const notes = check.explainCut(result, model) + (isOfModel ? formatSurprises(result, model, style) : "");
+  // It is not known how far the checkpoint of a terminated thread got.
+  const stall = termination()?.isSaved ? "" : (check.saved?.explainStall(result, command.time) ?? "");
+  const notes = check.explainCut(result, model) + stall + (isOfModel ? formatSurprises(result, model, style) : "");
   if (notes !== "") (command.format === "text" ? writeOut : writeError)(notes);
-  if (check.saved !== undefined && isUnfinished(result)) printResumeHint(check.saved, check.settings);
+  if (check.saved !== undefined && isUnfinished(result)) printResumeHint(check.saved, check.settings, result);
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");
@@ -154,6 +156,7 @@ function refuseInputs(out: string, { input, dataPaths = [] }: FileCompilation<Ou
 function printResumeHint(
   { writer, from }: ResumableCheck,
   { allowRead = [], allowWrite = [], env = [] }: DataOptions,
+  result: CheckResult,
 ): void {
   if (writer === undefined) return;
   const { path } = writer;
@@ -161,6 +164,8 @@ function printResumeHint(
   // A checkpoint grants no access.
   const lists = Object.entries({ "--allow-read": allowRead, "--allow-write": allowWrite, "--env": env });
   const access = lists.flatMap(([name, list]) => list.map((each) => ` ${name} ${quoteForShell(each)}`)).join("");
+  if (isSaved && result.status === "fails" && result.walks !== undefined)
+    writeError("The checkpoint lacks what the random runs found, so a resumed check may not report this failure.\n");
   if (isSaved) writeError(`To resume the search: everystep check --resume ${quoteForShell(path)}${access}\n`);
   else if (!writer.hasFailed) writeError(`${writer.describeUnsaved()}\n`);
 }

@@ -37,11 +37,15 @@ export const REMARKS = {
   "call without an arm": { level: "caveat", basis: "text" },
   "checked only if named": { level: "note", basis: "text" },
   "finding in other version": { level: "doubt", basis: "all states" },
+  "forced branch undecided": { level: "caveat", basis: "witness" },
   "possible hidden race": { level: "note", basis: "witness" },
   "random constant": { level: "caveat", basis: "text" },
   "random sample": { level: "doubt", basis: "witness" },
   "variant unfinished": { level: "open", basis: "witness" },
 } as const satisfies Record<string, { level: RemarkLevel; basis: RemarkBasis }>;
+
+/** Begins the message of a `variant unfinished` whose cause is in `callCaveat`. */
+export const RACE_SEARCH = "the search for races at calls";
 
 export function needsAllStates({ code }: Remark): boolean {
   const rows: Readonly<Record<string, { readonly basis: RemarkBasis }>> = REMARKS;

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
-import { isUnfinished } from "../check/unfinished.js";
+import { isResumable, isUnfinished } from "../check/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { CheckResult } from "../index.js";
 import { sanitize } from "../report/printable-text.js";
@@ -50,6 +50,8 @@ export interface ResumableCheck {
   begin(texts: readonly string[], paths: readonly string[]): void;
   /** Removes the checkpoint if the check is complete. */
   finish(result: CheckResult): void;
+  /** Returns a line if a resumed check did not advance within its limit of `seconds`, and otherwise "". */
+  explainStall(result: CheckResult, seconds: number | undefined): string;
   close(): void;
 }
 
@@ -132,8 +134,24 @@ export function openResumableCheck(
       close();
       if (!isUnfinished(result)) writer?.remove();
     },
+    explainStall: (result, seconds) =>
+      from && seconds !== undefined ? explainStall(result, from, writer?.position) : "",
     close,
   };
+}
+
+function explainStall(result: CheckResult, from: OpenCheckpoint, position: string | undefined): string {
+  if (!isResumable(result)) return "";
+  const cut = result.cut ?? result.callCaveat?.undecided?.cut;
+  const start = positionOf(from.head);
+  if ((cut !== undefined && cut.kind !== "time") || (position ?? start) !== start) return "";
+  const cause = result.exact ? "Loading it and any check of liveness" : "Loading it and the next steps";
+  return `This run got no further than its checkpoint. ${cause} must fit into one run: raise the time limit.\n`;
+}
+
+/** Returns a text that changes as a check advances. */
+function positionOf({ log, search: { counts } }: Snapshot["head"]): string {
+  return JSON.stringify([log?.running ?? "", counts.states, counts.expanded]);
 }
 
 function digestOf(text: string): string {
@@ -152,6 +170,8 @@ export class CheckpointSaver implements CheckpointWriter {
   hasSaved = false;
   /** True if a checkpoint could not be written, which is already reported. */
   hasFailed = false;
+  /** `positionOf` the last snapshot of this run. */
+  position: string | undefined;
   readonly #every: number;
   #head: Omit<SavedHead, "search" | "seconds">;
   readonly #listener: CheckpointListener;
@@ -195,6 +215,7 @@ export class CheckpointSaver implements CheckpointWriter {
   /** Saves a checkpoint. The first failure is reported, and the search continues. */
   keep(search: Snapshot, seconds: number): void {
     const begun = performance.now();
+    this.position = positionOf(search.head);
     this.#listener.onSaving?.(undefined);
     const reason = this.#save(search, seconds);
     const ended = performance.now();

@@ -1,12 +1,15 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check, type InternalOptions } from "../../src/check/check.js";
+import { TemporalClaims } from "../../src/check/temporal/claims.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { checkFile } from "../../src/node/check-file.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
+import { plain } from "../../src/report/style.js";
+import { formatVerdictLines } from "../../src/report/verdict.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { useCountingClock } from "../support/clock.js";
@@ -61,6 +64,8 @@ describe("a later search that does not finish", () => {
     for (const options of [{ maxStates: states }, { maxDepth: depth + 1 }, interruptingLater()]) {
       const result = await check(model, options);
       expect([result.status, strictOf(result)]).toEqual(["holds", "incomplete"]);
+      const verdict = formatVerdictLines(result, plain, false, false, []).join("\n");
+      expect(verdict.match(/that search was|did not finish/g)).toEqual(["that search was"]);
     }
   });
 
@@ -128,6 +133,23 @@ describe("a check in slices", () => {
     expect(slices.some(({ ownRemarks, crashCaveats }) => ownRemarks ?? crashCaveats?.[0]?.undecided)).toBe(true);
     const states = slices.map(({ counts }) => counts.states);
     expect(states).toEqual(states.toSorted((one, other) => one - other));
+  });
+
+  it("asks for more time if liveness does not fit into one", async () => {
+    const folder = temporaryFolder();
+    const [path, checkpoint] = [join(folder, "a.steps"), join(folder, "a.saved")];
+    writeFileSync(path, `spec Up\n${COUNTER}\ndone when true\nproperty Ends: eventually n == 60`);
+    useCountingClock(10);
+    const slice = async () => (await checkFile(path, { workers: 1, checkpoint, seconds: 4, onNotice() {} })).report;
+    const endless = vi.spyOn(TemporalClaims.prototype, "decide").mockImplementation(function* () {
+      while (true) yield;
+    });
+    onTestFinished(() => endless.mockRestore());
+    expect(await slice()).not.toContain("no further");
+    expect(await slice()).toContain("liveness must fit into one run");
+    endless.mockRestore();
+    expect(await slice()).not.toContain("no further");
+    expect(existsSync(checkpoint)).toBe(false);
   });
 
   async function save(text: string, options: InternalOptions) {

@@ -1,5 +1,5 @@
 /* Where a text report shows `ownRemarks`. Findings, notes and caveats have layouts of their own. */
-import type { Remark, RemarkLevel } from "../../engine/remark.js";
+import { RACE_SEARCH, type Remark, type RemarkLevel } from "../../engine/remark.js";
 import type { SourceDisplay } from "../trace.js";
 import { formatRemarkLine, formatRemarkSentence } from "./format.js";
 import { levelOf } from "./levels.js";
@@ -22,7 +22,14 @@ export function listDoubtsOnVerdict(result: RemarkedResult): Remark[] {
 export function listHeadlineSentences(result: RemarkedResult): string[] {
   const doubts = listDoubtsOnVerdict(result);
   const first = doubts.filter((doubt) => doubts.find(({ code }) => code === doubt.code) === doubt);
-  return [...new Set([...first, ...ofLevels(result, "open", "caveat")].map(formatRemarkSentence))];
+  const limits = ofLevels(result, "open", "caveat").filter((each) => !repeatsCallCaveat(each, result));
+  return [...new Set([...first, ...limits].map(formatRemarkSentence))];
+}
+
+/** The sentence of a caveat without failures already says why its search ended. */
+function repeatsCallCaveat({ message }: Remark, { callCaveat }: RemarkedResult): boolean {
+  if (callCaveat?.undecided === undefined) return false;
+  return callCaveat.claims.length + callCaveat.faults.length === 0 && message.startsWith(RACE_SEARCH);
 }
 
 export function listAssumptionLines(result: RemarkedResult): string[] {

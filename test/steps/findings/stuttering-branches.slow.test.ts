@@ -1,6 +1,8 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions, type Progress } from "../../../src/check/check.js";
+import { ForcedBranches } from "../../../src/check/temporal/forced-branches.js";
+import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { compile } from "../../../src/index.js";
 import { formatFinding } from "../../../src/report/findings.js";
 
@@ -127,6 +129,15 @@ describe("a branch of a fair step that only stutters", () => {
     const ownRemarks = [{ code: "variant unfinished", level: "open", claims: ["Set"] }];
     const result = await check(modelOf(HEAD + process(STAY)), options);
     expect(result).toMatchObject({ status: "holds", cut: undefined, ownRemarks });
+  });
+
+  it("is left undecided if the compiled engine refuses", async () => {
+    const find = vi.spyOn(ForcedBranches.prototype, "find").mockImplementation(() => {
+      throw new Unsupported("steps", undefined);
+    });
+    onTestFinished(() => find.mockRestore());
+    const ownRemarks = [{ code: "forced branch undecided", level: "caveat", claims: ["Set"] }];
+    expect(await check(modelOf(HEAD + process(STAY)))).toMatchObject({ status: "holds", ownRemarks });
   });
 
   it.each([true, false])("is found for a refinement, with symmetry %s", async (symmetry) => {
