@@ -50,7 +50,10 @@ const stages = {
     write("dist/site/.nojekyll", ""); // GitHub Pages then serves the files as they are.
     for (const path of filesIn("dist/site/assets", /\.js$/, out)) compress(path);
   },
-  manual: () => buildPages("website/manual", "dist/site/manual"),
+  async manual() {
+    await buildPages("website/manual", "dist/site/manual");
+    for (const path of filesIn("dist/site/manual", /(\/search\.json|\.svg)$/, out)) compress(path);
+  },
   async page() {
     const { oneFile } = await import("./one-file.mjs");
     write("dist/site.html", await oneFile(join(workshop, "one-file")));
