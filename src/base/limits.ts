@@ -6,7 +6,7 @@ export interface Limit {
   readonly beyond: string;
 }
 
-/** All limits that a user can reach. docs/limits.md is generated from them. */
+/** All limits that a user can reach. docs/internals/sizes.md is generated from them. */
 export const limits = {
   fileSize: {
     name: "Size of a spec",

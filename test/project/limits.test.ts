@@ -4,15 +4,15 @@ import { expect, it } from "vitest";
 import { type Limit, limits } from "../../src/base/limits.js";
 import { root } from "../support/command.js";
 
-/* `-u` writes the table of docs/limits.md. */
+/* `-u` writes the table of docs/internals/sizes.md. */
 
-const path = join(root, "docs/limits.md");
+const path = join(root, "docs/internals/sizes.md");
 
 function row({ name, value, unit, beyond }: Limit): string {
-  return `| ${name} | ${`${value.toLocaleString("en")} ${unit}`.trim()} | ${beyond} |`;
+  return `| ${name} | ${`${value.toLocaleString("en")} ${unit}`.trim()} | ${beyond} |`.replaceAll("](", "](../");
 }
 
-it("docs/limits.md has the limits of the code", async () => {
+it("docs/internals/sizes.md has the limits of the code", async () => {
   const text = readFileSync(path, "utf8");
   const table = ["| what | limit | beyond it |", "| --- | ---: | --- |", ...Object.values(limits).map(row)].join("\n");
   const updated = text.replace(/^\| what \| limit[\s\S]*?\n(?!\|)/m, () => `${table}\n`);
