@@ -74,7 +74,7 @@ function pathsIn(folder: string, ending = ".steps"): string[] {
 /** Returns the files that a spec imports or refines. They can be in a folder that the menu does not list. */
 function neededBy(name: string): string[] {
   const files = otherFiles({ name, text: textOf(name) }, { read: (path) => textOf(resolvePath(name, path)) });
-  return files.map((file) => file.name);
+  return files.flatMap((file) => (file.text === undefined ? [] : file.name));
 }
 
 function lineOf(path: string): string {

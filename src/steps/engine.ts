@@ -30,6 +30,7 @@ import { toDatum } from "../typed/values/datum.js";
 import { symmetricIn } from "../typed/values/permute.js";
 import { mayReadOwnFrames } from "./crashes/own-frames.js";
 import { executedSpans } from "./executed-spans.js";
+import { withoutBuiltInSteps } from "./findings/built-in-steps.js";
 import { withoutSwitchedOff } from "./findings/switched-off.js";
 import { findUntakenArms } from "./findings/untaken-arms.js";
 import { keyNameOf } from "./key-names.js";
@@ -84,7 +85,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     untakenArms: (taken) => findUntakenArms(program, taken),
     fullMailboxes: (arms) => listFullMailboxes(model, arms),
     withEmptyClaims: (result, arms) => withUntestedCalls(result, arms, model),
-    conclude: (result) => withoutSwitchedOff(result, program),
+    conclude: (result) => withoutSwitchedOff(withoutBuiltInSteps(result, model), program),
     identity: () => identityOf(program),
     formerIdentity: () => formerIdentityOf(program),
   };

@@ -1,4 +1,4 @@
-import { exceedsMemory } from "../call-error.js";
+import { CallError, exceedsMemory } from "../call-error.js";
 import type { Span } from "../source.js";
 import { resolvePath } from "./paths.js";
 
@@ -9,6 +9,8 @@ export interface Reference {
   /** As it is written. */
   readonly path: string;
   readonly span: Span;
+  /** The text that counts if the host has no such file. */
+  readonly builtIn?: string | undefined;
 }
 
 /** The files of a host. Paths are relative to the folder of the main file. */
@@ -68,21 +70,33 @@ export function importGraph<R extends Reference>(
   for (const file of found.values()) {
     for (const reference of file.text === undefined ? [] : referencesIn(file.text, file === first)) {
       const path = resolvePath(file.path, reference.path);
-      file.edges.push({ reference, target: fileAt(path, () => readFile(path, files, found.size)) });
+      file.edges.push({ reference, target: fileAt(path, () => readFile(path, files, found.size, reference)) });
     }
   }
   return [first, ...[...found.values()].slice(1)];
 }
 
-function readFile(path: string, files: Files | undefined, count: number): Pick<GraphFile, "text" | "problem"> {
+function readFile(
+  path: string,
+  files: Files | undefined,
+  count: number,
+  { builtIn }: Reference,
+): Pick<GraphFile, "text" | "problem"> {
   try {
     if (files === undefined) throw new Error("no other files are available");
     if (count >= MAX_FILES) throw new Error(`a spec can have at most ${MAX_FILES} files`);
     return { text: files.read(path), problem: undefined };
   } catch (problem) {
     if (exceedsMemory(problem)) throw problem;
+    if (builtIn !== undefined && count < MAX_FILES && isAbsence(problem)) return { text: builtIn, problem: undefined };
     return { text: undefined, problem: problem instanceof Error ? problem.message : String(problem) };
   }
+}
+
+/** False if the code of a reader's error says that the file may exist. */
+function isAbsence(problem: unknown): boolean {
+  if (problem instanceof CallError) return problem.diagnostic.code === "E0701";
+  return !(problem instanceof Error && "code" in problem) || problem.code === "ENOENT";
 }
 
 /** `importGraph` for a host that reads asynchronously. `read` returns undefined if there is no such file. */

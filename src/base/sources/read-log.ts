@@ -30,8 +30,12 @@ export class ReadLog implements Files {
   read(path: string): string {
     if (this.host === undefined) throw new Error("no other files are available");
     const text = this.host(path);
-    this.#store({ path: resolvePath("", path), text });
+    this.record(path, text);
     return text;
+  }
+
+  record(path: string, text: string): void {
+    this.#store({ path: resolvePath("", path), text });
   }
 
   identify(path: string): string {

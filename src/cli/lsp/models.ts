@@ -63,7 +63,11 @@ export async function constantsForEvery(
     const findModule = (module: string) => files.find((each) => basename(each.name) === `${module}.tla`);
     return (await loadTla()).everyChoicesOf(files[0]?.text ?? "", { name: pair.module, findModule });
   }
-  const read = (other: string): string => readerOf(documents)(join(dirname(name), other)) ?? "";
+  const read = (other: string): string => {
+    const found = readerOf(documents)(join(dirname(name), other));
+    if (found === undefined) throw new Error("there is no such file");
+    return found;
+  };
   const text = documents.text(uri) ?? "";
   const files = compile(text, { name, read, model, every: [] }).model?.tree.files;
   return everyChoices({ text, name, model, files }).names;

@@ -19,6 +19,7 @@ import { formatDiagnostics, formatDiagnosticsJson } from "../../report/diagnosti
 import { formatDuration, formatSize, formatTimeLimit } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
+import { SYNC_FILE, SYNC_TEXT } from "../../steps/modules/sync.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { quoteForShell, styleFor, writeError, writeOut } from "../terminal.js";
@@ -107,7 +108,8 @@ function loadLab(path: string, { root, format }: GradeCommand): Lab | undefined 
 
 function writeHandout(lab: Lab, output: string | undefined): ExitStatus {
   const text = handoutOf(lab);
-  const needed = otherFiles({ name: lab.source.name, text }, { read: storedReader(lab.resolved.files) });
+  const others = otherFiles({ name: lab.source.name, text }, { read: storedReader(lab.resolved.files) });
+  const needed = others.filter((file) => file.text !== SYNC_TEXT || basename(file.path) !== SYNC_FILE);
   if (needed.length > 0) {
     const paths = needed.map(({ path }) => `  ${sanitize(path)}\n`).join("");
     writeError(`The handout needs other files. Hand them out at these paths from its folder:\n${paths}`);

@@ -14,6 +14,7 @@ import type { Program } from "../../typed/program/program.js";
 import { bindingsOf, childrenOf, isLoop } from "../../typed/values/evaluation-rules.js";
 import type { Value } from "../../typed/values/value.js";
 import { routineAt, withTree } from "../model.js";
+import { isInSync } from "../modules/sync.js";
 import { SwitchedOff } from "./switched-off.js";
 
 const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = {
@@ -72,7 +73,7 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
     constants.forEachCase(names, () => visit(body, transition.copyOf ?? transition.name, crash));
     if (stepper.kind === "process" && !processes[stepper.process]?.mayCrash) takenLabels.add(transition.span.start);
   }
-  return [...found.values()].filter(({ span }) => !takenLabels.has(span.start));
+  return [...found.values()].filter(({ span }) => !takenLabels.has(span.start) && !isInSync(span, model.source));
 }
 
 function stepAt(label: number, { parameter: binding, set, labels }: Process): Pick<Action, "parameters" | "body"> {

@@ -1,11 +1,13 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { Source, type Span } from "../../base/source.js";
 import { type GraphFile, importGraph, type Reference } from "../../base/sources/import-graph.js";
+import { normalizePath } from "../../base/sources/paths.js";
 import type { ReadLog } from "../../base/sources/read-log.js";
 import { importCycle, importedTwice, unreadableImport } from "../errors/imports.js";
 import type * as ast from "../syntax/ast.js";
 import { type Parsed, parse } from "../syntax/parse.js";
 import { declarationsOf } from "../syntax/visit.js";
+import { SYNC_FILE, SYNC_TEXT } from "./sync.js";
 
 /** A parsed file. Its spans are offsets of the file table. */
 export interface Module {
@@ -35,7 +37,11 @@ export interface Loaded {
 export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?: string): Loaded {
   const references = (text: string, isRoot: boolean): readonly Reference[] => {
     const declarations = (isRoot ? spec : parseOnce(text).spec)?.declarations ?? [];
-    return declarationsOf(declarations, "import").map(({ file }) => ({ path: file.text, span: file.span }));
+    return declarationsOf(declarations, "import").map(({ file }) => ({
+      path: file.text,
+      span: file.span,
+      builtIn: normalizePath(file.text) === SYNC_FILE ? SYNC_TEXT : undefined,
+    }));
   };
   const [first] = importGraph({ name: files.name, text: table.text, ...(path && { path }) }, references, files);
   const modules = new Map<GraphFile, Module | undefined>();
@@ -45,6 +51,8 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
   let source = table;
 
   const load = (file: GraphFile, text: string): Module | undefined => {
+    // A saved run keeps its meaning if the built-in file changes, or the user adds a file of that name.
+    if (text === SYNC_TEXT) files.record(file.path, text);
     // The table of a compiled model already has the file.
     const known = source.others.find((each) => each.path === file.path);
     const start = known?.start ?? source.nextStart;

@@ -1,0 +1,152 @@
+import type { Source, Span } from "../../base/source.js";
+
+/*
+ * The file that `import "sync.steps"` gets if the importer has none of that name beside it. Specs depend on its names,
+ * fields and labels. A further name would clash with the specs that declare it, so it has no helpers.
+ */
+
+export const SYNC_FILE = "sync.steps";
+
+export const SYNC_TEXT = String.raw`/// Locks, semaphores and monitors. This file is built into Everystep.
+/// The parameter "me" is a number that no other thread uses.
+spec Sync
+
+/// A lock that is not reentrant. It has no queue, so a thread can be overtaken for ever.
+type Lock = {owner: int?}
+def newLock: Lock = {owner: none}
+
+/// Waits until the lock is free, and takes it.
+procedure mutexLock(var lock: Lock, me: int) {
+  acquire: assert lock.owner != me says "thread {me} locks twice, or two threads use the number {me}"
+           when lock.owner == none
+           lock.owner := me
+}
+
+/// Takes the lock if it is free. Returns false otherwise.
+procedure mutexTryLock(var lock: Lock, me: int): bool {
+  acquire: assert lock.owner != me says "thread {me} locks twice, or two threads use the number {me}"
+           if lock.owner != none { return false }
+           lock.owner := me
+           return true
+}
+
+/// Releases the lock, which the thread must hold.
+procedure mutexUnlock(var lock: Lock, me: int) {
+  release: assert lock.owner == me says "thread {me} unlocks a lock that it does not hold"
+           lock.owner := none
+}
+
+/// A counting semaphore. A woken thread has its permit, but has not run yet.
+type Semaphore = {permits: 0.., waiters: seq of int, woken: set of int, isStrong: bool}
+/// A semaphore whose signal wakes any waiter.
+def weakSemaphore(permits: int): Semaphore = {permits: permits, waiters: [], woken: {}, isStrong: false}
+/// A semaphore whose signal wakes the thread that has waited longest.
+def strongSemaphore(permits: int): Semaphore = {permits: permits, waiters: [], woken: {}, isStrong: true}
+
+/// P, or down: takes a permit, or sleeps until a signal hands one over.
+procedure semWait(var sem: Semaphore, me: int) {
+  ask:   assert me not in range(sem.waiters) and me not in sem.woken says "two threads use the number {me}"
+         if sem.permits > 0 { sem.permits -= 1  return }
+         // The waiters of a weak semaphore are sorted, which saves states.
+         let ahead = size({k in 1..len(sem.waiters): sem.isStrong or sem.waiters[k] < me})
+         sem.waiters := sem.waiters[1..ahead] ++ [me] ++ sem.waiters[ahead + 1..]
+  sleep: when me in sem.woken
+         sem.woken := sem.woken \ {me}
+}
+
+/// V, or up: hands a permit to a waiter, or keeps it if there is none.
+procedure semSignal(var sem: Semaphore) {
+  wake: if sem.waiters == [] { sem.permits += 1  return }
+        pick position in 1..(if sem.isStrong then 1 else len(sem.waiters)) {
+          sem.woken := sem.woken union {sem.waiters[position]}
+          sem.waiters := sem.waiters[1..position - 1] ++ sem.waiters[position + 1..]
+        }
+}
+
+/// A condition variable of Mesa, POSIX or Java: a woken thread competes for the lock again.
+type Condition = {waiters: set of int, woken: set of int, isSpurious: bool}
+/// A condition variable whose waits end only after a signal.
+def newCondition: Condition = {waiters: {}, woken: {}, isSpurious: false}
+/// A condition variable whose waits may also end without a signal, but need not.
+def spuriousCondition: Condition = {waiters: {}, woken: {}, isSpurious: true}
+
+/// Releases the lock and joins the waiters in one step. Once woken, takes the lock again.
+procedure condWait(var cond: Condition, var lock: Lock, me: int) {
+  release: assert lock.owner == me says "thread {me} waits without holding the lock"
+           assert me not in cond.waiters and me not in cond.woken says "two threads use the number {me}"
+           if cond.isSpurious {
+             either { cond.waiters := cond.waiters union {me} } or spurious { cond.woken := cond.woken union {me} }
+           } else {
+             cond.waiters := cond.waiters union {me}
+           }
+           lock.owner := none
+  sleep:   when me in cond.woken and lock.owner == none
+           cond.woken := cond.woken \ {me}
+           lock.owner := me
+}
+
+/// Wakes any one waiter. If there is none, the signal is lost.
+procedure condSignal(var cond: Condition) {
+  wake: if cond.waiters == {} { return }
+        pick thread in cond.waiters {
+          cond.waiters := cond.waiters \ {thread}
+          cond.woken := cond.woken union {thread}
+        }
+}
+
+/// Wakes all waiters.
+procedure condBroadcast(var cond: Condition) {
+  wake: cond.woken := cond.woken union cond.waiters
+        cond.waiters := {}
+}
+
+/// Hoare's monitor: a woken thread runs at once. The signallers go on in any order, but before a newcomer.
+type Monitor = {owner: int?, signallers: set of int, entered: set of int}
+def newMonitor: Monitor = {owner: none, signallers: {}, entered: {}}
+
+/// A condition variable of Hoare's monitor.
+type MonitorCondition = {waiters: seq of int}
+def newMonitorCondition: MonitorCondition = {waiters: []}
+
+/// Waits until the monitor is free, and enters it.
+procedure monitorEnter(var monitor: Monitor, me: int) {
+  acquire: assert me not in monitor.entered says "thread {me} enters twice, or two threads use the number {me}"
+           when monitor.owner == none and monitor.signallers == {}
+           monitor.owner := me
+           monitor.entered := monitor.entered union {me}
+}
+
+/// Leaves the monitor, which the thread must have entered.
+procedure monitorLeave(var monitor: Monitor, me: int) {
+  release: assert monitor.owner == me says "thread {me} leaves a monitor that it has not entered"
+           monitor.owner := none
+           monitor.entered := monitor.entered \ {me}
+}
+
+/// Releases the monitor, and sleeps until a signal hands it back.
+procedure monitorWait(var cond: MonitorCondition, var monitor: Monitor, me: int) {
+  release: assert monitor.owner == me says "thread {me} waits outside the monitor"
+           cond.waiters := append(cond.waiters, me)
+           monitor.owner := none
+  sleep:   when monitor.owner == me
+}
+
+/// Hands the monitor to the thread that has waited longest, if there is one, and sleeps until it is free.
+procedure monitorSignal(var cond: MonitorCondition, var monitor: Monitor, me: int) {
+  wake:  assert monitor.owner == me says "thread {me} signals outside the monitor"
+         if cond.waiters == [] { return }
+         assert head(cond.waiters) in monitor.entered says "one condition is used with two monitors"
+         monitor.owner := head(cond.waiters)
+         monitor.signallers := monitor.signallers union {me}
+         cond.waiters := tail(cond.waiters)
+  sleep: when monitor.owner == none
+         monitor.owner := me
+         monitor.signallers := monitor.signallers \ {me}
+}
+`;
+
+/** True if a span of a file table is in the built-in file, which the user cannot edit. */
+export function isInSync({ start }: Span, table: Source): boolean {
+  const { path, source } = table.fileAt(start);
+  return path !== undefined && source.text === SYNC_TEXT;
+}
