@@ -92,7 +92,7 @@ invariant Small: digits[1] < 10
   it("draw all states, and go to one by a shortest path", async () => {
     const page = await open("#examples/04-peterson.steps", "State graph");
     const nodes = page.locator(".state-graph .node");
-    await poll(() => nodes.count()).toBe(42);
+    await poll(() => nodes.count()).toBe(62);
     await nodes.filter({ hasText: "P(0), P(1) at wait" }).first().click();
     await expectState(page).toBe("State 6 of 6");
     await poll(() => page.locator(".state-graph .edge.taken").count()).toBe(6);

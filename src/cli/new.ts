@@ -34,7 +34,8 @@ var locked: bool = false
 // A step of a process runs from its label to the next label that it reaches. No other process takes a step in
 // between. Everystep tries every order of the steps.
 process W(i in Worker) {
-  idle:     when not locked              // the step is enabled only if this is true
+  idle:     either { skip } or { goto done }  // a worker may stay outside for ever
+  enter:    when not locked                   // the step is enabled only if this is true
             locked := true
   critical: skip
   leave:    locked := false

@@ -365,7 +365,7 @@ describe("new", () => {
     everystep(["new", "First"], { cwd });
     const path = join(cwd, "First.steps");
     writeFileSync(path, readFileSync(path, "utf8").replace("            locked := true", "  take:     locked := true"));
-    expect(everystep(["check", "First.steps"], { cwd }).stdout).toContain("\nExclusion fails after 4 steps:\n");
+    expect(everystep(["check", "First.steps"], { cwd }).stdout).toContain("\nExclusion fails after 6 steps:\n");
   });
 
   it("overwrites nothing", () => {

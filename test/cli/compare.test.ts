@@ -25,7 +25,7 @@ describe("everystep compare", () => {
 
   it("has a status for found, none and undecided", () => {
     const cwd = folderWith({});
-    everystep(["step", peterson, "--const", "Swapped=true"], { cwd, input: "P(0) P(0)\nsave a.run\n" });
+    everystep(["step", peterson, "--const", "Swapped=true"], { cwd, input: "1 P(0)\nsave a.run\n" });
     const ask = (...more: string[]) =>
       everystep(["compare", peterson, "--from", "a.run", "--view", "turn", "--ends", ...more], { cwd });
     // Without a model in the command, the search has the constants of the run.

@@ -46,7 +46,7 @@ describe("a state graph as a slide", () => {
 
   it("has every state, beside the steps of a shortest counterexample", async () => {
     const svg = graphSlide(await graphOf(peterson, "swapped"), dagre);
-    expect([dotsOf(svg).length, countTaken(svg)]).toEqual([72, 8]);
+    expect([dotsOf(svg).length, countTaken(svg)]).toEqual([98, 8]);
     expect(textsOf(svg, "verdict")).toEqual(["MutualExclusion fails after 8 steps"]);
     expect(textsOf(svg, "step").join(" ")).toMatch(
       /P\(0\): second → wait — .*flag\[0\] := true P\(0\): wait → cs — reads [^P]*$/,

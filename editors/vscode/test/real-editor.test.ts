@@ -87,11 +87,11 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
     await page.locator(".view-line", { hasText: "fair" }).click();
     await page.keyboard.press("Control+End");
     await choose("Check");
-    await lens(/72\sstates/).waitFor();
+    await lens(/98\sstates/).waitFor();
     await choose("Explore");
     await verdict("Fails: MutualExclusion");
     await poll(markers).toEqual(["P(0), P(1) ▶ cs"]);
-    await poll(() => explorer().locator("main").textContent()).toContain("72 states");
+    await poll(() => explorer().locator("main").textContent()).toContain("98 states");
     expect((await explorer().locator("header").first().boundingBox())?.height).toBeLessThan(60);
   });
 
