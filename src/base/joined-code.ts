@@ -1,4 +1,4 @@
-import type { Span } from "./source.js";
+import type { Source, Span } from "./source.js";
 
 /** Code that runs in a step of another body, and assigns what a claim reads. One label gives it a step of its own. */
 export interface JoinedCode {
@@ -16,7 +16,18 @@ export interface JoinedCode {
   readonly edits: readonly { readonly span: Span; readonly text: string }[];
 }
 
+/** New labels, and the edits that add them, in the order of the text. */
+export interface AddedLabels extends Pick<JoinedCode, "edits"> {
+  readonly labels: readonly Pick<JoinedCode, "label" | "body">[];
+}
+
+/** `in line 3`, with the name of an imported file. */
+export function placeOf(offset: number, source: Source): string {
+  const file = source.fileAt(offset);
+  return `in line ${source.lineOf(offset)}${file.start === 0 ? "" : ` of ${file.source.name}`}`;
+}
+
 /** Returns the edits of all, in the order of the text. */
-export function editsOf(joined: readonly JoinedCode[]): JoinedCode["edits"] {
+export function editsOf(joined: readonly Pick<JoinedCode, "edits">[]): JoinedCode["edits"] {
   return joined.flatMap(({ edits }) => edits).sort((one, other) => one.span.start - other.span.start);
 }

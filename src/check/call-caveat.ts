@@ -1,4 +1,4 @@
-import { editsOf, type JoinedCode } from "../base/joined-code.js";
+import { type AddedLabels, editsOf, type JoinedCode, placeOf } from "../base/joined-code.js";
 import { present } from "../base/present.js";
 import type { Span } from "../base/source.js";
 import { spanBefore } from "../engine/crash-caveat.js";
@@ -26,7 +26,7 @@ export interface CallQuestion {
 export type CallAnswer = Pick<CheckResult, "callCaveat" | "findings" | "notes" | "ownRemarks">;
 
 /** The outcome of the claims with some labels. */
-interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
+export interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
   /** The names of the claims that would fail, or end in an error. */
   readonly broken: readonly string[];
   /** Those that would do so perhaps only because an `at` or the fairness lacks the new label. */
@@ -36,7 +36,7 @@ interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
 }
 
 const DEADLOCK = "deadlock";
-const NEEDS_CHANGES = "the spec needs further changes with that label";
+export const NEEDS_CHANGES = "the spec needs further changes with that label";
 
 /** Returns undefined if none of the claims reads what such code assigns. */
 export function callQuestionOf(model: Outline, holding: readonly string[]): CallQuestion | undefined {
@@ -52,12 +52,14 @@ export function unanswered(question: CallQuestion, reason: string): CallAnswer {
 
 /** The repair has no label that its failures do not need. */
 export async function findCallCaveat(question: CallQuestion, check: CheckVariant): Promise<CallAnswer> {
-  const first = await tryLabels(question, check);
+  const attempt = (labels: readonly JoinedCode[], claims: readonly string[]): Promise<Trial> =>
+    tryLabels({ model: question.model, claims }, { labels, edits: editsOf(labels) }, check);
+  const first = await attempt(question.joined, question.claims);
   let trial = first;
   let needed = question.joined;
   for (const code of first.broken.length === 0 ? [] : question.joined) {
     const joined = needed.filter((each) => each !== code);
-    const without = joined.length > 0 && (await tryLabels({ ...question, claims: first.broken, joined }, check));
+    const without = joined.length > 0 && (await attempt(joined, first.broken));
     if (!without || without.broken.length < first.broken.length) continue;
     trial = { ...first, claims: without.claims, faults: without.faults };
     needed = joined;
@@ -72,12 +74,12 @@ function openTrial(claims: readonly string[], reason: string): Trial {
   return { claims: [], faults: [], broken: [], outdated: [], suspected: [], undecided };
 }
 
-async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<Trial> {
-  const variant = languageOf(question.model).labelVariant?.(
-    question.model,
-    question.joined,
-    question.claims.includes(DEADLOCK),
-  );
+export async function tryLabels(
+  question: Omit<CallQuestion, "joined">,
+  added: AddedLabels,
+  check: CheckVariant,
+): Promise<Trial> {
+  const variant = languageOf(question.model).labelVariant?.(question.model, added, question.claims.includes(DEADLOCK));
   if (variant === undefined) return openTrial(question.claims, NEEDS_CHANGES);
   const missing = question.claims.filter(
     (name) => name !== DEADLOCK && !variant.model.claims.some((each) => each.name === name),
@@ -104,7 +106,7 @@ async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<T
     unconfirmed.push(...unknown);
     broken = broken.filter((claim) => !holding.includes(claim.name) && !unknown.includes(claim));
   }
-  const restore = (span: Span): Span => spanBefore(editsOf(question.joined), span);
+  const restore = (span: Span): Span => spanBefore(added.edits, span);
   const open = [
     ...lost.filter((claim) => !failed.includes(claim)),
     ...unconfirmed,
@@ -148,7 +150,7 @@ function namesOf(claims: readonly ClaimResult[]): string[] {
 
 function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, undecided }: Trial): CallAnswer {
   if (broken.length === 0 && undecided === undefined) return { findings: [] };
-  const changes = joined.map((each) => `${placeOf(each, model)}: ${each.advice}.`);
+  const changes = joined.map((each) => `${placeOf(each.place, model.source)}: ${each.advice}.`);
   const repair = { advice: `To check that, change the spec ${changes.join(" Also ")}`, edits: editsOf(joined) };
   const named = broken.filter((name) => name !== DEADLOCK).join(" and ");
   const harm = `which hides ${named === "" ? "a failure" : `a violation of ${named}`}`;
@@ -160,7 +162,9 @@ function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, und
 }
 
 function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNote {
-  const places = joined.filter(({ readers }) => readers.includes(name)).map((each) => placeOf(each, model));
+  const places = joined
+    .filter(({ readers }) => readers.includes(name))
+    .map((each) => placeOf(each.place, model.source));
   const subject = name === DEADLOCK ? "the check" : name;
   const excuse = "perhaps only because an `at` or the fairness does not provide for that step";
   const message = `${subject} would fail with a label ${places.join(" and ")}, ${excuse}`;
@@ -172,9 +176,4 @@ function remarkOnSuspected(claim: ClaimResult, question: CallQuestion): Remark {
   const { span, message } = noteOnOutdated(claim.name, question);
   const evidence = { claims: [claim], faults: [], premise: "with one more label at a call" };
   return remarkOn("possible hidden race", { claims: [claim.name], span, message, evidence });
-}
-
-function placeOf({ place }: JoinedCode, { source }: Outline): string {
-  const file = source.fileAt(place);
-  return `in line ${source.lineOf(place)}${file.start === 0 ? "" : ` of ${file.source.name}`}`;
 }

@@ -8,6 +8,7 @@ import { listCrashQuestions } from "./crash-caveats.js";
 import { type Clock, startClock } from "./progress.js";
 import { SearchLog } from "./search-log.js";
 import { type Amendment, answerAll, type Check, type Question } from "./variant-search.js";
+import { listWaitQuestions } from "./waits/late-waits.js";
 
 /** Runs `checkFirst`, and then `check` on the variants of the model. */
 export async function checkWithCaveats(
@@ -32,14 +33,21 @@ export async function withCaveats(
 ): Promise<CheckResult> {
   const isAtLimit = result.cut !== undefined && result.counts.states > 0 && !options.signal?.aborted;
   if (options.induct !== undefined || !(result.exact || isAtLimit)) return result;
-  const questions = [...listCallQuestions(result, model), ...listCrashQuestions(result, model)];
+  const questions = [
+    ...listCallQuestions(result, model),
+    ...listWaitQuestions(model, listStanding(result), result.exact),
+    ...listCrashQuestions(result, model),
+  ];
   return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
 }
 
-function listCallQuestions(first: CheckResult, model: Outline): Question[] {
+function listStanding(first: CheckResult): string[] {
   const isAsked = first.exact ? hasPassed : isUnrefuted;
-  const names = first.claims.filter((claim) => isAsked(claim, first)).map(({ name }) => name);
-  const question = callQuestionOf(model, names);
+  return first.claims.filter((claim) => isAsked(claim, first)).map(({ name }) => name);
+}
+
+function listCallQuestions(first: CheckResult, model: Outline): Question[] {
+  const question = callQuestionOf(model, listStanding(first));
   if (question === undefined) return [];
   const add =
     (answer: CallAnswer): Amendment =>

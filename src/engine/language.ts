@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../base/diagnostic.js";
-import type { JoinedCode } from "../base/joined-code.js";
+import type { AddedLabels, JoinedCode } from "../base/joined-code.js";
+import type { LateWait, WaitRepair } from "../base/late-wait.js";
 import type { Span } from "../base/source.js";
 import type { CompiledModel } from "./abi/abi.js";
 import type { EffectMode } from "./abi/hosted.js";
@@ -72,7 +73,11 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   forcedBranches?(model: M, failed: readonly Pick<ClaimResult, "name" | "trace">[]): readonly Finding[];
   joinedCode?(model: M): readonly JoinedCode[];
   /** Returns undefined if the spec has errors with these labels. */
-  labelVariant?(model: M, joined: readonly JoinedCode[], checksDeadlock: boolean): LabelVariant | undefined;
+  labelVariant?(model: M, added: AddedLabels, checksDeadlock: boolean): LabelVariant | undefined;
+  /** Returns all, or those at which one of the `blocked` steps waits. */
+  lateWaits?(model: M, blocked?: readonly Wait[]): readonly LateWait[];
+  /** Returns undefined if the spec would have errors. */
+  repairWaits?(model: M, waits: readonly LateWait[]): WaitRepair | undefined;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */

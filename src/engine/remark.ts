@@ -42,6 +42,9 @@ export const REMARKS = {
   "random constant": { level: "caveat", basis: "text" },
   "random sample": { level: "doubt", basis: "witness" },
   "variant unfinished": { level: "open", basis: "witness" },
+  "wait after write": { level: "doubt", basis: "witness" },
+  "wait after write may matter": { level: "note", basis: "witness" },
+  "wait after write undecided": { level: "caveat", basis: "text" },
 } as const satisfies Record<string, { level: RemarkLevel; basis: RemarkBasis }>;
 
 /** Begins the message of a `variant unfinished` whose cause is in `callCaveat`. */

@@ -1,6 +1,8 @@
 import { callQuestionOf, unanswered } from "../check/call-caveat.js";
 import { check } from "../check/check.js";
 import { listUnrefuted } from "../check/unfinished.js";
+import { listLateWaits, remarksOnUndecidedWaits } from "../check/waits/late-waits.js";
+import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import type { Sizes } from "./check/every.js";
@@ -56,6 +58,7 @@ type KnownClaim = Pick<ClaimProof, "name" | "status" | "refusal"> & { readonly k
 export function needsCheck({ model }: Problem, claims: readonly KnownClaim[]): boolean {
   const proved = claims.filter(({ status }) => status === "proved");
   if (proved.some(({ kind, name }) => kind === "property" || name === DEADLOCK)) return true;
+  if (proved.length > 0 && listLateWaits(model).length > 0) return true;
   return proved.length > 0 && callQuestionOf(model, [...proved.map(({ name }) => name), DEADLOCK]) !== undefined;
 }
 
@@ -117,10 +120,14 @@ async function checkSmall(given: Model, claims: readonly string[], budget: Budge
   if (!result.exact && constraints.length > 0)
     result = await checkUntil(deadline, { ...model, constraints }, options, check);
 
-  // These limits are not the user's, and `callCaveat` says what they leave open.
-  const ownRemarks = result.ownRemarks?.filter(({ level }) => level !== "open" || !result.callCaveat?.undecided);
+  // These limits are not the user's, and a caveat says what they leave open.
+  const hasCaveat =
+    result.callCaveat?.undecided || result.ownRemarks?.some(({ code }) => code === "wait after write undecided");
+  const ownRemarks = result.ownRemarks?.filter(({ level }) => level !== "open" || !hasCaveat);
   const unrefuted = listUnrefuted(result).filter((name) => claims.includes(name));
   const question = result.exact ? undefined : callQuestionOf(model, unrefuted);
   const callCaveat = result.callCaveat ?? (question && unanswered(question, "that search was cut off").callCaveat);
-  return { ...result, ownRemarks, ...(callCaveat && { callCaveat }) };
+  const isAnswered = result.exact || ownRemarks?.some(({ code }) => code === "wait after write");
+  const open = isAnswered ? [] : remarksOnUndecidedWaits(listLateWaits(model), unrefuted, "that search was cut off");
+  return withRemarks<CheckResult>({ ...result, ownRemarks, ...(callCaveat && { callCaveat }) }, open);
 }

@@ -22,6 +22,7 @@ import { labelVariant } from "./findings/joined-steps.js";
 import { findForcedBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
+import { lateWaitsOf, repairWaits } from "./findings/wait-repairs.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
 import type { Model } from "./model.js";
 import { addMonitors } from "./monitor/monitor.js";
@@ -51,6 +52,8 @@ export const steps: Language<Model> = {
   forcedBranches: findForcedBranches,
   joinedCode: ({ tree }) => tree.joined ?? [],
   labelVariant,
+  lateWaits: lateWaitsOf,
+  repairWaits,
   refinement: { isPlain: (model, refined: RefinedModel) => isPlain(refined, model) },
   grouping: { compile: compileGrouping, labelsIn },
   findings: (model) => [...findUncalledProcedures(model), ...findMergedSums(model)],

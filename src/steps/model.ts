@@ -1,4 +1,5 @@
 import type { JoinedCode } from "../base/joined-code.js";
+import type { LateWait } from "../base/late-wait.js";
 import { isInside, type Span } from "../base/source.js";
 import type { Finding } from "../engine/finding.js";
 import type * as ir from "../typed/ir/ir.js";
@@ -26,6 +27,7 @@ export interface Model extends ir.Model {
   readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
     readonly chosen: ast.ModelDeclaration | undefined;
     readonly joined?: readonly JoinedCode[];
+    readonly lateWaits?: readonly LateWait[];
   };
 }
 

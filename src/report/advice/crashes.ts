@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import { cover, type Source } from "../../base/source.js";
-import { applyEdits } from "../../engine/crash-caveat.js";
+import { applyEdits, type CrashRepair } from "../../engine/crash-caveat.js";
 import type { CallCaveat, CheckResult, CrashCaveat } from "../../engine/result.js";
 import { formatCutReason, joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
@@ -67,13 +67,17 @@ export function describeUndecided({ kind, undecided }: Caveat): string[] {
 
 /** Returns the repair as one edit. */
 export function adviseOnCrashes({ kind, repair }: Caveat, source: Source): Suggestion[] {
+  const ofCrash = kind === "crash at done" ? "Check that crash" : "Let crashes stop";
+  return offerRepair(repair, kind === "call" ? "Add the label" : ofCrash, source);
+}
+
+/** @param label the text of the button */
+export function offerRepair(repair: CrashRepair | undefined, label: string, source: Source): Suggestion[] {
   if (!repair?.edits.length) return [];
   const { advice, edits } = repair;
   const span = cover(present(edits[0]).span, present(edits.at(-1)).span);
   // The edits of an imported file get no button.
   if (span.end > source.text.length) return [{ text: sanitize(advice) }];
   const text = applyEdits(source.text.slice(0, span.end), edits).slice(span.start);
-  const ofCrash = kind === "crash at done" ? "Check that crash" : "Let crashes stop";
-  const label = kind === "call" ? "Add the label" : ofCrash;
   return [{ text: sanitize(advice), repair: { label, span, text } }];
 }

@@ -8,7 +8,9 @@ import { formatOneLine, quote } from "../explain-violation.js";
 import { joinWords } from "../phrases.js";
 import { groupBy, hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
+import { formatRemarkSentence } from "../remarks/format.js";
 import { formatArguments, formatBrief } from "../values.js";
+import { offerRepair } from "./crashes.js";
 import type { Suggestion } from "./suggestion.js";
 
 /* Tells a finished run from a stuck one. A stuck one gets no repair that would only silence the check. */
@@ -23,6 +25,12 @@ const IF_END_IS_RIGHT = "Only if the real system may end like this";
 const IF_STUCK_IS_RIGHT = "Only if the real system may wait like this for ever";
 
 export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
+  const ofLabels = adviseOnLateWaits(waits, model);
+  const others = adviseOnEnding(trace, waits, model);
+  return ofLabels.length === 0 ? others : [...ofLabels, { text: "If the deadlock remains after that:" }, ...others];
+}
+
+function adviseOnEnding(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
   const ending = findEnding(trace, waits, model);
   const { stuck, hasClient, allowance, violated } = ending;
   const mishap = describeMishap(trace);
@@ -39,6 +47,19 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
   const allow = `${IF_END_IS_RIGHT}, add \`${sanitize(formatOneLine(allowance.text))}\`.`;
   const repair = { label: "Add this line", span: allowance.span, text: `\n\n${allowance.text}` };
   return [{ text: `${state} ${MISSING_STEP} ${allow} ${describeRisk(ending)}`, repair }];
+}
+
+/** Proposes the labels of all late waits, because the next check would stop at the others. */
+function adviseOnLateWaits(waits: readonly Wait[], model: Outline): readonly Suggestion[] {
+  const language = languageOf(model);
+  const blocked = language.lateWaits?.(model, waits) ?? [];
+  const [first] = blocked;
+  if (first === undefined) return [];
+  const cause = { text: formatRemarkSentence({ message: first.cause, claims: [] }) };
+  const all = language.lateWaits?.(model) ?? [];
+  const repair = language.repairWaits?.(model, all) ?? language.repairWaits?.(model, blocked);
+  if (repair === undefined) return [cause, { text: "Rewrite the step so that a label can stand between them." }];
+  return [cause, ...offerRepair(repair, "Add the label", model.source)];
 }
 
 function proposeCure(stuck: readonly Wait[], waits: readonly Wait[]): string {

@@ -1,4 +1,4 @@
-import { editsOf, type JoinedCode } from "../../base/joined-code.js";
+import type { AddedLabels } from "../../base/joined-code.js";
 import { present } from "../../base/present.js";
 import { isInside, Source } from "../../base/source.js";
 import { storedReader } from "../../base/sources/read-log.js";
@@ -21,10 +21,9 @@ import { statementsOf } from "./ending.js";
 
 export function labelVariant(
   original: Model,
-  joined: readonly JoinedCode[],
+  { labels: joined, edits }: AddedLabels,
   checksDeadlock: boolean,
 ): LabelVariant | undefined {
-  const edits = editsOf(joined);
   const labelled = compileWith(edits, original);
   if (labelled === undefined) return undefined;
   const isAdded = ({ span }: Label): boolean =>
@@ -74,8 +73,8 @@ function isLiveness({ kind, predicate }: Claim, { definitions }: Model): boolean
   return predicate ? hasPart(predicate, definitions, (part) => operators.includes(part.kind)) : kind === "refines";
 }
 
-/** The edits may be in any file of the model. Returns undefined if the result has errors. */
-function compileWith(edits: readonly CrashEdit[], model: Model): Model | undefined {
+/** The edits may be in any file of the model. */
+export function parseWith(edits: readonly CrashEdit[], model: Model) {
   const { source, tree } = model;
   const editedFileAt = (start: number): string => {
     const own = edits.filter(({ span }) => source.fileAt(span.start).start === start);
@@ -88,7 +87,12 @@ function compileWith(edits: readonly CrashEdit[], model: Model): Model | undefin
   });
   const options = { read: storedReader(files), ...choiceOf(model) };
   const file = new Source(source.name, editedFileAt(0));
-  const { spec } = parse(file);
+  return { spec: parse(file).spec, file, options };
+}
+
+/** Returns undefined if the result has errors. */
+export function compileWith(edits: readonly CrashEdit[], model: Model): Model | undefined {
+  const { spec, file, options } = parseWith(edits, model);
   // An abstract spec with the same labels lacks the new ones.
   return spec && (compileTree(spec, file, options).model ?? compileTree(withoutRefinements(spec), file, options).model);
 }

@@ -3,6 +3,7 @@ import type { Source } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { withReceivers } from "../../typed/ir/receivers.js";
 import type { Model } from "../model.js";
+import { listLateWaits } from "../processes/wait-labels.js";
 import type * as ast from "../syntax/ast.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import { declarationsOf, isClaim } from "../syntax/visit.js";
@@ -180,7 +181,8 @@ function lowerSpec(
   // The labels that guest code needs may also repair the loops.
   if (context.diagnostics.length === 0) context.diagnostics.push(...checkLoopChoices(model, context));
   const lanes = declared.length > 0 && { lanes: declareLanes(model, context.typed.resolved) };
-  return { ...model, ...lanes, tree: { ...model.tree, joined }, initialisations, bindings: context.bindingCount };
+  const tree = { ...model.tree, joined, lateWaits: listLateWaits(model, context.typed) };
+  return { ...model, ...lanes, tree, initialisations, bindings: context.bindingCount };
 }
 
 /** With several symbolic constants or a set, each conjunct is an assumption, since they may be about different ones. */
