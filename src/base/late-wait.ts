@@ -1,7 +1,7 @@
 import type { AddedLabels } from "./joined-code.js";
 import type { Span } from "./source.js";
 
-/** A wait that follows a write in its step, so that no process sees the write while it waits. The labels part the two. */
+/** A wait that follows a write in its step, so that no process sees the write while it waits. */
 export interface LateWait extends AddedLabels {
   /** The statement that the edits change. */
   readonly span: Span;

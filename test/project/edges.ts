@@ -180,6 +180,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "compile-queries",
     ].map((name) => `steps/${name}`),
     folders: [...model, "steps/syntax"],
+    files: ["src/engine/crash-caveat.js"],
   },
   "steps/compile": { folders: ["base", "steps/syntax", "steps/model", "typed/interpreter/semantics"] },
   /** The language service. */

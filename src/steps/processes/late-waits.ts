@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
-import { isTemporary, isVarParameter, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
+import { type AnySymbol, isTemporary, isVarParameter, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { blocksOf, expressionsIn, rootOf } from "../syntax/visit.js";
+import { allExpressions, blocksOf, rootOf, statementExpressions } from "../syntax/visit.js";
 import { endsStep, isEndless, type Loop } from "./paths.js";
 
 /*
@@ -32,14 +32,22 @@ interface Surroundings extends Pick<Occurrence, "uses"> {
   readonly isRepeated?: boolean;
 }
 
-export function findWaitPlaces(body: ast.Block, resolved: ResolvedSpec): readonly WaitPlace[] {
-  const findNext = (labelled: readonly WaitPlace[]) => new WaitSearch(resolved, labelled).findIn(body);
+/** @param isObserved true for the name of a local that the steps of others read */
+export function findWaitPlaces(
+  body: ast.Block,
+  resolved: ResolvedSpec,
+  isObserved: (name: string) => boolean,
+): readonly WaitPlace[] {
+  const findNext = (labelled: readonly WaitPlace[]) => new WaitSearch(resolved, isObserved, labelled).findIn(body);
   let places: WaitPlace[] = [];
   for (let next = findNext(places); next !== undefined; next = findNext(places)) places.push(next);
   // A label within a loop can make the one before the loop needless.
   for (const place of places.filter(({ statement, wait }) => statement !== wait.statement)) {
     const others = places.filter((each) => each !== place);
-    if (findNext(others) === undefined) places = others;
+    if (findNext(others) !== undefined) continue;
+    places = others;
+    const inner = places.find(({ wait }) => isSame(wait, place.wait));
+    if (inner) places[places.indexOf(inner)] = { ...inner, writes: [...place.writes, ...inner.writes] };
   }
   return places;
 }
@@ -55,6 +63,7 @@ class WaitSearch {
 
   constructor(
     readonly resolved: ResolvedSpec,
+    readonly isObserved: (name: string) => boolean,
     labelled: readonly Occurrence[],
   ) {
     for (const each of labelled) cached(this.#labelled, each.statement, () => []).push(each);
@@ -71,7 +80,7 @@ class WaitSearch {
       if (this.#found !== undefined) break;
       const isLabelled =
         statements[at - 1]?.kind === "label" ||
-        (this.#labelled.get(statement) ?? []).some(({ uses }) => uses.every((use, i) => use === around.uses[i]));
+        (this.#labelled.get(statement) ?? []).some((each) => isSame(each, { statement, uses: around.uses }));
       if (endsStep(statement, this.resolved)) writes = [];
       else writes = this.#visit(statement, isLabelled ? [] : writes, around, isLabelled);
     }
@@ -148,7 +157,32 @@ class WaitSearch {
     const writes = all.filter(({ statement }) => statement.kind !== "receive" || wait.statement.kind === "receive");
     if (writes.length === 0) return;
     const { statement, uses } = wholes.find(({ before }) => writes.every((each) => before.includes(each))) ?? wait;
-    this.#found = { statement, uses, wait, writes };
+    if (this.#mayChange(statementExpressions(wait.statement), wait.uses.slice(uses.length)))
+      this.#found = { statement, uses, wait, writes };
+  }
+
+  /**
+   * True if others may change one of the values. A `when` on any other value only selects among branches.
+   *
+   * @param uses the macros whose arguments are evaluated after the label
+   */
+  #mayChange(values: readonly ast.Expr[], uses: Occurrence["uses"], seen = new Set<AnySymbol>()): boolean {
+    return allExpressions(values).some((part) => {
+      if (part.kind === "enabled" || part.kind === "at") return true;
+      const symbol = this.resolved.symbolOf.get(part.kind === "call" ? part.callee : part);
+      if (symbol === undefined || seen.has(symbol)) return false;
+      seen.add(symbol);
+      if (symbol.kind === "definition") return this.#mayChange([symbol.declaration.body], [], seen);
+      const argument = this.#argumentFor(symbol, uses);
+      if (argument !== undefined) return this.#mayChange([argument], uses.slice(0, -1), seen);
+      return ["variable", "channel", "process"].includes(symbol.kind) || isVarParameter(symbol);
+    });
+  }
+
+  #argumentFor(parameter: AnySymbol, uses: Occurrence["uses"]): ast.Expr | undefined {
+    const use = uses.at(-1);
+    const parameters = (use && macroOf(use, this.resolved)?.parameters) ?? [];
+    return use?.arguments[parameters.findIndex((each) => this.resolved.symbolOf.get(each) === parameter)];
   }
 
   #isVisible(target: ast.Expr, uses: Occurrence["uses"]): boolean {
@@ -157,24 +191,14 @@ class WaitSearch {
     const symbol = root && symbolOf.get(root);
     if (symbol === undefined || isTemporary(symbol)) return false;
     if (symbol.kind === "variable") return true;
-    if (!isVarParameter(symbol)) return findVisibleLocals(this.resolved).has(symbol.name);
-    const use = uses.at(-1);
-    const parameters = (use && macroOf(use, this.resolved)?.parameters) ?? [];
-    const argument = use?.arguments[parameters.findIndex((each) => symbolOf.get(each) === symbol)];
+    if (!isVarParameter(symbol)) return this.isObserved(symbol.name);
+    const argument = this.#argumentFor(symbol, uses);
     return argument === undefined || this.#isVisible(argument, uses.slice(0, -1));
   }
 }
 
-const visibleLocals = new WeakMap<ResolvedSpec, ReadonlySet<string>>();
-
-/** Returns each `x` of a `P(i).x` that is not just displayed. */
-function findVisibleLocals(resolved: ResolvedSpec): ReadonlySet<string> {
-  return cached(visibleLocals, resolved, () => {
-    const readers = resolved.spec.declarations.filter(({ kind }) => kind !== "show" && kind !== "narration");
-    const fields = readers.flatMap(expressionsIn).filter((each) => each.kind === "field");
-    const members = fields.filter((each) => resolved.members.has(each) || processNamedBy(each.target, resolved));
-    return new Set(members.map(({ name }) => name.text));
-  });
+function isSame(one: Occurrence, other: Occurrence): boolean {
+  return one.statement === other.statement && one.uses.every((use, at) => use === other.uses[at]);
 }
 
 function union(paths: readonly Writes[]): Writes {

@@ -7,6 +7,7 @@ import type * as ir from "../../typed/ir/ir.js";
 import { type Edit, insertion } from "../errors/fixes.js";
 import { type Body, RepairWriter, replaceText } from "../errors/repairs.js";
 import { type AnySymbol, isAssignable } from "../names/symbols.js";
+import { findObserved } from "../reduce/live-locals.js";
 import type * as ast from "../syntax/ast.js";
 import { blocksOf } from "../syntax/visit.js";
 import { TypeDescriber } from "../typing/describe-types.js";
@@ -21,18 +22,22 @@ type Labelled = WaitPlace & { readonly label: string };
 /** The texts that stand for the names of macros. */
 type Substitution = ReadonlyMap<AnySymbol | undefined, string>;
 
-export function listLateWaits({ processes, source }: ir.Model, typed: TypedSpec): readonly LateWait[] {
+export function listLateWaits(model: ir.Model, typed: TypedSpec): readonly LateWait[] {
+  const { processes, source, variables } = model;
   const calls = processes.flatMap(({ labels }) => labels.flatMap(({ copyOf }) => copyOf?.calls ?? []));
   const called = new Set(calls.map(({ declaration }) => declaration.start));
-  const found = typed.resolved.spec.declarations
+  const suspects = typed.resolved.spec.declarations
     .filter(
       (each): each is Body => each.kind === "process" || (each.kind === "procedure" && called.has(each.span.start)),
     )
-    .map((body) => ({ body, places: findWaitPlaces(body.body, typed.resolved) }));
-  if (found.every(({ places }) => places.length === 0)) return [];
+    .filter(({ body }) => findWaitPlaces(body, typed.resolved, () => true).length > 0);
+  if (suspects.length === 0) return [];
+  const slots = findObserved({ ...model, constraints: [], fairness: [], done: undefined }, []);
+  const observed = new Set(variables.flatMap(({ name }, slot) => (slots.has(slot) ? name.replace(/.*\./, "") : [])));
   const names = new RepairWriter(typed, new TypeDescriber(new Unifier()));
   const writer = new LabelWriter(names, source);
-  return found.flatMap(({ body, places }) => {
+  return suspects.flatMap((body) => {
+    const places = findWaitPlaces(body.body, typed.resolved, (name) => observed.has(name));
     const labelled = places.map((place) => ({ ...place, label: names.newLabelAt(body, "waiting") }));
     return [...groupAt(0, labelled)].map(([statement, group]) => writer.describe(statement, group, body));
   });

@@ -46,6 +46,8 @@ describe("a wait after a write", () => {
     ["in a `pick`", flags(`${RAISE}  pick j in 0..1 when not up[j] { skip }`)],
     ["after a `break`", flags(`for j in 0..1 { if j == i { ${RAISE}  break } }  ${WAIT}`)],
     ["with a name that the label ends", flags(`let j = 1 - i  ${RAISE}  when not up[j]`)],
+    ["in a definition", flags(`${RAISE}  when isDown(1 - i)`, "def isDown(j) = not up[j]")],
+    ["in an argument", flags(`${RAISE}  block(up[1 - i])`, "def block(c: bool) { when not c }")],
     ["in a procedure", flags("lock(i)", `procedure lock(i: 0..1) { a: ${RAISE}  ${WAIT} }`)],
     ["in one macro", flags("lock(i)", "def lock(k: 0..1) { let j = 1 - k // other\n up[k] := true\n when not up[j] }")],
     [
@@ -89,6 +91,8 @@ describe("a wait after a write", () => {
   it.each([
     ["the wait comes first", flags(`${WAIT}  ${RAISE}`)],
     ["a branch gives up", flags(`${RAISE}  either { ${WAIT} } or { up[i] := false  goto enter }`)],
+    ["a `when` tests an old value", flags(`let old = up[1 - i]  ${RAISE}  when not old`)],
+    ["a `when` selects a choice", flags(`${WAIT}  pick j in 0..1 { up[j] := true  when j == i }`)],
     ["locks are taken in order", semaphores(1, "P(s[0])  P(s[1])  b: V(s[0])  V(s[1])")],
     ["a `when` selects a message", messages("send i to c[0]  b: receive m from c[0]  when m == i")],
     ["it is in an action", "spec S\nvar n: 0..2 = 0\naction A { n += 1  when n < 2 }\naction B { n := 0 }"],
