@@ -3,6 +3,7 @@ import type { Engine } from "../engine/engine.js";
 import { FEW_ORDERS } from "../engine/history.js";
 import { withNotes } from "../engine/note.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
+import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { findFrozenClaims, findingsOf, findUntakenBranches } from "./findings.js";
@@ -14,6 +15,7 @@ import type { SearchResult } from "./outcome/search-result.js";
 import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
+import { findBareConjuncts } from "./vacuity/bare-conjuncts.js";
 
 export interface ResultContext {
   /** Indices into `Outline.claims`. */
@@ -72,7 +74,10 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   };
   const { arms = [] } = search.evaluations ?? engine.counters;
   const judged = withAssumed(engine.withEmptyClaims?.(result, arms) ?? result, engine, arms);
-  return withNotes(judged, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
+  // A premise may be true in an initial state that the search has not listed.
+  const late = result.exact || depth > 1 ? (context.temporal.remarks ?? []) : [];
+  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, judged), ...late]);
+  return withNotes(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 
 function isCutAmongInitial<S>({ counters: { end, states, hasAllInitialStates } }: SearchResult<S>): boolean {

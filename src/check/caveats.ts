@@ -7,6 +7,7 @@ import type { InternalOptions } from "./check.js";
 import { listCrashQuestions } from "./crash-caveats.js";
 import { type Clock, startClock } from "./progress.js";
 import { SearchLog } from "./search-log.js";
+import { listChangeQuestions } from "./vacuity/unseen-changes.js";
 import { type Amendment, answerAll, type Check, type Question } from "./variant-search.js";
 import { listWaitQuestions } from "./waits/late-waits.js";
 
@@ -37,6 +38,7 @@ export async function withCaveats(
     ...listCallQuestions(result, model),
     ...listWaitQuestions(model, listStanding(result), result.exact),
     ...listCrashQuestions(result, model),
+    ...listChangeQuestions(result, model, options),
   ];
   return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
 }

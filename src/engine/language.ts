@@ -91,6 +91,10 @@ export interface Language<M extends Outline = Outline, S = unknown> {
    * allow. Returns none if that is true of all variables: such a spec is about its initial states.
    */
   frozenReads?(model: M): readonly (readonly string[])[];
+  /** Returns the conjuncts of a property that are not constant, also through definitions. None for another claim. */
+  partsOfProperty?(model: M, name: string): readonly PropertyPart[];
+  /** Returns the variables that only steps with two assignments to them can change. */
+  undoneChanges?(model: M): readonly UndoneChange[];
   /** Returns the variables that have no declared bound and that no constraint reads. */
   unbounded?(model: M): readonly { readonly name: string; readonly span: Span }[];
   /** Describes the deadlock at the end of a trace. Throws a `RangeError` for a trace of another model. */
@@ -143,6 +147,28 @@ export interface LabelVariant {
   readonly ahead: Outline;
   /** True if the counterexample may be fair only because a new label changes what the fairness means. */
   mayBeUnfair(failed: ClaimResult): boolean;
+}
+
+export interface PropertyPart {
+  readonly about: "first state" | "first step" | "all steps" | "behaviour";
+  /** Present if it is only the left side of a conjunct with `=>`. */
+  readonly isPremise?: true;
+  /** True if it could define the initial states, like `x = 0` and unlike `x < 2`. */
+  readonly mayGiveValues?: boolean;
+  readonly span: Span;
+}
+
+/** A variable, or a fixed part of one, that steps may change and change back. Its variants allow deadlock. */
+export interface UndoneChange {
+  readonly variable: string;
+  /** The claims that test it. `deadlock` stands for assertions. */
+  readonly claims: readonly string[];
+  /** Its successive assignments within a step. */
+  readonly pairs: readonly { readonly first: Span; readonly second: Span; readonly isInAction: boolean }[];
+  /** Returns a variant with the claim that no whole step changes it. */
+  betweenSteps(): { readonly model: Outline; readonly claim: string };
+  /** Returns a variant that has an error at the `first` of a pair if that changes it. */
+  withinSteps(): Outline;
 }
 
 export interface CompileModelOptions {

@@ -35,9 +35,12 @@ export type RemarkBasis = "text" | "witness" | "all states";
 export const REMARKS = {
   "call seen before its first step": { level: "note", basis: "text" },
   "call without an arm": { level: "caveat", basis: "text" },
+  "change never visible": { level: "doubt", basis: "all states" },
+  "change not visible so far": { level: "caveat", basis: "witness" },
   "checked only if named": { level: "note", basis: "text" },
   "finding in other version": { level: "doubt", basis: "all states" },
   "forced branch undecided": { level: "caveat", basis: "witness" },
+  "only the initial state": { level: "doubt", basis: "text" },
   "possible hidden race": { level: "note", basis: "witness" },
   "random constant": { level: "caveat", basis: "text" },
   "random sample": { level: "doubt", basis: "witness" },

@@ -1,6 +1,7 @@
 import { callQuestionOf, unanswered } from "../check/call-caveat.js";
 import { check } from "../check/check.js";
 import { listUnrefuted } from "../check/unfinished.js";
+import { listUndoneChanges } from "../check/vacuity/unseen-changes.js";
 import { listLateWaits, remarksOnUndecidedWaits } from "../check/waits/late-waits.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
@@ -59,6 +60,7 @@ export function needsCheck({ model }: Problem, claims: readonly KnownClaim[]): b
   const proved = claims.filter(({ status }) => status === "proved");
   if (proved.some(({ kind, name }) => kind === "property" || name === DEADLOCK)) return true;
   if (proved.length > 0 && listLateWaits(model).length > 0) return true;
+  if (proved.some(({ name }) => listUndoneChanges(model, [name]).length > 0)) return true;
   return proved.length > 0 && callQuestionOf(model, [...proved.map(({ name }) => name), DEADLOCK]) !== undefined;
 }
 

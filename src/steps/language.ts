@@ -19,9 +19,11 @@ import { findEmptySteps } from "./findings/empty-steps.js";
 import { endingOf } from "./findings/ending.js";
 import { frozenReads } from "./findings/frozen-variables.js";
 import { labelVariant } from "./findings/joined-steps.js";
+import { partsOfProperty } from "./findings/property-parts.js";
 import { findForcedBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
+import { findUndoneChanges } from "./findings/undone-changes.js";
 import { lateWaitsOf, repairWaits } from "./findings/wait-repairs.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
 import type { Model } from "./model.js";
@@ -59,6 +61,8 @@ export const steps: Language<Model> = {
   findings: (model) => [...findUncalledProcedures(model), ...findMergedSums(model)],
   unrelated: findUnrelated,
   frozenReads,
+  partsOfProperty,
+  undoneChanges: findUndoneChanges,
   unbounded,
   ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
 };

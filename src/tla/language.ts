@@ -14,6 +14,7 @@ import { uncheckedPredicates } from "./engine/notes/unchecked.js";
 import { planEffects } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
 import { frozenReads } from "./engine/vacuity/frozen.js";
+import { partsOfProperty } from "./engine/vacuity/property-parts.js";
 import { mayListViews } from "./engine/view.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { TlaLowering } from "./lower/lowering.js";
@@ -29,6 +30,7 @@ export const tla: Language<TlaModel, State> = {
   name: "tla",
   reduce: resetDeadLocals,
   withTimeBound,
+  partsOfProperty: ({ machine }, name) => partsOfProperty(machine, name),
   frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),
   remarksOnWalks: ({ spec }) => findRandomConstants(spec),

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline } from "../../engine/outline.js";
+import type { Remark } from "../../engine/remark.js";
 import type { FaultResult, Finding } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced, Work } from "../../engine/time-slices.js";
@@ -25,6 +26,7 @@ export interface TemporalOutcomes {
   readonly outcomes: ReadonlyMap<number, Outcome>;
   readonly faults: readonly FaultResult[];
   readonly findings: readonly Finding[];
+  readonly remarks?: readonly Remark[];
   /** A claim whose evaluation may fail in some state of an orbit. Then the search has to visit every state. */
   readonly inconclusive?: number | undefined;
   /** What ended it early: `stop`, exhausted memory, or a disk that could not be read. */
@@ -62,6 +64,7 @@ export class TemporalClaims<S> implements Work {
   readonly #outcomes = new Map<number, Outcome>();
   readonly #faults: FaultResult[] = [];
   readonly #findings: Finding[] = [];
+  readonly #remarks: Remark[] = [];
   readonly #search: SearchResult<S>;
   /** The claims that no fair behaviour of the graph violates. */
   readonly #unrefuted: number[] = [];
@@ -121,6 +124,7 @@ export class TemporalClaims<S> implements Work {
       outcomes: this.#outcomes,
       faults: this.#faults,
       findings: this.#findings,
+      remarks: this.#remarks,
       inconclusive: this.#inconclusive,
     };
   }
@@ -205,6 +209,7 @@ export class TemporalClaims<S> implements Work {
     if ("status" in found) return found;
     if ("findings" in found) {
       this.#findings.push(...found.findings);
+      this.#remarks.push(...found.remarks);
       return undefined;
     }
     return this.#addFault(claim, found.fault, found.path);

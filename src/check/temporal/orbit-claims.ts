@@ -21,6 +21,7 @@ import type { Outcome } from "../outcome/claim-outcome.js";
 import type { AbstractSteps, GraphWithPredicates, OrbitLabels, Predicates } from "../outcome/search-result.js";
 import { checkAbstractFairness, fairnessFormula, interpretedSteps } from "./abstract-fairness.js";
 import { evaluateAtom, InterpretedPredicates } from "./interpreted-predicates.js";
+import { findLatePremise } from "./late-premise.js";
 import { MappedFairness } from "./mapped-fairness.js";
 import { checkProperty, type FoundError, findVacuity, type NotRefuted } from "./properties.js";
 import type { RefinementCheck } from "./refinement.js";
@@ -84,7 +85,10 @@ export class OrbitClaims<S> {
         const orbits = propertyOrbits(property, labels.permutations, conjuncts);
         return orbits?.every((orbit) => this.#isImmediate(orbit, property.formulas, table)) === true;
       };
-      return { findings: graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [] };
+      return {
+        findings: graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [],
+        remarks: findLatePremise(claim, engine.model, property, graph, table),
+      };
     }
     const semantics = engine.temporal();
     const replayed = yield* this.#replay(found.states, semantics);

@@ -3,6 +3,7 @@ import type { Span } from "../../base/source.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
 import type { Outline } from "../../engine/outline.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Explanation, Finding, Loop, LoopFairness, Trace, TraceStep } from "../../engine/result.js";
 import {
   type Conjunct,
@@ -28,6 +29,7 @@ import { traceOf } from "../outcome/trace.js";
 import { assumedOn } from "./assumed-fairness.js";
 import { confirmBehaviour, confirmViolation } from "./confirm-lasso.js";
 import { explainFailure } from "./explain-violation.js";
+import { findLatePremise } from "./late-premise.js";
 
 /*
  * Checks properties on the graph of the reachable states. The algorithms in liveness/ work on numbers. Here a lasso
@@ -43,6 +45,7 @@ export interface FoundError<S> {
 /** A property without a counterexample, which may still have findings. */
 export interface NotRefuted {
   readonly findings: readonly Finding[];
+  readonly remarks: readonly Remark[];
 }
 
 export function* checkProperty<S>(
@@ -76,7 +79,10 @@ export function* checkProperty<S>(
     }
     const areImmediate = (all: readonly Formula[]): boolean =>
       all.every((formula) => isImmediate(formula, property.formulas, graph, table));
-    return { findings: graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [] };
+    return {
+      findings: graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [],
+      remarks: findLatePremise(claim, engine.model, property, graph, table),
+    };
   } catch (error) {
     if (error instanceof TooManyCases || error instanceof AutomatonTooLarge)
       return { status: "not checked yet", reason: error.message };

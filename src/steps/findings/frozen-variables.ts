@@ -32,7 +32,7 @@ function frozenSlots(model: Model): ReadonlySet<number> {
 }
 
 /** True for `x := x`, and for an assignment of the constant with which the variable starts. */
-function keepsValue(statement: Statement, model: Model): boolean {
+export function keepsValue(statement: Statement, model: Model): boolean {
   if (statement.kind !== "assign") return false;
   const { slot, path } = statement;
   const value = unchecked(statement.value);
@@ -51,6 +51,6 @@ function entryOf(whole: Expr, [access, ...rest]: readonly Access[]): Expr | unde
   return isTotal ? entryOf(expr.body, rest) : undefined;
 }
 
-function unchecked(expr: Expr): Expr {
+export function unchecked(expr: Expr): Expr {
   return expr.kind === "check" ? unchecked(expr.operand) : expr;
 }

@@ -1,0 +1,30 @@
+import { excerptOf, type Outline } from "../../engine/outline.js";
+import { type Remark, remarkOn } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+
+/** Reports the first conjunct without a temporal operator of each property that has not failed. */
+export function findBareConjuncts(model: Outline, { claims }: CheckResult): Remark[] {
+  const language = languageOf(model);
+  const invariant = language.name === "tla" ? "an `INVARIANT`" : "an `invariant`";
+  const omitted = claims.filter(({ status }) => status === "fails" || status === "not selected");
+  const names = new Set(model.claims.map(({ name }) => name));
+  for (const { name } of omitted) names.delete(name);
+  return [...names].flatMap((name) => {
+    const parts = language.partsOfProperty?.(model.reduction?.original ?? model, name) ?? [];
+    // `Init /\ [][Next]_v` is a specification, whose first conjunct is meant for the initial state.
+    const isSpecification =
+      parts.some(({ about }) => about === "all steps") && parts.some(({ mayGiveValues }) => mayGiveValues);
+    const bare = parts.find(({ about }) => about === "first step" || (about === "first state" && !isSpecification));
+    if (bare === undefined) return [];
+    const isWhole = parts.every(({ about }) => about === bare.about);
+    const subject = isWhole ? name : `in ${name}, \`${excerptOf(bare.span, model)}\``;
+    const [tested, all, claim] =
+      bare.about === "first state"
+        ? ["initial state", "state", invariant]
+        : ["first step", "step", "a `step invariant`"];
+    const repair = bare.isPremise ? "put `always (…)` around its implication" : `make it ${claim}`;
+    const message = `${subject} tests only the ${tested}. To test every ${all}, ${repair}`;
+    return remarkOn("only the initial state", { claims: [name], span: bare.span, message });
+  });
+}

@@ -1,0 +1,56 @@
+/* A claim cannot fail by a variable that only changes within steps. Two searches of variants show that it does. */
+import type { UndoneChange } from "../../engine/language.js";
+import { excerptOf, type Outline } from "../../engine/outline.js";
+import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import type { InternalOptions } from "../check.js";
+import { isCutByCaller, STOPPED, withUnfinished } from "../unfinished.js";
+import type { Amendment, Question } from "../variant-search.js";
+
+const UNCHANGED: Amendment = (result) => result;
+
+/** Returns the changes that bear on some of the claims. Assertions are checked whatever the claims are. */
+export function listUndoneChanges(model: Outline, names: readonly string[]): UndoneChange[] {
+  return (languageOf(model).undoneChanges?.(model) ?? [])
+    .map((each) => ({ ...each, claims: each.claims.filter((name) => name === "deadlock" || names.includes(name)) }))
+    .filter(({ claims }) => claims.length > 0);
+}
+
+export function listChangeQuestions(first: CheckResult, model: Outline, options: InternalOptions): Question[] {
+  if (first.faults.length > 0) return [];
+  const names = first.claims.flatMap(({ name, status }) => (["fails", "not selected"].includes(status) ? [] : name));
+  return listUndoneChanges(model, names).map((change): Question => {
+    const search = `the search for a change of \`${change.variable}\``;
+    const unfinished: Amendment = (result) => (first.exact ? withUnfinished(result, search, change.claims) : result);
+    return {
+      name: `changes of ${change.variable}`,
+      leaveOpen: (reason) => (reason === STOPPED ? unfinished : UNCHANGED),
+      async answer(check) {
+        const variant = change.betweenSteps();
+        const between = await check(variant.model, [variant.claim], { continue: false });
+        if (between.status === "fails") return UNCHANGED;
+        const within = await check(change.withinSteps(), [], { continue: false });
+        const pair = change.pairs.find((each) => each.first.start === within.faults[0]?.fault.span.start);
+        const remarks = pair === undefined ? [] : [remarkOnChange(change, pair, model, between.exact)];
+        const isOpen = [between, within].some(({ cut }) => isCutByCaller(cut, options));
+        return (result) => withRemarks(isOpen ? unfinished(result) : result, remarks);
+      },
+    };
+  });
+}
+
+function remarkOnChange(
+  { variable, claims }: UndoneChange,
+  { first, second, isInAction }: UndoneChange["pairs"][number],
+  model: Outline,
+  isExact: boolean,
+): Remark {
+  const reader = claims.find((name) => name !== "deadlock");
+  const effect = reader === undefined ? "no `assert` of another step sees it" : `${reader} cannot see it`;
+  const message =
+    `no ${isExact ? "state" : "visited state"} shows a change of \`${variable}\`, so ${effect}: ` +
+    `\`${excerptOf(first, model)}\` and \`${excerptOf(second, model)}\` are in one atomic step. ` +
+    (isInAction ? "Put them into two actions" : "Put a label between them");
+  return remarkOn(isExact ? "change never visible" : "change not visible so far", { claims, span: second, message });
+}

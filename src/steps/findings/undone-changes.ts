@@ -1,0 +1,144 @@
+/* Finds the variables that a step may change and change back, like the counter of `cs: n += 1  n -= 1`. */
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { UndoneChange } from "../../engine/language.js";
+import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
+import type { Block, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { blocksOf, ownExpressions, withParts } from "../../typed/ir/visit.js";
+import { statementsIn } from "../../typed/program/program.js";
+import { type Model, withDeadlockAllowed } from "../model.js";
+import { keepsValue, unchecked } from "./frozen-variables.js";
+import { isOverlapping, isWithin, type Place, placeOf } from "./places.js";
+
+type Assignment = StatementNode<"assign">;
+
+/** Two assignments to one place that a branch can execute in this order. */
+interface Pair {
+  readonly first: Assignment;
+  readonly second: Assignment;
+  readonly step: Block;
+  /** That of `first`. */
+  readonly place: Place;
+}
+
+/** No spec can give a claim this name. */
+const KEPT = "keeps its value";
+
+/** See `Language.undoneChanges`. */
+export function findUndoneChanges(model: Model): UndoneChange[] {
+  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
+  const byPlace = new Map<string, Pair[]>();
+  for (const pair of steps.flatMap((step) => pairsIn(step, model)))
+    cached(byPlace, `${pair.place.slot}${pair.place.path.join("")}`, (): Pair[] => []).push(pair);
+  return [...byPlace.values()].flatMap((pairs) => {
+    const { place } = present(pairs[0]);
+    const { name, scope } = present(model.variables[place.slot]);
+    if (scope !== undefined) return [];
+    const mayChange = (each: Statement): boolean =>
+      each.kind === "assign" && isWithin(placeOf(each, model), place) && !keepsValue(each, model);
+    const others = steps.filter((body) => !pairs.some(({ step }) => step === body));
+    if (others.some((body) => statementsIn(body).some(mayChange))) return [];
+    return {
+      variable: name + place.path.join(""),
+      claims: listReaders(place, pairs, steps, model),
+      pairs: pairs.map(({ first, second, step }) => ({
+        first: first.span,
+        second: second.span,
+        isInAction: model.actions.some(({ body }) => body === step),
+      })),
+      betweenSteps: () => ({ model: withKeptClaim(place.expr, model), claim: KEPT }),
+      withinSteps: () => withKeptAssertions(pairs, model),
+    };
+  });
+}
+
+function pairsIn(step: Block, model: Model): Pair[] {
+  const pairs: Pair[] = [];
+  /** Returns the assignments that can be the last of their places after the block. */
+  const visit = (block: Block, before: readonly Assignment[]): readonly Assignment[] => {
+    let latest = before;
+    for (const statement of block) {
+      if (statement.kind === "goto") return [];
+      const inner = blocksOf(statement).map((each) => visit(each, latest));
+      if (inner.length > 0) latest = [...new Set(inner.flat())];
+      if (statement.kind !== "assign" || statement.implicit !== undefined) continue;
+      const written = placeOf(statement, model);
+      const earlier = latest.filter(
+        (each) => each.slot === written.slot && isOverlapping(placeOf(each, model), written),
+      );
+      pairs.push(...earlier.map((first) => ({ first, second: statement, step, place: placeOf(first, model) })));
+      latest = [...latest.filter((each) => !earlier.includes(each)), statement];
+    }
+    return latest;
+  };
+  visit(step, []);
+  return pairs;
+}
+
+function isReadBy(expr: Expr, places: readonly Place[], model: Model): boolean {
+  const read: Place[] = [];
+  new AccessWalk(model, {
+    access(each) {
+      if (each.mode === "read") read.push(placeOf(each, model));
+    },
+  }).visitExpr(expr);
+  return read.some((each) => places.some((place) => isOverlapping(each, place)));
+}
+
+/** Returns the claims that test the place. An assertion on a local sees all that can happen to it. */
+function listReaders(place: Place, pairs: readonly Pair[], steps: readonly Block[], model: Model): string[] {
+  const isShared = model.variables[place.slot]?.role.kind === "variable";
+  const dependent = isShared ? pairs.flatMap((pair) => listUsesOfCount(pair, model)) : [];
+  const places = [place, ...dependent.flatMap((each) => (each.kind === "assign" ? placeOf(each, model) : []))];
+  const isTest = (each: Statement): boolean =>
+    each.kind === "assert" && (dependent.includes(each) || isReadBy(each.condition, places, model));
+  const claims = model.claims.filter(
+    ({ kind, predicate }) => kind !== "reachable" && predicate !== undefined && isReadBy(predicate, places, model),
+  );
+  const isAsserted = isShared && steps.flatMap(statementsIn).some(isTest);
+  return [...claims.map(({ name }) => name), ...(isAsserted ? ["deadlock"] : [])];
+}
+
+/** Returns the statements that depend on a counter while it is raised, as in `if n > 1 { clash := true }`. */
+function listUsesOfCount({ first, second, step, place }: Pair, model: Model): readonly Statement[] {
+  if (![first, second].every(({ value }) => unchecked(value).kind === "arithmetic")) return [];
+  const all = statementsIn(step);
+  const between = all.slice(all.indexOf(first) + 1, all.indexOf(second));
+  return between.flatMap((each, at) => {
+    if (!ownExpressions(each).some((expr) => isReadBy(expr, [place], model))) return [];
+    return each.kind === "let" ? between.slice(at) : statementsIn([each]);
+  });
+}
+
+function equalityOf(left: Expr, right: Expr): Expr {
+  return { kind: "equal", negated: false, left, right, type: { kind: "bool" }, span: left.span };
+}
+
+function withKeptClaim(operand: Expr, model: Model): Model {
+  const { type, span } = operand;
+  const predicate = equalityOf({ kind: "prime", operand, type, span }, operand);
+  const claim = { kind: "step invariant", name: KEPT, doc: undefined, predicate, span } as const;
+  return withDeadlockAllowed({ ...model, claims: [...model.claims, claim] });
+}
+
+function withKeptAssertions(pairs: readonly Pair[], model: Model): Model {
+  let { bindings } = model;
+  const probe = (block: Block): Block =>
+    block.flatMap((statement): Block => {
+      const pair = pairs.find(({ first }) => first === statement);
+      if (pair === undefined) return [withParts(statement, (expr) => expr, probe)];
+      const { span } = pair.first;
+      const value = pair.place.expr;
+      const binding = { number: bindings++, name: "before", type: value.type };
+      const condition = equalityOf({ kind: "binding", binding, type: value.type, span }, value);
+      return [
+        { kind: "let", pattern: { kind: "binding", binding }, value, span },
+        statement,
+        { kind: "assert", condition, span },
+      ];
+    });
+  const probeStep = <T extends { readonly body: Block }>(step: T): T => ({ ...step, body: probe(step.body) });
+  const actions = model.actions.map(probeStep);
+  const processes = model.processes.map((process) => ({ ...process, labels: process.labels.map(probeStep) }));
+  return withDeadlockAllowed({ ...model, actions, processes, bindings });
+}

@@ -1,0 +1,29 @@
+import type { PropertyPart } from "../../../engine/language.js";
+import type { Expr } from "../../core.js";
+import { Level } from "../../evaluate/index.js";
+import type { Machine } from "../machine.js";
+import { unfolded } from "../terms.js";
+
+const ABOUT = { initial: "first state", always: "behaviour", step: "all steps", liveness: "behaviour" } as const;
+
+/** See `Language.partsOfProperty`. */
+export function partsOfProperty({ claims, evaluator }: Machine, name: string): readonly PropertyPart[] {
+  const levelOf = (expr: Expr): number => evaluator.level(evaluator.term(expr));
+  const parts = claims.filter((claim) => claim.name === name && claim.section === "PROPERTY");
+  // W0304 has reported such a property.
+  if (evaluator.spec.properties.some((each) => each.name === name && levelOf(each.expr) <= Level.state)) return [];
+  return parts.flatMap(({ part, conjuncts }) =>
+    conjuncts
+      .filter(({ term }) => evaluator.level(term) !== Level.constant)
+      .map(({ term }) => ({
+        about: ABOUT[part],
+        span: term.expr.span,
+        mayGiveValues: part === "initial" && mayGiveValues(unfolded(evaluator, term).expr),
+      })),
+  );
+}
+
+function mayGiveValues(expr: Expr): boolean {
+  if (expr.kind === "binary") return ["equal", "in", "subsetEq"].includes(expr.operator);
+  return !["unary", "forall", "native", "call"].includes(expr.kind);
+}
