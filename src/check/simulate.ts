@@ -83,7 +83,10 @@ export async function simulate(model: Outline, wanted: InternalOptions = {}): Pr
   const result = await simulateClaims(model, wanted);
   if (result.status === "fails") return result;
   const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selectClaims(model, undefined)) : [];
-  return withRemarks(result, [...(languageOf(model).remarksOnWalks?.(model) ?? []), ...unnamed]);
+  const language = languageOf(model);
+  const checked = ["deadlock", ...result.checked.map(({ name }) => name)];
+  const onSends = language.remarksOnSends?.(model, checked) ?? [];
+  return withRemarks(result, [...(language.remarksOnWalks?.(model) ?? []), ...onSends, ...unnamed]);
 }
 
 async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {

@@ -5,6 +5,7 @@ import { listUndoneChanges } from "../check/vacuity/unseen-changes.js";
 import { listLateWaits, remarksOnUndecidedWaits } from "../check/waits/late-waits.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
+import { remarksOnSends } from "../steps/findings/sends/sends.js";
 import type { Model } from "../steps/model.js";
 import type { Sizes } from "./check/every.js";
 import type { Deadline } from "./deadline.js";
@@ -58,6 +59,7 @@ type KnownClaim = Pick<ClaimProof, "name" | "status" | "refusal"> & { readonly k
 /** True if a check can say more about a proved claim than the search for its violations. */
 export function needsCheck({ model }: Problem, claims: readonly KnownClaim[]): boolean {
   const proved = claims.filter(({ status }) => status === "proved");
+  if (proved.length > 0 && remarksOnSends(model, [DEADLOCK]).length > 0) return true;
   if (proved.some(({ kind, name }) => kind === "property" || name === DEADLOCK)) return true;
   if (proved.length > 0 && listLateWaits(model).length > 0) return true;
   if (proved.some(({ name }) => listUndoneChanges(model, [name]).length > 0)) return true;

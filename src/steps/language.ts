@@ -20,6 +20,7 @@ import { endingOf } from "./findings/ending.js";
 import { frozenReads } from "./findings/frozen-variables.js";
 import { labelVariant } from "./findings/joined-steps.js";
 import { partsOfProperty } from "./findings/property-parts.js";
+import { remarksOnSends } from "./findings/sends/sends.js";
 import { findForcedBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
@@ -63,6 +64,7 @@ export const steps: Language<Model> = {
   frozenReads,
   partsOfProperty,
   undoneChanges: findUndoneChanges,
+  remarksOnSends,
   unbounded,
   ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
 };

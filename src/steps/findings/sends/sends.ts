@@ -1,0 +1,18 @@
+import { cached } from "../../../base/cached.js";
+import type { Remark } from "../../../engine/remark.js";
+import { programOf } from "../../../typed/interpreter/semantics/program.js";
+import type { Model } from "../../../typed/ir/ir.js";
+import { findAtomicBroadcasts } from "./broadcasts.js";
+import { KnownValues } from "./known-values.js";
+import { findSharedMailboxes } from "./shared-mailboxes.js";
+
+const remarks = new WeakMap<Model, readonly Remark[]>();
+
+/** Returns what the sends of a spec guarantee, unlike those of a real network. */
+export function remarksOnSends(model: Model, claims: readonly string[]): Remark[] {
+  if (model.channels.length === 0 || claims.length === 0) return [];
+  const found = cached(remarks, model, () =>
+    [findAtomicBroadcasts, findSharedMailboxes].flatMap((find) => find(new KnownValues(programOf(model)))),
+  );
+  return found.map((remark) => ({ ...remark, claims }));
+}
