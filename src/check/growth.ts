@@ -64,7 +64,8 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
       const note = { kind: "variable grows", name, span } as const;
       if (result.language !== "tla" && !isGrowing(series, EVIDENT_RECORDS[measure]))
         return [{ ...note, message: `${name} grows so far, ${growth}, as it may in a finite model`, isEarly: true }];
-      const advice = "a constraint ends the search, but assumes that the real system stays inside";
+      const constraint = result.language === "tla" ? "a `CONSTRAINT`" : "`constraint Small: …`";
+      const advice = `${constraint} ends the search, but assumes that the real system stays inside`;
       const mayProve = hasOpenInvariant && (measure === "number" || measure === "sum");
       const proof = mayProve ? "`everystep prove` needs no bound; " : "";
       const message = `${name} grows so far, ${growth}, which may be a bug; ${proof}${advice}`;

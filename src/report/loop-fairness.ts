@@ -49,7 +49,7 @@ export function explainFairness(trace: Trace, loop: Loop): FairnessReasons {
     const names = actors.map(formatIdleActor);
     return withWaits(`${joinNames(names)} ${describeCause(actors[0], loop, names.length > 1)}`, actors);
   });
-  const blocked = idle.filter(({ cause }) => cause === "blocked");
+  const blocked = lacksOnlyFairness(loop) ? [] : idle.filter(({ cause }) => cause === "blocked");
   const where = back === undefined ? `in state ${start}` : "throughout the loop";
   const values = back === undefined ? "" : `, with the values of state ${start}`;
   const steps = [...trace.states.slice(start + 1).map(({ step }) => step), back];
@@ -75,6 +75,11 @@ export function explainFairness(trace: Trace, loop: Loop): FairnessReasons {
     ],
     taken: describeAll([...new Set(moving)], "takes steps in the loop", "take steps in the loop"),
   };
+}
+
+/** True if the behaviour stops although a step is enabled, and no step that can ever be taken is fair. */
+export function lacksOnlyFairness({ fairness, back, idle = [] }: Loop): boolean {
+  return fairness.length === 0 && back === undefined && idle.some(({ cause }) => cause === "unfair");
 }
 
 function describeAll(names: readonly string[], singular: string, plural = singular): string[] {

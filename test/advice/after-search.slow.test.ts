@@ -54,9 +54,9 @@ async function run({ name, text, config }: Spec, maxStates = 5000) {
 
 describe("advice that leaves the bug visible", () => {
   it.each<[string, string, string, ...Edit[]]>([
-    ["mutex.steps", "a wider range, such as `0..2`", "Exclusive", ["0..1", "0..2"]],
+    ["mutex.steps", "a wider range. Can the real step happen in this state?", "Exclusive", ["0..1", "0..2"]],
     ["buffer.steps", "raise the `max`", "Fits", ["max 1", "max 2"]],
-    ["election.steps", "can stay at its bound", "Elected", ["How: Bound = cut", "How: Bound = capped"]],
+    ["election.steps", "cap it: `n := min(n + 1, 3)`", "Elected", ["How: Bound = cut", "How: Bound = capped"]],
     ["batch.steps", "Users and faults get no fairness", "Saved", ["action Flush", "fair $&"]],
     ["Batch.tla", "Add `WF_vars(A)` for an action", "Saved", ["[][Next]_vars", "$& /\\ WF_vars(Flush)"]],
     ["Prime.tla", "no value; look for a missing prime", "Durable", ["FALSE /\\ cache = 0", "FALSE /\\ cache' = 0"]],

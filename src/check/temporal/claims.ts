@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
-import type { ClaimOutline } from "../../engine/outline.js";
+import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
 import type { FaultResult, Finding } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
@@ -42,12 +42,15 @@ export interface GraphOptions {
 
 const FAULTED: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
 
-const OTHER_BOUNDS =
-  "A counter that no step or claim tests can stay at its bound, while the step goes on. " +
-  "A guard would assume that the real system stops at the bound";
 const NEARER = "A nearer state may be a counterexample, too. That depends on states";
 const NEARER_OUTSIDE = `${NEARER} outside a constraint.`;
 const NEARER_UNVISITED = `${NEARER} that were not visited: use --continue, without a limit.`;
+
+function adviseOnBounds({ language }: Outline): string {
+  const capped = language?.name === "tla" ? "n' = IF n < 3 THEN n + 1 ELSE n" : "n := min(n + 1, 3)";
+  const guard = "A guard would assume that the real system stops at the bound";
+  return `If no step or claim tests a counter, cap it: \`${capped}\`. ${guard}`;
+}
 
 /** Decides temporal claims. `claims` are their indices. */
 export class TemporalClaims<S> implements Work {
@@ -223,7 +226,7 @@ export class TemporalClaims<S> implements Work {
     const { chosen, claims } = this.#engine.model;
     const advice = chosen?.proofs?.some((each) => each.claim === claims[claim]?.name)
       ? "The model expects a proof of it: use `prove`"
-      : OTHER_BOUNDS;
+      : adviseOnBounds(this.#engine.model);
     return { ...outcome, reason: `${outcome.reason}. ${advice}` };
   }
 
@@ -246,7 +249,8 @@ export class TemporalClaims<S> implements Work {
     if (found.reach === "open") {
       const open = "some states could only reach it through states";
       if (!graph.isComplete) return { status: "undecided", reason: `${open} that were not visited` };
-      return { status: "undecided", reason: `${open} outside ${within.join(" and ")}. ${OTHER_BOUNDS}` };
+      const advice = adviseOnBounds(this.#engine.model);
+      return { status: "undecided", reason: `${open} outside ${within.join(" and ")}. ${advice}` };
     }
     const path = (this.#orbits ?? graph).path(found.state);
     const { state } = present(path.at(-1));

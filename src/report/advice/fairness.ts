@@ -1,5 +1,5 @@
 import type { Loop, Trace } from "../../engine/result.js";
-import { listUnfair, processesOf, unfairBranchesOf } from "../loop-fairness.js";
+import { lacksOnlyFairness, listUnfair, processesOf, unfairBranchesOf } from "../loop-fairness.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import type { Suggestion } from "./suggestion.js";
@@ -10,7 +10,10 @@ const ONLY_IF = "only if the real system guarantees";
 
 export function adviseOnFairness(trace: Trace, loop: Loop): readonly Suggestion[] {
   const sentences = [...adviseOnSteps(trace, loop), ...adviseOnBranches(loop), ...adviseOnStrength(trace, loop)];
-  return sentences.length === 0 ? [] : [{ text: `This may be a bug of the design. ${sentences.join(" ")}` }];
+  const cause = lacksOnlyFairness(loop)
+    ? "Without fairness, no step has to happen."
+    : "This may be a bug of the design.";
+  return sentences.length === 0 ? [] : [{ text: `${cause} ${sentences.join(" ")}` }];
 }
 
 function adviseOnSteps(trace: Trace, loop: Loop): string[] {

@@ -42,6 +42,15 @@ export function countTooSmall(span: Span, what: string, value: number, least = 1
   return error("E0405", span, `${what} must be at least ${least}, but is ${value}`);
 }
 
+export function channelWithoutBuffer(span: Span): Diagnostic {
+  return {
+    ...countTooSmall(span, "the `max` of a channel", 0),
+    hint:
+      "for a rendezvous, give each sender its own mailbox with `max 1`, and let it wait until its message is taken: " +
+      "`send m to c[i]  sent: when c[i] == []`",
+  };
+}
+
 export function constantCycle(span: Span, names: readonly string[]): Diagnostic {
   const cycle = names.map((name) => `\`${name}\``).join(" → ");
   return error("E0406", span, `with these values, the constants depend on each other: ${cycle}`);

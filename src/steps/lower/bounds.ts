@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { isOverlapping, type Span } from "../../base/source.js";
 import { compute } from "../../typed/ir/arithmetic.js";
-import { boundDivision, boundTooLarge, countTooSmall, emptyRange } from "../errors/constants.js";
+import { boundDivision, boundTooLarge, channelWithoutBuffer, countTooSmall, emptyRange } from "../errors/constants.js";
 import { boundText } from "../errors/quote-expression.js";
 import type { AnySymbol, DefinitionSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -131,8 +131,7 @@ export function checkBounds(context: Context): void {
     if (!isInProgressBlock(written.span, context.typed.resolved.spec))
       reportErrorsOfBounds(written, context, () => checkType(written, context));
   for (const { max } of declarationsOf(context.typed.resolved.spec.declarations, "channel"))
-    if (max !== undefined)
-      reportErrorsOfBounds(max, context, () => requirePositive(max, "the `max` of a channel", context));
+    if (max !== undefined) reportErrorsOfBounds(max, context, () => requireBuffer(max, context));
 }
 
 /** An error in a constant or a definition gets a note at the bounds that need it. */
@@ -159,6 +158,11 @@ export function checkType(type: ast.TypeExpr, context: Context): void {
   if (low > high) throw new ConstantError(emptyRange(type.span, low, high, rangeText(type.low, type.high)));
   const { symbolic } = context;
   symbolic?.require(symbolic.boundOf(type.low, context), symbolic.boundOf(type.high, context), type.span, context);
+}
+
+function requireBuffer(max: ast.Expr, context: Context): void {
+  if (evaluateBound(max, context) === 0) throw new ConstantError(channelWithoutBuffer(max.span));
+  requirePositive(max, "the `max` of a channel", context);
 }
 
 function requirePositive(expr: ast.Expr, what: string, context: Context): void {

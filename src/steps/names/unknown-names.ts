@@ -84,6 +84,7 @@ function functionHint(name: string): string | undefined {
     return "to try each element of a set, write the statement `pick x in S { … }`";
   if (/^(is_?)?empty$/i.test(name)) return "for a sequence or a channel, write `s == []`; for a set, `s == {}`";
   if (name === "values") return "write `[f[k] for k in domain(f)]`; in the set `range(f)`, equal values count once";
+  if (name === "count") return "to count, write `sum(1 for x in S when p)`; `size` counts equal values once";
   if (name === "next") return INSTEAD_OF_NEXT;
   if (name === "taken") return "write `taken A` without parentheses, and `taken A or taken B` for several actions";
   return /^abs$/i.test(name) ? "for the distance of two numbers, write `max(a - b, b - a)`" : undefined;
@@ -137,7 +138,6 @@ function foreignFunction(name: string): string | undefined {
   const equivalents: Readonly<Record<string, string>> = {
     Cardinality: "size",
     card: "size",
-    count: "size",
     length: "len",
     Len: "len",
     Append: "append",

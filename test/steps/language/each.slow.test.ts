@@ -70,7 +70,7 @@ reachable Poor: sum(1 for a in {b in Account: money[b] == 0}) == 2`;
   it("belongs to four functions", () => {
     const { diagnostics } = compile("spec T\ninvariant I: size(i for i in 1..3) == 3");
     expect(diagnostics.map(({ code, hint }) => `${code} ${hint}`)).toEqual([
-      "E0124 for the distinct values, write `size({i for i in 1..3})`; square brackets keep equal ones",
+      "E0124 to count, write `sum(1 for x in S when p)`",
     ]);
   });
 });

@@ -37,7 +37,7 @@ export function outsideType(operand: Expr, value: Value, type: Type, frame: Fram
 
 /** Begins advice that accepts the error. No hint offers a `when`, which would remove the race that led to it. */
 const ONLY_IF = "this may be a bug of the design; only if the real system";
-const IF_GROWING = 'If it grows for ever, see "Bounds" in the manual';
+const IF_GROWING = 'If the value grows for ever, see "Bounds" in the manual';
 
 /** Returns how to admit a number outside its range, or a sequence beyond its `max`. */
 function boundHint(value: Value, type: Type): string | undefined {
@@ -47,8 +47,8 @@ function boundHint(value: Value, type: Type): string | undefined {
     return `${ONLY_IF} allows this length, raise the \`max\`. ${IF_GROWING}`;
   const { value: number, type: range } = outside ?? { value, type };
   if (typeof number !== "number" || range.kind !== "range") return undefined;
-  const wider = `${Math.min(range.low, number)}..${range.isOpen ? "" : Math.max(range.high, number)}`;
-  return `${ONLY_IF} allows this value, declare a wider range, such as \`${wider}\`. ${IF_GROWING}`;
+  const advice = `${ONLY_IF} allows this value, declare a wider range. Can the real step happen in this state?`;
+  return number < range.low ? advice : `${advice} ${IF_GROWING}`;
 }
 
 /** An `int` that is too large for a variable may be declared as a range, which has no such limit. */

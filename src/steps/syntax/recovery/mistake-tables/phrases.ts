@@ -117,7 +117,7 @@ export const PHRASES: readonly string[] = [
     "E0124 write the value before the set # write `$ours`",
   "$f ( $e… «for» $b… ) # $f($e) # n := size(x for x in S) # " +
     "E0124 only `sum`, `union`, `min` and `max` take a value for each element # " +
-    "for the distinct values, write `$f({$e for $b})`; square brackets keep equal ones",
+    "to count, write `sum(1 for x in S when p)`",
   "$s=:=/= $a… & «if» $p… else $b… # $s if $p then $a else $b # n := 1 if n == 2 else 3 # " +
     "E0124 for a choice between two values, write `if p then a else b`",
   "$f=max/min/size/sum/powerset { $a… } # $f({$a}) # n := max{1, 2}",
