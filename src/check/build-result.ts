@@ -5,9 +5,10 @@ import { withNotes } from "../engine/note.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
+import { languageOf } from "../languages.js";
 import type { PathState } from "../search/path.js";
 import { findFrozenClaims, findingsOf, findUntakenBranches } from "./findings.js";
-import { withAssumed } from "./outcome/assumed.js";
+import { listStanding, withAssumed } from "./outcome/assumed.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { pathToFault } from "./outcome/confirm.js";
 import { coverageOf, statusOf } from "./outcome/grant-holds.js";
@@ -76,7 +77,8 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   const judged = withAssumed(engine.withEmptyClaims?.(result, arms) ?? result, engine, arms);
   // A premise may be true in an initial state that the search has not listed.
   const late = result.exact || depth > 1 ? (context.temporal.remarks ?? []) : [];
-  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, judged), ...late]);
+  const onSends = languageOf(engine.model).remarksOnSends?.(engine.model, listStanding(result, engine.model)) ?? [];
+  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, judged), ...late, ...onSends]);
   return withNotes(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 

@@ -106,7 +106,7 @@ describe("advice that can hide the bug names its assumption", () => {
       "A guard would assume that the real system stops at the bound",
       ["How: Bound = cut", "How: Bound = guarded"],
     ],
-    ["starve.steps", "A counter that no step or claim tests", ["version += 1", "version := min(version + 1, 3)"]],
+    ["starve.steps", "If no step or claim tests a counter", ["version += 1", "version := min(version + 1, 3)"]],
     [
       "poison.steps",
       "Add `fairness strong: Worker.ok` only if the real system guarantees that this branch is eventually taken",

@@ -1,14 +1,12 @@
 import type { ArmSet } from "../../engine/arms.js";
 import type { AssumedFairness } from "../../engine/assumed.js";
 import type { Engine } from "../../engine/engine.js";
-import { hasAbstractFairness } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
+import { hasAbstractFairness, type Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { demandsProgress } from "../../liveness/vacuity.js";
 import { isGranted } from "./grant-holds.js";
 
-/** Adds `CheckResult.assumes`, and the remarks on the network. `arms`: those of its search. */
+/** Adds `CheckResult.assumes`. `arms`: those of its search. */
 export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: ArmSet): CheckResult {
   const declared = result.claims.slice(1);
   const written = declared.filter((_, claim) => !engine.model.claims[claim]?.isProviso);
@@ -17,22 +15,20 @@ export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: Arm
   const mailboxes = needsAllStates ? (engine.fullMailboxes?.(isRecorded ? arms : []) ?? []) : [];
   const hasLiveness = declared.some((each, claim) => isGranted(each) && mayNeedFairness(claim, engine));
   const fairness = hasLiveness ? withoutRepeats(engine.temporal().declaredFairness()) : [];
-  const { model } = engine;
-  const standing = listStanding(result, written);
-  const remarked = withRemarks(result, languageOf(model).remarksOnSends?.(model, standing) ?? []);
-  if (fairness.length + mailboxes.length === 0) return remarked;
+  if (fairness.length + mailboxes.length === 0) return result;
   return {
-    ...remarked,
+    ...result,
     assumes: { ...(fairness.length > 0 && { fairness }), ...(mailboxes.length > 0 && { mailboxes }) },
   };
 }
 
 /** Names the verdicts that further behaviours could change. Beside a failure, only the decided ones count. */
-function listStanding({ status, claims }: CheckResult, written: readonly ClaimResult[]): string[] {
-  const isOpen = (claim: ClaimResult): boolean => isAboutAllStates(claim) || claim.status === "undecided";
+export function listStanding({ status, claims }: CheckResult, model: Outline): string[] {
+  const written = claims.slice(1).filter((_, claim) => !model.claims[claim]?.isProviso);
   if (status === "fails") return written.filter(isAboutAllStates).map(({ name }) => name);
+  const open = written.filter((claim) => isAboutAllStates(claim) || claim.status === "undecided");
   // `deadlock` also stands for assertions.
-  return [...claims.slice(0, 1), ...written.filter(isOpen)].map(({ name }) => name);
+  return ["deadlock", ...open.map(({ name }) => name)];
 }
 
 /** True for a verdict that has no trace as its evidence. */

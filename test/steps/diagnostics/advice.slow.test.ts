@@ -163,6 +163,9 @@ const WITHOUT_ROW: readonly string[] = [
   "`taken` needs",
   "the widest bound",
   "to shift ",
+  "for a rendezvous",
+  "sent: when c[i]",
+  "before each `send`",
   "for names, declare",
 ];
 
