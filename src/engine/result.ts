@@ -184,7 +184,7 @@ export interface Wait {
   readonly from: string | undefined;
   /** The guard is false, the mailbox is full, no message in the mailbox matches, or the set to choose from is empty. */
   readonly reason: "false" | "full" | "no message" | "empty";
-  /** Line of the condition, counted from 1, and its text as written: `when not chosen[2]`. */
+  /** Line of the condition, counted from 1, and its text with arguments for `var` parameters: `when not chosen[2]`. */
   readonly line: Count;
   readonly text: string;
   /** The name of the file that has the line, if it is an imported one. */

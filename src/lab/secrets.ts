@@ -110,10 +110,18 @@ export class Secrets {
     const visible = waits.filter(
       (wait) => !lines.some(({ file, line, last }) => file === wait.file && line <= wait.line && wait.line <= last),
     );
-    return visible.map((wait) => ({
-      ...wait,
-      ways: wait.ways.map((way) => ({ ...way, parts: this.#parts(way.parts) })),
-    }));
+    // A wait in a visible procedure names the arguments of a hidden caller.
+    const hasHiddenName = ({ text, ways }: Wait): boolean => {
+      const texts = [text, ...ways.flatMap(({ parts }) => parts.map((part) => part.text))];
+      const words = texts.join(" ").split(/[^\p{L}\p{M}\d_]+/u);
+      return this.#hidden.some((each) => each.kind === "var" && words.includes(each.name.text));
+    };
+    return visible
+      .filter((wait) => !hasHiddenName(wait))
+      .map((wait) => ({
+        ...wait,
+        ways: wait.ways.map((way) => ({ ...way, parts: this.#parts(way.parts) })),
+      }));
   }
 
   trace(trace: Trace): Trace {

@@ -30,14 +30,16 @@ export function placesOf(model: Outline, uri: string): Places {
 
 function placesInSpec({ source, chosen, actions, processes }: Model, uri: string): Places {
   const otherFile = ({ start }: Span) => source.fileAt(start).path;
+  const spanOfLabel = (step: TraceStep): Span | undefined => {
+    const label = processes.find(({ name }) => name === step.name)?.labels.find(({ name }) => name === step.from);
+    return (label?.copyOf?.calls.find(({ isBuiltIn }) => isBuiltIn) ?? label)?.span;
+  };
   return {
     start: chosen?.span ?? { start: Math.max(0, source.text.search(/^spec\b/m)), end: source.text.length },
     otherFile,
     mention: (path) => importOf(path, source),
     ofStep: (step) =>
-      step.kind === "action"
-        ? actions.find(({ name }) => name === step.name)?.span
-        : processes.find(({ name }) => name === step.name)?.labels.find(({ name }) => name === step.from)?.span,
+      step.kind === "action" ? actions.find(({ name }) => name === step.name)?.span : spanOfLabel(step),
     locate: (span) => locationOf(source, span, uri, otherFile(span)),
   };
 }

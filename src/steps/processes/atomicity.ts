@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { boundText } from "../errors/quote-expression.js";
 import { stepNotAtomic } from "../errors/warnings.js";
+import { isInSync } from "../modules/sync.js";
 import { StateUses } from "../names/state-uses.js";
 import {
   type AnySymbol,
@@ -33,7 +34,8 @@ export function findNonAtomicSteps(resolved: ResolvedSpec): readonly Diagnostic[
   const worst = new Map<ast.Name, SharedVariables>();
   for (const process of resolved.processes.values())
     followRoutine(process, new SharedAccessReader(resolved.symbolOf, process, resolved.recursion), resolved, worst);
-  return [...worst].map(([label, variables]) => stepNotAtomic(label, [...variables.keys()], [...variables.values()]));
+  const own = [...worst].filter(([label]) => !isInSync(label.span, resolved.source));
+  return own.map(([label, variables]) => stepNotAtomic(label, [...variables.keys()], [...variables.values()]));
 }
 
 /** Updates `worst` for the labels of a process, or of one call, and for those of the calls in it. */

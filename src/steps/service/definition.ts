@@ -1,7 +1,8 @@
 import { rangeOf } from "../../base/editor/positions.js";
 import type { DocumentLink, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
-import { isAbsolutePath } from "../../base/sources/paths.js";
+import { isAbsolutePath, normalizePath } from "../../base/sources/paths.js";
+import { isInSync, SYNC_FILE, SYNC_TEXT } from "../modules/sync.js";
 import { referencesAmong } from "../syntax/references.js";
 import { resolveUri, type SpecDocument } from "./document.js";
 import { declaringFile } from "./hover.js";
@@ -15,7 +16,9 @@ export function definitionAt(document: SpecDocument, offset: number): Location |
   if (file !== undefined) {
     const target = resolveUri(uri, file.path);
     const start = { line: 0, character: 0 };
-    const isRead = analysis.resolved.files.some(({ path }) => resolveUri(uri, path) === target);
+    const isRead = analysis.resolved.files.some(
+      ({ path, text }) => resolveUri(uri, path) === target && text !== SYNC_TEXT,
+    );
     return isRead ? { uri: target, range: { start, end: start } } : undefined;
   }
   const named = analysis.nameAt(offset)?.named;
@@ -25,8 +28,11 @@ export function definitionAt(document: SpecDocument, offset: number): Location |
 
 /** Returns the paths after `import` and `refines`, each with the URI of its file. */
 export function linksIn({ analysis, source, uri }: SpecDocument): readonly DocumentLink[] {
+  const isBuiltIn = (path: string): boolean =>
+    normalizePath(path) === SYNC_FILE &&
+    analysis.resolved.files.some((file) => file.path === SYNC_FILE && file.text === SYNC_TEXT);
   return referencesAmong(analysis.parsed.tokens)
-    .filter(({ path }) => path !== "" && !isAbsolutePath(path))
+    .filter(({ path }) => path !== "" && !isAbsolutePath(path) && !isBuiltIn(path))
     .map(({ path, span: { start, end } }) => ({
       range: rangeOf(source, { start: start + 1, end: end - 1 }),
       target: resolveUri(uri, path),
@@ -40,11 +46,12 @@ export interface Place {
   readonly span: Span;
 }
 
-/** Returns where a name of a document is declared; undefined for a built-in function. */
+/** Returns where a name of a document is declared; undefined if it is built in. */
 export function placeOfDeclaration({ analysis, uri }: SpecDocument, named: Named): Place | undefined {
   const span = spanOfDeclaration(named);
   if (span === undefined) return undefined;
   const { table, path } = declaringFile(analysis.resolved, named);
+  if (isInSync(span, table)) return undefined;
   return { uri: path === undefined ? uri : resolveUri(uri, path), ...table.locate(span) };
 }
 

@@ -5,6 +5,7 @@ import { proposeFixes } from "../../base/editor/propose-fixes.js";
 import type { CodeAction, EditorDiagnostic, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { fixOf } from "../errors/fixes.js";
+import { SYNC_TEXT } from "../modules/sync.js";
 import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
 import { importOf } from "./imports.js";
 
@@ -43,7 +44,7 @@ export function importedDiagnostics(
 ): Readonly<Record<string, readonly EditorDiagnostic[]>> {
   const byFile = table.others.flatMap(({ source, path = "" }) => {
     const own = found.filter((each) => each.source === source).map((each) => inOwnFile(each, table, uri));
-    return own.length === 0 ? [] : [[resolveUri(uri, path), own]];
+    return own.length === 0 || source.text === SYNC_TEXT ? [] : [[resolveUri(uri, path), own]];
   });
   return Object.fromEntries(byFile);
 }
@@ -62,7 +63,7 @@ function inOwnFile(diagnostic: Diagnostic, table: Source, uri: string): EditorDi
   };
   const related = notes.map((note) => {
     const file = note.source ?? source;
-    const isKnown = file.text === table.text || pathOf(file, table) !== undefined;
+    const isKnown = file.text === table.text || (pathOf(file, table) !== undefined && file.text !== SYNC_TEXT);
     return { location: note.span && isKnown ? locate(file, note.span) : locate(source, span), message: note.message };
   });
   return {

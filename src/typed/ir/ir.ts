@@ -165,6 +165,8 @@ export interface CallSite {
   readonly parameters: readonly { readonly name: string; readonly value: Expr | string; readonly target?: Expr }[];
   /** The procedure in the text. */
   readonly declaration: Span;
+  /** True for a procedure of `sync.steps`. Reports show the call in place of its statements. */
+  readonly isBuiltIn?: boolean;
   /** The call in the text. */
   readonly span: Span;
 }
@@ -343,6 +345,8 @@ export interface Model {
   readonly aliases?: readonly string[];
   /** Names that may have become any expression, such as the argument of a parameter. Explanations show them whole. */
   readonly standIns?: readonly Span[];
+  /** The uses of the `var` parameters of macros and procedures. */
+  readonly varParameters?: readonly Span[];
   /** Present in a model for proofs, but not in those that it refines. */
   readonly proof?: ProofParts;
 }

@@ -2,6 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type * as ir from "../../../typed/ir/ir.js";
+import { isInSync } from "../../modules/sync.js";
 import type { Call } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
 import { lineOf } from "../../syntax/print/expressions.js";
@@ -113,6 +114,7 @@ export function describeCall(callee: Copy, context: Context): ir.CallSite {
         : { name, value };
     });
     const declaration = procedure.declaration.span;
-    return { procedure: procedure.name, path: callee.path.join("."), parameters, declaration, span: use.span };
+    const site = { procedure: procedure.name, path: callee.path.join("."), parameters, declaration, span: use.span };
+    return isInSync(declaration, context.typed.resolved.source) ? { ...site, isBuiltIn: true } : site;
   });
 }

@@ -25,7 +25,7 @@ export function bindMember(running: RunningProcess | undefined, frame: Frame): v
     frame.bind(running.process.parameter, running.instance);
 }
 
-function describeArgument(
+export function describeArgument(
   { name, value, target }: CallSite["parameters"][number],
   frame: Frame,
   running: RunningProcess | undefined,

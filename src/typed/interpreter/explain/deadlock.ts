@@ -1,5 +1,5 @@
 import { present } from "../../../base/present.js";
-import { cover, type Span } from "../../../base/source.js";
+import { cover, isInside, type Span } from "../../../base/source.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
 import type { Draws } from "../../../engine/draws.js";
@@ -10,8 +10,9 @@ import type { Binder, Expr, Model } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
+import { innermostCall } from "../call-arguments.js";
 import { matches } from "../semantics/binders.js";
-import type { BlockingPoint, BranchVisitor } from "../semantics/branches.js";
+import type { BlockingPoint, BranchVisitor, RunningProcess } from "../semantics/branches.js";
 import { mailboxOf } from "../semantics/channels.js";
 import type { Frame } from "../semantics/frame.js";
 import { eachInitialBranch } from "../semantics/initial-states.js";
@@ -21,6 +22,7 @@ import { eachBranch, type SuccessorVisitor, transitionSources } from "../semanti
 import { interpretedWork } from "../semantics/work.js";
 import { decidingParts, withoutWhole } from "./predicate.js";
 import { bindingsIn, describeStep, type Instance } from "./step.js";
+import { argumentNamer, describeOpenCall } from "./var-arguments.js";
 
 /*
  * Explains a deadlock. The branches out of the state are run again. If one ends at a guard, a mailbox or an empty set,
@@ -54,7 +56,7 @@ export function blockedIn(
     blocked: (point, at, transition, running) => {
       if (isWanted?.(describeStep(present(sources[transition]), at, running, false)) === false) return true;
       const member = running?.instance === undefined ? "" : datumText(toDatum(running.instance));
-      blockedSteps.add(`${transition} ${member}`, point, at, () => {
+      blockedSteps.add(`${transition} ${member}`, point, at, running, () => {
         const step = describeStep(present(sources[transition]), at, running, false);
         return { ...step, kind: step.kind === "label" ? "label" : "action" };
       });
@@ -82,7 +84,7 @@ export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => vo
       const step = describeStep(present(sources[transition]), at, running, false);
       const describe = (): Wait => {
         const single = new BlockedSteps();
-        single.add("", point, at, () => ({ ...step, kind: step.kind === "label" ? "label" : "action" }));
+        single.add("", point, at, running, () => ({ ...step, kind: step.kind === "label" ? "label" : "action" }));
         const wait = present(single.list[0]);
         const parameters = parametersOf(step, frame.program.model);
         return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
@@ -127,7 +129,13 @@ export function blockedAtStart(program: Program): readonly Wait[] {
       if (stage === reached) {
         const name = isValue ? present(variables[point.initialisation.slot]).name : "init";
         const bindings = bindingsIn(frame.trail ?? []);
-        blockedSteps.add("", point, frame, () => ({ kind: "start", name, from: undefined, arguments: [], bindings }));
+        blockedSteps.add("", point, frame, undefined, () => ({
+          kind: "start",
+          name,
+          from: undefined,
+          arguments: [],
+          bindings,
+        }));
       }
       remaining -= 1;
       return remaining > 0;
@@ -150,7 +158,13 @@ class BlockedSteps {
   }
 
   /** Adds a blocked branch. `owner` distinguishes processes that are blocked at the same position. */
-  add(owner: string, point: BlockingPoint, frame: Frame, describe: () => BlockedStep): void {
+  add(
+    owner: string,
+    point: BlockingPoint,
+    frame: Frame,
+    running: RunningProcess | undefined,
+    describe: () => BlockedStep,
+  ): void {
     const key = `${owner} ${point.span.start}`;
     const found = this.#byPoint.get(key);
     const sampled = this.draws?.isInChoice ? { isSampled: true } : {};
@@ -159,16 +173,41 @@ class BlockedSteps {
       return;
     }
     const { kind, name, from, arguments: values, bindings } = describe();
-    const { reason, span, text, parts } = describePoint(point, frame);
+    const { reason, span, text, parts } = describeWithArguments(point, frame, running, from);
     const place = lineAt(frame.program.model.source, span.start);
     const wait = found ?? { kind, name, from, reason, ...place, text, ways: [], untold: 0 };
-    this.#byPoint.set(key, { ...wait, ...sampled, ways: [...wait.ways, { arguments: values, bindings, parts }] });
+    const ways = [...wait.ways, { arguments: values, bindings, parts }];
+    // Branches that pass different arguments share only the text as it is written.
+    const shared = wait.text === text ? text : describePoint(point, frame).text;
+    this.#byPoint.set(key, { ...wait, ...sampled, text: shared, ways });
   }
 }
 
 interface PointDescription extends Pick<Wait, "reason" | "text"> {
   readonly span: Span;
   readonly parts: readonly Part[];
+}
+
+/** Like `describePoint`, with arguments for `var` parameters. `from` is the label at which the step starts. */
+function describeWithArguments(
+  point: BlockingPoint,
+  frame: Frame,
+  running: RunningProcess | undefined,
+  from: string | undefined,
+): PointDescription {
+  const written = describePoint(point, frame);
+  if (point.kind !== "when" && point.kind !== "pick") return written;
+  const label = running?.process.labels.find(({ name }) => name === from);
+  const call = label && innermostCall(label);
+  if (call?.isBuiltIn && isInside(point.span, call.declaration))
+    return { ...written, ...describeOpenCall(call, frame, running) };
+  const rename = argumentNamer(
+    point.kind === "when" ? [point.condition] : point.binders.map(({ set }) => set),
+    frame,
+    running,
+  );
+  const parts = written.parts.map((part) => ({ ...part, text: rename(part.text) }));
+  return { ...written, text: rename(written.text), parts };
 }
 
 function describePoint(point: BlockingPoint, frame: Frame): PointDescription {
