@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { isInside } from "../../base/source.js";
 import { type AnySymbol, isTemporary, isVarParameter, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { allExpressions, blocksOf, rootOf, statementExpressions } from "../syntax/visit.js";
@@ -81,8 +82,10 @@ class WaitSearch {
       const isLabelled =
         statements[at - 1]?.kind === "label" ||
         (this.#labelled.get(statement) ?? []).some((each) => isSame(each, { statement, uses: around.uses }));
-      if (endsStep(statement, this.resolved)) writes = [];
-      else writes = this.#visit(statement, isLabelled ? [] : writes, around, isLabelled);
+      const isEnd = endsStep(statement, this.resolved);
+      if (isLabelled || isEnd) writes = [];
+      if (statement.kind === "let") this.#noteNamedWait(statement, statements[at + 1], writes, around);
+      if (!isEnd) writes = this.#visit(statement, writes, around, isLabelled);
     }
     return writes;
   }
@@ -153,12 +156,31 @@ class WaitSearch {
     return union(isEndless(loop) ? [exits.break] : [carried, before, exits.break]);
   }
 
-  #noteWait(wait: Occurrence, all: Writes, { wholes }: Surroundings): void {
+  /** `let free = …  when free` waits as a whole. */
+  #noteNamedWait(
+    naming: ast.StatementNode<"let">,
+    next: ast.Statement | undefined,
+    before: Writes,
+    around: Surroundings,
+  ): void {
+    if (next?.kind !== "when") return;
+    const symbols = allExpressions([next.condition]).map((part) => this.resolved.symbolOf.get(part));
+    if (!symbols.some((each) => each?.kind === "binding" && isInside(each.node.span, naming.span))) return;
+    const { uses } = around;
+    const wholes = [...around.wholes, { statement: naming, uses, before }];
+    this.#noteWait({ statement: next, uses }, before, { ...around, wholes }, [naming.value, next.condition]);
+  }
+
+  #noteWait(
+    wait: Occurrence,
+    all: Writes,
+    { wholes }: Surroundings,
+    tested = statementExpressions(wait.statement),
+  ): void {
     const writes = all.filter(({ statement }) => statement.kind !== "receive" || wait.statement.kind === "receive");
     if (writes.length === 0) return;
     const { statement, uses } = wholes.find(({ before }) => writes.every((each) => before.includes(each))) ?? wait;
-    if (this.#mayChange(statementExpressions(wait.statement), wait.uses.slice(uses.length)))
-      this.#found = { statement, uses, wait, writes };
+    if (this.#mayChange(tested, wait.uses.slice(uses.length))) this.#found = { statement, uses, wait, writes };
   }
 
   /**

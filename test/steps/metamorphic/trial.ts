@@ -1,4 +1,5 @@
 import type { CheckOptions, check, compile, createStepper, Model } from "../../../src/index.js";
+import { withoutLateWaits } from "../../support/late-waits.js";
 import { OBSERVED } from "./additions.js";
 import { type Difference, differences, type Outcome } from "./compare.js";
 import { Draw } from "./draw.js";
@@ -80,7 +81,8 @@ async function outcomeOf(
   try {
     const { model, diagnostics } = checker.compile(text, { read: () => abstract, constants });
     if (model === undefined) return { refusal: `${diagnostics[0]?.code}: ${diagnostics[0]?.message}` };
-    return { result: await checker.check(model, options), queried: isQueried ? queriedValues(checker, model) : [] };
+    const result = await checker.check(withoutLateWaits(model), options);
+    return { result, queried: isQueried ? queriedValues(checker, model) : [] };
   } catch (error) {
     return { exception: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   }

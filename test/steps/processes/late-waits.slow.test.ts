@@ -48,6 +48,7 @@ describe("a wait after a write", () => {
     ["with a name that the label ends", flags(`let j = 1 - i  ${RAISE}  when not up[j]`)],
     ["in a definition", flags(`${RAISE}  when isDown(1 - i)`, "def isDown(j) = not up[j]")],
     ["in an argument", flags(`${RAISE}  block(up[1 - i])`, "def block(c: bool) { when not c }")],
+    ["with a named condition", flags(`${RAISE}  let free = not up[1 - i]  when free`)],
     ["in a procedure", flags("lock(i)", `procedure lock(i: 0..1) { a: ${RAISE}  ${WAIT} }`)],
     ["in one macro", flags("lock(i)", "def lock(k: 0..1) { let j = 1 - k // other\n up[k] := true\n when not up[j] }")],
     [
