@@ -13,7 +13,13 @@ import { formatAssumedLines } from "../../src/report/advice/assumed.js";
 import { caveatsOf, isSerious } from "../../src/report/advice/crashes.js";
 import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
-import { formatClaimName, formatOutcome, isNotInductive, wholeClaims } from "../../src/report/claims.js";
+import {
+  formatBusyWait,
+  formatClaimName,
+  formatOutcome,
+  isNotInductive,
+  wholeClaims,
+} from "../../src/report/claims.js";
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { formatFailing, formatOneLine, quote } from "../../src/report/explain-violation.js";
 import { explainFairness } from "../../src/report/loop-fairness.js";
@@ -269,7 +275,7 @@ function expectedFailures({ chosen }: Outline): ReadonlySet<string> {
 
 function outcomeOf(
   claim: ClaimResult,
-  { model: name, claims, rejection }: CheckResult,
+  { model: name, claims, rejection, ownRemarks }: CheckResult,
   expectedToFail: ReadonlySet<string>,
 ): Outcome {
   const selection = { expectedToFail, isSelectedByName: false };
@@ -278,7 +284,7 @@ function outcomeOf(
   return {
     name: formatClaimName(claim),
     status,
-    text: formatOutcome(claim, name, selection),
+    text: formatOutcome(claim, name, selection) + formatBusyWait(claim.kind === "deadlock", ownRemarks),
     trace,
     failure: status === "fails" ? { violated: claim.name, why: claim.why, history: claim.history } : undefined,
     doc: claim.doc,

@@ -67,6 +67,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   symmetricTypes?(model: M, goal: SymmetryGoal): readonly SymmetricType[];
   /** Returns the labels whose steps do nothing, and that can be removed without hiding a failure. */
   emptySteps?(model: M): readonly LabelOutline[];
+  /** Returns undefined if the text rules out a deadlock of busy waits. */
+  busyWaitVariant?(model: M): BusyWaitVariant | undefined;
   /** For a model with crashes, returns one in which the claims with such a caveat fail; undefined if none can. */
   crashVariant?(model: M, kind: CrashCaveatKind): CrashVariant | undefined;
   /** Returns the stuttering branches that counterexamples choose under `FairChoices.unforced`. */
@@ -107,6 +109,13 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   omissions?(model: M): readonly CheckNote[];
   /** Returns what a simulation leaves out, however many runs it takes. */
   remarksOnWalks?(model: M): readonly Remark[];
+}
+
+/** A model with the steps of the original. A deadlock of busy waits breaks its one claim, an `always possible`. */
+export interface BusyWaitVariant {
+  readonly model: Outline;
+  /** False if only other stuttering steps could hide a deadlock. */
+  readonly hasWaitLoop: boolean;
 }
 
 /** A model with the steps of the original. Its claims keep their names and indices. */

@@ -33,6 +33,8 @@ export type RemarkBasis = "text" | "witness" | "all states";
 
 /** The codes of `ownRemarks`. */
 export const REMARKS = {
+  "busy wait": { level: "doubt", basis: "witness" },
+  "busy wait undecided": { level: "note", basis: "witness" },
   "call seen before its first step": { level: "note", basis: "text" },
   "call without an arm": { level: "caveat", basis: "text" },
   "change never visible": { level: "doubt", basis: "all states" },

@@ -1,3 +1,4 @@
+import type { Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { fillLines, REPORT_WIDTH } from "./fill-lines.js";
@@ -34,11 +35,19 @@ export function formatClaimLines(result: CheckResult, selection: ClaimSelection,
   const column = Math.max(0, ...single.map((claim) => widthOf(formatClaimName(claim))));
   const lines = single.map((claim) => {
     const outcome = formatOutcome(claim, result.model, selection);
-    return `  ${formatMark(claim, style)} ${padToWidth(formatClaimName(claim), column)}   ${outcome}`;
+    const but = formatBusyWait(claim.kind === "deadlock", result.ownRemarks);
+    const mark = but === "" ? formatMark(claim, style) : style.caution("!");
+    return `  ${mark} ${padToWidth(formatClaimName(claim), column)}   ${outcome}${but}`;
   });
   lines.push(...groups.flatMap((group) => (group.length === 1 ? [] : formatUndecidedLines(group, style))));
   const others = claims.length - selected.length;
   return others === 0 ? lines : [...lines, style.faint(`  – ${pluralize(others, "claim")} not selected`)];
+}
+
+/** Returns the words that follow the outcome of "no deadlock" if busy waits hide one. */
+export function formatBusyWait(isDeadlock: boolean, remarks: readonly Remark[] = []): string {
+  const isHidden = isDeadlock && remarks.some(({ code }) => code === "busy wait");
+  return isHidden ? ", but a busy wait never ends" : "";
 }
 
 function formatUndecidedLines(claims: readonly [ClaimResult, ...ClaimResult[]], style: Style): string[] {

@@ -329,10 +329,11 @@ function formatWhere({ kind, status, trace }: ClaimResult, last: number): string
 }
 
 function formatDeadlock(
-  { waits = [] }: ClaimResult,
+  { waits = [], reason }: ClaimResult,
   last: number,
   { style, outline }: AdviceOptions & { style: Style },
 ): string {
+  if (reason !== undefined) return `${style.strong("Why:")} ${sanitize(reason)}${waits.length === 0 ? "" : ":"}`;
   const crashes = outline?.processes?.some(({ mayCrash }) => mayCrash) ? " (crashes do not count)" : "";
   const why = `state ${last} has no enabled step${crashes}${advice().deadlock}`;
   return `${style.strong("Why:")} ${why}${waits.length === 0 ? "" : ":"}`;

@@ -14,6 +14,7 @@ import { magnitudeOf } from "../typed/values/domain.js";
 import { alwaysInvariants } from "./always-invariants.js";
 import { crashVariant } from "./crashes/variants.js";
 import { engineOf, interpret } from "./engine.js";
+import { busyWaitVariant } from "./findings/busy-waits.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
 import { findEmptySteps } from "./findings/empty-steps.js";
 import { endingOf } from "./findings/ending.js";
@@ -51,6 +52,7 @@ export const steps: Language<Model> = {
   partialOrders,
   symmetricTypes: findSymmetricTypes,
   emptySteps: findEmptySteps,
+  busyWaitVariant,
   crashVariant,
   forcedBranches: findForcedBranches,
   joinedCode: ({ tree }) => tree.joined ?? [],

@@ -126,7 +126,10 @@ export function stepName(step: TraceStep): string {
   return step.kind === "label" ? `${describeActor(step)}: ${from} → ${to}` : describeActor(step);
 }
 
-function describeActor({ kind, name, arguments: values }: TraceStep, language?: LanguageName): string {
+export function describeActor(
+  { kind, name, arguments: values }: Pick<TraceStep, "kind" | "name" | "arguments">,
+  language?: LanguageName,
+): string {
   const list = values.map((value) => notationOf(language).text(value)).join(", ");
   if (kind === "lose") return list === "" ? `lose ${name}` : `lose ${name}[${list}]`;
   return list === "" ? name : `${name}(${list})`;

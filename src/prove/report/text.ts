@@ -1,6 +1,7 @@
 import type { Remark, RemarkLevel } from "../../engine/remark.js";
 import { describeMailboxes } from "../../report/advice/assumed.js";
 import { caveatsOf } from "../../report/advice/crashes.js";
+import { formatBusyWait } from "../../report/claims.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
@@ -147,7 +148,8 @@ function formatClaimLines(result: ProofResult, style: Style): string[] {
   const rows = [...claims, ...(result.openLemmas ?? []), ...errors];
   const width = Math.max(...rows.map(({ name }) => widthOf(sanitize(name))));
   return rows.flatMap((row) => {
-    const [first, ...rest] = wrapWords(describeVerdict(row, result), Math.max(40, REPORT_WIDTH - width - 7));
+    const but = formatBusyWait(row.name === "no deadlock", remarksOf(result));
+    const [first, ...rest] = wrapWords(describeVerdict(row, result) + but, Math.max(40, REPORT_WIDTH - width - 7));
     const line = `  ${signs[row.status]} ${padToWidth(sanitize(row.name), width)}   ${first}`;
     return [line, ...rest.map((text) => " ".repeat(width + 7) + text)];
   });

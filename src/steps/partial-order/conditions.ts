@@ -74,7 +74,7 @@ function literalOf(value: Value, type: Type, span: Span): Expr | undefined {
 }
 
 /** Returns a balanced tree, which is evaluated from left to right. */
-function joined(kind: "and" | "or", parts: readonly Expr[], span: Span): Expr {
+export function joined(kind: "and" | "or", parts: readonly Expr[], span: Span): Expr {
   if (parts.length <= 1) return parts[0] ?? { kind: "literal", value: kind === "and", type: BOOL, span };
   const half = parts.length >> 1;
   const [left, right] = [joined(kind, parts.slice(0, half), span), joined(kind, parts.slice(half), span)];

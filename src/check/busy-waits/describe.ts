@@ -1,0 +1,74 @@
+import { present } from "../../base/present.js";
+import type { Engine } from "../../engine/engine.js";
+import { NO_PLACE } from "../../engine/note.js";
+import { type Remark, remarkOn } from "../../engine/remark.js";
+import type { Trace, TraceStep, Wait } from "../../engine/result.js";
+import type { PathState } from "../../search/path.js";
+import { claimResult } from "../outcome/claim-outcome.js";
+import { describeActor, traceOf } from "../outcome/trace.js";
+
+/** A process that takes more steps without repeating a state counts as looping through them. */
+const MAX_STEPS = 200;
+const MAX_NAMED = 4;
+
+const REASON = "no step can change a shared variable again, and no `done when` condition allows stopping there";
+
+/** Makes the remark for a trace that ends in a deadlock of busy waits. It goes on until each process is in its loop. */
+export function describeBusyWait<S>(engine: Engine<S>, found: Trace): Remark {
+  const path: PathState<S>[] = [{ state: engine.stateOf(present(found.states.at(-1)).values), branch: 0 }];
+  const last = (): PathState<S> => present(path.at(-1));
+  const loops = new Map<string, readonly TraceStep[]>();
+  for (const actor of new Set(engine.branches(last().state, true).map(({ step }) => describeActor(step)))) {
+    const { approach, loop } = runAlone(engine, last(), actor);
+    path.push(...approach);
+    if (loop.length > 0) loops.set(actor, loop);
+    if (loops.size > MAX_NAMED && loop[0]?.kind === "action") break;
+  }
+  const trace = { ...found, states: [...found.states, ...traceOf(engine, path).states.slice(1)] };
+  const waits = engine.blocked(last().state).flatMap((wait): Wait[] => {
+    const ways = wait.ways.filter((way) => !loops.has(describeActor({ ...way, kind: "label", name: wait.name })));
+    return ways.length === 0 ? [] : [{ ...wait, ways }];
+  });
+  const claim = claimResult("deadlock", { status: "fails", trace, waits, reason: REASON });
+  const names = [...loops.values()].flat().map(({ name, from }) => (from === undefined ? name : `${name}.${from}`));
+  const span = engine.system.transitions.find(({ name }) => names.includes(name))?.span ?? NO_PLACE;
+  const message = `busy waiting hides a deadlock: ${describeLoops(loops)} for ever`;
+  return remarkOn("busy wait", { claims: ["deadlock"], span, message, evidence: { claims: [claim], faults: [] } });
+}
+
+/** Takes the first branch of an actor until a state repeats. `loop` is empty if the actor ends or is blocked. */
+function runAlone<S>(engine: Engine<S>, first: PathState<S>, actor: string) {
+  const path = [first];
+  const steps: TraceStep[] = [];
+  while (steps.length < MAX_STEPS) {
+    const branches = engine.branches(present(path.at(-1)).state, true);
+    const branch = branches.findIndex(({ step }) => !step.isCrash && describeActor(step) === actor);
+    const state = branches[branch]?.next;
+    if (state === undefined) return { approach: path.slice(1), loop: [] };
+    steps.push(present(branches[branch]).step);
+    const start = path.findIndex((each) => engine.system.equals(each.state, state));
+    if (start >= 0) return { approach: path.slice(1, start + 1), loop: steps.slice(start) };
+    path.push({ state, branch });
+  }
+  return { approach: [], loop: steps };
+}
+
+/** "P(1) and P(2) loop at `wait`, and Tick repeats" */
+function describeLoops(loops: ReadonlyMap<string, readonly TraceStep[]>): string {
+  const byPlace = new Map<string, string[]>();
+  for (const [actor, steps] of loops) {
+    const labels = new Set(steps.flatMap((step) => (step.written ?? step).from ?? []));
+    const place = listSome([...labels].sort().map((label) => `\`${label}\``));
+    byPlace.set(place, [...(byPlace.get(place) ?? []), actor]);
+  }
+  const clauses = [...byPlace].map(([place, actors]) => {
+    const ending = actors.length === 1 ? "s" : "";
+    return `${listSome(actors)} ${place === "" ? `repeat${ending}` : `loop${ending} at ${place}`}`;
+  });
+  return clauses.join(", and ") || "a process can loop";
+}
+
+function listSome(all: readonly string[]): string {
+  const names = all.length > MAX_NAMED ? [...all.slice(0, MAX_NAMED - 1), "others"] : all;
+  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+}

@@ -1,0 +1,183 @@
+import { present } from "../../base/present.js";
+import type { Span } from "../../base/source.js";
+import type { BusyWaitVariant } from "../../engine/language.js";
+import { resultOrFault } from "../../engine/transition-system.js";
+import { holds } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { AccessWalk, firstKeyOf, isRunningProcess, type StateAccess } from "../../typed/ir/analysis/accesses.js";
+import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
+import type { Binder, Block, Claim, Expr, Process, Statement, StepReference } from "../../typed/ir/ir.js";
+import { blocksOf, hasPart, withParts } from "../../typed/ir/visit.js";
+import { slotsWrittenIn } from "../../typed/program/program.js";
+import { BOOL } from "../../typed/values/bounded-types.js";
+import type { Model } from "../model.js";
+import { joined } from "../partial-order/conditions.js";
+
+/*
+ * A state is *stalled* if the spec may not stop there, no step changes a shared variable, and either a process runs in
+ * a wait loop or no step changes anything. A deadlock of busy waits is a state from which only stalled ones follow.
+ *
+ * A *wait loop* is the labels between a jump back and its target, if they have an exit and use a shared variable. So
+ * the endless main loop of a process is none, and a reader may go on after the last writer is done.
+ */
+
+/** No name of a spec has a blank. */
+const NAME = "not stalled";
+
+export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
+  const { processes, done } = model;
+  if (processes.length === 0 || (done?.kind === "literal" && done.value === true)) return undefined;
+  const shared = sharedSlotsOf(model);
+  const waits = processes.map((process) => waitLabelsOf(process, shared, model));
+  const hasWaitLoop = waits.some((labels) => labels.length > 0);
+  if (!hasWaitLoop && !mayStutter(model)) return undefined;
+  const { span } = model.tree.spec.name;
+  const predicate = isNotStalled(model, shared, waits, span);
+  const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
+  const variant: Model = { ...model, claims: [claim], fairness: [] };
+  return { model: variant, hasWaitLoop };
+}
+
+/** Returns the globals, the channels, and the labels and locals that a step of another process or an action reads. */
+function sharedSlotsOf(model: Model): ReadonlySet<number> {
+  const shared = new Set(model.variables.flatMap(({ role }, slot) => ("process" in role ? [] : slot)));
+  const ofActions = new AccessWalk(model, { access: ({ slot }) => shared.add(slot) });
+  for (const { body } of model.actions) ofActions.visitBlock(body);
+  for (const [index, { parameter, labels }] of model.processes.entries()) {
+    const access = (each: StateAccess, own: ReadonlyMap<number, boolean>): void => {
+      const { role } = present(model.variables[each.slot]);
+      const isOwn = "process" in role && role.process === index;
+      if (!isOwn || (parameter && !isRunningProcess(firstKeyOf(each), own))) shared.add(each.slot);
+    };
+    const facts = new Map<number, boolean>(parameter ? [[parameter.number, true]] : []);
+    const walk = new AccessWalk<boolean>(model, { access, factOf: isRunningProcess }, facts);
+    for (const { body } of labels) walk.visitBlock(body);
+  }
+  return new Set([...shared].filter((slot) => model.variables[slot]?.scope?.kind !== "temporary"));
+}
+
+function waitLabelsOf({ labels }: Process, shared: ReadonlySet<number>, model: Model): number[] {
+  const bodies = labels.map(({ body }) => withoutConstantTests(withoutCrash(body), model));
+  const targets = bodies.map((body) => targetsOf(body));
+  // A process that neither ends nor writes has nothing to wait for.
+  const mayWrite = slotsWrittenIn(bodies.flat(), model).some((slot) => shared.has(slot));
+  if (!mayWrite && !targets.flat().includes(labels.length - 1)) return [];
+
+  const loopOf = (first: number, last: number): number[] => {
+    const isInside = (label: number): boolean => first <= label && label <= last;
+    const code = bodies.slice(first, last + 1).flat();
+    const hasExit = targets.some((each, label) => isInside(label) && !each.every(isInside));
+    if (!hasExit || !usesAny(code, shared, model)) return [];
+    const isProgress = progressIn(code, model);
+    const next = (label: number): number[] => targetsOf(present(bodies[label]), isProgress).filter(isInside);
+    const reached = new Set(next(first));
+    for (const label of reached) for (const target of next(label)) reached.add(target);
+    return reached.has(first) ? [...reached] : [];
+  };
+  const loops = targets.flatMap((each, last) => each.flatMap((first) => (first <= last ? loopOf(first, last) : [])));
+  return [...new Set(loops)];
+}
+
+function usesAny(code: Block, slots: ReadonlySet<number>, model: Model): boolean {
+  const used: number[] = [];
+  new AccessWalk(model, { access: ({ slot }) => used.push(slot) }).visitBlock(code);
+  return used.some((slot) => slots.has(slot));
+}
+
+function mayStutter(model: Model): boolean {
+  const mayEndAt = (body: Block, target: number): boolean => targetsOf(body, progressIn(body, model)).includes(target);
+  return (
+    model.actions.some(({ body }) => mayEndAt(body, END)) ||
+    model.processes.some(({ labels }) => labels.some(({ body }, label) => mayEndAt(withoutCrash(body), label)))
+  );
+}
+
+/** Returns a test for the statements whose change the code cannot undo. No busy wait repeats them. */
+function progressIn(code: Block, model: Model): (statement: Statement) => boolean {
+  const written = slotsWrittenIn(code, model);
+  const isWrittenOnce = (slot: number): boolean => written.indexOf(slot) === written.lastIndexOf(slot);
+  return (statement) => {
+    if (statement.kind === "send" || statement.kind === "receive") {
+      const { slot, duplicating, lossy } = present(model.channels[statement.channel]);
+      return !duplicating && !lossy && isWrittenOnce(slot);
+    }
+    if (statement.kind !== "assign" || !isWrittenOnce(statement.slot)) return false;
+    const value = statement.value.kind === "check" ? statement.value.operand : statement.value;
+    if (value.kind !== "arithmetic" || (value.operator !== "+" && value.operator !== "-")) return false;
+    const { left, right } = value;
+    const isLocal = model.variables[statement.slot]?.role.kind === "local";
+    const counter = isLocal && left.kind === "apply" ? left.target : left;
+    return counter.kind === "variable" && counter.slot === statement.slot && right.kind === "literal" && !!right.value;
+  };
+}
+
+/** The target of a branch that runs to the end of its block. */
+const END = -1;
+
+/** Returns the labels at which a block can end. A branch with an excluded statement does not count. */
+function targetsOf(block: Block, isExcluded?: (statement: Statement) => boolean): number[] {
+  const targets = new Set<number>();
+  for (const statement of block) {
+    if (isExcluded?.(statement)) return [...targets];
+    if (statement.kind === "goto") return [...targets.add(statement.label)];
+    const inner = blocksOf(statement);
+    for (const each of inner) for (const target of targetsOf(each, isExcluded)) targets.add(target);
+    const mayGoOn = targets.delete(END) || inner.length === 0 || statement.kind === "for";
+    if (!mayGoOn) return [...targets];
+  }
+  return [...targets, END];
+}
+
+/** Replaces each `if` that the constants decide by its chosen block. */
+function withoutConstantTests(block: Block, model: Model): Block {
+  const simplify = (inner: Block): Block => withoutConstantTests(inner, model);
+  const mayVary = (part: Expr): boolean => part.kind === "binding" || ownLevelOf(part) !== "constant";
+  return block.flatMap((statement): Block => {
+    if (statement.kind === "if" && !hasPart(statement.condition, model.definitions, mayVary)) {
+      const { condition } = statement;
+      const truth = resultOrFault(() => holds(condition, new Frame(programOf(model), [])));
+      if (typeof truth === "boolean") return simplify(truth ? statement.then : statement.else);
+    }
+    return [withParts(statement, (expr) => expr, simplify)];
+  });
+}
+
+/** @param waits for each process, the labels of its wait loops */
+function isNotStalled(model: Model, shared: ReadonlySet<number>, waits: readonly number[][], span: Span): Expr {
+  const node = { type: BOOL, span };
+  const some = (parts: readonly Expr[]): Expr => joined("or", parts, span);
+  const all = (parts: readonly Expr[]): Expr => joined("and", parts, span);
+  const processes = model.processes.map(
+    ({ parameter }, index): StepReference => ({ kind: "process", index, arguments: parameter ? [undefined] : [] }),
+  );
+  const actions = model.actions.map(({ parameters }, index): StepReference => {
+    return { kind: "action", index, arguments: parameters.flatMap(({ patterns }) => patterns.map(() => undefined)) };
+  });
+  const mayMove = (how: { readonly outcome?: Expr }): Expr =>
+    some([...processes, ...actions].map((step): Expr => ({ kind: "enabled", ...node, step, moves: true, ...how })));
+  const changes = [...shared].map((slot): Expr => {
+    const { type } = present(model.variables[slot]);
+    const left: Expr = { kind: "variable", type, span, slot };
+    return { kind: "equal", ...node, negated: true, left, right: { kind: "prime", type, span, operand: left } };
+  });
+  const spins = processes.flatMap((step): Expr[] => {
+    const part = { text: "", labels: present(waits[step.index]), branches: [] };
+    return part.labels.length === 0 ? [] : [{ kind: "enabled", ...node, step: { ...step, part } }];
+  });
+  return some([
+    mayMove({ outcome: some(changes) }),
+    all([{ kind: "not", ...node, operand: some(spins) }, mayMove({})]),
+    all(model.processes.map(isDone)),
+    ...(model.done ? [model.done] : []),
+  ]);
+}
+
+function isDone({ parameter, set, labels, span }: Process, process: number): Expr {
+  const instance: Expr | undefined = parameter && { kind: "binding", type: parameter.type, span, binding: parameter };
+  const body: Expr = { kind: "at", type: BOOL, span, process, instance, labels: [labels.length - 1] };
+  if (parameter === undefined) return body;
+  const binders: Binder[] = [{ patterns: [{ kind: "binding", binding: parameter }], set: present(set) }];
+  return { kind: "quantifier", type: BOOL, span, quantifier: "forall", binders, body, site: undefined };
+}
