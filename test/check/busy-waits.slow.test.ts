@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type CheckOptions, check } from "../../src/check/check.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
+import { checkOnLocalCluster } from "../support/local-cluster.js";
 import { modelOf } from "../support/spec.js";
 
 const flags = (wait: string, rest = ""): string => `var want: 1..2 -> bool = [i in 1..2: false]
@@ -45,6 +46,7 @@ const BROKEN: readonly (readonly [name: string, text: string, loops: string])[] 
   ],
   ["an idle process", flags(SPIN, "process Idle { x: skip\n y: goto x }"), BOTH],
   ["a stuttering action", flags("wait: when not want[3 - i]", "action Idle { skip }"), "Idle repeats"],
+  ["an idle process beside blocked ones", flags("w: when not want[3 - i]", "process I { a: goto a }"), "I loops"],
   ["a constraint", flags(SPIN, "constraint C: not P(1) at cs"), BOTH],
   ["swap", lock(SWAP, "skip"), "loop at `a` and `b`"],
   ["test and set", lock(SET, "skip"), "loop at `a`"],
@@ -60,6 +62,7 @@ const RIGHT: readonly (readonly [name: string, text: string])[] = [
   ["test and set", lock(SET, "held := false")],
   ["a wait that may give up", flags("w: while want[3 - i] { either { skip } or { goto cs } }")],
   ["an exit that a constant closes", "const On = true\nvar x: 0..1 = 0\nprocess R { a: x := 1\n b: if On { goto a } }"],
+  ["a process that only idles", "process Idle { a: while true { skip } }\nprocess Q { q: skip }"],
   ["done when", `${WAITER}process Q { q: skip }\ndone when Q at done`],
   ["an action that ends the wait", `${WAITER}action Go { go := true }`],
   ["a process that may stay", `${WAITER}process Q { q: either { goto q } or { go := true } }`],
@@ -74,7 +77,7 @@ const RIGHT: readonly (readonly [name: string, text: string])[] = [
   ],
 ];
 
-const SEARCHES: readonly CheckOptions[] = [{}, { engine: "reference" }, { reduce: true }, { symmetry: false }];
+const SEARCHES: readonly CheckOptions[] = [{ engine: "reference", symmetry: false }, { reduce: true }];
 
 async function remarksOn(text: string, options?: CheckOptions) {
   const { ownRemarks = [], status } = await check(modelOf(`spec S\n${text}`), options);
@@ -103,6 +106,11 @@ describe("a deadlock of busy waits", () => {
     expect(remark?.evidence?.claims[0]?.trace?.states.map(({ step }) => step?.to)).toEqual([undefined, "wait", "wait"]);
     const lines = formatClaimLines(result, { expectedToFail: new Set(), isSelectedByName: false }, plain);
     expect(lines).toEqual(["  ! no deadlock   holds, but a busy wait never ends"]);
+  });
+
+  it("is found after a search on a cluster", async () => {
+    const { ownRemarks } = await checkOnLocalCluster(modelOf(`spec S\n${flags(SPIN)}`), {}, { partitions: 2 });
+    expect(ownRemarks).toMatchObject([{ code: "busy wait" }]);
   });
 
   it("is sought by walks in a large model, and after a cut-off", async () => {

@@ -169,14 +169,20 @@ function isNotStalled(model: Model, shared: ReadonlySet<number>, waits: readonly
   return some([
     mayMove({ outcome: some(changes) }),
     all([{ kind: "not", ...node, operand: some(spins) }, mayMove({})]),
-    all(model.processes.map(isDone)),
+    all(model.processes.map((_, process) => hasEnded(process, model))),
     ...(model.done ? [model.done] : []),
   ]);
 }
 
-function isDone({ parameter, set, labels, span }: Process, process: number): Expr {
+/** True if each member is done, or idles on purpose as in `halt: goto halt`. */
+function hasEnded(process: number, model: Model): Expr {
+  const { parameter, set, labels, span } = present(model.processes[process]);
+  const ends = labels.flatMap(({ body }, label) => {
+    const [first] = withoutConstantTests(withoutCrash(body), model);
+    return first === undefined || (first.kind === "goto" && first.label === label) ? [label] : [];
+  });
   const instance: Expr | undefined = parameter && { kind: "binding", type: parameter.type, span, binding: parameter };
-  const body: Expr = { kind: "at", type: BOOL, span, process, instance, labels: [labels.length - 1] };
+  const body: Expr = { kind: "at", type: BOOL, span, process, instance, labels: ends };
   if (parameter === undefined) return body;
   const binders: Binder[] = [{ patterns: [{ kind: "binding", binding: parameter }], set: present(set) }];
   return { kind: "quantifier", type: BOOL, span, quantifier: "forall", binders, body, site: undefined };
