@@ -114,7 +114,9 @@ async function checkOneSize(
 
 /** Keeps the constraints only if there are too many states without them. */
 async function checkSmall(given: Model, claims: readonly string[], budget: Budget, deadline: Deadline) {
-  const { model, probe } = unboundedSpec(given, []);
+  const { model: unbounded, probe } = unboundedSpec(given, []);
+  // That model may stop anywhere, even in a busy wait.
+  const model = given.isDeadlockAllowed ? unbounded : { ...unbounded, done: given.done };
   const limits = limitsOf(budget, probe, deadline)?.options;
   if (limits === undefined) return undefined;
   const maxSteps = STEPS_FACTOR * limits.maxSteps;

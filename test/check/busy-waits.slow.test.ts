@@ -109,7 +109,7 @@ describe("a deadlock of busy waits", () => {
   });
 
   it("is found after a search on a cluster", async () => {
-    const { ownRemarks } = await checkOnLocalCluster(modelOf(`spec S\n${flags(SPIN)}`), {}, { partitions: 2 });
+    const { ownRemarks } = await checkOnLocalCluster(() => modelOf(`spec S\n${flags(SPIN)}`), {}, { partitions: 2 });
     expect(ownRemarks).toMatchObject([{ code: "busy wait" }]);
   });
 

@@ -122,7 +122,8 @@ describe("caveats about crashes", () => {
       const result = await check(model);
       expect([result.status, sentencesOf(result)]).toEqual(["holds", sentence]);
       const { crashCaveats, ...rest } = result;
-      expect(rest).toEqual({ ...(await checkClaims(model)), seconds: result.seconds });
+      const ownRemarks = result.ownRemarks?.filter(({ code }) => code === "busy wait");
+      expect(rest).toEqual({ ...(await checkClaims(model)), seconds: result.seconds, ownRemarks });
       expect(JSON.stringify(crashCaveats)).not.toContain("may crash");
       for (const options of [{ engine: "reference" }, { reduce: true }] as const)
         expect(sentencesOf(await check(model, options))).toBe(sentence);
