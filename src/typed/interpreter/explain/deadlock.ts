@@ -10,7 +10,6 @@ import type { Binder, Expr, Model } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
-import { innermostCall } from "../call-arguments.js";
 import { matches } from "../semantics/binders.js";
 import type { BlockingPoint, BranchVisitor, RunningProcess } from "../semantics/branches.js";
 import { mailboxOf } from "../semantics/channels.js";
@@ -198,7 +197,7 @@ function describeWithArguments(
   const written = describePoint(point, frame);
   if (point.kind !== "when" && point.kind !== "pick") return written;
   const label = running?.process.labels.find(({ name }) => name === from);
-  const call = label && innermostCall(label);
+  const call = label?.copyOf?.calls.at(-1);
   if (call?.isBuiltIn && isInside(point.span, call.declaration))
     return { ...written, ...describeOpenCall(call, frame, running) };
   const rename = argumentNamer(
