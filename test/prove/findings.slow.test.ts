@@ -119,3 +119,10 @@ it.each([
   const report = formatProof(result, { style: plain, source: undefined, full: false, lanes: false });
   expect(report.includes("Assumes that senders wait while c is full.")).toBe(status === "proved");
 });
+
+it("shows a busy wait beside a proof of no deadlock", async () => {
+  const text = "spec S  var go: bool = false  process W { w: while not go { skip } }";
+  const result = await prove({ text }, solver, { ...limits, claims: ["deadlock"] });
+  expect(result.status).toBe("proved");
+  expect(remarksOf(result).map(({ code }) => code)).toContain("busy wait");
+});

@@ -11,7 +11,7 @@ import { traceOf } from "../outcome/trace.js";
 /* A walk that enters a deadlock of busy waits stays there. So only the last state of each walk is examined. */
 
 /** The walks get the spare branches, and one more for this many steps of the search. */
-const STEPS_PER_BRANCH = 20_000;
+const STEPS_PER_BRANCH = 250_000;
 const SPARE_BRANCHES = 1000;
 /** The length of a walk, in depths of the search. */
 const DEPTHS = 4;
