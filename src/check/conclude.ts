@@ -4,6 +4,7 @@ import { type End, EXIT_REQUESTED, type SearchCounters } from "../engine/search-
 import { languageOf } from "../languages.js";
 import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED } from "../search/packed/search.js";
 import { buildResult } from "./build-result.js";
+import { standstills } from "./busy-waits/standstills.js";
 import type { CheckOptions } from "./check.js";
 import { examineFairness } from "./examine-fairness.js";
 import { growingVariables } from "./growth.js";
@@ -68,6 +69,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     choices,
     seconds: clock.totalSeconds(),
   });
+  standstills.set(result.counts, search.counters.hasStandstill);
   const phases = { prepared: check.prepared, searched: check.searched, claimsDecided, concluded: clock.elapsed() };
   const { notLowered } = check;
   options.onProfile?.({

@@ -116,6 +116,8 @@ export interface BusyWaitVariant {
   readonly model: Outline;
   /** False if only other stuttering steps could hide a deadlock. */
   readonly hasWaitLoop: boolean;
+  /** True if each deadlock of busy waits leads to a state that has no successor but itself. */
+  readonly needsStandstill: boolean;
 }
 
 /** A model with the steps of the original. Its claims keep their names and indices. */

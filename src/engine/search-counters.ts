@@ -37,6 +37,8 @@ export class SearchCounters {
   isStackExhausted = false;
   /** True if a memoised result has differed from a plain evaluation. Then no result of the search counts. */
   hasWrongMemo = false;
+  /** Whether an expanded state may not terminate, and has no successor but itself. Undefined if that is not known. */
+  hasStandstill: boolean | undefined;
   /** See branch-counter.ts. */
   wideStep: WideStep | undefined;
   #hasPassedInitialStates = false;

@@ -45,6 +45,8 @@ const BROKEN: readonly (readonly [name: string, text: string, loops: string])[] 
     "P(1) and P(2) loop at `c`, `d` and `get.a`",
   ],
   ["an idle process", flags(SPIN, "process Idle { x: skip\n y: goto x }"), BOTH],
+  ["a write that changes nothing", flags(SPIN, "var z: 0..1 = 0\nprocess I { x: z := 1\n y: goto x }"), BOTH],
+  ["symmetry", lock("a: while held { skip }\n held := true", "skip"), "loop at `a`"],
   ["a stuttering action", flags("wait: when not want[3 - i]", "action Idle { skip }"), "Idle repeats"],
   ["an idle process beside blocked ones", flags("w: when not want[3 - i]", "process I { a: goto a }"), "I loops"],
   ["a constraint", flags(SPIN, "constraint C: not P(1) at cs"), BOTH],
@@ -113,8 +115,17 @@ describe("a deadlock of busy waits", () => {
     expect(ownRemarks).toMatchObject([{ code: "busy wait" }]);
   });
 
+  it("is decided in a large model if each wait is one step", async () => {
+    const peterson = (test: string): string =>
+      flags(`y: turn := i\n w: while want[3 - i] and (${test}) { skip }`, `var turn: 1..2 = 1\n${LARGE}`);
+    expect(await remarksOn(peterson("turn == i"))).toEqual([]);
+    expect(await remarksOn(peterson("turn == i or unused == 19999"))).toMatchObject([{ code: "busy wait" }]);
+  });
+
   it("is sought by walks in a large model, and after a cut-off", async () => {
-    expect(await remarksOn(flags(SPIN, LARGE))).toMatchObject([{ code: "busy wait" }]);
+    expect(await remarksOn(flags("wait: while want[3 - i] { t := not t }", LARGE))).toMatchObject([
+      { code: "busy wait" },
+    ]);
     expect(await remarksOn(lock(SWAP, "skip"), { maxStates: 5 })).toMatchObject([{ code: "busy wait" }]);
     const right = `${lock(SET, "held := false")}\n${LARGE}`;
     expect(await remarksOn(right)).toMatchObject([{ code: "busy wait undecided", level: "note" }]);

@@ -8,11 +8,13 @@ import { engineFactoryOf, languageOf } from "../../languages.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import type { CheckVariant, Question } from "../variant-search.js";
 import { describeBusyWait } from "./describe.js";
+import { standstills } from "./standstills.js";
 import { walkToBusyWait } from "./walks.js";
 
 /*
  * Looks for a deadlock of busy waits after a search that has found no other deadlock. An exact answer needs the graph
- * of the states, which costs several times the search. So a large model gets only random walks.
+ * of the states, which costs several times the search. So a large model gets only random walks, unless the search
+ * has seen a standstill: a state that has no successor but itself.
  */
 
 const MAX_STATES = 100_000;
@@ -24,6 +26,7 @@ const MAX_INTERPRETED_STATES = 200;
 export function listBusyWaitQuestions(first: CheckResult, model: Outline): Question[] {
   const variant = isAsked(first) ? languageOf(model).busyWaitVariant?.(model) : undefined;
   if (variant === undefined) return [];
+  if (variant.needsStandstill && first.exact && standstills.get(first.counts) === false) return [];
   const message =
     "only some states were searched for a deadlock of busy waits: " +
     "check a smaller model too, or claim that the goal is `always possible`";
@@ -56,7 +59,8 @@ async function findBusyWait(
   check: CheckVariant,
 ): Promise<Remark[] | undefined> {
   const isSmall = first.exact && first.counts.states <= (hasWaitLoop ? MAX_STATES : MAX_STATES_WITHOUT_WAIT_LOOP);
-  const claim = isSmall ? await decide(model, first, check) : undefined;
+  const isSuspect = first.exact && standstills.get(first.counts) === true;
+  const claim = isSmall || isSuspect ? await decide(model, first, check) : undefined;
   if (claim !== undefined && claim.status !== "fails") return [];
   const engine = engineFactoryOf(model)(model, []);
   const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
@@ -69,8 +73,9 @@ async function decide(model: Outline, first: CheckResult, check: CheckVariant): 
   const hasCrashes = model.processes?.some(({ mayCrash }) => mayCrash);
   const variant = hasCrashes ? languageOf(model).crashVariant?.(model, "possible only by crash") : undefined;
   const engine = first.counts.states > MAX_INTERPRETED_STATES ? undefined : "reference";
-  // The search is too short for threads and checkpoints.
-  const found = await check(variant?.model ?? model, [name], { engine, reduce: false, workers: 1, log: undefined });
+  // The variant has about the states of the model, so its budget of steps suffices. A short search needs no threads.
+  const size = first.counts.states > MAX_STATES ? { maxStates: undefined } : { workers: 1 };
+  const found = await check(variant?.model ?? model, [name], { engine, reduce: false, log: undefined, ...size });
   const claim = found.claims.find((each) => each.name === name);
   if (claim?.status === "fails") return variant?.restate?.(claim) ?? claim;
   return found.exact && found.cut === undefined && found.faults.length === 0 ? claim : undefined;

@@ -130,6 +130,8 @@ export interface CompiledModel extends MayBeHosted {
   readonly isProfiled?: boolean | undefined;
   /** True if compiled code uses `HostFunctions.sleepSets`. */
   readonly hasSleepSets?: boolean | undefined;
+  /** True if the search is to decide `SearchCounters.hasStandstill`. */
+  readonly watchesStandstills?: boolean | undefined;
   /** What the evaluators of hosted code in this thread have warned about, by offset. */
   readonly warnings?: { readonly found: ReadonlyMap<number, Warning>; add(warning: Warning): void } | undefined;
   /** True if hosted code can reach an effect: see `EffectMode`. */

@@ -31,6 +31,8 @@ export interface Expansion {
   readonly limit: number;
   /** The address of the actor, which is the tag. Otherwise the tag is the branch index, above any sleep set. */
   readonly actor?: number | undefined;
+  /** If true, a state is expanded without the cache unless the first branch of some member changes it. */
+  readonly watchesStandstills?: boolean | undefined;
 }
 
 const MAX_BRANCHES = 5;
@@ -162,6 +164,12 @@ export class TransitionCache {
     });
   }
 
+  /** The offsets of the flips of an entry's first branch, if they are watched. */
+  get #watchedFlips(): number[] {
+    const length = this.#plan.watchesStandstills ? this.#plan.words64 : 0;
+    return Array.from({ length }, (_, word) => this.#size + field.flips + 8 * word);
+  }
+
   /** `fill(state)` fills the entries that a state misses. */
   #writeFill(code: Code<["i32"]>): void {
     const [address] = code.parameters;
@@ -183,6 +191,7 @@ export class TransitionCache {
           .i64(0)
           .memory("i64.store", size + field.pattern);
         copy(size + field.shift);
+        for (const offset of this.#watchedFlips) code.get(entry).i64(0).memory("i64.store", offset);
         code.get(entry).setGlobal(this.#filled).get(address).call(member.expand);
         code.get(entry).memory("i32.load", size + field.count);
         code.if("none", () => copy(size + field.pattern));
@@ -209,10 +218,12 @@ export class TransitionCache {
     const { words64, states, branches, excluded, sleepSets, next, limit } = this.#plan;
     const [at, end] = code.parameters;
     const [address, sleepSet, after, branch, write] = code.locals("i32", "i32", "i64", "i32", "i32");
+    const flips = this.#plan.watchesStandstills ? code.local("i64") : undefined;
     code.i32(next).memory("i32.load").set(write);
     code.for(at, at, end, (exit) => {
       code.get(write).i32(limit).op("i32.ge_u").brIf(exit);
       code.i32(0).set(branch).i64(0).set(after);
+      if (flips !== undefined) code.i64(0).set(flips);
       code.block("none", (skipped) => {
         if (excluded !== undefined) code.get(at).memory("i32.load8_u", excluded).brIf(skipped);
         if (sleepSets !== undefined) code.get(at).memory("i32.load8_u", sleepSets).set(sleepSet);
@@ -221,9 +232,13 @@ export class TransitionCache {
         for (const [bit, member] of this.#members.entries()) {
           const { entry, isMiss } = this.#lookUp(code, member, address, state);
           isMiss().brIf(exit);
+          if (flips !== undefined)
+            for (const offset of this.#watchedFlips)
+              code.get(entry).memory("i64.load", offset).get(flips).op("i64.or").set(flips);
           this.#writeRecords(code, entry, bit, { state, at, sleepSet, after, branch, write }, exit);
         }
-        code.get(branch).op("i32.eqz").brIf(exit);
+        if (flips === undefined) code.get(branch).op("i32.eqz").brIf(exit);
+        else code.get(flips).op("i64.eqz").brIf(exit);
         code.i32(next).get(write).memory("i32.store");
       });
       code.get(at).i32(2).op("i32.shl").get(branch).memory("i32.store", branches);

@@ -124,6 +124,8 @@ export class SlowPath implements SlowPathAccess {
    */
   expand(first: number): number {
     const { workers, counters, listener, valueBudget } = this.#context;
+    // Only the fast path looks for one.
+    counters.hasStandstill ||= undefined;
     const { plan, worker } = workers;
     const count = worker.views.get(cell.count);
     for (let at = 0; at < count && counters.end === undefined; at++) {

@@ -25,6 +25,7 @@ import { joined } from "../partial-order/conditions.js";
 
 /** No name of a spec has a blank. */
 const NAME = "not stalled";
+const OWN = "own member";
 
 export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const { processes, done } = model;
@@ -37,7 +38,55 @@ export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const predicate = isNotStalled(model, shared, waits, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
   const variant: Model = { ...model, claims: [claim], fairness: [] };
-  return { model: variant, hasWaitLoop };
+  const needsStandstill = processes.every((process) => idlesOnlyInPlace(process, shared, model));
+  return { model: variant, hasWaitLoop, needsStandstill };
+}
+
+/** True if each cycle of the process is one step that writes no local, or gives a shared place two different values. */
+function idlesOnlyInPlace({ labels, pc, parameter }: Process, shared: ReadonlySet<number>, model: Model): boolean {
+  const bodies = labels.map(({ body }) => withoutConstantTests(body, model));
+  const writesLocal = bodies.map((body) =>
+    slotsWrittenIn(body, model).some((slot) => slot !== pc && !shared.has(slot)),
+  );
+  const hasCycleWithout = (excluded?: Statement): boolean => {
+    const next = bodies.map((body, label) =>
+      targetsOf(body, (each) => each === excluded).filter((target) => target !== label || writesLocal[label]),
+    );
+    return next.some((targets, first) => {
+      const reached = new Set(targets);
+      for (const label of reached) for (const target of next[label] ?? []) reached.add(target);
+      return reached.has(first);
+    });
+  };
+  const statementsOf = (block: Block): Block =>
+    block.flatMap((each) => [each, ...blocksOf(each).flatMap(statementsOf)]);
+  const unavoidable = statementsOf(bodies.flat()).flatMap((each) => {
+    const write = constantWriteOf(each, parameter);
+    return write && shared.has(write.slot) && !hasCycleWithout(each) ? [write] : [];
+  });
+  const isUndone = (one: ConstantWrite): boolean =>
+    unavoidable.some(({ slot, keys, value }) => slot === one.slot && keys === one.keys && value !== one.value);
+  return !hasCycleWithout() || unavoidable.some(isUndone);
+}
+
+interface ConstantWrite {
+  readonly slot: number;
+  readonly keys: string;
+  readonly value: string;
+}
+
+/** Describes an assignment of a scalar literal to a place that is fixed for each member of a process. */
+function constantWriteOf(statement: Statement, parameter: Process["parameter"]): ConstantWrite | undefined {
+  if (statement.kind !== "assign") return undefined;
+  const textOf = (expr: Expr): string | undefined => {
+    if (expr.kind === "check") return textOf(expr.operand);
+    if (expr.kind === "binding" && expr.binding.number === parameter?.number) return OWN;
+    return expr.kind === "literal" && typeof expr.value !== "object" ? String(expr.value) : undefined;
+  };
+  const keys = statement.path.map((step) => (step.kind === "key" ? textOf(step.key) : undefined));
+  const value = textOf(statement.value);
+  if (value === undefined || value === OWN || keys.includes(undefined)) return undefined;
+  return { slot: statement.slot, keys: keys.join(), value };
 }
 
 /** Returns the globals, the channels, and the labels and locals that a step of another process or an action reads. */

@@ -3,6 +3,7 @@ import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import { hasCrashes } from "../ir/crashes.js";
+import { eachStatement } from "../ir/visit.js";
 import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
 import { withoutDuplicates } from "../program/fair-choices.js";
 import { armWordsOf } from "../program/full-mailboxes.js";
@@ -56,6 +57,7 @@ export function compileModel(
     sites: model.sites.length,
     isProfiled,
     hasSleepSets: sleepSets !== undefined,
+    watchesStandstills: !isProfiled && showsStandstills(program),
     storage: () => storageOf(program, layout),
     statePredicates: (atoms: readonly ExprAtom[], hasActors = true) => statePredicates(program, atoms, hasActors),
     fairChoices: (atoms: readonly ExprAtom[]) => statePredicates(withoutDuplicates(program), atoms, true),
@@ -72,6 +74,19 @@ export function compileModel(
         sleepSets,
       ),
   };
+}
+
+/** True if a label can jump to itself, and the successors of a state are all of its steps and no crashes. */
+function showsStandstills({ model }: Program): boolean {
+  if (hasCrashes(model) || model.processes.some(({ runsAlone }) => runsAlone)) return false;
+  let maySpin = false;
+  for (const [label, { body }] of model.processes.flatMap(({ labels }) => [...labels.entries()]))
+    eachStatement(body, {
+      statement: (each) => {
+        maySpin ||= each.kind === "goto" && each.label === label;
+      },
+    });
+  return maySpin;
 }
 
 function emitFunctions(

@@ -48,6 +48,8 @@ export const cell = {
   ceiling: 492,
   /** The fast path gives up a state at this branch index, or up to one stage later. */
   branchLimit: 488,
+  /** Not zero once a worker has seen one: see standstills.ts. */
+  hasStandstill: 484,
 } as const;
 
 /** Addresses in a worker's area, relative to its start. */

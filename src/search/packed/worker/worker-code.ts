@@ -10,6 +10,7 @@ import { stopAtCeiling } from "./ceiling.js";
 import { branchIndexOf, HOST_SIGNATURE, sleepSetCells, writeHostFunctions } from "./emit.js";
 import { type Area, areaOf, cell, own, type Plan, STAGE_BYTES } from "./memory-map.js";
 import { eachNewRecord, writePutRecords } from "./search-order.js";
+import { StandstillWatch } from "./standstills.js";
 
 /** The module of one worker: compiled code, and the functions that run it on a batch. It can be sent to a thread. */
 export interface WorkerCode extends Addresses {
@@ -52,8 +53,11 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   const host = { emit, fault, verdict, now, evaluate, sleepSets: plan.hasSleepSets ? sleepSetCells(area) : undefined };
   const emitted = model.write({ module, host, base: area.base });
   const { initial, expand, members, checkState, checkedBits, mayTerminate, heap, ...addresses } = emitted;
-  const transitions = members && new TransitionCache(module, members, expansionOf(plan, area), emitted.end);
+  const expansion = { ...expansionOf(plan, area), watchesStandstills: model.watchesStandstills };
+  const transitions = members && new TransitionCache(module, members, expansion, emitted.end);
   transitions?.intercept(emit.code, fault.code);
+  const watch = model.watchesStandstills ? new StandstillWatch(module, plan, area) : undefined;
+  watch?.intercept(emit.code);
   const shape = { words64: plan.words64, bits: checkedBits === undefined ? 0 : CHECKED_BITS, bytes: plan.state };
   const checked = new MaskedCache(module, (transitions ?? emitted).end, shape);
   // A profile counts and times each step. A cache that is not used takes only addresses.
@@ -64,7 +68,14 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
     if (plan.hasCeiling && hasHeap) stopAtCeiling(code, area, storeEnd);
   };
   const route = writeHostFunctions(module, { emit, fault, observeCeiling }, plan, area);
-  const written = { ...emitted, route, checked, observeCeiling, transitions: isCached ? transitions : undefined };
+  const written = {
+    ...emitted,
+    route,
+    checked,
+    watch,
+    observeCeiling,
+    transitions: isCached ? transitions : undefined,
+  };
   const three = { parameters: ["i32", "i32", "i32"], results: [] } as const;
   const two = { parameters: ["i32", "i32"], results: [] } as const;
   const counted = { parameters: ["i32"], results: ["i32"] } as const;
@@ -89,6 +100,7 @@ const MAX_CACHE_SHARE = 1 / 128;
 
 interface WorkerFunctions extends EmittedFunctions {
   readonly route: Callee;
+  readonly watch: StandstillWatch | undefined;
   readonly observeCeiling: (code: Code) => void;
   readonly transitions: TransitionCache | undefined;
   /** The `checkedBits` of recent states that have no verdict and satisfy all constraints. */
@@ -116,8 +128,9 @@ function writeExpandBlock(
   { code }: DefinedFunction<["i32", "i32"]>,
   plan: Plan,
   area: Area,
-  { expand, mayTerminate, hasCrashes, transitions, route, observeCeiling }: WorkerFunctions,
+  written: WorkerFunctions,
 ): void {
+  const { expand, mayTerminate, hasCrashes, transitions, route, watch, observeCeiling } = written;
   const [first, end] = code.parameters;
   const [at, steps] = code.locals("i32", "i64");
   const branches = code.local("i32");
@@ -133,10 +146,12 @@ function writeExpandBlock(
       state().memory("i32.store", own.state);
       if (plan.hasSleepSets)
         code.i32(area.start).get(at).memory("i32.load8_u", plan.sleepSets).memory("i32.store", own.sleepSet);
+      watch?.beginState(code);
       state().call(expand);
       code.i32(area.start).memory("i64.load", own.hasEvent).i64(0).op("i64.ne");
       stopIf();
       code.i32(area.start).memory("i32.load", own.key).set(branches);
+      watch?.endState(code, written);
       if (!hasCrashes) code.get(branches).brIf(done);
       state().call(mayTerminate).i32(1).op("i32.eq").brIf(done);
       code.i32(area.start).i32(1).memory("i32.store", own.hasEvent).op("return");
