@@ -4,6 +4,7 @@ import { isInside, type Span } from "../base/source.js";
 import type { Finding } from "../engine/finding.js";
 import type * as ir from "../typed/ir/ir.js";
 import type { ModelChoice } from "./choose-model.js";
+import type { LabelPlace, MemorySettings } from "./memory/settings.js";
 import type { ResolvedSpec } from "./names/symbols.js";
 import type * as ast from "./syntax/ast.js";
 
@@ -11,6 +12,17 @@ import type * as ast from "./syntax/ast.js";
 export interface Model extends ir.Model {
   readonly claims: readonly ir.Claim<Model>[];
   readonly arms?: readonly MarkedArm[];
+  /** Present if each access of a shared cell is a step. */
+  readonly memory?: {
+    readonly settings: MemorySettings;
+    /** The model before the rewriting. Its processes and labels have the same indices. */
+    readonly original: Model;
+    readonly splitSteps: readonly LabelPlace[];
+    /** The slots of the logs and queues. */
+    readonly hidden: readonly number[];
+    /** True if no unfinished step has had an effect, and no write waits. */
+    readonly flushed: ir.Expr;
+  };
   /** See `Outline.reduction`. */
   readonly reduction?: {
     readonly original: Model;

@@ -182,6 +182,8 @@ export interface Label extends Narration {
   readonly name: string;
   /** Present in a procedure: the name of all copies, `rpc.await`, and the calls in progress, the outermost first. */
   readonly copyOf?: { readonly name: string; readonly calls: readonly CallSite[] };
+  /** True in an `atomic procedure`: `memory` leaves the step whole. */
+  readonly isAtomic?: true;
   /**
    * The statements from the label to the next one. Every branch ends in `goto`. Empty for `done`, where no step starts.
    */
@@ -417,7 +419,14 @@ export interface StatementOf {
   /** The sentence is evaluated only after a failure, by the interpreter. */
   assert: { readonly condition: Expr; readonly says?: Template | undefined };
   /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
-  let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean; readonly event?: CallEvent };
+  let: {
+    readonly pattern: Pattern;
+    readonly value: Expr;
+    readonly isParameter?: boolean;
+    readonly event?: CallEvent;
+    /** Under `memory`: the value is a cell, which this step reads for the first time. */
+    readonly isRead?: true;
+  };
   if: Forking & { readonly condition: Expr; readonly then: Block; readonly else: Block };
   /** `hasCrash`: it is the whole body of a label, and its second branch is `on crash`. See crashes.ts. */
   either: Forking & {

@@ -1,0 +1,26 @@
+import type { Span } from "../../base/source.js";
+import type { Expr } from "../../typed/ir/ir.js";
+
+/** A label of a process, by their indices in the model. The span is where it is named. */
+export interface LabelPlace {
+  readonly process: number;
+  readonly label: number;
+  readonly span: Span;
+}
+
+/** What a model says about the machine that runs its processes. */
+export interface MemorySettings {
+  readonly level: "sequential" | "tso" | "safe";
+  /** The slots of the variables after `except`. */
+  readonly ghosts: readonly number[];
+  /** The steps after `atomic`, with each copy of a procedure's label. */
+  readonly atomic: readonly LabelPlace[];
+  readonly fences: readonly LabelPlace[];
+  /** The number of writes that can wait in one process. It uses only constants. */
+  readonly max?: Expr | undefined;
+  /** The greatest value of an unbounded integer in a safe register. It uses only constants. */
+  readonly upTo?: Expr | undefined;
+  /** The index of the built-in definition `flushed`, if the spec uses it. Before the rewriting, it is `true`. */
+  readonly flushed?: number | undefined;
+  readonly span: Span;
+}
