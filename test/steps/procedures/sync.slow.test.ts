@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -141,4 +142,11 @@ describe("a deadlock", () => {
     const { claims } = await resultOf(LOCKS + steps);
     expect(formatBlocked(claims[0]?.waits ?? [])).toEqual(lines);
   });
+});
+
+// Before this hash changes, every comparison with `SYNC_TEXT` must also accept the released text.
+it("keeps the text by which saved runs and checkpoints recognise the built-in file", () => {
+  expect(createHash("sha256").update(SYNC_TEXT).digest("hex")).toBe(
+    "e98d2f8e1678387ef5df3a83adad15f1428db0cce6c23ff7196638b4f80ea7c8",
+  );
 });
