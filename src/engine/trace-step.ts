@@ -1,3 +1,4 @@
+import type { Span } from "../base/source.js";
 import type { Count, Datum } from "./datum.js";
 import type { Lane } from "./lanes.js";
 
@@ -32,6 +33,10 @@ export interface TraceStep {
   readonly effects?: readonly string[] | undefined;
   /** What the step read and wrote, also if it has a sentence. It begins with one access for each of `effects`. */
   readonly accesses?: readonly StepAccess[] | undefined;
+  /** Under `memory`: present if the process stays inside the step of `from`. `to` is then that label too. */
+  readonly isUnfinished?: true | undefined;
+  /** Under `memory`: the expressions whose cells this part of a split step reads. `accesses` has the cells. */
+  readonly readSpans?: readonly Span[] | undefined;
   /** The text with which the spec marks this step: `lie`. */
   readonly mark?: string | undefined;
   /** The names of the branches of `either` that the step takes, in order: `timeout`. */
