@@ -60,6 +60,19 @@ export interface TraceStep {
   readonly lane?: Lane | undefined;
   /** Positions of arguments that are data rather than the participant. Present if the first is among them. */
   readonly dataArguments?: readonly Count[] | undefined;
+  /** Under `memory tso` and `memory safe`: what the step does with the waiting writes of its process. */
+  readonly buffered?: readonly BufferedWrite[] | undefined;
+}
+
+/**
+ * A write `waits` from a step of its process until it `arrives` in memory, the oldest first. Meanwhile a safe register
+ * `flickers` to other values. These two are steps of the kind `action`, with the name and argument of the process.
+ */
+export interface BufferedWrite {
+  readonly phase: "waits" | "arrives" | "flickers";
+  /** `flag[0]` */
+  readonly place: string;
+  readonly value: Datum;
 }
 
 /** A read of a value from before the step, or a write. The states have the values. */
