@@ -24,6 +24,8 @@ export interface RemarkEvidence {
   readonly premise?: string | undefined;
   /** True if that variant is the spec with the repair of the remark. */
   readonly isRepaired?: boolean | undefined;
+  /** Present if the repair adds a model, and the traces are of that model: its name. */
+  readonly model?: string | undefined;
 }
 
 export type RemarkLevel = "doubt" | "open" | "caveat" | "assumption" | "note";
@@ -40,6 +42,7 @@ export const REMARKS = {
   "change never visible": { level: "doubt", basis: "all states" },
   "change not visible so far": { level: "caveat", basis: "witness" },
   "checked only if named": { level: "note", basis: "text" },
+  "depends on atomicity": { level: "caveat", basis: "witness" },
   "finding in other version": { level: "doubt", basis: "all states" },
   "forced branch undecided": { level: "caveat", basis: "witness" },
   "only the initial state": { level: "doubt", basis: "text" },
