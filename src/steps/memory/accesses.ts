@@ -1,0 +1,124 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
+import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
+import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { type Cells, keysOf, placeOf } from "./cells.js";
+import type { LabelPlace } from "./settings.js";
+
+/** All counts stop here. */
+const SEVERAL = 2;
+
+/** Returns the parts of a loop in an expression that are evaluated for each element. Other expressions have none. */
+export function repeatedPartsOf(expr: Expr): readonly Expr[] {
+  const laterSets = "binders" in expr ? expr.binders.slice(1).map(({ set }) => set) : [];
+  if (expr.kind === "map") return [...laterSets, expr.element];
+  if (expr.kind === "filter") return [expr.predicate];
+  return "binders" in expr || "binder" in expr ? [...laterSets, expr.body] : [];
+}
+
+/** The most that any path to a statement has done. */
+interface Path {
+  readonly count: number;
+  readonly hasWritten: boolean;
+}
+
+/** Counts the accesses of one process, from above: 0, 1, or 2 for several. */
+export class Accesses {
+  readonly #ofDefinitions = new Map<number, number>();
+
+  constructor(
+    readonly cells: Cells,
+    readonly process: number,
+  ) {}
+
+  inExprs(exprs: readonly Expr[]): number {
+    const total = exprs.reduce((sum, expr) => sum + this.inExpr(expr), 0);
+    return Math.min(total, SEVERAL);
+  }
+
+  inExpr(expr: Expr): number {
+    const place = placeOf(expr);
+    if (place !== undefined) {
+      const isFree = !this.cells.isCell(place.slot) || this.cells.isOwn(place, this.process);
+      const own = isFree ? 0 : this.cells.hasParts(place) ? SEVERAL : 1;
+      return Math.min(this.inExprs(keysOf(place)) + own, SEVERAL);
+    }
+    const repeated = repeatedPartsOf(expr);
+    let total = expr.kind === "call" ? this.#inDefinition(expr.definition) : 0;
+    eachChild(expr, (child) => {
+      total += this.inExpr(child) * (repeated.includes(child) ? SEVERAL : 1);
+    });
+    return Math.min(total, SEVERAL);
+  }
+
+  #inDefinition(index: number): number {
+    return cached(this.#ofDefinitions, index, () => {
+      const { body, result } = present(this.cells.model.definitions[index]);
+      if (result === undefined) return this.inExpr(body);
+      return this.cells.readsCell(body) ? SEVERAL : 0;
+    });
+  }
+
+  /** Leaves out nested blocks. */
+  inStatement(statement: Statement): number {
+    if (statement.kind === "assert") return Math.min(this.inExpr(statement.condition), 1);
+    if (statement.kind === "assign" && this.cells.isGhost(statement.slot)) return 0;
+    let total = this.inExprs(ownExpressions(statement));
+    if ("channel" in statement) total++;
+    if (statement.kind === "for") total += this.inExprs(statement.binders.slice(1).map(({ set }) => set));
+    if (statement.kind === "assign" && this.cells.shared.has(statement.slot))
+      total += this.cells.hasParts(statement) ? SEVERAL : 1;
+    return Math.min(total, SEVERAL);
+  }
+
+  /** Counts on the longest path. A wait after a write counts too, because it must not undo the write. */
+  inStep(body: Block): number {
+    let most = 0;
+    // Returns undefined if each path ends the step.
+    const follow = (block: Block, start: Path): Path | undefined => {
+      let path = start;
+      for (const statement of block) {
+        if (statement.kind === "goto" || most >= SEVERAL) return undefined;
+        const count = path.count + this.inStatement(statement) + Number(path.hasWritten && this.#mayWait(statement));
+        const entered = { count, hasWritten: path.hasWritten || this.#isWrite(statement) };
+        most = Math.max(most, count);
+        const blocks = blocksOf(statement);
+        const ends = blocks.flatMap((inner) => follow(inner, entered) ?? []);
+        if (statement.kind === "for" && ends.some((end) => end.count > count)) most = SEVERAL;
+        if (statement.kind === "for" || blocks.length === 0) ends.push(entered);
+        if (ends.length === 0) return undefined;
+        path = { count: Math.max(...ends.map((end) => end.count)), hasWritten: ends.some((end) => end.hasWritten) };
+      }
+      return path;
+    };
+    follow(body, { count: 0, hasWritten: false });
+    return Math.min(most, SEVERAL);
+  }
+
+  #isWrite(statement: Statement): boolean {
+    return statement.kind === "send" || (statement.kind === "assign" && this.cells.shared.has(statement.slot));
+  }
+
+  #mayWait(statement: Statement): boolean {
+    if (statement.kind !== "pick") return statement.kind === "when";
+    const varies = ({ kind }: Expr) => kind === "variable" || kind === "binding";
+    const { definitions } = this.cells.model;
+    return !statement.isOfLoop && statement.binders.some(({ set }) => hasPart(set, definitions, varies));
+  }
+}
+
+export function isAmong(places: readonly LabelPlace[], process: number, label: number): boolean {
+  return places.some((each) => each.process === process && each.label === label);
+}
+
+/** Returns the steps with several accesses that are not atomic. Each has the span of its label. */
+export function findSplitSteps(cells: Cells, atomic: readonly LabelPlace[] = []): readonly LabelPlace[] {
+  return cells.model.processes.flatMap(({ labels }, process) => {
+    const accesses = new Accesses(cells, process);
+    return labels.flatMap(({ body, span, isAtomic }, label) => {
+      const isWhole = isAtomic || isAmong(atomic, process, label) || accesses.inStep(withoutCrash(body)) < SEVERAL;
+      return isWhole ? [] : [{ process, label, span }];
+    });
+  });
+}

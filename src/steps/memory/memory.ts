@@ -1,0 +1,27 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Model } from "../model.js";
+import { findSplitSteps } from "./accesses.js";
+import { Cells } from "./cells.js";
+import type { MemorySettings } from "./settings.js";
+import { SEQUENTIAL } from "./store.js";
+import { Builder } from "./terms.js";
+
+export interface Rewritten {
+  /** Undefined if the model is refused. */
+  readonly model: Model | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Rewrites a model so that each access of a shared cell is a step. See docs/internals/memory.md. */
+export function withMemory(original: Model, settings: MemorySettings): Rewritten {
+  const cells = new Cells(original, settings.ghosts);
+  const splitSteps = findSplitSteps(cells, settings.atomic);
+
+  const t = new Builder(original, settings.span);
+  const store = SEQUENTIAL;
+
+  const flushed = t.all(store.flushed());
+  const model = t.complete(store.finish(original));
+  const memory = { settings, original, splitSteps, hidden: t.addedSlots(), flushed };
+  return { model: { ...model, memory }, diagnostics: [] };
+}
