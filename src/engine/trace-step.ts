@@ -66,7 +66,7 @@ export interface TraceStep {
 
 /**
  * A write `waits` from a step of its process until it `arrives` in memory, the oldest first. Meanwhile a safe register
- * `flickers` to other values. These two are steps of the kind `action`, with the name and argument of the process.
+ * `flickers` to other values. These two are steps of the kind `action`, whose `lane` is that process.
  */
 export interface BufferedWrite {
   readonly phase: "waits" | "arrives" | "flickers";
