@@ -6,6 +6,7 @@ import { type Expr, typeName } from "../typed/ir/ir.js";
 import { notACondition } from "./errors/types.js";
 import type { EvaluateConstants } from "./lower/interpreted-bounds.js";
 import { lowerToIr } from "./lower/lower-to-ir.js";
+import { withMemory } from "./memory/memory.js";
 import type { Model } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import type { Resolution } from "./names/symbols.js";
@@ -73,11 +74,11 @@ export function compileQueries(model: Model, texts: readonly string[], evaluate:
     all.map((each) => ({ ...each, name: each.name.trim() }));
   const [claims, constraints] = [trimNames(lowered.model.claims), trimNames(lowered.model.constraints)];
   const proof = lowered.model.proof && { proof: { ...model.proof, ...lowered.model.proof } };
-  return {
-    model: { ...lowered.model, ...proof, claims, constraints, chosen: model.chosen },
-    expressions,
-    diagnostics: [],
-  };
+  const copy = { ...lowered.model, ...proof, claims, constraints, chosen: model.chosen };
+  if (model.memory === undefined) return { model: copy, expressions, diagnostics: [] };
+  const split = withMemory(copy, { ...model.memory.settings, flushed: lowered.memory?.flushed });
+  const refusals = split.diagnostics.filter(isError).map((each) => inQuery(each, source));
+  return { model: split.model, expressions: split.model ? expressions : [], diagnostics: refusals };
 }
 
 /**

@@ -11,6 +11,7 @@ import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
 import { asErrorOfProof } from "./errors/proofs.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
+import { withMemory } from "./memory/memory.js";
 import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import { findNonAtomicSteps } from "./processes/atomicity.js";
@@ -162,7 +163,7 @@ export function compileChosen(
   // Too many uses of macros are refused above, and would take too long here.
   const steps = options.atomicity && lowered.model !== undefined ? findNonAtomicSteps(resolved.resolved) : [];
   const model = lowered.model && options.checksDeadlock === false ? withDeadlockAllowed(lowered.model) : lowered.model;
-  return toCompilation(model, models, source, [
+  const diagnostics = [
     ...found,
     ...steps,
     ...findCommentedDivisors(typed.typed, source, (end) => constantEndingAt(end, lowered.model)),
@@ -170,7 +171,11 @@ export function compileChosen(
     ...lowered.diagnostics,
     ...constants,
     ...refinements,
-  ]);
+  ];
+  if (model === undefined || lowered.memory === undefined || diagnostics.some(isError))
+    return toCompilation(model, models, source, diagnostics);
+  const split = withMemory(model, lowered.memory);
+  return toCompilation(split.model, models, source, [...diagnostics, ...split.diagnostics]);
 }
 
 /** Returns the value of the constant whose expression ends at an offset. */

@@ -81,6 +81,8 @@ export class Context {
   /** Replaces the abstract specs in which a constant takes the whole type of its namesake. */
   readonly retyped = new Map<ResolvedSpec, ResolvedSpec>();
   readonly definitionOf = new Map<string, number>();
+  /** The index of the built-in definition `flushed`, once it is used. */
+  flushed: number | undefined;
   /** The calls within the recursive definitions that are being lowered, with the indices of their targets. */
   readonly recursiveUses = new Map<ast.Expr, number>();
   /** What each `var` parameter means in the latest use of its macro. A macro cannot use itself. */

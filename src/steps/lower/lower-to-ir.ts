@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { withReceivers } from "../../typed/ir/receivers.js";
+import type { MemorySettings } from "../memory/settings.js";
 import type { Model } from "../model.js";
 import { listLateWaits } from "../processes/wait-labels.js";
 import type * as ast from "../syntax/ast.js";
@@ -21,6 +22,7 @@ import { warnOfKeptValues } from "./kept-values.js";
 import { declareLanes } from "./lanes/lanes.js";
 import { lowerLinearizable } from "./linearizable.js";
 import { requireSameKeys } from "./maps.js";
+import { lowerMemory } from "./memory.js";
 import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
 import { startOfStep } from "./places.js";
@@ -36,6 +38,8 @@ import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } fro
 export interface Lowered {
   /** Undefined if the values of the constants make the spec invalid; the diagnostics give the reasons. */
   readonly model: Model | undefined;
+  /** The settings for `withMemory`, which has not been applied. */
+  readonly memory?: MemorySettings | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -76,7 +80,8 @@ export function lowerToIr(
     const whole = { ...lowered, definitions: context.definitions, bindings: context.bindingCount, proof };
     return context.symbolic?.sets.length ? withSymbolicSets(whole, context.symbolic.sets) : whole;
   });
-  return { model, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
+  const memory = model && chosen && reportConstantErrors(context, () => lowerMemory(chosen, context));
+  return { model, memory, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
 }
 
 /** A definition of a condition is a hint for the search for lemmas, even if nothing uses it. */

@@ -56,6 +56,7 @@ function lowerLabel(label: CopiedLabel, context: Context): ir.Label {
   return {
     name,
     ...(calls.length > 0 && { copyOf: { name: written, calls } }),
+    ...(copy.routine.kind === "procedure" && copy.routine.declaration.isAtomic && { isAtomic: true }),
     body,
     ...narration,
     span: statement.name.span,

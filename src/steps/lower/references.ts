@@ -6,6 +6,7 @@ import { readLasting } from "./calls/lasting-names.js";
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
 import { asFormula, lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
 import { emptyMap } from "./maps.js";
+import { lowerFlushed } from "./memory.js";
 import { withPatternsOf } from "./pattern-parameters.js";
 import { lowerCallOfRecursive, lowerComponent } from "./recursion.js";
 import { readTarget } from "./var-parameters.js";
@@ -38,6 +39,8 @@ export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: C
       if (context.typed.resolved.recursion.has(symbol.declaration))
         return lowerCallOfRecursive(expr, lowerDefinition(symbol, expr, context), node, context);
       return { kind: "call", ...node, definition: lowerDefinition(symbol, expr, context), arguments: [] };
+    case "builtin":
+      return lowerFlushed(expr, context);
     default:
       throw new Error(`lower: a ${symbol.kind} is no value`);
   }

@@ -16,14 +16,14 @@ type Lock = {owner: int?}
 def newLock: Lock = {owner: none}
 
 /// Waits until the lock is free, and takes it.
-procedure mutexLock(var lock: Lock, me: int) {
+atomic procedure mutexLock(var lock: Lock, me: int) {
   acquire: assert lock.owner != me says "thread {me} locks twice, or two threads use the number {me}"
            when lock.owner == none
            lock.owner := me
 }
 
 /// Takes the lock if it is free. Returns false otherwise.
-procedure mutexTryLock(var lock: Lock, me: int): bool {
+atomic procedure mutexTryLock(var lock: Lock, me: int): bool {
   acquire: assert lock.owner != me says "thread {me} locks twice, or two threads use the number {me}"
            if lock.owner != none { return false }
            lock.owner := me
@@ -31,7 +31,7 @@ procedure mutexTryLock(var lock: Lock, me: int): bool {
 }
 
 /// Releases the lock, which the thread must hold.
-procedure mutexUnlock(var lock: Lock, me: int) {
+atomic procedure mutexUnlock(var lock: Lock, me: int) {
   release: assert lock.owner == me says "thread {me} unlocks a lock that it does not hold"
            lock.owner := none
 }
@@ -44,7 +44,7 @@ def weakSemaphore(permits: int): Semaphore = {permits: permits, waiters: [], wok
 def strongSemaphore(permits: int): Semaphore = {permits: permits, waiters: [], woken: {}, isStrong: true}
 
 /// P, or down: takes a permit, or sleeps until a signal hands one over.
-procedure semWait(var sem: Semaphore, me: int) {
+atomic procedure semWait(var sem: Semaphore, me: int) {
   ask:   assert me not in range(sem.waiters) and me not in sem.woken says "two threads use the number {me}"
          if sem.permits > 0 { sem.permits -= 1  return }
          // The waiters of a weak semaphore are sorted, which saves states.
@@ -55,7 +55,7 @@ procedure semWait(var sem: Semaphore, me: int) {
 }
 
 /// V, or up: hands a permit to a waiter, or keeps it if there is none.
-procedure semSignal(var sem: Semaphore) {
+atomic procedure semSignal(var sem: Semaphore) {
   wake: if sem.waiters == [] { sem.permits += 1  return }
         pick position in 1..(if sem.isStrong then 1 else len(sem.waiters)) {
           sem.woken := sem.woken union {sem.waiters[position]}
@@ -71,7 +71,7 @@ def newCondition: Condition = {waiters: {}, woken: {}, isSpurious: false}
 def spuriousCondition: Condition = {waiters: {}, woken: {}, isSpurious: true}
 
 /// Releases the lock and joins the waiters in one step. Once woken, takes the lock again.
-procedure condWait(var cond: Condition, var lock: Lock, me: int) {
+atomic procedure condWait(var cond: Condition, var lock: Lock, me: int) {
   release: assert lock.owner == me says "thread {me} waits without holding the lock"
            assert me not in cond.waiters and me not in cond.woken says "two threads use the number {me}"
            if cond.isSpurious {
@@ -86,7 +86,7 @@ procedure condWait(var cond: Condition, var lock: Lock, me: int) {
 }
 
 /// Wakes any one waiter. If there is none, the signal is lost.
-procedure condSignal(var cond: Condition) {
+atomic procedure condSignal(var cond: Condition) {
   wake: if cond.waiters == {} { return }
         pick thread in cond.waiters {
           cond.waiters := cond.waiters \ {thread}
@@ -95,7 +95,7 @@ procedure condSignal(var cond: Condition) {
 }
 
 /// Wakes all waiters.
-procedure condBroadcast(var cond: Condition) {
+atomic procedure condBroadcast(var cond: Condition) {
   wake: cond.woken := cond.woken union cond.waiters
         cond.waiters := {}
 }
@@ -109,7 +109,7 @@ type MonitorCondition = {waiters: seq of int}
 def newMonitorCondition: MonitorCondition = {waiters: []}
 
 /// Waits until the monitor is free, and enters it.
-procedure monitorEnter(var monitor: Monitor, me: int) {
+atomic procedure monitorEnter(var monitor: Monitor, me: int) {
   acquire: assert me not in monitor.entered says "thread {me} enters twice, or two threads use the number {me}"
            when monitor.owner == none and monitor.signallers == {}
            monitor.owner := me
@@ -117,14 +117,14 @@ procedure monitorEnter(var monitor: Monitor, me: int) {
 }
 
 /// Leaves the monitor, which the thread must have entered.
-procedure monitorLeave(var monitor: Monitor, me: int) {
+atomic procedure monitorLeave(var monitor: Monitor, me: int) {
   release: assert monitor.owner == me says "thread {me} leaves a monitor that it has not entered"
            monitor.owner := none
            monitor.entered := monitor.entered \ {me}
 }
 
 /// Releases the monitor, and sleeps until a signal hands it back.
-procedure monitorWait(var cond: MonitorCondition, var monitor: Monitor, me: int) {
+atomic procedure monitorWait(var cond: MonitorCondition, var monitor: Monitor, me: int) {
   release: assert monitor.owner == me says "thread {me} waits outside the monitor"
            cond.waiters := append(cond.waiters, me)
            monitor.owner := none
@@ -132,7 +132,7 @@ procedure monitorWait(var cond: MonitorCondition, var monitor: Monitor, me: int)
 }
 
 /// Hands the monitor to the thread that has waited longest, if there is one, and sleeps until it is free.
-procedure monitorSignal(var cond: MonitorCondition, var monitor: Monitor, me: int) {
+atomic procedure monitorSignal(var cond: MonitorCondition, var monitor: Monitor, me: int) {
   wake:  assert monitor.owner == me says "thread {me} signals outside the monitor"
          if cond.waiters == [] { return }
          assert head(cond.waiters) in monitor.entered says "one condition is used with two monitors"

@@ -28,6 +28,9 @@ const SYMBOLS: ReadonlyMap<string, AnySymbol> = new Map(
   [...builtins.keys()].map((name) => [name, { kind: "builtin", name }]),
 );
 
+/** The only built-in value. It exists if a model has `memory`, and no other name hides it. */
+export const FLUSHED: AnySymbol = { kind: "builtin", name: "flushed" };
+
 export function builtinNamed(name: string): AnySymbol | undefined {
   return SYMBOLS.get(name);
 }

@@ -1,9 +1,11 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { enabledOutside, primedTwice, primeOutside, temporalInside, temporalOutside } from "../errors/claims.js";
+import { flushedOutside } from "../errors/memory-lines.js";
 import { notConstant, usedTooEarly } from "../errors/names.js";
 import { notInRecursion } from "../errors/recursion.js";
 import { takenOutside, takenPrimed } from "../errors/taken.js";
 import type * as ast from "../syntax/ast.js";
+import { memoryBoundsOf } from "../syntax/memory.js";
 import { stepGroupsIn } from "../syntax/progress.js";
 import { blockExpressions, boundsIn, declarationExpressions, definedOnly } from "../syntax/visit.js";
 import type { Rule, StateUses, Subject, Use } from "./state-uses.js";
@@ -36,8 +38,12 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
       return check(constantsOnly("the value of a constant"));
     case "model":
       return [
-        ...check(constantsOnly("the value of a constant"), declarationExpressions({ ...d, comparison: undefined })),
-        ...check(oneState("a `compare`", true), declarationExpressions({ ...d, constants: [] })),
+        ...check(
+          constantsOnly("the value of a constant"),
+          d.constants.map(({ value }) => value),
+        ),
+        ...check(constantsOnly("a bound"), memoryBoundsOf(d)),
+        ...check(oneState("a `compare`", true), declarationExpressions({ ...d, constants: [], memory: undefined })),
       ];
     case "narration":
       return check(oneState("a `narration`", false));
@@ -102,7 +108,7 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
     case "import":
       return [];
     case "refines":
-      return check(oneState("a refinement mapping", false));
+      return check(oneState("a refinement mapping", false, true));
   }
 }
 
@@ -110,6 +116,7 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
 function recursionRule(d: ast.DefDeclaration, { recursion }: StateUses): Rule {
   return ({ subject, span, via }) => {
     if (via !== undefined && recursion.has(via.declaration)) return undefined;
+    if (subject.kind === "flushed") return flushedOutside(span, "a recursive definition", via);
     if (subject.kind === "taken") return notInRecursion(span, "taken", "taken", d.name.text, via?.name);
     if (subject.kind !== "prime" && subject.kind !== "enabled" && subject.kind !== "temporal") return undefined;
     const operator = subject.kind === "temporal" ? subject.operator : subject.kind === "prime" ? "'" : "enabled";
@@ -141,7 +148,8 @@ function describeSubject(subject: Subject): string {
     case "label":
       return `\`${subject.process.name}\` moves from label to label`;
     case "enabled":
-      return "`enabled` depends on the state";
+    case "flushed":
+      return `\`${subject.kind}\` depends on the state`;
     case "prime":
       return "`'` refers to the state after a step";
     case "taken":
@@ -179,7 +187,7 @@ function checkDeclaredAbove(
 }
 
 /** The expression may use one state. `where`: "a `show`". */
-function oneState(where: string, mayUseEnabled: boolean): Rule {
+function oneState(where: string, mayUseEnabled: boolean, mayUseFlushed = mayUseEnabled): Rule {
   return (use) => {
     switch (use.subject.kind) {
       case "prime":
@@ -190,6 +198,8 @@ function oneState(where: string, mayUseEnabled: boolean): Rule {
         return temporalOutside(use.span, use.subject.operator, where, use.via);
       case "enabled":
         return mayUseEnabled ? undefined : enabledOutside(use.span, where, use.via);
+      case "flushed":
+        return mayUseFlushed ? undefined : flushedOutside(use.span, where, use.via);
       default:
         return undefined;
     }

@@ -16,6 +16,7 @@ import { declarationExpressions, labelsIn, localsOf, repeatedNames, statementsIn
 import { withLoopNames } from "./calls.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { isLinearizable, isPendingBound, resolveLinearizable } from "./linearizable.js";
+import { isMemoryBound, resolveMemoryLines } from "./memory.js";
 import { declareBranches, declareStep, resolveComparison } from "./narration.js";
 import { resolvePattern } from "./patterns.js";
 import { resolveStepGroup } from "./processes.js";
@@ -201,8 +202,9 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
     else for (const name of expectation.claims) resolveInModel(r, globals, name, "claim");
     if (expectation.kind === "holds")
       for (const name of expectation.within)
-        if (!isPendingBound(r, name)) resolveInModel(r, globals, name, "constraint");
+        if (!isPendingBound(r, name) && !isMemoryBound(r, name, model)) resolveInModel(r, globals, name, "constraint");
   }
+  resolveMemoryLines(r, globals, model);
   if (model.comparison !== undefined) resolveComparison(r, globalContext(globals), model.comparison);
   const constants = model.constants.map(({ name }) => name);
   const claims = model.expectations.flatMap((each) =>

@@ -17,8 +17,9 @@ import { nameAcrossLabel } from "../errors/steps.js";
 import { processUse } from "../errors/suggested-uses.js";
 import type * as ast from "../syntax/ast.js";
 import { emptyParentheses } from "../syntax/errors.js";
+import { hasMemoryModel } from "../syntax/memory.js";
 import { repeatedNames, subexpressions } from "../syntax/visit.js";
-import { builtins, calleeOf } from "./builtin-names.js";
+import { builtins, calleeOf, FLUSHED } from "./builtin-names.js";
 import { callerOf, resolveLabelPath } from "./label-paths.js";
 import { resolveMember } from "./members.js";
 import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
@@ -116,8 +117,9 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
   const symbol = context.scope.find(e.text);
   if (symbol === undefined) {
     const process = labelIn(r, context, e.text);
-    if (process === undefined) reportUnknownValue(r, context, e);
-    else r.report(labelAsValue(e.span, e.text, process));
+    if (process !== undefined) r.report(labelAsValue(e.span, e.text, process));
+    else if (e.text === FLUSHED.name && hasMemoryModel(r.spec)) r.symbolOf.set(e, FLUSHED);
+    else reportUnknownValue(r, context, e);
     return;
   }
   if (r.isAmbiguous(symbol)) return;

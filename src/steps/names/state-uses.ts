@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
 import { subexpressions } from "../syntax/visit.js";
+import { FLUSHED } from "./builtin-names.js";
 import {
   type AnySymbol,
   type ChannelSymbol,
@@ -20,6 +21,7 @@ export type Subject =
   | { readonly kind: "local"; readonly symbol: LocalSymbol; readonly isOwn: boolean }
   | { readonly kind: "label"; readonly process: ProcessSymbol }
   | { readonly kind: "enabled" }
+  | { readonly kind: "flushed" }
   | { readonly kind: "prime" | "taken"; readonly isPrimed: boolean }
   | ({ readonly kind: "temporal"; readonly operator: string } & UseContext);
 
@@ -116,6 +118,8 @@ export class StateUses {
         return [{ subject: { kind: "channel", symbol }, span, via: undefined }];
       case "local":
         return [{ subject: { kind: "local", symbol, isOwn: true }, span, via: undefined }];
+      case "builtin":
+        return symbol === FLUSHED ? [{ subject: { kind: "flushed" }, span, via: undefined }] : [];
       case "definition":
         return this.#definition(symbol).map(({ subject }) => ({
           subject: inUseContext(subject, context),

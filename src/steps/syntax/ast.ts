@@ -1,5 +1,6 @@
 import type { Span } from "../../base/source.js";
 import type { Arm, Binder, Comment, Expr, Name, Node, Pattern, Template, TypeExpr } from "./ast/expressions.js";
+import type { MemoryLine } from "./ast/memory.js";
 import type { Comparison, NarratedStep } from "./ast/narration.js";
 import type { ProgressLine, StepGroup } from "./ast/progress.js";
 
@@ -10,6 +11,7 @@ import type { ProgressLine, StepGroup } from "./ast/progress.js";
  */
 
 export type * from "./ast/expressions.js";
+export type * from "./ast/memory.js";
 export type * from "./ast/narration.js";
 export type * from "./ast/progress.js";
 
@@ -114,6 +116,8 @@ export interface MacroDeclaration extends Declared {
 /** `procedure f(a: T, var b): R { … }`. Its locals are statements of its body: see `localsOf` in visit.ts. */
 export interface ProcedureDeclaration extends Declared {
   readonly kind: "procedure";
+  /** Present for `atomic procedure`: `memory` leaves each of its own steps whole. */
+  readonly isAtomic?: true;
   readonly name: Name;
   readonly parameters: readonly Parameter[];
   readonly result: TypeExpr | undefined;
@@ -274,6 +278,8 @@ export interface ModelDeclaration extends Declared {
   readonly constants: readonly { readonly name: Name; readonly value: Expr }[];
   readonly expectations: readonly Expectation[];
   readonly comparison?: Comparison | undefined;
+  /** Never empty. */
+  readonly memory?: readonly MemoryLine[] | undefined;
 }
 
 export type Expectation =

@@ -170,11 +170,16 @@ let hasAliases = false;
 
 /* After `const step = 2`, `0..step invariant I: p` has an upper bound. The set of macros then has `=step`. */
 
-intercept("undeclaredWord", ({ inputStream }, match) => {
-  const start = inputStream.pos;
-  if (declared?.has(ANY_IMPORTED) || !match()) return false;
-  return !declared?.has(`=${inputStream.source.slice(start, inputStream.pos)}`);
-});
+for (const rule of ["undeclaredWord", "undeclaredAtomic"]) {
+  intercept(rule, ({ inputStream }, match) => {
+    const start = inputStream.pos;
+    if (declared?.has(ANY_IMPORTED) || !match()) return false;
+    return !declared?.has(`=${inputStream.source.slice(start, inputStream.pos)}`);
+  });
+}
+
+/** The declarations whose names can follow `0..` or `taken`, and so precede `procedure`. */
+const BEFORE_OWN_ATOMIC = ["const", "def", "action", "process"];
 
 /* After `invariant no: p`, `proved no deadlock` is two expectations. The set of macros then has CLAIM_NO. */
 
@@ -204,6 +209,8 @@ export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
   const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
   for (const [at, { text }] of tokens.entries())
     if (KEYWORD_NAMES.has(text) && ["const", "def"].includes(tokens[at - 1]?.text ?? "")) macros.add(`=${text}`);
+  if (tokens.some(({ text }, at) => text === "atomic" && BEFORE_OWN_ATOMIC.includes(tokens[at - 1]?.text ?? "")))
+    macros.add("=atomic");
   if (tokens.some(({ text }, at) => text === "no" && BEFORE_CLAIM.includes(tokens[at - 1]?.text ?? "")))
     macros.add(CLAIM_NO);
   for (const name of proceduresIn(tokens)) macros.add(`${name}()`);

@@ -1,4 +1,5 @@
 import type * as ast from "./ast.js";
+import { memoryBoundsOf } from "./memory.js";
 import { sentencesOf } from "./narration.js";
 
 export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
@@ -318,7 +319,12 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "refines":
       return d.mappings.map((mapping) => mapping.value);
     case "model":
-      return definedOnly([...d.constants.map((constant) => constant.value), d.comparison?.view, d.comparison?.ends]);
+      return definedOnly([
+        ...d.constants.map((constant) => constant.value),
+        ...memoryBoundsOf(d),
+        d.comparison?.view,
+        d.comparison?.ends,
+      ]);
     case "narration":
       return d.steps.flatMap(({ clauses }) => clauses.flatMap(({ template }) => templateExpressions(template)));
   }

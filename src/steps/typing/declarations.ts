@@ -1,5 +1,6 @@
 import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { memoryBoundsOf } from "../syntax/memory.js";
 import { boundsIn } from "../syntax/visit.js";
 import { markIfOpen, startingType } from "./argument-types.js";
 import { checkStepGroup } from "./calls.js";
@@ -109,6 +110,7 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
         const type = symbol?.kind === "const" ? inferConstant(t, symbol.declaration) : undefined;
         checkDeclared(t, value, type, (is) => `\`${name.text}\` is ${is}`);
       }
+      for (const bound of memoryBoundsOf(d)) check(t, bound, INT, "a bound needs an int");
       if (!t.hasDisplay) return;
       if (d.comparison?.view !== undefined) infer(t, d.comparison.view);
       if (d.comparison?.ends !== undefined) check(t, d.comparison.ends, BOOL, "`ends` needs a bool");

@@ -22,7 +22,7 @@ export function displayedIn(d: ast.Declaration): readonly ast.Expr[] {
     case "linearizable":
       return declarationExpressions(d);
     case "model":
-      return declarationExpressions({ ...d, constants: [] });
+      return declarationExpressions({ ...d, constants: [], memory: undefined });
     case "action":
       return [d.says, ...sentencesIn(d)].flatMap(templateExpressions);
     default:

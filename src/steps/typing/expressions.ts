@@ -160,6 +160,8 @@ function inferName(t: Inference, e: ast.ExprNode<"name">): Type {
       return inferUse(t, e, symbol, []);
     case "binding":
       return t.bindingType.get(symbol) ?? ERROR_TYPE;
+    case "builtin":
+      return BOOL;
     default:
       return ERROR_TYPE;
   }

@@ -147,6 +147,6 @@ describe("a deadlock", () => {
 // Before this hash changes, every comparison with `SYNC_TEXT` must also accept the released text.
 it("keeps the text by which saved runs and checkpoints recognise the built-in file", () => {
   expect(createHash("sha256").update(SYNC_TEXT).digest("hex")).toBe(
-    "e98d2f8e1678387ef5df3a83adad15f1428db0cce6c23ff7196638b4f80ea7c8",
+    "bfea30e8c231251e1b578e9b87f2c118873ec7db5912bacaa619158338db7994",
   );
 });

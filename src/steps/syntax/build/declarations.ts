@@ -17,6 +17,7 @@ import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
 import { patternText } from "../print/expressions.js";
 import { NO_DEADLOCK } from "../progress.js";
 import { templateOf } from "./expressions.js";
+import { memoryLineOf } from "./memory.js";
 import { comparisonOf, narratedStepOf } from "./narration.js";
 import {
   bindersOf,
@@ -238,10 +239,11 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
-  Procedure(head, rest) {
+  Procedure(mark, head, rest) {
     const form = rest.child(0);
     return {
       kind: "procedure",
+      ...(mark.numChildren > 0 && { isAtomic: true }),
       name: nameOf(head.child(1)),
       parameters: listOf(head.child(3)).map(parameterOf),
       result: form.ctorName === "ProcedureBody_result" ? typeOf(form.child(0)) : undefined,
@@ -325,12 +327,15 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
-  Model(_model, name, constants, _open, expectations, _semicolons, comparison, later, _separators, _close) {
+  Model(_model, name, constants, _open, earlier, _semicolons, comparison, later, _separators, _close) {
+    const lines = [...earlier.children, ...later.children].map((line) => line.child(0));
+    const memory = lines.filter(({ ctorName }) => ctorName === "MemoryLine").map(memoryLineOf);
     return {
       kind: "model",
       name: nameOf(name),
       constants: optional(constants, (phrase) => listOf(phrase.child(1)).map(modelConstantOf)) ?? [],
-      expectations: [...expectations.children, ...later.children].flatMap(expectationsOf),
+      expectations: lines.filter(({ ctorName }) => ctorName === "Expectation").flatMap(expectationsOf),
+      ...(memory.length > 0 && { memory }),
       ...optional(comparison, (phrase) => ({ comparison: comparisonOf(phrase) })),
       ...baseOf(this),
     };

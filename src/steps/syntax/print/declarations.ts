@@ -19,6 +19,7 @@ import type { PrintContext } from "./context.js";
 import { bindersInParentheses, exprDoc, saysLines, valueAfterSign } from "./expressions.js";
 import { linearizableDoc } from "./linearizable.js";
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
+import { memoryLineDoc } from "./memory.js";
 import { comparisonDoc, narrationDoc } from "./narration.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
 import { progressDoc, stepGroupDoc } from "./progress.js";
@@ -60,7 +61,7 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
       return [head, saysDoc(says, parameters.at(-1) ?? name, ctx), " ", blockGroup(body, ctx)];
     }
     case "procedure":
-      return procedureDoc(declaration, ctx);
+      return [declaration.isAtomic ? "atomic " : "", procedureDoc(declaration, ctx)];
     case "process":
       return processDoc(declaration, ctx);
     case "fairness": {
@@ -197,7 +198,8 @@ function mappingDoc(mapping: Mapping, ctx: PrintContext): Doc {
   return [mapping.process.text, parameter, part, " = ", value];
 }
 
-function modelDoc({ name, constants, expectations, comparison, span }: ModelDeclaration, ctx: PrintContext): Doc {
+function modelDoc(model: ModelDeclaration, ctx: PrintContext): Doc {
+  const { name, constants, expectations, comparison, memory = [], span } = model;
   const head: Doc[] = [`model ${name.text}`];
   if (constants.length > 0) {
     const items = constants.map((constant) => ({ ...constant, span: constant.name.span }));
@@ -209,10 +211,10 @@ function modelDoc({ name, constants, expectations, comparison, span }: ModelDecl
   const open = constants.at(-1)?.value.span.end ?? name.span.end;
   const isFlat = ctx.source === undefined ? expectations.length <= 1 : !ctx.hasLineBreak(open, span.end);
   const items = expectations.map((each) => ({ span: each.span, doc: () => expectationDoc(each, ctx) }));
-  if (comparison !== undefined) {
-    const at = items.findLastIndex((item) => item.span.start <= comparison.span.start) + 1;
-    items.splice(at, 0, { span: comparison.span, doc: () => comparisonDoc(comparison, ctx) });
-  }
+  const others = memory.map((each) => ({ span: each.span, doc: () => memoryLineDoc(each, ctx) }));
+  if (comparison !== undefined) others.push({ span: comparison.span, doc: () => comparisonDoc(comparison, ctx) });
+  for (const other of others)
+    items.splice(items.findLastIndex((item) => item.span.start <= other.span.start) + 1, 0, other);
   if (items.length === 0 && !ctx.hasComments(span.end)) return [head, " { }"];
   const docs = sequence(items, { start: open, end: span.end - 1 }, ctx, isFlat);
   return [head, " ", group(!isFlat, braced(docs, isFlat))];
