@@ -78,7 +78,8 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   // A premise may be true in an initial state that the search has not listed.
   const late = result.exact || depth > 1 ? (context.temporal.remarks ?? []) : [];
   const onSends = languageOf(engine.model).remarksOnSends?.(engine.model, listStanding(result, engine.model)) ?? [];
-  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, judged), ...late, ...onSends]);
+  const omitted = judged.claims.filter(({ status }) => status === "fails" || status === "not selected");
+  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, omitted), ...late, ...onSends]);
   return withNotes(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 

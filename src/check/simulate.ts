@@ -22,6 +22,7 @@ import { simulateMonitored } from "./monitor/simulate-monitored.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { selectClaims } from "./select-claims.js";
 import { Slowdowns } from "./slowdowns.js";
+import { findBareConjuncts } from "./vacuity/bare-conjuncts.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
 
 export type { SimulationProgress };
@@ -82,11 +83,14 @@ export function simulatedClaims(model: Outline, selected: readonly number[]): nu
 export async function simulate(model: Outline, wanted: InternalOptions = {}): Promise<SimulationResult> {
   const result = await simulateClaims(model, wanted);
   if (result.status === "fails") return result;
-  const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selectClaims(model, undefined)) : [];
+  const selected = selectClaims(model, wanted.claims);
+  const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selected) : [];
   const language = languageOf(model);
   const checked = ["deadlock", ...result.checked.map(({ name }) => name)];
   const onSends = language.remarksOnSends?.(model, checked) ?? [];
-  return withRemarks(result, [...(language.remarksOnWalks?.(model) ?? []), ...onSends, ...unnamed]);
+  const omitted = model.claims.filter((_, claim) => !selected.includes(claim));
+  const bare = findBareConjuncts(model, omitted);
+  return withRemarks(result, [...(language.remarksOnWalks?.(model) ?? []), ...bare, ...onSends, ...unnamed]);
 }
 
 async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/check/check.js";
+import { simulate } from "../../src/check/simulate.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
@@ -36,6 +37,12 @@ describe("a property that tests only the initial state", () => {
     ["x == 0 and always x' != x", undefined],
   ])("%s", async (formula, text) => {
     expect(await messagesOf(CODE, clock(`property C: ${formula}`))).toEqual(containing(text));
+  });
+
+  it("is reported by a simulation that selects it", async () => {
+    const model = clock("property C: x < 2\nproperty D: x < 1\nproperty E: always x < 3");
+    const { ownRemarks = [] } = await simulate(model, { claims: ["C", "E"], runs: 2, steps: 5 });
+    expect(ownRemarks.filter(({ code }) => code === CODE).map(({ claims }) => claims)).toEqual([["C"]]);
   });
 
   it.each(["invariant C: x < 2", "step invariant C: x' >= x", "property C: always (x == 1 => always x == 1)"])(

@@ -1,13 +1,11 @@
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 
-/** Reports the first conjunct without a temporal operator of each property that has not failed. */
-export function findBareConjuncts(model: Outline, { claims }: CheckResult): Remark[] {
+/** Reports the first conjunct without a temporal operator of each property, except the omitted ones. */
+export function findBareConjuncts(model: Outline, omitted: readonly { readonly name: string }[]): Remark[] {
   const language = languageOf(model);
   const invariant = language.name === "tla" ? "an `INVARIANT`" : "an `invariant`";
-  const omitted = claims.filter(({ status }) => status === "fails" || status === "not selected");
   const names = new Set(model.claims.map(({ name }) => name));
   for (const { name } of omitted) names.delete(name);
   return [...names].flatMap((name) => {
