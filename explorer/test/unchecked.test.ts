@@ -28,7 +28,9 @@ describe.skipIf(chromium === undefined)("a claim that is not checked", () => {
     const text = "---- MODULE MC ----\nEXTENDS Stock\n====";
     const spec = { file: "MC.tla", text, files, model: undefined, constants: {} };
     const page = await opened.open(new URL(await linkToSpec({ spec }, opened.address)).hash);
-    await expectText(page, ".verdict.warn strong").toMatch(/No claim was checked\. Not checked: Covered and Falls\.$/);
+    await expectText(page, ".verdict.warn strong").toMatch(
+      /No invariant or property was checked\. Not checked: Covered and Falls\.$/,
+    );
     expect(await axeViolations(page)).toEqual([]);
     await page
       .locator("li", { hasText: "Covered is not checked" })

@@ -37,7 +37,7 @@ export async function withCaveats(
   if (options.induct !== undefined || !(result.exact || isAtLimit)) return result;
   const questions = [
     ...listCallQuestions(result, model),
-    ...listWaitQuestions(model, listStanding(result), result.exact),
+    ...listWaitQuestions(model, listAskedClaims(result), result.exact),
     ...listCrashQuestions(result, model),
     ...listChangeQuestions(result, model, options),
     ...listBusyWaitQuestions(result, model),
@@ -45,13 +45,13 @@ export async function withCaveats(
   return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
 }
 
-function listStanding(first: CheckResult): string[] {
+function listAskedClaims(first: CheckResult): string[] {
   const isAsked = first.exact ? hasPassed : isUnrefuted;
   return first.claims.filter((claim) => isAsked(claim, first)).map(({ name }) => name);
 }
 
 function listCallQuestions(first: CheckResult, model: Outline): Question[] {
-  const question = callQuestionOf(model, listStanding(first));
+  const question = callQuestionOf(model, listAskedClaims(first));
   if (question === undefined) return [];
   const add =
     (answer: CallAnswer): Amendment =>

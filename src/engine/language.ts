@@ -174,6 +174,8 @@ export interface PropertyPart {
 /** A variable, or a fixed part of one, that steps may change and change back. Its variants allow deadlock. */
 export interface UndoneChange {
   readonly variable: string;
+  /** True if a step without a pair may change it. `betweenSteps` exempts such steps. */
+  readonly isChangedElsewhere: boolean;
   /** The claims that test it. `deadlock` stands for assertions. */
   readonly claims: readonly string[];
   /** Its successive assignments within a step. */

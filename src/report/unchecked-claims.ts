@@ -54,7 +54,7 @@ export function formatUnchecked(names: readonly string[], isWithoutClaim: boolea
   const all = [...new Set(names)].map(sanitize);
   const shown = all.length > MAX_NAMES + 1 ? [...all.slice(0, MAX_NAMES), `${all.length - MAX_NAMES} more`] : all;
   return [
-    ...(isWithoutClaim ? ["No claim was checked."] : []),
+    ...(isWithoutClaim ? ["No invariant or property was checked."] : []),
     ...(all.length > 0 ? [`Not checked: ${joinWords(shown)}.`] : []),
   ];
 }

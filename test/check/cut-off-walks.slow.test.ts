@@ -34,6 +34,14 @@ describe("walks after a cut-off", () => {
     expect((await checkThenWalk(DEEP, LIMIT)).walks).toEqual(result.walks);
   });
 
+  it("drop the remark on a broadcast if they find a failure", async () => {
+    const model = specWith(`channel c: 1..2 of bool  invariant Small: n < 30
+      process P { a: for j in 1..2 { send true to c[j] }  on crash { goto done } }`);
+    expect((await check(model, LIMIT)).ownRemarks).toMatchObject([{ code: "no crash within broadcast" }]);
+    const { status, ownRemarks } = await checkThenWalk(model, LIMIT);
+    expect([status, ownRemarks]).toEqual(["fails", undefined]);
+  });
+
   it.each([
     [1, "time"],
     [8000, "max-states"],

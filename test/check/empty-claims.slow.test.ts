@@ -91,6 +91,18 @@ describe("a change that no state shows", () => {
     expect((await check(unlocked(`${enter}\nout: ${leave}`, claim))).status).toBe("fails");
   });
 
+  it.each([
+    ["process Q(i in 1..2) { cs: n += 1  n -= 1 }", "this change of `n`"],
+    ["action Q(i in 1..2) { n += i  n -= i }", "Put them into two actions"],
+    ["process Q { cs: n += 1  if n > 1 { n -= 1 } }", undefined],
+    ["process Q { cs: n -= 1  n += 1 }", undefined],
+  ])("beside a visible change: %s", async (other, text) => {
+    const model = modelOf(`spec S  var n: int = 0  process P { cs: n := 1  out: n := 0 }
+      ${other}  invariant C: n <= 1`);
+    for (const engine of ["reference", "generated"] as const)
+      expect(await messagesOf(CODE, model, { engine })).toEqual(containing(text));
+  });
+
   it.each<CheckOptions>([{ engine: "reference" }, { reduce: true }, { symmetry: false }])(
     "with %o",
     async (options) => {

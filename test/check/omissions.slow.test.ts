@@ -90,7 +90,7 @@ describe("a headline", () => {
   it.each([
     ["model m { holds A }", `${HOLDS} Not checked: B.`],
     ["model m { holds A }\nmodel n { fails B }", `${HOLDS} Not checked: B.`],
-    ["model m { states 2 }", `${HOLDS} No claim was checked. Not checked: A and B.`],
+    ["model m { states 2 }", `${HOLDS} No invariant or property was checked. Not checked: A and B.`],
     ["model m { fails B }", "Fails: B. Not checked: A."],
     ["model m { fails B }\nmodel n { holds A }", "Fails: B."],
   ])("of %j", async (models, headline) => {
@@ -99,14 +99,14 @@ describe("a headline", () => {
 
   it("names a predicate of TLA+, which is no finding", async () => {
     const result = await check(tlaModel("EXTENDS Base A == x < 1", "SPECIFICATION Spec"));
-    expect(formatHeadline(result, plain)).toBe(`${HOLDS} No claim was checked. Not checked: A.`);
+    expect(formatHeadline(result, plain)).toBe(`${HOLDS} No invariant or property was checked. Not checked: A.`);
     expect(result).toMatchObject({ findings: [], notes: [{ kind: "predicate not checked", entry: "INVARIANT A" }] });
   });
 
   it("of a simulation also names what it cannot decide", async () => {
     const tla = tlaModel("EXTENDS Base A == x < 1  B == <>Low", "SPECIFICATION Spec PROPERTY B");
     const verdictOf = async (model: typeof tla) => formatVerdict(await simulate(model, { runs: 1, seed: 1 }), plain)[0];
-    expect(await verdictOf(tla)).toMatch(/No claim was checked\. Not checked: A and B\.$/);
+    expect(await verdictOf(tla)).toMatch(/No invariant or property was checked\. Not checked: A and B\.$/);
     expect(await verdictOf(steps("model m { holds A }"))).toMatch(/state\. Not checked: B\.$/);
   });
 });

@@ -11,6 +11,7 @@ import { check, type InternalOptions } from "../check.js";
 import { describeWalks } from "../describe-walks.js";
 import { withoutGrowth } from "../growth.js";
 import { type Failures, monitor, restateFailures, withoutLinearizable } from "../monitor/monitored.js";
+import { listStanding } from "../outcome/assumed.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import { startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
@@ -140,7 +141,7 @@ async function walk(given: Outline, result: CheckResult, options: InternalOption
     };
     const described = describeWalks(engine, simulation, settings, "failures", shortening);
     const found = restateProperties(await finish(described, report("shortening a trace")), given, walked);
-    const failed = withFailures(result, monitored ? restateFailures(found, monitored) : found);
+    const failed = withFailures(result, monitored ? restateFailures(found, monitored) : found, given);
     const remarks = found.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
     return { ...withRemarks(failed, remarks), walks };
   }
@@ -170,9 +171,14 @@ function settingsOf(
   };
 }
 
-function withFailures(result: CheckResult, { claims: violated, faults }: Failures): CheckResult {
+function withFailures(result: CheckResult, { claims: violated, faults }: Failures, model: Outline): CheckResult {
   const claims = result.claims.map(
     (claim) => violated.find(({ kind, name }) => kind === claim.kind && name === claim.name) ?? claim,
   );
-  return { ...result, status: "fails", claims, faults };
+  const { ownRemarks = [], ...rest } = result;
+  const failed: CheckResult = { ...rest, status: "fails", claims, faults };
+  // Beside a failure, the remarks on sends are about fewer claims, or none.
+  const onSends = (of: CheckResult) => languageOf(model).remarksOnSends?.(model, listStanding(of, model)) ?? [];
+  const kept = ownRemarks.filter(({ code }) => !onSends(result).some((each) => each.code === code));
+  return withRemarks(failed, [...kept, ...onSends(failed)]);
 }

@@ -41,15 +41,16 @@ export function listChangeQuestions(first: CheckResult, model: Outline, options:
 }
 
 function remarkOnChange(
-  { variable, claims }: UndoneChange,
+  { variable, claims, isChangedElsewhere }: UndoneChange,
   { first, second, isInAction }: UndoneChange["pairs"][number],
   model: Outline,
   isExact: boolean,
 ): Remark {
   const reader = claims.find((name) => name !== "deadlock");
   const effect = reader === undefined ? "no `assert` of another step sees it" : `${reader} cannot see it`;
+  const change = isChangedElsewhere ? "this change" : "a change";
   const message =
-    `no ${isExact ? "state" : "visited state"} shows a change of \`${variable}\`, so ${effect}: ` +
+    `no ${isExact ? "state" : "visited state"} shows ${change} of \`${variable}\`, so ${effect}: ` +
     `\`${excerptOf(first, model)}\` and \`${excerptOf(second, model)}\` are in one atomic step. ` +
     (isInAction ? "Put them into two actions" : "Put a label between them");
   return remarkOn(isExact ? "change never visible" : "change not visible so far", { claims, span: second, message });

@@ -3,10 +3,11 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { UndoneChange } from "../../engine/language.js";
 import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
-import type { Block, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
+import type { Block, Expr, Statement, StatementNode, StepReference } from "../../typed/ir/ir.js";
 import { blocksOf, ownExpressions, withParts } from "../../typed/ir/visit.js";
 import { statementsIn } from "../../typed/program/program.js";
 import { type Model, withDeadlockAllowed } from "../model.js";
+import { joined } from "../partial-order/conditions.js";
 import { keepsValue, unchecked } from "./frozen-variables.js";
 import { isOverlapping, isWithin, type Place, placeOf } from "./places.js";
 
@@ -37,16 +38,18 @@ export function findUndoneChanges(model: Model): UndoneChange[] {
     const mayChange = (each: Statement): boolean =>
       each.kind === "assign" && isWithin(placeOf(each, model), place) && !keepsValue(each, model);
     const others = steps.filter((body) => !pairs.some(({ step }) => step === body));
-    if (others.some((body) => statementsIn(body).some(mayChange))) return [];
+    const isChangedElsewhere = others.some((body) => statementsIn(body).some(mayChange));
+    if (isChangedElsewhere && !pairs.every(raisesAndLowers)) return [];
     return {
       variable: name + place.path.join(""),
+      isChangedElsewhere,
       claims: listReaders(place, pairs, steps, model),
       pairs: pairs.map(({ first, second, step }) => ({
         first: first.span,
         second: second.span,
         isInAction: model.actions.some(({ body }) => body === step),
       })),
-      betweenSteps: () => ({ model: withKeptClaim(place.expr, model), claim: KEPT }),
+      betweenSteps: () => ({ model: withKeptClaim(place.expr, isChangedElsewhere ? others : [], model), claim: KEPT }),
       withinSteps: () => withKeptAssertions(pairs, model),
     };
   });
@@ -73,6 +76,15 @@ function pairsIn(step: Block, model: Model): Pair[] {
   };
   visit(step, []);
   return pairs;
+}
+
+/** True for `n += 1  n -= 1`, but not for a transfer between two entries. */
+function raisesAndLowers({ first, second, place }: Pair): boolean {
+  const applies = (operator: string, { path, value }: Assignment): boolean => {
+    const expr = unchecked(value);
+    return path.length === place.path.length && expr.kind === "arithmetic" && expr.operator === operator;
+  };
+  return applies("+", first) && applies("-", second);
 }
 
 function isReadBy(expr: Expr, places: readonly Place[], model: Model): boolean {
@@ -114,9 +126,30 @@ function equalityOf(left: Expr, right: Expr): Expr {
   return { kind: "equal", negated: false, left, right, type: { kind: "bool" }, span: left.span };
 }
 
-function withKeptClaim(operand: Expr, model: Model): Model {
+function listStepsExcept(exempt: readonly Block[], { actions, processes }: Model): StepReference[] {
+  const ofActions = actions.flatMap(({ body, parameters }, index): StepReference[] => {
+    const wildcards = parameters.flatMap(({ patterns }) => patterns.map(() => undefined));
+    return exempt.includes(body) ? [] : [{ kind: "action", index, arguments: wildcards }];
+  });
+  const ofProcesses = processes.flatMap(({ labels, parameter }, index): StepReference[] => {
+    const part = {
+      text: "",
+      labels: labels.flatMap(({ body }, at) => (exempt.includes(body) ? [] : at)),
+      branches: [],
+    };
+    return part.labels.length === 0 ? [] : [{ kind: "process", index, arguments: parameter ? [undefined] : [], part }];
+  });
+  return [...ofActions, ...ofProcesses];
+}
+
+/** Claims that only the exempt steps change the operand. */
+function withKeptClaim(operand: Expr, exempt: readonly Block[], model: Model): Model {
   const { type, span } = operand;
-  const predicate = equalityOf({ kind: "prime", operand, type, span }, operand);
+  const isKept = equalityOf({ kind: "prime", operand, type, span }, operand);
+  const node = { type: isKept.type, span };
+  const taken = listStepsExcept(exempt, model).map((step): Expr => ({ kind: "taken", ...node, step }));
+  const isExempt: Expr = { kind: "not", ...node, operand: joined("or", taken, span) };
+  const predicate = exempt.length === 0 ? isKept : joined("or", [isKept, isExempt], span);
   const claim = { kind: "step invariant", name: KEPT, doc: undefined, predicate, span } as const;
   return withDeadlockAllowed({ ...model, claims: [...model.claims, claim] });
 }
