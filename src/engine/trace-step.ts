@@ -84,6 +84,8 @@ export interface StepAccess {
   readonly keys: readonly Datum[];
   /** Present if the parts of the variable that the step reads are too many, or unknown. */
   readonly isAssumed?: true | undefined;
+  /** The value of a read through the buffer of the process. It can differ from that in the state. */
+  readonly seen?: Datum | undefined;
   /** The expression that a write copies: `got + 1`. */
   readonly source?: string | undefined;
   /** Present for a write whose text in `effects` is no assignment: `changes log`. */

@@ -44,6 +44,8 @@ export interface StepRead extends NamedPlace {
   readonly value: Datum;
   /** True if the place is a process, and the value its label. */
   readonly isLabel: boolean;
+  /** Present if the value is that of a waiting write, and memory has another. */
+  readonly isFromBuffer?: true;
 }
 
 export interface StepChange extends NamedPlace, StateChange {
@@ -124,6 +126,8 @@ function readsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepR
   return accesses.flatMap((read) => {
     const value = isOverwritten(read) ? undefined : valueAt(before, read);
     const isLabel = trace.variables[read.slot]?.role === "pc";
+    if (read.seen !== undefined && !isEqual(read.seen, valueAt(before, read)))
+      return { ...namePlace(trace, step, read), value: read.seen, isLabel, isFromBuffer: true as const };
     return value === undefined ? [] : { ...namePlace(trace, step, read), value, isLabel };
   });
 }

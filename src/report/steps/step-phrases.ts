@@ -6,7 +6,7 @@ import { formatCalls } from "../step.js";
 import { formatBrief, formatDatum } from "../values.js";
 import { formatDifference, formatSelector, isShort } from "./differences.js";
 import { isWithin } from "./places.js";
-import type { StepAccount, StepChange, StepMessage } from "./step-account.js";
+import type { StepAccount, StepChange, StepMessage, StepRead } from "./step-account.js";
 import { joinReads, MAX_READS, splitEffects } from "./step-effects.js";
 
 /** One thing that a step did. */
@@ -38,6 +38,7 @@ export function phrasesOf(account: StepAccount): readonly Phrase[] {
     ...messages.filter(({ kind }) => kind !== "send"),
     ...effects.map(({ kind, text }): Phrase => ({ kind: kind === "read" ? kind : "change", text })),
     ...ofKind("read", isWorded ? [] : formatReads(account)),
+    ...ofKind("change", formatWaitingWrites(account)),
     ...changePhrasesOf({ ...account, changes }),
     ...messages.filter(({ kind }) => kind === "send"),
     ...ofKind("call", formatCalls(account.step)),
@@ -67,7 +68,7 @@ export function formatEffects(account: StepAccount): string[] {
   if (account.sentence !== undefined) return [];
   const { effects, changes } = splitEffects(account);
   const others = changePhrasesOf({ ...account, changes }).map(({ text }) => text);
-  return [...formatCalls(account.step), ...joinReads(effects), ...others];
+  return [...formatCalls(account.step), ...joinReads(effects), ...formatWaitingWrites(account), ...others];
 }
 
 /** Returns no text, or one: `steps 2 and 5 read registry before this write`. */
@@ -95,11 +96,18 @@ function formatReads({ reads, changes }: StepAccount): string[] {
     .flatMap((own) => own.map((read, at) => ({ read, rank: own.length - at })))
     .sort((one, other) => one.rank - other.rank);
   const kept = new Set(ranked.slice(0, MAX_READS).map(({ read }) => read));
-  const texts = all
-    .filter((read) => kept.has(read))
-    .map(({ place, value, isLabel }) => `${place} ${isLabel ? "at" : "="} ${formatDatum(value)}`);
+  const texts = all.filter((read) => kept.has(read)).map(formatRead);
   if (all.length > kept.size) texts.push(`${all.length - kept.size} more`);
   return texts.length === 0 ? [] : [`reads ${joinWords(texts)}`];
+}
+
+function formatRead({ place, value, isLabel, isFromBuffer }: StepRead): string {
+  return `${place} ${isLabel ? "at" : "="} ${formatDatum(value)}${isFromBuffer ? " from its buffer" : ""}`;
+}
+
+function formatWaitingWrites({ step: { buffered = [] } }: StepAccount): string[] {
+  const waiting = buffered.filter(({ phase }) => phase === "waits");
+  return waiting.map(({ place, value }) => `${sanitize(place)} := ${formatBrief(value, MAX_VALUE)} waits`);
 }
 
 function changePhrasesOf(account: StepAccount): Phrase[] {

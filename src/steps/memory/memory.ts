@@ -5,6 +5,8 @@ import { Cells } from "./cells.js";
 import type { MemorySettings } from "./settings.js";
 import { SEQUENTIAL } from "./store.js";
 import { Builder } from "./terms.js";
+import { Buffers } from "./weak/buffers.js";
+import { SafeRegisters } from "./weak/safe-registers.js";
 
 export interface Rewritten {
   /** Undefined if the model is refused. */
@@ -18,7 +20,8 @@ export function withMemory(original: Model, settings: MemorySettings): Rewritten
   const splitSteps = findSplitSteps(cells, settings.atomic);
 
   const t = new Builder(original, settings.span);
-  const store = SEQUENTIAL;
+  const Weak = settings.level === "tso" ? Buffers : SafeRegisters;
+  const store = settings.level === "sequential" ? SEQUENTIAL : new Weak(t, cells, settings);
 
   const flushed = t.all(store.flushed());
   const model = t.complete(store.finish(original));

@@ -121,7 +121,15 @@ export interface ExprOf {
     readonly base: Expr | undefined;
     readonly entries: readonly { readonly key: Expr; readonly value: Expr }[];
   };
-  fold: { readonly accumulator: Binding; readonly initial: Expr; readonly binder: Binder; readonly body: Expr };
+  fold: {
+    readonly accumulator: Binding;
+    readonly initial: Expr;
+    readonly binder: Binder;
+    readonly body: Expr;
+    /** It applies the waiting writes of a process to this slot. Traces show a read of that, unless `isSilent`. */
+    readonly viewOf?: number;
+    readonly isSilent?: true;
+  };
   /**
    * True if the process is at one of these labels, which are indices into `Process.labels`. A key that is no process is
    * a fault.

@@ -62,6 +62,8 @@ export interface Variable {
   readonly type: Type;
   /** Present if the text does not declare it as a variable or as a local of a process. */
   readonly scope?: Scope;
+  /** True for the queue of a process's waiting writes: see engine/memory/buffers.ts. */
+  readonly isBuffer?: true;
   readonly span: Span;
 }
 
@@ -150,6 +152,8 @@ export interface Action extends Narration {
   readonly name: string;
   readonly doc: string | undefined;
   readonly fairness: Fairness;
+  /** Present if `memory` has added it, for the oldest waiting write of a process. */
+  readonly ofBuffer?: { readonly process: number; readonly phase: "arrives" | "flickers" };
   /** Every pattern of every binder is one parameter, in order. */
   readonly parameters: readonly Binder[];
   readonly body: Block;
@@ -415,9 +419,10 @@ export interface StatementOf {
     /** At the end of a temporary: traces and sentences have its last value under this name. */
     readonly shownAs?: Binding | undefined;
   };
-  when: { readonly condition: Expr };
-  /** The sentence is evaluated only after a failure, by the interpreter. */
-  assert: { readonly condition: Expr; readonly says?: Template | undefined };
+  /** `isFence`: it waits until the buffer of the process is empty. */
+  when: { readonly condition: Expr; readonly isFence?: true };
+  /** The sentence is evaluated only after a failure, by the interpreter. An added assertion has a `message`. */
+  assert: { readonly condition: Expr; readonly says?: Template | undefined; readonly message?: string };
   /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
   let: {
     readonly pattern: Pattern;

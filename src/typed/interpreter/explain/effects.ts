@@ -65,7 +65,14 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
 function accessOf({ use, name }: Effect, names: PlaceNames): StepAccess {
   const keys = use.path.map((part) => (typeof part === "string" ? { string: part } : toDatum(part)));
   const source = use.kind === "write" ? sourceOf(use, name, names)?.join("") : undefined;
-  return { kind: use.kind, variable: present(names.model.variables[use.slot]).name, keys, ...(source && { source }) };
+  const seen = use.kind === "read" && use.isView && { seen: toDatum(use.value) };
+  return {
+    kind: use.kind,
+    variable: present(names.model.variables[use.slot]).name,
+    keys,
+    ...(source && { source }),
+    ...seen,
+  };
 }
 
 function formatEffects(

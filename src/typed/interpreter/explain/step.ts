@@ -22,6 +22,7 @@ import {
 } from "../semantics/successors.js";
 import { formatTemplate } from "../semantics/templates.js";
 import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
+import { asBufferStep, describeWaitingWrites } from "./buffers.js";
 import { bindMember, describeCalls } from "./call-events.js";
 import { type DescribedCode, withClearedLocals } from "./cleared-locals.js";
 import { describeEffects } from "./effects.js";
@@ -72,7 +73,8 @@ export function describeStep(
       const action = present(model.actions[source.stepper.action]);
       const { name, doc, parameters } = action;
       const texts = narrate(action, parameters);
-      return withLane({ kind: "action", name, arguments: data, ...noLabels, ...texts, doc, ...trail }, frame);
+      const step: TraceStep = { kind: "action", name, arguments: data, ...noLabels, ...texts, doc, ...trail };
+      return action.ofBuffer ? asBufferStep(step, action.ofBuffer, frame) : withLane(step, frame);
     }
     case "process": {
       const process = present(model.processes[source.stepper.process]);
@@ -84,6 +86,7 @@ export function describeStep(
         to: to?.name,
         ...((label.copyOf ?? to?.copyOf) && { written: { from: writtenName(label), to: to && writtenName(to) } }),
         ...(calls.length > 0 && { calls }),
+        ...describeWaitingWrites(frame),
       };
       const { name, doc } = process;
       return { kind: "label", name, arguments: data, ...control, ...narrate(label, []), doc, ...trail };

@@ -25,6 +25,8 @@ export function isPlace(expr: Expr, model: Model): boolean {
       return isPlace(expr.operand, model);
     case "call":
       return !isRecursive(expr.definition, model) && isPlace(present(model.definitions[expr.definition]).body, model);
+    case "fold":
+      return expr.viewOf !== undefined && !expr.isSilent;
     default:
       return expr.kind === "variable";
   }
@@ -33,6 +35,13 @@ export function isPlace(expr: Expr, model: Model): boolean {
 /** Returns the recorded read of the expression that was evaluated last, if that is a place. */
 function readOf(expr: Expr, { accesses, program }: Frame): Read | undefined {
   return accesses !== undefined && isPlace(expr, program.model) ? accesses.lastRead : undefined;
+}
+
+/** Records what a process sees through its buffer as a read of the variable. */
+export function evaluateView(expr: ExprNode<"fold">, slot: number, frame: Frame): Value {
+  const value = evaluate(expr, frame.withoutTrail());
+  if (!expr.isSilent) frame.accesses?.addView(slot, value);
+  return value;
 }
 
 export function evaluateApply(expr: ExprNode<"apply">, frame: Frame): Value {
@@ -44,6 +53,7 @@ export function evaluateApply(expr: ExprNode<"apply">, frame: Frame): Value {
   if (value !== undefined) {
     if (target.kind === "variable") frame.accesses?.addRead(target.slot, key, value);
     else frame.accesses?.narrow(read, key, value);
+    if (read && target.kind === "fold") read.key = key;
     return value;
   }
   if (target.kind === "variable") frame.accesses?.add("read", target.slot, key);

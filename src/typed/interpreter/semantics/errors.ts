@@ -133,7 +133,11 @@ export function keyOutsideType(key: Value, expr: Expr, keys: Type, frame: Frame)
   return fault("key", `the key ${valueText(key)} is not ${typeText(keys)}`, expr.span, [expr], frame);
 }
 
-export function assertionFailed({ condition, says, span }: StatementNode<"assert">, frame: Frame): EvaluationFault {
+export function assertionFailed(
+  { condition, says, span, message }: StatementNode<"assert">,
+  frame: Frame,
+): EvaluationFault {
+  if (message !== undefined) return fault("assert", message, span, [], frame);
   const failure = `the assertion \`${frame.text(condition.span)}\` is false`;
   const sentence = says && withinWork(PART_WORK, () => formatTemplate(says, frame));
   return fault("assert", sentence ? `${failure}: ${sentence}` : failure, span, [condition], frame);

@@ -8,7 +8,7 @@ import { isEvaluatedOnce, sharedKey } from "../../values/evaluation-rules.js";
 import { valueInType } from "../../values/maps.js";
 import { lookUp } from "../../values/small-tables.js";
 import { asBoolean, asInteger, asProduct, entriesOf, product, type Value } from "../../values/value.js";
-import { evaluateApply, evaluateElement, evaluateField, withEntry, withField } from "./access.js";
+import { evaluateApply, evaluateElement, evaluateField, evaluateView, withEntry, withField } from "./access.js";
 import { matches } from "./binders.js";
 import {
   evaluateEntries,
@@ -140,6 +140,7 @@ function evaluateKind(expr: RarerExpr, frame: Frame): Value {
     case "entries":
       return evaluateEntries(expr, frame);
     case "fold":
+      if (frame.trail && expr.viewOf !== undefined) return evaluateView(expr, expr.viewOf, frame);
       return evaluateLoop(expr, frame, evaluateFold);
     case "at":
       return isAt(expr, frame);

@@ -44,6 +44,9 @@ export interface Place {
 
 export interface Read extends Access, Place {
   readonly kind: "read";
+  key: Value | undefined;
+  /** True if the value includes the waiting writes of the process. */
+  isView?: true;
 }
 
 export interface Assignment extends Access, Place {
@@ -85,6 +88,11 @@ class AccessLog {
     this.lastRead = { kind: "read", slot, key, path: key === undefined ? [] : [key], value };
     this.reads += 1;
     this.#own.push(this.lastRead);
+  }
+
+  addView(slot: number, value: Value): void {
+    this.addRead(slot, undefined, value);
+    present(this.lastRead).isView = true;
   }
 
   /** Records that the step uses only this part of what it has read. */

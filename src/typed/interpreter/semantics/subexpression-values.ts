@@ -102,7 +102,7 @@ function evaluableParts(expr: Expr): readonly Expr[] {
     case "filter":
       return [expr.binder.set];
     case "fold":
-      return [expr.initial, expr.binder.set];
+      return expr.viewOf === undefined ? [expr.initial, expr.binder.set] : [];
     case "let":
       return [expr.value];
     case "match":
@@ -130,6 +130,8 @@ function keysOfPath(target: Expr): readonly Expr[] {
     case "constant":
     case "prime":
       return [];
+    case "fold":
+      return target.viewOf === undefined ? [target] : [];
     case "require":
       return keysOfPath(target.operand);
     case "apply":

@@ -1,0 +1,40 @@
+import { present } from "../../../base/present.js";
+import { datumText, keyText } from "../../../engine/datum-text.js";
+import { waitingWritesIn } from "../../../engine/memory/buffers.js";
+import type { TraceStep } from "../../../engine/trace-step.js";
+import type { Action } from "../../ir/ir.js";
+import { toDatum } from "../../values/datum.js";
+import type { Assignment, Frame } from "../semantics/frame.js";
+
+function writesOf({ accesses }: Frame): readonly Assignment[] {
+  return (accesses?.uses() ?? []).filter((use) => use.kind === "write");
+}
+
+/** Lists the writes that a step of a process has put into its buffer. */
+export function describeWaitingWrites(frame: Frame): Pick<TraceStep, "buffered"> {
+  const { variables } = frame.program.model;
+  if (!variables.some(({ isBuffer }) => isBuffer)) return {};
+  const appends = writesOf(frame).filter(({ slot }) => variables[slot]?.isBuffer);
+  const buffered = appends.flatMap(({ value }) => waitingWritesIn(toDatum(value)).slice(-1));
+  return buffered.length > 0 ? { buffered } : {};
+}
+
+/** Completes the step of an action that moves a waiting write, or lets its cell flicker. */
+export function asBufferStep(
+  step: TraceStep,
+  { process, phase }: NonNullable<Action["ofBuffer"]>,
+  frame: Frame,
+): TraceStep {
+  const { processes, variables } = frame.program.model;
+  const [member] = step.arguments;
+  const lane = { name: present(processes[process]).name, ...(member !== undefined && { value: member }) };
+  const [write] = writesOf(frame);
+  if (write === undefined) return { ...step, lane, bindings: [] };
+  const path = write.path.map((part) => (typeof part === "string" ? `.${part}` : `[${keyText(toDatum(part))}]`));
+  const place = present(variables[write.slot]).name + path.join("");
+  const value = toDatum(write.value);
+  const text = datumText(value);
+  const says =
+    phase === "arrives" ? `${place} := ${text} reaches memory` : `${place} flickers to ${text} during a write`;
+  return { ...step, lane, bindings: [], says, buffered: [{ phase, place, value }] };
+}
