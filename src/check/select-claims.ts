@@ -1,3 +1,4 @@
+import { CallError } from "../base/call-error.js";
 import type { ClaimKind } from "../base/claims.js";
 import type { Outline } from "../engine/outline.js";
 import { claimOf } from "./outcome/claim-outcome.js";
@@ -11,6 +12,7 @@ const SEARCHED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invari
  * chosen model names; else all. Deadlock and postconditions are always checked and may be named.
  *
  * @throws RangeError if the caller names a claim that the spec does not have
+ * @throws CallError if the caller names a claim that the model refuses
  */
 export function selectClaims(model: Outline, names: readonly string[] | undefined): number[] {
   const wanted = names ?? namesOf(model);
@@ -18,6 +20,8 @@ export function selectClaims(model: Outline, names: readonly string[] | undefine
     if (name === "deadlock" || model.postconditions?.includes(name)) continue;
     if (!model.claims.some((claim) => claim.name === name))
       throw new RangeError(`the spec ${model.name} has no claim named ${name}`);
+    const refusal = model.claims.find((claim) => claim.name === name)?.refusal;
+    if (refusal !== undefined) throw new CallError(refusal);
   }
   const isWanted = (name: string): boolean => wanted?.includes(name) ?? true;
   return model.claims.flatMap(({ name, isProviso, isLeftOut }, index) =>

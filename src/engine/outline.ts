@@ -1,5 +1,6 @@
 import type { CallError } from "../base/call-error.js";
 import type { ChosenModel, ClaimKind, Site } from "../base/claims.js";
+import type { Diagnostic } from "../base/diagnostic.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
 import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
@@ -72,6 +73,8 @@ export interface ClaimOutline {
   readonly isProviso?: boolean;
   /** True for a claim that another search checks. It is never selected. */
   readonly isLeftOut?: boolean;
+  /** Present if the claim has no meaning in this model. Selecting it is this error. */
+  readonly refusal?: Diagnostic;
   readonly kind: ClaimKind;
   readonly name: string;
   readonly doc: string | undefined;

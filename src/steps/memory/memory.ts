@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Model } from "../model.js";
 import { findSplitSteps } from "./accesses.js";
 import { Cells } from "./cells.js";
+import { findRefusals, withRefusedClaims } from "./refusals/refusals.js";
 import type { MemorySettings } from "./settings.js";
 import { SEQUENTIAL } from "./store.js";
 import { Builder } from "./terms.js";
@@ -18,6 +19,8 @@ export interface Rewritten {
 export function withMemory(original: Model, settings: MemorySettings): Rewritten {
   const cells = new Cells(original, settings.ghosts);
   const splitSteps = findSplitSteps(cells, settings.atomic);
+  const diagnostics = findRefusals(cells, settings, splitSteps);
+  if (diagnostics.length > 0) return { model: undefined, diagnostics };
 
   const t = new Builder(original, settings.span);
   const Weak = settings.level === "tso" ? Buffers : SafeRegisters;
@@ -26,5 +29,5 @@ export function withMemory(original: Model, settings: MemorySettings): Rewritten
   const flushed = t.all(store.flushed());
   const model = t.complete(store.finish(original));
   const memory = { settings, original, splitSteps, hidden: t.addedSlots(), flushed };
-  return { model: { ...model, memory }, diagnostics: [] };
+  return { model: { ...withRefusedClaims(model, original, settings), memory }, diagnostics: [] };
 }

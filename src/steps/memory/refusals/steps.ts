@@ -1,0 +1,127 @@
+/* Refuses the steps whose meaning on a machine is unclear. */
+import type { Diagnostic } from "../../../base/diagnostic.js";
+import { present } from "../../../base/present.js";
+import { AccessWalk, firstKeyOf, isRunningProcess } from "../../../typed/ir/analysis/accesses.js";
+import { withoutCrash } from "../../../typed/ir/crashes.js";
+import type { Block, Expr, Label, Model, Statement } from "../../../typed/ir/ir.js";
+import { blocksOf, eachStatement, ownExpressions } from "../../../typed/ir/visit.js";
+import {
+  type Commitment,
+  foreignState,
+  ghostAssignedTwice,
+  recursiveRead,
+  waitWithinStep,
+} from "../../errors/memory-refusals.js";
+import { Accesses } from "../accesses.js";
+import type { Cells } from "../cells.js";
+import type { LabelPlace } from "../settings.js";
+
+export function labelAt({ process, label }: LabelPlace, { processes }: Model): Label {
+  return present(processes[process]?.labels[label]);
+}
+
+/** Returns the name that stands for all copies of the step after `atomic`. */
+export function stepNameOf(step: LabelPlace, model: Model): string {
+  const { name, copyOf } = labelAt(step, model);
+  return `${present(model.processes[step.process]).name}.${copyOf?.name ?? name}`;
+}
+
+export function statementsWith(block: Block, isWanted: (statement: Statement) => boolean): readonly Statement[] {
+  const found: Statement[] = [];
+  eachStatement(block, { statement: (each) => isWanted(each) && found.push(each) });
+  return found;
+}
+
+/** Maps each statement to a marked one that precedes it on some path, if there is one. */
+function findPredecessors(body: Block, isMarked: (statement: Statement) => boolean): ReadonlyMap<Statement, Statement> {
+  const found = new Map<Statement, Statement>();
+  // Returns one item if a path gets through the block, and none otherwise.
+  const follow = (block: Block, before: Statement | undefined): (Statement | undefined)[] => {
+    let marked = before;
+    for (const statement of block) {
+      if (statement.kind === "goto") return [];
+      if (marked !== undefined) found.set(statement, marked);
+      const entered = marked ?? (isMarked(statement) ? statement : undefined);
+      const blocks = blocksOf(statement);
+      const ends = blocks.flatMap((inner) => follow(inner, entered));
+      if (ends.length === 0 && blocks.length > 0 && statement.kind !== "for") return [];
+      marked = ends.find((end) => end !== undefined) ?? entered;
+      if (statement.kind === "for" && marked !== entered) follow(statement.body, marked);
+    }
+    return [marked];
+  };
+  follow(body, undefined);
+  return found;
+}
+
+/** A false `when` forgets the reads of its step. That is right only for the reads of other waits. */
+export function findLateWaits(step: LabelPlace, cells: Cells): readonly Diagnostic[] {
+  const { model } = cells;
+  const accesses = new Accesses(cells, step.process);
+  const commitmentOf = (statement: Statement): Commitment | undefined => {
+    const { kind, span } = statement;
+    if (kind === "send" || kind === "receive") return { deed: `${kind}s`, isRead: false, span };
+    if (statement.kind === "assign" && !cells.isReplayed(statement, step.process))
+      return { deed: `assigns \`${present(model.variables[statement.slot]).name}\``, isRead: false, span };
+    if (kind === "when" || kind === "assert" || (statement.kind === "pick" && !statement.isOfLoop)) return undefined;
+    const read = ownExpressions(statement).find((expr) => accesses.inExpr(expr) > 0);
+    return read && { deed: "reads a shared variable", isRead: true, span: read.span };
+  };
+  const { body, name } = labelAt(step, model);
+  const label = present(name.split(".").at(-1));
+  const late = findPredecessors(withoutCrash(body), (each) => commitmentOf(each) !== undefined);
+  return [...late].flatMap(([{ kind, span }, earlier]) =>
+    kind === "when" ? waitWithinStep(span, stepNameOf(step, model), label, present(commitmentOf(earlier))) : [],
+  );
+}
+
+export function findRepeatedGhost(step: LabelPlace, slot: number, model: Model): readonly Diagnostic[] {
+  const isWrite = (statement: Statement): boolean => statement.kind === "assign" && statement.slot === slot;
+  const { name } = present(model.variables[slot]);
+  return [...findPredecessors(withoutCrash(labelAt(step, model).body), isWrite)].flatMap(([second, first]) =>
+    isWrite(second) ? ghostAssignedTwice(second.span, first.span, name, stepNameOf(step, model)) : [],
+  );
+}
+
+/** Leaves out assertions and assignments to ghosts, which are no part of the program. */
+export function programExprsOf(block: Block, cells: Cells): readonly Expr[] {
+  const isObserver = (each: Statement) =>
+    each.kind === "assert" || (each.kind === "assign" && cells.isGhost(each.slot));
+  return statementsWith(block, (each) => !isObserver(each)).flatMap(ownExpressions);
+}
+
+/** A label or a local changes together with some access, so a step that reads it would miss interleavings. */
+export function findForeignReads(step: LabelPlace, cells: Cells): readonly Diagnostic[] {
+  const { model } = cells;
+  const { parameter } = present(model.processes[step.process]);
+  const errors: Diagnostic[] = [];
+  const walk = new AccessWalk<boolean>(
+    model,
+    {
+      factOf: isRunningProcess,
+      access(access, own) {
+        const { name, role, scope } = present(model.variables[access.slot]);
+        if (!("process" in role) || scope?.kind === "temporary") return;
+        if (role.process === step.process && (!parameter || isRunningProcess(firstKeyOf(access), own))) return;
+        const part = role.kind === "pc" ? "the label" : `the local \`${name}\``;
+        errors.push(foreignState(access.span, stepNameOf(step, model), part));
+      },
+    },
+    new Map(parameter ? [[parameter.number, true]] : []),
+  );
+  for (const expr of programExprsOf(labelAt(step, model).body, cells)) walk.visitExpr(expr);
+  return errors;
+}
+
+/** `step` is undefined in `on crash`. */
+export function findRecursiveReads(exprs: readonly Expr[], step: string | undefined, cells: Cells): Diagnostic[] {
+  const errors: Diagnostic[] = [];
+  const expr = (part: Expr): void => {
+    if (part.kind !== "call") return;
+    const { name, body, result } = present(cells.model.definitions[part.definition]);
+    if (result !== undefined && cells.readsCell(body)) errors.push(recursiveRead(part.span, name, step));
+  };
+  const walk = new AccessWalk(cells.model, { access: () => {}, expr });
+  for (const each of exprs) walk.visitExpr(each);
+  return errors;
+}
