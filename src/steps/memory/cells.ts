@@ -115,7 +115,12 @@ export class Cells {
   isReplayed(place: Place, process: number): boolean {
     const { role, scope } = present(this.model.variables[place.slot]);
     if (scope === undefined) return role.kind === "variable" && !this.#writers.has(place.slot);
-    if (scope.kind === "temporary") return true;
+    return scope.kind === "temporary" || this.isLocal(place, process);
+  }
+
+  /** True if the place is in a local of the running member. */
+  isLocal(place: Place, process: number): boolean {
+    const { role } = present(this.model.variables[place.slot]);
     return role.kind === "local" && role.process === process && this.isOfSelf(place, process);
   }
 }

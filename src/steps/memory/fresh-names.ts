@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Binding } from "../../typed/ir/ir.js";
 
 /** Members without names. */
@@ -16,8 +17,11 @@ export function withFreshNames<T>(root: T, nextNumber: () => number): T {
       } else if (!LEAVES.includes(key)) collect(member);
     }
   };
-  const copy = (part: unknown): unknown => {
-    if (typeof part !== "object" || part === null) return part;
+  // A part that occurs twice remains one object.
+  const copies = new Map<object, unknown>();
+  const copy = (part: unknown): unknown =>
+    typeof part === "object" && part !== null ? cached(copies, part, copyMembers) : part;
+  const copyMembers = (part: object): unknown => {
     if (Array.isArray(part)) return part.map(copy);
     if ("number" in part) return fresh.get(part.number) ?? part;
     return Object.fromEntries(Object.entries(part).map(([key, old]) => [key, LEAVES.includes(key) ? old : copy(old)]));

@@ -119,6 +119,11 @@ export class Builder extends Terms {
     return set ? this.quantify("forall", this.renamed(set), write) : write(undefined);
   }
 
+  /** Returns the set of the keys of a function type. */
+  allKeys(type: Type): Expr {
+    return this.domain(present(componentsOf(type)[0]));
+  }
+
   into(whole: Expr, access: ir.Access): Expr {
     const target = whole.type.kind === "option" ? this.node("require", whole.type.of, { operand: whole }) : whole;
     if (access.kind === "key") return this.apply(target, access.key);

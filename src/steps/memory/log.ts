@@ -1,0 +1,70 @@
+import { cached } from "../../base/cached.js";
+import type { Expr, Pattern, Statement, Type, VariantType } from "../../typed/ir/ir.js";
+import { BOOL } from "../lower/context.js";
+import type { AddedVariable, Builder } from "./terms.js";
+
+/** A position in a log or in a loop. */
+export const POSITION = { kind: "range", low: 0, high: 65_535 } as const;
+
+/** What a process has read, chosen and done in its unfinished step. Between steps, all three variables are blank. */
+export class Log {
+  readonly entries: AddedVariable;
+  /** The number of entries that cannot be forgotten. Only a step that can block keeps it. */
+  readonly mark: AddedVariable;
+  readonly hasEffect: AddedVariable;
+  /** One for each list of types. It grows while the steps are rewritten. */
+  readonly #variants: VariantType[] = [];
+  readonly #numbers = new Map<string, number>();
+  readonly #entry: Type;
+  readonly #type: Type;
+
+  constructor(
+    readonly t: Builder,
+    process: number,
+  ) {
+    this.#entry = { kind: "variants", name: `log#${process}`, variants: this.#variants };
+    this.#type = { kind: "seq", of: this.#entry, max: undefined };
+    this.#variantOf([]);
+    this.entries = t.variable("log", this.#type, t.node("seq", this.#type, { elements: [] }), process);
+    this.mark = t.variable("mark", POSITION, t.number(0), process);
+    this.hasEffect = t.variable("effect", BOOL, t.truth(false), process);
+  }
+
+  #variantOf(types: readonly Type[]): number {
+    return cached(this.#numbers, JSON.stringify(types), () => {
+      const fields = types.map((type, at) => ({ name: `f${at}`, type }));
+      return this.#variants.push({ name: `E${this.#variants.length}`, fields }) - 1;
+    });
+  }
+
+  /** Each value is stored with the type of its expression. */
+  entry(values: readonly Expr[]): Expr {
+    const variant = this.#variantOf(values.map(({ type }) => type));
+    const checked = values.map((value) => this.t.check(value, value.type));
+    return this.t.node("variant", this.#entry, { variant, arguments: checked });
+  }
+
+  pattern(types: readonly Type[], parts: readonly Pattern[]): Pattern {
+    return { kind: "variant", variant: this.#variantOf(types), arguments: parts };
+  }
+
+  at(index: Expr): Expr {
+    return this.t.node("element", this.#entry, { target: this.entries.get(), index });
+  }
+
+  length(): Expr {
+    return this.t.len(this.entries.get());
+  }
+
+  append(values: readonly Expr[]): Statement {
+    return this.entries.put(this.t.builtin("append", this.#type, this.entries.get(), this.entry(values)));
+  }
+
+  cut(length: Expr): Statement {
+    return this.entries.put(this.t.builtin("slice", this.#type, this.entries.get(), this.t.number(1), length));
+  }
+
+  clear(): readonly Statement[] {
+    return [this.entries.blank(), this.mark.blank(), this.hasEffect.blank()];
+  }
+}

@@ -1,0 +1,155 @@
+import { present } from "../../base/present.js";
+import type { Block, Expr, Statement, Type } from "../../typed/ir/ir.js";
+import { BOOL } from "../lower/context.js";
+import { type Log, POSITION } from "./log.js";
+import type { Temporaries, Temporary } from "./temporaries.js";
+import type { Builder } from "./terms.js";
+
+/*
+ * A split step runs in parts. Each part starts at the label, replays the log, and makes one new access. Before a second
+ * one, it pauses: it undoes what the next part will compute again, and jumps to its own label.
+ */
+
+export interface StepShape {
+  readonly label: number;
+  /** Undoes the assignments that are no effects. */
+  readonly restore: Block;
+  /** True if it has a wait that can start again. */
+  readonly mayForget: boolean;
+  /** True if it can block after a choice. */
+  readonly mayChooseAgain: boolean;
+}
+
+/** Writes the statements with which one split step keeps its log. */
+export class Replay {
+  readonly t: Builder;
+  /** The number of entries that this part has replayed or added. */
+  readonly position: Temporary;
+  /** The number of entries that a pause keeps. Later choices are made again. */
+  readonly #kept: Temporary;
+  readonly #hasAccessed: Temporary;
+  /** True if blocking must not undo the access of this part. */
+  readonly #isCommitted: Temporary;
+  /** True if the step has made a choice since its last effect. */
+  readonly #hasChosen: Temporary;
+  readonly #isChoosingAgain: Temporary;
+
+  constructor(
+    readonly log: Log,
+    readonly temporaries: Temporaries,
+    readonly shape: StepShape,
+  ) {
+    this.t = log.t;
+    this.position = temporaries.take(POSITION);
+    this.#kept = temporaries.take(POSITION);
+    this.#hasAccessed = temporaries.take(BOOL);
+    this.#isCommitted = temporaries.take(BOOL);
+    this.#hasChosen = temporaries.take(BOOL);
+    this.#isChoosingAgain = temporaries.take(BOOL);
+  }
+
+  /**
+   * A choice binds only at an effect. So one more branch forgets it, and runs through the next effect at once. If that
+   * branch could pause earlier, a deadlock would become an endless loop.
+   */
+  start(): Block {
+    const { t, log } = this;
+    const flags = [this.#hasAccessed, this.#isCommitted, this.#hasChosen, this.#isChoosingAgain];
+    const counts = [this.position, this.#kept];
+    const reset = [...counts.map((each) => each.put(t.number(0))), ...flags.map((each) => each.put(t.truth(false)))];
+    if (!this.shape.mayChooseAgain) return reset;
+    const hasLooseEntries = t.less(log.mark.get(), log.length());
+    const again = [t.when(hasLooseEntries), log.cut(log.mark.get()), this.#isChoosingAgain.put(t.truth(true))];
+    return [...reset, t.statement("either", { branches: [[], again] })];
+  }
+
+  /** Moves past the next entry. If there is none, runs `first` and logs the values. */
+  once(first: Block, values: readonly Expr[] = []): Block {
+    const { t, log, position } = this;
+    const isNew = t.equal(position.get(), log.length());
+    return [t.branch(isNew, [...first, log.append(values)]), position.put(this.#next())];
+  }
+
+  /** Returns the values of the entry that `once` has passed. */
+  recall(types: readonly Type[], out: Statement[]): readonly Expr[] {
+    const names = types.map((type) => this.t.name(type));
+    const parts = names.map(({ pattern }) => pattern);
+    out.push(this.t.bindPattern(this.log.pattern(types, parts), this.log.at(this.position.get())));
+    return names.map(({ value }) => value);
+  }
+
+  /** Returns the value that an expression had when the step first came here. */
+  remember(first: Block, value: Expr, out: Statement[]): Expr {
+    out.push(...this.once(first, [value]));
+    return present(this.recall([value.type], out)[0]);
+  }
+
+  /** Precedes a new read. That of a wait or an assertion can be forgotten, as can one after a choice. */
+  beforeRead(isLoose: boolean): Block {
+    const { t } = this;
+    const access = this.#access(t.not(this.#isChoosingAgain.get()));
+    if (isLoose || !this.shape.mayForget) return access;
+    const commit = [this.log.mark.put(this.#next()), this.#isCommitted.put(t.truth(true))];
+    return [...access, t.branch(this.#hasChosen.get(), [], commit)];
+  }
+
+  beforeWrite(): Block {
+    return [...this.#access(this.t.truth(true)), this.#isCommitted.put(this.t.truth(true))];
+  }
+
+  /** A condition on the message that directly follows still selects it. */
+  beforeReceive(): Block {
+    return this.#access(this.t.truth(true));
+  }
+
+  /** Runs the statements once, and never forgets that. */
+  effect(statements: Block, values: readonly Expr[] = []): Block {
+    const { t, log } = this;
+    const done = [...statements, log.hasEffect.put(t.truth(true)), this.#kept.put(this.#next())];
+    if (!this.shape.mayForget) return this.once(done, values);
+    return [...this.once([...done, log.mark.put(this.#next())], values), this.#hasChosen.put(t.truth(false))];
+  }
+
+  /** Begins a branch that the values identify. In a replay, only the logged branch continues. */
+  follow(values: readonly Expr[]): Block {
+    const { t, log } = this;
+    return [...this.once([], values), t.when(t.equal(log.at(this.position.get()), log.entry(values)))];
+  }
+
+  /** The same for a choice in the text. */
+  choose(values: readonly Expr[]): Block {
+    return [...this.follow(values), this.#hasChosen.put(this.t.truth(true))];
+  }
+
+  /**
+   * Precedes a wait, whose condition is `asRead` by the log and `now` by the memory. If only old reads make it false,
+   * they are forgotten. If it is false by both, the step is not enabled, so a deadlock remains one.
+   */
+  beforeWait(asRead: Expr, now: Expr): Statement {
+    const { t } = this;
+    const mayMove = t.join("or", this.#isCommitted.get(), now);
+    return t.branch(t.join("and", t.not(t.renamed(asRead)), mayMove), this.#pause(this.log.mark.get()));
+  }
+
+  /** Replaces all entries after the first `base` by one. */
+  collapse(base: Expr, values: readonly Expr[]): Block {
+    const { t, log, position } = this;
+    const replace = [log.cut(base), log.append(values), position.put(log.length()), this.#kept.put(position.get())];
+    if (!this.shape.mayForget) return replace;
+    return [...replace, t.branch(t.less(base, log.mark.get()), [log.mark.put(position.get())])];
+  }
+
+  #access(isLast: Expr): Block {
+    const pause = this.t.branch(this.#hasAccessed.get(), this.#pause(this.#kept.get()));
+    return [pause, this.#hasAccessed.put(isLast), this.#kept.put(this.#next())];
+  }
+
+  #pause(length: Expr): Block {
+    const { restore, label } = this.shape;
+    return [this.log.cut(length), ...restore, this.t.statement("goto", { label })];
+  }
+
+  #next(): Expr {
+    return this.t.plus(this.position.get(), this.t.number(1));
+  }
+}

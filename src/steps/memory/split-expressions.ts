@@ -1,0 +1,201 @@
+import { present } from "../../base/present.js";
+import type { Access, Block, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
+import { eachChild, hasPart, withChildren } from "../../typed/ir/visit.js";
+import { type Accesses, repeatedPartsOf } from "./accesses.js";
+import { type Cells, keysOf, type Place, placeOf } from "./cells.js";
+import type { Replay } from "./replay.js";
+import { type Reader, splitLoop } from "./split-loops.js";
+import type { ProcessStore } from "./store.js";
+import { storedTypeOf } from "./temporaries.js";
+import { type Builder, blockOf } from "./terms.js";
+
+/** Turns the reads of one step's expressions into statements, in the order of evaluation. */
+export class ExpressionSplitter implements Reader {
+  readonly t: Builder;
+  readonly #cells: Cells;
+  readonly #held = new Map<Expr, Expr>();
+  #isInWait = false;
+
+  /** @param assigned the slots that the step assigns */
+  constructor(
+    readonly replay: Replay,
+    readonly accesses: Accesses,
+    readonly store: ProcessStore,
+    readonly assigned: ReadonlySet<number>,
+  ) {
+    this.t = replay.t;
+    this.#cells = accesses.cells;
+  }
+
+  /** True if the expression has the same value in each replay, without the log. */
+  isStable(expr: Expr): boolean {
+    const place = placeOf(expr);
+    if (place !== undefined) return this.#isStablePlace(place) && keysOf(place).every((key) => this.isStable(key));
+    let isStable = expr.kind === "call" ? !this.#readsState(expr) : expr.kind !== "at" && expr.kind !== "enabled";
+    eachChild(expr, (child) => {
+      isStable &&= this.isStable(child);
+    });
+    return isStable;
+  }
+
+  #isStablePlace(place: Place): boolean {
+    const { process } = this.accesses;
+    if (this.#cells.isReplayed(place, process)) return true;
+    return this.#cells.isLocal(place, process) && !this.assigned.has(place.slot);
+  }
+
+  #readsState(call: ExprNode<"call">): boolean {
+    const isState = ({ kind }: Expr) => kind === "variable" || kind === "at" || kind === "enabled";
+    return hasPart({ ...call, arguments: [] }, this.t.definitions, isState);
+  }
+
+  value(expr: Expr, out: Statement[]): Expr {
+    if (this.isStable(expr)) return expr;
+    return this.#held.get(expr) ?? this.t.at(expr.span, () => this.#split(expr, out));
+  }
+
+  /** Evaluates the condition of a `when`, or the set of a `pick`. */
+  awaited(expr: Expr, out: Statement[]): Expr {
+    this.#isInWait = true;
+    const value = this.value(expr, out);
+    this.#isInWait = false;
+    return value;
+  }
+
+  holding<T>(values: Expr, out: Statement[], use: (held: Expr) => T): T {
+    const known = this.#held.get(values);
+    if (known !== undefined) return use(known);
+    const hold = (): T => this.holdingAs(values, this.value(values, out), out, use);
+    const source = sourceOf(values);
+    return source === undefined || this.isStable(source) ? hold() : this.holding(source, out, hold);
+  }
+
+  /** Like `holding`, for an expression that is evaluated already. */
+  holdingAs<T>(written: Expr, value: Expr, out: Statement[], use: (held: Expr) => T): T {
+    const held = this.t.bind(this.t.check(value, storedTypeOf(written, this.t)), out);
+    this.#held.set(written, held);
+    const result = use(held);
+    this.#held.delete(written);
+    return result;
+  }
+
+  /** Evaluates the keys of a place, from left to right. */
+  located({ slot, path }: Place, out: Statement[]): Place {
+    const fix = (key: Expr): Expr => (key.kind === "binding" ? key : this.t.bind(this.value(key, out), out));
+    const locate = (access: Access): Access => {
+      if (access.kind === "field") return access;
+      return access.kind === "key" ? { ...access, key: fix(access.key) } : { ...access, index: fix(access.index) };
+    };
+    return { slot, path: path.map(locate) };
+  }
+
+  #split(expr: Expr, out: Statement[]): Expr {
+    const { t } = this;
+    if (expr.kind === "element" && this.#held.has(expr.target)) return this.#operands(expr, out);
+    if (!this.#cells.readsCell(expr)) return this.replay.remember([], t.check(expr, storedTypeOf(expr, t)), out);
+    const written = placeOf(expr);
+    if (written !== undefined) {
+      const place = this.located(written, out);
+      if (!this.#cells.isCell(place.slot)) return this.value(t.place(place), out);
+      return this.#cells.hasParts(place) ? this.value(this.#byParts(t.place(place)), out) : this.#read(place, out);
+    }
+    if ("binder" in expr || "binders" in expr) {
+      const isRepeated = !repeatedPartsOf(expr).every((part) => this.isStable(part));
+      return isRepeated ? splitLoop(expr, this, out) : this.#operands(expr, out);
+    }
+    switch (expr.kind) {
+      case "and":
+        return this.#conditional(expr, [expr.left, expr.right, t.truth(false)], out);
+      case "or":
+        return this.#conditional(expr, [expr.left, t.truth(true), expr.right], out);
+      case "implies":
+        return this.#conditional(expr, [expr.left, expr.right, t.truth(true)], out);
+      case "if":
+        return this.#conditional(expr, [expr.condition, expr.then, expr.else], out);
+      case "match":
+        return this.#match(expr, out);
+      case "let":
+        out.push(t.bindPattern(expr.pattern, this.value(expr.value, out)));
+        return t.bind(this.value(expr.body, out), out);
+      case "call":
+        // The second `value` logs what the body reads of ghosts.
+        if (!this.#cells.readsCell({ ...expr, arguments: [] })) return this.value(this.#operands(expr, out), out);
+        return this.value(t.inlined(expr), out);
+      case "record":
+        return this.#record(expr, out);
+      case "builtin":
+        if (expr.name !== "slice") return this.#operands(expr, out);
+        return this.holding(present(expr.arguments[0]), out, () => this.#operands(expr, out));
+      default:
+        return this.#operands(expr, out);
+    }
+  }
+
+  #operands(expr: Expr, out: Statement[]): Expr {
+    return withChildren(expr, (child) => this.value(child, out));
+  }
+
+  /** The fields of a literal are read as they are written, not in the order of its type. */
+  #record(expr: ExprNode<"record">, out: Statement[]): Expr {
+    const written = expr.fields.toSorted((one, other) => one.span.start - other.span.start);
+    const values = new Map(written.map((field) => [field, this.value(field, out)]));
+    return withChildren(expr, (field) => present(values.get(field)));
+  }
+
+  #byParts(whole: Expr): Expr {
+    const { t } = this;
+    const { type } = whole;
+    if (type.kind === "record") return t.node("record", type, { fields: type.fields.map((_, at) => t.field(whole, at)) });
+    const [binder, key] = t.each(t.allKeys(type));
+    return t.node("function", type, { binders: [binder], body: t.apply(whole, key) });
+  }
+
+  #read(place: Place, out: Statement[]): Expr {
+    const { t, replay } = this;
+    const cell = t.place(place);
+    const seen = (): Expr => ({ ...this.store.see(cell), type: cell.type, span: cell.span });
+    if (this.#cells.isOwn(place, this.accesses.process)) return replay.remember([], seen(), out);
+    const { pattern, value } = t.name(cell.type);
+    const read = t.statement("let", { pattern, value: seen(), isParameter: true, isRead: true });
+    const access = [...replay.beforeRead(this.#isInWait), read];
+    const isOwn = this.#isOwnAtRunTime(place);
+    if (isOwn === undefined) return replay.remember(access, value, out);
+    return replay.remember([t.branch(isOwn, [], access)], seen(), out);
+  }
+
+  #isOwnAtRunTime({ slot, path: [first] }: Place): Expr | undefined {
+    const { process } = this.accesses;
+    const { parameter } = present(this.#cells.model.processes[process]);
+    if (this.#cells.singleWriterOf(slot) !== process || first?.kind !== "key") return undefined;
+    return parameter && this.t.equal(first.key, this.t.use(parameter));
+  }
+
+  #conditional(expr: Expr, [test, then, otherwise]: readonly [Expr, Expr, Expr], out: Statement[]): Expr {
+    if (this.isStable(then) && this.isStable(otherwise)) return this.#operands(expr, out);
+    const condition = this.value(test, out);
+    return this.#fork(expr, out, (arm) => this.t.branch(condition, arm(then), arm(otherwise)));
+  }
+
+  #match(expr: ExprNode<"match">, out: Statement[]): Expr {
+    const subject = this.value(expr.subject, out);
+    if (expr.arms.every(({ body }) => this.isStable(body))) return { ...expr, subject };
+    return this.#fork(expr, out, (arm) => {
+      const arms = expr.arms.map(({ pattern, body }) => ({ pattern, body: arm(body) }));
+      return this.t.statement("match", { subject, arms });
+    });
+  }
+
+  /** Evaluates an expression by a statement whose arms each assign its value. */
+  #fork(expr: Expr, out: Statement[], write: (arm: (value: Expr) => Block) => Statement): Expr {
+    const result = this.replay.temporaries.take(storedTypeOf(expr, this.t));
+    out.push(write((value) => blockOf((arm) => arm.push(result.put(this.value(value, arm))))));
+    return this.t.bind(result.get(), out);
+  }
+}
+
+/** Returns the set from which a binder selects, or the sequence over whose positions it ranges. */
+function sourceOf(set: Expr): Expr | undefined {
+  if (set.kind === "filter") return set.binder.set;
+  const isDomain = set.kind === "builtin" && set.name === "domain";
+  return isDomain ? set.arguments.find(({ type }) => type.kind === "seq") : undefined;
+}

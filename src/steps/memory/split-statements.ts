@@ -1,0 +1,169 @@
+import { present } from "../../base/present.js";
+import type { Access, Binding, Block, Expr, Pattern, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { eachBinding, withChildren, withParts } from "../../typed/ir/visit.js";
+import { withAnyBounds } from "../lower/range-checks.js";
+import { placeOf } from "./cells.js";
+import { POSITION } from "./log.js";
+import { elementTypeIn, firstOf, hasSymmetricPart, inEveryOrder, writeLoop } from "./loops.js";
+import type { Replay } from "./replay.js";
+import type { ExpressionSplitter } from "./split-expressions.js";
+import { type Builder, blockOf, patternOf } from "./terms.js";
+
+/** Rewrites the statements of one split step. */
+export class StatementSplitter {
+  readonly t: Builder;
+  readonly replay: Replay;
+
+  constructor(readonly reader: ExpressionSplitter) {
+    this.t = reader.t;
+    this.replay = reader.replay;
+  }
+
+  block(block: Block): Block {
+    return block.flatMap((statement) =>
+      this.t.at(statement.span, () => blockOf((out) => out.push(...this.#statement(statement, out)))),
+    );
+  }
+
+  /** Appends the reads of the statement to `out`, and returns what follows them. So do the methods that it calls. */
+  #statement(statement: Statement, out: Statement[]): Block {
+    const { t, replay, reader } = this;
+    switch (statement.kind) {
+      case "goto":
+        return [...replay.log.clear(), statement];
+      case "assign":
+        return this.#assign(statement, out);
+      case "when": {
+        const condition = reader.awaited(statement.condition, out);
+        return [replay.beforeWait(condition, this.#now(statement.condition)), { ...statement, condition }];
+      }
+      case "assert": {
+        const access = reader.accesses.inStatement(statement) > 0 ? replay.beforeRead(true) : [];
+        const seen = this.#atOnce(statement);
+        return reader.isStable(statement.condition) ? [seen] : replay.once([...access, seen]);
+      }
+      case "send":
+        return replay.effect([...replay.beforeWrite(), this.#withValues(statement, out)]);
+      case "receive":
+        return this.#receive(statement, out);
+      case "either": {
+        const choose = (at: number): Block => replay.choose([t.check(t.number(at), POSITION)]);
+        return [{ ...statement, branches: statement.branches.map((each, at) => [...choose(at), ...this.block(each)]) }];
+      }
+      case "pick":
+        return this.#pick(statement, out);
+      case "for":
+        return this.#for(statement, out);
+      case "let":
+      case "if":
+      case "match":
+        return [this.#withValues(statement, out)];
+    }
+  }
+
+  #withValues(statement: Statement, out: Statement[]): Statement {
+    const evaluate = (expr: Expr): Expr => this.reader.value(expr, out);
+    return withParts(statement, evaluate, (inner) => this.block(inner));
+  }
+
+  #atOnce(statement: Statement): Statement {
+    return withParts(statement, this.reader.store.see, (inner) => inner);
+  }
+
+  /** Returns a copy that reads all its cells anew, and at once. */
+  #now(expr: Expr): Expr {
+    return this.reader.store.see(this.t.renamed(expr));
+  }
+
+  #assign(written: StatementNode<"assign">, out: Statement[]): Block {
+    const { t, replay, reader } = this;
+    const { cells, process } = reader.accesses;
+    if (cells.isGhost(written.slot)) return replay.effect([this.#atOnce(written)]);
+    const place = reader.located(written, out);
+    const value = reader.value(withTarget(written, t.place(place)), out);
+    const assignment = { ...written, ...place, value };
+    if (cells.shared.has(written.slot)) return this.#write(assignment);
+    return cells.isReplayed(written, process) ? [assignment] : replay.effect([assignment]);
+  }
+
+  /** Writes each cell of the target. The keys and the value are evaluated. */
+  #write(write: StatementNode<"assign">): Block {
+    const { t, replay, reader } = this;
+    if (!reader.accesses.cells.hasParts(write))
+      return replay.effect([...replay.beforeWrite(), ...reader.store.store(write)]);
+    const { span } = write;
+    const { type } = t.place(write);
+    const out: Statement[] = [];
+    const whole = t.bind(t.check(write.value, type), out);
+    const writePart = (access: Access): Block =>
+      this.#write({ ...write, path: [...write.path, access], value: t.into(whole, access) });
+    if (type.kind === "record")
+      return [...out, ...type.fields.flatMap((_, field) => writePart({ kind: "field", field, span }))];
+    const next = (key: Expr, result: Expr, body: Statement[]): Expr => {
+      body.push(...writePart({ kind: "key", key, span }));
+      return result;
+    };
+    writeLoop({ set: t.allKeys(type), initial: t.truth(true), next }, replay, out);
+    return out;
+  }
+
+  #receive(statement: StatementNode<"receive">, out: Statement[]): Block {
+    const { t, replay } = this;
+    const pattern = t.renamed(statement.pattern);
+    const received = this.#valuesOf(pattern);
+    const receive = this.#withValues({ ...statement, pattern }, out);
+    out.push(...replay.effect([...replay.beforeReceive(), receive], received));
+    const types = received.map(({ type }) => type);
+    const values = replay.recall(types, out);
+    return namesIn(statement.pattern).map((name, at) => t.bindPattern(patternOf(name), present(values[at])));
+  }
+
+  #pick(statement: StatementNode<"pick">, out: Statement[]): Block {
+    const { t, replay, reader } = this;
+    const { pattern, set: written, rest } = firstOf(statement.binders);
+    const hasElement = (set: Expr): Expr => t.quantify("exists", set, () => t.truth(true));
+    const pickFrom = (set: Expr): Block => {
+      const isExact = pattern.kind === "binding" && set !== written;
+      const values = isExact ? [t.check(t.use(pattern.binding), elementTypeIn(set.type))] : this.#valuesOf(pattern);
+      const choice = statement.isOfLoop ? replay.follow(values) : replay.choose(values);
+      const body = this.block(rest.length > 0 ? [{ ...statement, binders: rest }] : statement.body);
+      const pick = { ...statement, binders: [{ patterns: [pattern], set }], body: [...choice, ...body] };
+      return statement.isOfLoop ? [pick] : [replay.beforeWait(hasElement(set), hasElement(this.#now(written))), pick];
+    };
+    if (reader.isStable(written)) return pickFrom(written);
+    const set = statement.isOfLoop ? reader.value(written, out) : reader.awaited(written, out);
+    return reader.holdingAs(written, set, out, pickFrom);
+  }
+
+  #for(statement: StatementNode<"for">, out: Statement[]): Block {
+    const { t, replay } = this;
+    const { pattern, set: written, rest } = firstOf(statement.binders);
+    return this.reader.holding(written, out, (set): Block => {
+      const body = this.block(rest.length > 0 ? [{ ...statement, binders: rest }] : statement.body);
+      if (!hasSymmetricPart(set.type)) return [{ ...statement, binders: [{ patterns: [pattern], set }], body }];
+      const pending = replay.temporaries.take(set.type);
+      return [pending.put(set), ...inEveryOrder(pending, (each) => [t.bindPattern(pattern, each), ...body], replay)];
+    });
+  }
+
+  #valuesOf(pattern: Pattern): readonly Expr[] {
+    return namesIn(pattern).map((name) => this.t.check(this.t.use(name), withAnyBounds(name.type)));
+  }
+}
+
+function namesIn(pattern: Pattern): readonly Binding[] {
+  const names: Binding[] = [];
+  eachBinding(pattern, (name) => names.push(name));
+  return names;
+}
+
+/** Returns the assigned value. In that of `n[k] += 1`, `target` replaces `n[k]`, so that `k` is read only once. */
+function withTarget({ value, span, implicit }: StatementNode<"assign">, target: Expr): Expr {
+  const replace = (part: Expr): Expr => (placeOf(part) ? { ...target, span: part.span } : withChildren(part, replace));
+  const inSum = (part: Expr): Expr => {
+    if (part.kind === "check") return withChildren(part, inSum);
+    return part.kind === "arithmetic" && part.span === span ? { ...part, left: replace(part.left) } : part;
+  };
+  // Among written assignments, only an increment has a value with the span of the statement.
+  return implicit ? value : inSum(value);
+}
