@@ -1,9 +1,11 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import type { Model } from "../model.js";
 import { findSplitSteps } from "./accesses.js";
 import { Cells } from "./cells.js";
 import { findRefusals, withRefusedClaims } from "./refusals/refusals.js";
 import type { MemorySettings } from "./settings.js";
+import { StepSplitter } from "./split-steps.js";
 import { SEQUENTIAL } from "./store.js";
 import { Builder } from "./terms.js";
 import { Buffers } from "./weak/buffers.js";
@@ -26,8 +28,12 @@ export function withMemory(original: Model, settings: MemorySettings): Rewritten
   const Weak = settings.level === "tso" ? Buffers : SafeRegisters;
   const store = settings.level === "sequential" ? SEQUENTIAL : new Weak(t, cells, settings);
 
-  const flushed = t.all(store.flushed());
-  const model = t.complete(store.finish(original));
+  const splitter = new StepSplitter(t, cells, store, settings, splitSteps);
+  const processes = splitter.rewriteProcesses();
+  const flushed = t.all([...store.flushed(), ...splitter.flushed()]);
+  if (settings.flushed !== undefined)
+    t.definitions[settings.flushed] = { ...present(t.definitions[settings.flushed]), body: t.renamed(flushed) };
+  const model = t.complete(store.finish({ ...original, processes }));
   const memory = { settings, original, splitSteps, hidden: t.addedSlots(), flushed };
   return { model: { ...withRefusedClaims(model, original, settings), memory }, diagnostics: [] };
 }

@@ -145,7 +145,8 @@ export class ExpressionSplitter implements Reader {
   #byParts(whole: Expr): Expr {
     const { t } = this;
     const { type } = whole;
-    if (type.kind === "record") return t.node("record", type, { fields: type.fields.map((_, at) => t.field(whole, at)) });
+    if (type.kind === "record")
+      return t.node("record", type, { fields: type.fields.map((_, at) => t.field(whole, at)) });
     const [binder, key] = t.each(t.allKeys(type));
     return t.node("function", type, { binders: [binder], body: t.apply(whole, key) });
   }
