@@ -77,7 +77,8 @@ function withoutHiddenClaims(source: Source, lab: Lab): string {
   return replaceSpans(source.text, replacements);
 }
 
-function withoutExpectations({ span, name, constants }: ModelDeclaration, source: Source): string {
+function withoutExpectations({ span, name, constants, memory = [] }: ModelDeclaration, source: Source): string {
   const from = (constants.at(-1)?.value ?? name).span.end;
-  return `${source.text.slice(span.start, source.text.indexOf("{", from))}{}`;
+  const machine = memory.map((line) => source.slice(line.span)).join("  ");
+  return `${source.text.slice(span.start, source.text.indexOf("{", from))}{${machine}}`;
 }

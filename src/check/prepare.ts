@@ -1,3 +1,4 @@
+import { requireWholeSteps } from "../base/whole-steps.js";
 import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
@@ -35,6 +36,7 @@ export interface PreparedCheck<S> {
 export function prepare<S>(make: EngineFactory<S>, model: Outline, options: InternalOptions): PreparedCheck<S> {
   const clock = startClock(options);
   const selected = selectClaims(model, options.claims);
+  refuseInductionWithMemory(model, selected, options.induct !== undefined);
   if (options.induct !== undefined && languageOf(model).compileInduction === undefined)
     throw new RangeError("inductive steps are checked only for .steps specs, whose variables have types");
   const claims = searchedClaims(model, selected);
@@ -58,4 +60,11 @@ export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Inte
     progress: new ProgressReporter(options, clock),
     stop: () => signal?.aborted === true || clock.elapsed() >= seconds || memory.isFull(),
   };
+}
+
+function refuseInductionWithMemory(model: Outline, selected: readonly number[], isInduct: boolean): void {
+  if (isInduct) requireWholeSteps(model, "`induct`");
+  const claim = selected.map((index) => model.claims[index]).find((each) => each?.kind === "inductive invariant");
+  const hint = "list only other claims after `holds`, or declare it as a plain `invariant`";
+  if (claim !== undefined) requireWholeSteps(model, `the inductive invariant \`${claim.name}\``, hint);
 }

@@ -1,4 +1,5 @@
 import { createReadStream } from "node:fs";
+import { requireWholeSteps } from "../base/whole-steps.js";
 import { checkLog } from "../conformance/check-log.js";
 import { formatDriverTypes, writeTypes } from "../conformance/driver-types.js";
 import { type PathOptions, writePaths } from "../conformance/itf-paths.js";
@@ -23,6 +24,7 @@ async function load(path: string, options: SpecOptions, format = "text"): Promis
   const compilation = await compileAnyFile(path, { ...options, onPrint });
   const { model, diagnostics, source } = compilation;
   printDiagnostics({ diagnostics: model ? diagnostics.filter(isIdleVariable) : diagnostics, source }, format);
+  if (model !== undefined) requireWholeSteps(model, "a test of a program");
   return model;
 }
 

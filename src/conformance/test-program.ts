@@ -1,4 +1,5 @@
 import { fileURLToPath } from "node:url";
+import { requireWholeSteps } from "../base/whole-steps.js";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
 import { CHECK_RULES, COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
@@ -70,6 +71,7 @@ export async function testProgram<System>(
   refuseInvalid("", options, RULES);
   const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, skip, replay } = options;
   const model = await load(spec, options);
+  withHint(() => requireWholeSteps(model, "a test driver"));
   const engine = languageOf(model).engine(model, []);
   const calls = engine.calls();
   refuseInvalidDriver(driver, calls);

@@ -50,6 +50,8 @@ export interface Outline {
   readonly hasOnlyAssumptions?: boolean;
   /** Present if the data of the model does not fit into memory. Its language then throws this error. */
   readonly dataError?: CallError;
+  /** Present if the model of a `.steps` spec has `memory`. */
+  readonly memory?: object;
   /** Present in a result of `Language.reduce`. */
   readonly reduction?: ReductionUsed & { readonly original: Outline };
   /** True if that result differs from the one with `hasOldResets`. The states of the two must not be mixed. */

@@ -76,6 +76,7 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   });
   const helpers = [...own].filter((d) => reached.has(d));
   problems.push(...changedCalls(lab, [...written, ...helpers]), ...changedExits(lab, helpers));
+  problems.push(...addedAtomicity(lab, [...written, ...helpers]));
 
   const rest = spec.declarations.filter((d) => !reached.has(d) && !(own.has(d) && isHelper(d)));
   const ignored = editsOf(lab, rest, source, header === "");
@@ -103,6 +104,18 @@ function mismatchOf(exercise: Exercise, found: readonly Declaration[], others: r
   return (
     added && errors.otherDeclaration(added.span, `\`${added.name.text}\` is not a \`var\` parameter in the handout`)
   );
+}
+
+/** An `atomic procedure` would exempt the answer from the lab's `memory`. */
+function addedAtomicity({ exercises }: Lab, answered: readonly Declaration[]): readonly Diagnostic[] {
+  const atomicNames = (d: Declaration) => (d.kind === "procedure" && d.isAtomic ? [d.name] : []);
+  const allowed = exercises.flatMap(({ declaration }) => atomicNames(declaration)).map(({ text }) => text);
+  return answered
+    .flatMap(atomicNames)
+    .filter(({ text }) => !allowed.includes(text))
+    .map(({ text, span }) =>
+      errors.otherDeclaration(span, `\`${text}\` is not an \`atomic procedure\` in the handout`),
+    );
 }
 
 const STRENGTH = { none: 0, weak: 1, strong: 2 };

@@ -53,7 +53,7 @@ export function errorsInRepairedSpec(
 
 /** True if other declarations may take the type of a name from this one. */
 function mayDeclareTypes(piece: string): boolean {
-  return /^\s*(spec|const|type|var|def|channel|procedure|func|function|fn)\b/m.test(piece);
+  return /^\s*(spec|const|type|var|def|channel|atomic|procedure|func|function|fn)\b/m.test(piece);
 }
 
 /** The repaired declaration may be the one that declares such a name. */
@@ -63,5 +63,5 @@ function isUnknownName({ code }: Diagnostic): boolean {
 
 /** False for an expression, and for a declaration whose names no other one uses. */
 function mayDeclareNames(piece: string): boolean {
-  return /^\s*(spec|const|type|var|def|procedure|func|function|fn|process|channel|fair|strongly)\b/m.test(piece);
+  return /^\s*(spec|const|type|var|def|atomic|procedure|func|function|fn|process|channel|fair|strongly)\b/m.test(piece);
 }

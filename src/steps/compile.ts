@@ -3,6 +3,7 @@ import { isStackOverflow } from "../base/limits.js";
 import { isOverlapping, Source } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import type { Read } from "../base/sources/read-log.js";
+import { proofWithMemory } from "../base/whole-steps.js";
 import { evaluateConstants, examineRefinements } from "../typed/interpreter/semantics/abstract-program.js";
 import { examineConstants } from "../typed/interpreter/semantics/program.js";
 import { errorsInRepairedSpec } from "./check-repaired-spec.js";
@@ -17,6 +18,7 @@ import { resolveNames } from "./names/resolve-names.js";
 import { findNonAtomicSteps } from "./processes/atomicity.js";
 import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
+import { memoryChoiceOf } from "./syntax/memory.js";
 import { parse } from "./syntax/parse.js";
 import { isInProgressBlock } from "./syntax/progress.js";
 import { withDivisionHints } from "./syntax/recovery/swallowed-code.js";
@@ -187,6 +189,9 @@ function constantEndingAt(end: number, model: Model | undefined): unknown {
 
 /** An error that the spec has with fixed constants comes before those that only symbolic constants cause. */
 function lowerChosen(typed: TypedSpec, { model }: Chosen, source: Source, every?: readonly string[]): Lowered {
+  const memory = memoryChoiceOf(model);
+  if (memory !== undefined && every !== undefined)
+    return { model: undefined, diagnostics: [proofWithMemory(memory.span)] };
   const lowered = lowerToIr(typed, model, source, evaluateConstants, every);
   if (lowered.model !== undefined || every === undefined) return lowered;
   const fixed = lowerToIr(typed, model, source, evaluateConstants);

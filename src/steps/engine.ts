@@ -106,6 +106,8 @@ function identityOf({ model, constants }: Program, hasCrashMark = withTree(model
   // The checkpoints that older releases made of such a spec have states of other types.
   const marks = withTree(model).isCorrected ? ["without display"] : [];
   if (hasCrashMark) marks.push("values at the crash");
+  // The text has the settings, but its models can differ in nothing else.
+  if (withTree(model).memory) marks.push(`memory of ${withTree(model).tree.chosen?.name.text}`);
   return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text), ...marks];
 }
 

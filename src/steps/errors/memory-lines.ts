@@ -62,8 +62,3 @@ export function flushedOutside(span: Span, where: string, via: AnySymbol | undef
     hint: "use it in a claim. To let a process wait for its own writes, write `fence before P.label` in the model",
   });
 }
-
-/** `what`: "`prove`". */
-export function unsupportedWithMemory(span: Span, what: string, hint: string): Diagnostic {
-  return error("E0621", span, `${what} cannot be used with a model that has \`memory\``, { hint });
-}

@@ -86,8 +86,8 @@ export function followPath<Node>(
   return followPath(rest, [...callees], graph);
 }
 
-export function followWrittenPath(path: string, process: ProcessSymbol): readonly PathEnd<Routine>[] {
-  return followPath<Routine>(path, [process], ROUTINES);
+export function followWrittenPath(path: string, from: Routine): readonly PathEnd<Routine>[] {
+  return followPath<Routine>(path, [from], ROUTINES);
 }
 
 /** Reports a name after `at` that means no label of the process. */

@@ -4,9 +4,9 @@ import type * as ast from "../syntax/ast.js";
 import { ghostsOf, labelListsOf, memoryBoundsOf, memoryChoiceOf } from "../syntax/memory.js";
 import { repeatedNames } from "../syntax/visit.js";
 import { resolveExpression } from "./expressions.js";
-import { followPath, proceduresBelow, ROUTINES } from "./label-paths.js";
+import { followWrittenPath, proceduresBelow } from "./label-paths.js";
 import { globalContext, type NameResolver, type Scope } from "./scope.js";
-import type { ProcessSymbol, Routine } from "./symbols.js";
+import type { ProcessSymbol } from "./symbols.js";
 
 const LEVEL_OF_BOUND = { max: "tso", "up to": "safe" } as const;
 
@@ -51,7 +51,7 @@ function resolveListedLabel(r: NameResolver, globals: Scope, listed: ast.ListedL
   if (r.isAmbiguous(symbol)) return;
   if (symbol?.kind === "process" || symbol?.kind === "procedure") {
     r.symbolOf.set(listed.owner, symbol);
-    const ends = followPath<Routine>(listed.path?.text ?? "", [symbol], ROUTINES);
+    const ends = followWrittenPath(listed.path?.text ?? "", symbol);
     if (ends.some(({ label }) => label !== undefined)) return;
   }
   r.report(unknownListedLabel(kind, listed, symbol, [...r.processes.values()].flatMap(labelsOf)));

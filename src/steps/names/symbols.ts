@@ -189,7 +189,7 @@ export function describeKind(named: AnySymbol | LabelName): string {
     case "local":
       return `a local variable of \`${named.process.name.text}\``;
     case "builtin":
-      return "a built-in function";
+      return named.name === "flushed" ? "a built-in value" : "a built-in function";
     case "binding":
       return "a name bound here";
     default:

@@ -16,10 +16,14 @@ export function resolveType(r: NameResolver, context: NameContext, type: ast.Typ
   }
   const upperBounds = allTypes([type]).map((part) => part.kind === "rangeType" && part.high);
   for (const bound of typeExpressions(type)) {
-    const isKeyword = bound.kind === "name" && KEYWORD_NAMES.has(bound.text) && !context.scope.find(bound.text);
+    const isKeyword = bound.kind === "name" && mayBeginDeclaration(bound) && !context.scope.find(bound.text);
     if (isKeyword && upperBounds.includes(bound)) r.report(keywordAsBound(bound.span, bound.text));
     else resolveExpression(r, context, bound);
   }
+}
+
+function mayBeginDeclaration({ text }: ast.Name): boolean {
+  return KEYWORD_NAMES.has(text) || text === "atomic";
 }
 
 function resolveTypeName(r: NameResolver, context: NameContext, name: ast.Name): void {

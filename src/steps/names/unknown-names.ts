@@ -5,7 +5,7 @@ import { boundText, shortText } from "../errors/quote-expression.js";
 import type * as ast from "../syntax/ast.js";
 import { INSTEAD_OF_NEXT } from "../syntax/errors.js";
 import { declarationStatements, declarationsOf } from "../syntax/visit.js";
-import { builtinNamed, builtins } from "./builtin-names.js";
+import { builtinNamed, builtins, FLUSHED } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
 import { type AnySymbol, type BindingSymbol, isValue } from "./symbols.js";
 
@@ -31,6 +31,10 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
       r.report(bareLocal(e.span, local, process));
       return;
     }
+  }
+  if (e.text === FLUSHED.name) {
+    r.report(unknownName(e.span, e.text, undefined, "declare it. The built-in `flushed` needs a model with `memory`"));
+    return;
   }
   const builtin = builtinNamed(e.text);
   if (builtin !== undefined) {

@@ -1,10 +1,11 @@
 import type { CompletionItem } from "../../base/editor/protocol.js";
-import { builtins, hidesBuiltin } from "../names/builtin-names.js";
+import { builtins, FLUSHED, hidesBuiltin } from "../names/builtin-names.js";
 import { followWrittenPath } from "../names/label-paths.js";
 import { isLinearizable } from "../names/linearizable.js";
 import type { AnySymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
+import { hasMemoryModel } from "../syntax/memory.js";
 import { branchNamesOf } from "../syntax/narration.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import type { Token } from "../syntax/tokens.js";
@@ -28,12 +29,14 @@ const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMe
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
-  "always done constraint show refines model import narration procedure progress linearizable";
+  "always done constraint show refines model import narration procedure progress linearizable atomic";
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
 const TYPES = "bool int set seq symmetric";
-const EXPECTATIONS = "holds fails proved deadlock states steps depth reduced within in and for compare view ends";
+const EXPECTATIONS =
+  "holds fails proved deadlock states steps depth reduced within in and for compare view ends " +
+  "memory except max up atomic fence";
 
 const OPERATORS = "and or in not union intersect subset div mod until at with then else for when says from to of max";
 const PATTERNS = "none true false _";
@@ -164,6 +167,7 @@ class Completion {
       if ("words" in expected) return keywords(expected.words);
       if ("labelOf" in expected) return this.#pathParts(expected.labelOf, expected.path);
       if ("partOf" in expected) return this.#fairParts(expected.partOf, expected.path);
+      if ("listedOf" in expected) return this.#listedParts(expected.listedOf, expected.path);
       if ("stepOf" in expected) return this.#narratable(expected.stepOf);
       if ("fieldBeside" in expected) return this.#recordFields(expected.fieldBeside);
       const process = this.#abstract()?.globals.get(expected.of);
@@ -185,12 +189,20 @@ class Completion {
         return keywords(EXPECTATIONS);
       case "type":
         return [...this.#symbols("type", "const"), ...keywords(TYPES)];
+      case "process or procedure":
+        return this.#symbols("process", "procedure");
+      case "variable":
       case "claim":
       case "channel":
         return this.#symbols(expected);
       case "constraint": {
         const hasBound = visibleNames(this.analysis.resolved).some(isLinearizable);
-        return [...this.#symbols("constraint"), ...(hasBound ? keywords("pending") : [])];
+        const hasMemory = hasMemoryModel(this.analysis.parsed.spec);
+        return [
+          ...this.#symbols("constraint"),
+          ...(hasBound ? keywords("pending") : []),
+          ...(hasMemory ? keywords("memory") : []),
+        ];
       }
       case "operation":
         return this.#symbols("procedure");
@@ -247,6 +259,7 @@ class Completion {
           ...[...builtins.keys()]
             .filter((name) => !hidesBuiltin(this.analysis.resolved.globals.get(name)))
             .map((name) => itemOf({ kind: "builtin", name })),
+          ...(this.#mayUseFlushed() ? [itemOf(FLUSHED)] : []),
           ...keywords(EXPRESSIONS),
         ];
         return fittingFirst(all, this.analysis, this.start);
@@ -320,6 +333,19 @@ class Completion {
     const branches = statements.filter(({ kind }) => kind === "either").flatMap(branchNamesOf);
     const names = new Set(branches.map(({ text }) => text));
     return [...this.#pathParts(name, path).filter(({ label }) => label !== "done"), ...[...names].map(branchItem)];
+  }
+
+  #listedParts(owner: string, path: string): readonly CompletionItem[] {
+    const routine = this.analysis.resolved.globals.get(owner);
+    if (routine === undefined || !("labels" in routine)) return [];
+    const { labels, procedures } = pathPartsAfter(path, routine);
+    return [...labels.filter((label) => label !== "done").map(labelItem), ...procedures.map(itemOf)];
+  }
+
+  #mayUseFlushed(): boolean {
+    const { spec, globals } = this.analysis.resolved;
+    const isAboutStates = ["claim", "def", "show", "constraint", "done"].includes(this.#declaration()?.kind ?? "");
+    return isAboutStates && hasMemoryModel(spec) && !globals.has(FLUSHED.name);
   }
 
   #labels(routine: Routine | undefined): readonly CompletionItem[] {

@@ -1,5 +1,6 @@
 import { Source } from "../../base/source.js";
 import { isReserved } from "../syntax/errors.js";
+import { BEFORE_NAMES_IN_MODEL, MEMORY_LEVELS } from "../syntax/memory.js";
 import { LINE_WORDS } from "../syntax/progress.js";
 import { DECLARING, findOpenBracket, isFirstOnLine, SECOND_WORDS, scan, type Token } from "../syntax/tokens.js";
 import { CLAUSES } from "../syntax/visit.js";
@@ -34,6 +35,8 @@ export type Expected =
   | "property"
   | "constraint"
   | "constant"
+  | "variable"
+  | "process or procedure"
   /** At the start of an arm of a `linearizable` claim. */
   | "operation"
   | "operator or clause"
@@ -52,6 +55,8 @@ export type Expected =
   | { readonly labelOf: string; readonly path: string }
   /** The same after a step of a `fairness`, where a branch can follow too. */
   | { readonly partOf: string; readonly path: string }
+  /** The same after `atomic` or `fence before`. */
+  | { readonly listedOf: string; readonly path: string }
   /** A label or a branch, in an entry of a `narration`. */
   | { readonly stepOf: string }
   /** A field of a record that has these fields already. */
@@ -71,6 +76,8 @@ const LITERALS = ["true", "false", "none", "bool", "int"];
  * @param start where the word begins that is being written
  */
 export function expectedAt(before: readonly Token[], source: Source, start: number): Expected {
+  if (before[0]?.text === "atomic" && before[1]?.text === "procedure")
+    return expectedAt(before.slice(1), source, start);
   const last = before.at(-1)?.text ?? "";
   const kind = before.find(({ text }) => !MODIFIERS.includes(text))?.text ?? "";
   const isFirst = isFirstOnLine(source, start);
@@ -92,6 +99,8 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
   const inLine = kind === "progress" && open === 2 ? expectedInProgress(before.slice(open + 1), isFirst) : undefined;
   if (inLine !== undefined) return inLine;
+  const inMemory = kind === "model" && open >= 0 ? expectedInMemoryLine(before.slice(open + 1)) : undefined;
+  if (inMemory !== undefined) return inMemory;
   const isInGroup = kind === "fairness" && open < 0 && last === ".";
   const place = (isInGroup ? expectedInGroup(before) : undefined) ?? expectedAfterAt(before);
   if (place !== undefined) return place;
@@ -202,6 +211,26 @@ function expectedInLinearizable(before: readonly Token[], { text }: Source): Exp
   const outer = tokens.filter((_, index) => findOpenBracket(tokens.slice(0, index)) === brace);
   const arm = outer.slice(outer.findLastIndex((token) => token.text === ",") + 1);
   return open < 0 || arm.some(isClause) ? undefined : "pattern";
+}
+
+/** These match the tokens of a model's body, each with a space behind it. The groups are an owner and its path. */
+const IN_LABEL_LIST =
+  /(?:^| )(?:atomic|fence before) (?:\S+ (?:\. \S+ |\[ \d+ \] )*, )*(?:(\S+) \. ((?:\S+ (?:\[ \d+ \] )?\. )*))?$/;
+const IN_GHOSTS = /\bmemory .* except (?:\S+ , )*$/;
+
+/** @param tokens those after the brace of a model */
+function expectedInMemoryLine(tokens: readonly Token[]): Expected | undefined {
+  const [previous = "", last = ""] = [tokens.at(-2)?.text, tokens.at(-1)?.text];
+  if (BEFORE_NAMES_IN_MODEL.has(previous) && tokens.at(-1)?.kind === "word") return undefined;
+  const written = tokens.map(({ text }) => `${text} `).join("");
+  const [list, listedOf, path = ""] = IN_LABEL_LIST.exec(written) ?? [];
+  if (listedOf !== undefined) return { listedOf, path: path.replaceAll(" ", "") };
+  if (list !== undefined) return "process or procedure";
+  if (IN_GHOSTS.test(written)) return "variable";
+  if (last === "memory") return { words: MEMORY_LEVELS.join(" ") };
+  if (last === "fence") return { words: "before" };
+  if (last === "up") return { words: "to" };
+  return last === "max" || (previous === "up" && last === "to") ? "constant" : undefined;
 }
 
 function expectedInModel(before: readonly Token[], isHead: boolean): Expected {

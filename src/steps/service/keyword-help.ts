@@ -77,6 +77,15 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["fails", "`fails A in 7 steps`: the model expects A to fail, with a shortest counterexample of 7 steps."],
   ["within", "`holds A within C`: the model expects A to hold in the search that the constraint C bounds."],
   ["reduced", "The model is checked as with `--reduce`: it has fewer states, and the same verdicts."],
+  ["memory sequential, sequential", "`memory sequential`: each read and each write of a shared variable is a step."],
+  ["memory tso, tso", "`memory tso`: each access is a step, and a write waits in a buffer of its process, as on x86."],
+  ["memory safe, safe", "`memory safe`: each access is a step, and a read during a write can see any value."],
+  ["memory", "`holds A within memory`: the bound after `max` or `up to` cuts the search."],
+  ["up, up to", "`up to n` bounds the search to n, for safe registers whose integers have no upper bound."],
+  ["except", "`except x`: the variable x is only bookkeeping. Its accesses take no steps, and its writes never wait."],
+  ["atomic", "`atomic P.L`: the step from L stays whole. The real machine must run it as one instruction."],
+  ["atomic procedure", "`memory` leaves each step of an `atomic procedure` whole. Others can run between these steps."],
+  ["fence, before", "`fence before P.L`: the step from L starts only after the writes of P have reached memory."],
   ["deadlock", "The model expects a deadlock: a state without an enabled step, in which the system may not stop."],
   ["states", "`states n`: the model expects n reachable states."],
   ["steps", "The number of steps that the model expects, in the search or in a shortest counterexample."],
@@ -145,6 +154,7 @@ const RANKING_HELP =
 
 const HELP_IN_DECLARATION: ReadonlyMap<string, string> = new Map([
   ["progress while", "`while p`: p is true from the start of the wait until the goal of the property is reached."],
+  ["model max", "`max n` bounds the search to n waiting writes in each process. The default is 6."],
   ["linearizable when", "`when p`: the arm applies only if p is true. After `x in S`, it selects elements."],
 ]);
 

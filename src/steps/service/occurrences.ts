@@ -9,6 +9,7 @@ import {
   type Routine,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { labelListsOf } from "../syntax/memory.js";
 import { branchNamesOf, narratedSteps } from "../syntax/narration.js";
 import { stepGroupsIn } from "../syntax/progress.js";
 import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
@@ -198,6 +199,11 @@ class LabelOccurrences {
       if (label !== undefined && routine !== undefined && "labels" in routine) this.#add(label, routine, false);
     }
     for (const { step, part } of fairPartsIn(resolved)) if (step?.kind === "process") this.#addPath(part, step);
+    const lists = declarationsOf(resolved.spec.declarations, "model").flatMap(labelListsOf);
+    for (const { owner, path } of lists.flatMap(({ labels }) => labels)) {
+      const routine = resolved.symbolOf.get(owner);
+      if (path !== undefined && routine !== undefined && "labels" in routine) this.#addPath(path, routine);
+    }
     for (const [{ mappings }, abstract] of resolved.abstracts)
       for (const mapping of mappings) this.#addMapping(mapping, abstract);
     for (const e of resolved.spec.declarations.flatMap(expressionsIn)) this.#addExpression(e);
@@ -223,12 +229,12 @@ class LabelOccurrences {
   }
 
   /** Each word of `charge.rpc.await` means what the path up to it does. */
-  #addPath(path: ast.Name, process: ProcessSymbol): void {
+  #addPath(path: ast.Name, from: Routine): void {
     const written = this.resolved.source.slice(path.span);
     for (const { 0: part, 1: word = "", index } of written.matchAll(/([^.[]+)[^.]*/g)) {
       const start = path.span.start + index;
       const name = { text: word.normalize(), span: { start, end: start + word.length } };
-      const [end] = followWrittenPath(written.slice(0, index + part.length).normalize(), process);
+      const [end] = followWrittenPath(written.slice(0, index + part.length).normalize(), from);
       if (end === undefined) this.#addAlias(name);
       else if (end.label === undefined) this.#addUse(name, end.node);
       else this.#add(name, end.node, false);

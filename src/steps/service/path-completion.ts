@@ -3,23 +3,23 @@ import { membersOf } from "../names/members.js";
 import {
   type AnySymbol,
   type ProcedureSymbol,
-  type ProcessSymbol,
   processNamedBy,
   type ResolvedSpec,
+  type Routine,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 
 /** Returns what can continue a path after `at`. The path is empty, or ends with a dot. */
 export function pathPartsAfter(
   path: string,
-  process: ProcessSymbol,
+  from: Routine,
 ): { readonly labels: readonly string[]; readonly procedures: readonly ProcedureSymbol[] } {
-  const mayFollow = (name: string): boolean => followWrittenPath(path + name, process).length > 0;
-  const [end] = followWrittenPath(path.slice(0, -1), process);
+  const mayFollow = (name: string): boolean => followWrittenPath(path + name, from).length > 0;
+  const [end] = followWrittenPath(path.slice(0, -1), from);
   const labels = [...(end?.node.labelIndices.keys() ?? [])].filter(mayFollow);
   return {
     labels: path === "" ? [...labels, "done"] : labels,
-    procedures: proceduresBelow(process)
+    procedures: proceduresBelow(from)
       .map((procedure) => withoutAlias(procedure, path))
       .filter(({ name }) => mayFollow(name)),
   };

@@ -1,6 +1,7 @@
 import { isError } from "../../base/diagnostic.js";
 import { rangeOf } from "../../base/editor/positions.js";
 import type { TextEdit, WorkspaceEdit } from "../../base/editor/protocol.js";
+import { describeKind } from "../names/symbols.js";
 import { isReserved } from "../syntax/errors.js";
 import { scan } from "../syntax/tokens.js";
 import type { Analysis, SpecDocument } from "./document.js";
@@ -24,7 +25,7 @@ export function renameAt(document: SpecDocument, offset: number, newName: string
   if (problem !== undefined) return { refused: problem };
   const named = document.analysis.nameAt(offset)?.named;
   if (named === undefined) return { refused: "there is no name that can be changed" };
-  if (named.kind === "builtin") return { refused: `\`${named.name}\` is a built-in function` };
+  if (named.kind === "builtin") return { refused: `\`${named.name}\` is ${describeKind(named)}` };
   if (!isName(newName, named.kind === "field")) return { refused: `\`${newName}\` cannot be a name` };
   const renamed = renameInSpecs(document, named, newName, specs);
   const refused = newErrorIn(renamed, specs);

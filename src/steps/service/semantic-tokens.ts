@@ -4,6 +4,7 @@ import { isInside, type Source, type Span } from "../../base/source.js";
 import { isAssignable } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
+import { MEMORY_LEVELS, MEMORY_LINE_WORDS } from "../syntax/memory.js";
 import { NO_DEADLOCK } from "../syntax/progress.js";
 import { DECLARING, type Token } from "../syntax/tokens.js";
 import { declarationStatements } from "../syntax/visit.js";
@@ -64,6 +65,16 @@ const PROGRESS_WORDS: ReadonlySet<string> = new Set(["progress", "decreases", "h
 /** Each is a keyword only in a `linearizable` claim, or after `within`. */
 const LINEARIZABLE_WORDS: ReadonlySet<string> = new Set(["linearizable", "becomes", "returns", "pending"]);
 
+/** Each is a keyword only within one of `memoryPhrases`. */
+const MEMORY_WORDS: ReadonlySet<string> = new Set([
+  ...MEMORY_LINE_WORDS,
+  ...MEMORY_LEVELS,
+  "before",
+  "except",
+  "up",
+  "procedure",
+]);
+
 export function semanticTokensOf({ parsed, occurrences, source }: Analysis): SemanticTokens {
   const names = new Map(occurrences.map((each) => [each.span.start, each]));
   const words = parsed.tokens.flatMap((token, index): readonly Piece[] => {
@@ -90,6 +101,12 @@ function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefi
   const { start } = token.span;
   if (PROGRESS_WORDS.has(token.text) && progressPhrases(spec).some(({ span }) => span.start === start))
     return "keyword";
+  if (
+    type === undefined &&
+    MEMORY_WORDS.has(token.text) &&
+    memoryPhrases(spec).some(({ span }) => isInside(token.span, span))
+  )
+    return "keyword";
   if (type === undefined && LINEARIZABLE_WORDS.has(token.text))
     return linearizablePhrases(spec).some(({ span }) => isInside(token.span, span)) ? "keyword" : undefined;
   if (type !== undefined || !CONTEXTUAL.has(token.text) || start === spec.name.span.start) return type;
@@ -112,8 +129,19 @@ function progressPhrases({ declarations }: ast.Spec): readonly ast.Node[] {
 function linearizablePhrases({ declarations }: ast.Spec): readonly ast.Node[] {
   return declarations.flatMap((d): readonly ast.Node[] => {
     if (d.kind === "linearizable") return [d];
-    return d.kind === "model" ? d.expectations.flatMap((each) => (each.kind === "holds" ? each.within : [])) : [];
+    return d.kind === "model" ? namesAfterWithin(d) : [];
   });
+}
+
+function memoryPhrases({ declarations }: ast.Spec): readonly ast.Node[] {
+  return declarations.flatMap((d): readonly ast.Node[] => {
+    if (d.kind === "procedure" && d.isAtomic) return [{ span: { start: d.span.start, end: d.name.span.start } }];
+    return d.kind === "model" && d.memory ? [...d.memory, ...namesAfterWithin(d)] : [];
+  });
+}
+
+function namesAfterWithin({ expectations }: ast.ModelDeclaration): readonly ast.Name[] {
+  return expectations.flatMap((each) => (each.kind === "holds" ? each.within : []));
 }
 
 function typeOf({ kind, text }: Token, before: string | undefined, after: string | undefined): TokenType | undefined {

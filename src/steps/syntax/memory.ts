@@ -1,5 +1,15 @@
 import type * as ast from "./ast.js";
 
+/** The first words of the lines of a model that describe the machine. */
+export const MEMORY_LINE_WORDS: readonly string[] = ["memory", "atomic", "fence"];
+
+/** After these, such a word is the name of a claim, a variable or a label. */
+export const BEFORE_NAMES_IN_MODEL: ReadonlySet<string> = new Set(
+  "holds fails proved within and every with view ends except , .".split(" "),
+);
+
+export const MEMORY_LEVELS: readonly string[] = ["sequential", "tso", "safe"];
+
 export function memoryChoiceOf(model: ast.ModelDeclaration | undefined): ast.MemoryChoice | undefined {
   return model?.memory?.find((line) => line.kind === "memory");
 }

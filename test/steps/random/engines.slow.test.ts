@@ -65,6 +65,9 @@ const OF_PROCEDURES = /^([Pp]rocedure|Call_empty$|Statement_(var|result|return|e
 /** Likewise in ../linearizable/random/. `armWord` only looks ahead. */
 const OF_OBJECTS = /^(Linearizable(Head)?|OperationArm|Becomes|Returns|Pending(Bound)?|armWord)$/;
 
+/** ../memory/ tests these. */
+const OF_MEMORY = /^([Mm]emory|ModelLine$|ListedLabel$|AtomicMark$|undeclaredAtomic$)/;
+
 /** ../syntax/short-forms.slow.test.ts tests these forms. */
 const SHORT_FORMS = /^(Tail_notAt|Postfix_suffix|(Says|Other)?Reason|ReasonCondition)$/;
 
@@ -72,6 +75,7 @@ test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
   const excused = [
     NOT_DRAWN,
+    OF_MEMORY,
     OF_PROOFS,
     OF_REDUCTION,
     LOOKAHEAD,

@@ -162,6 +162,15 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
     },
   ],
   ["done when x == 1", { done: "storage.type", when: "storage.type" }],
+  [
+    "model m { memory tso max 2 except a, b  atomic P.c  fence before P.d }",
+    { "memory tso": EXPECTATION, except: EXPECTATION, atomic: EXPECTATION, "fence before": EXPECTATION },
+  ],
+  ["atomic procedure swap() {", { "atomic procedure": "storage.type" }],
+  [
+    "  when memory and except or atomic and fence",
+    { memory: "variable.other", except: "variable.other", atomic: "variable.other", fence: "variable.other" },
+  ],
   ["constraint Few: x < 9", { constraint: "storage.type", Few: CLAIM }],
   [
     "model m with N = 4 { holds I within Few  fails J in 7 steps  deadlock  reduced  states 42 }",

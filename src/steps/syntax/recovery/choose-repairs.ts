@@ -5,6 +5,7 @@ import { missingSigns, reportExpected } from "./expected-phrases.js";
 import { type CommonMistake, parseMistake, repairsOf } from "./mistake-patterns.js";
 import { CRASHES } from "./mistake-tables/crashes.js";
 import { BODIES, DECLARATIONS, NO_VALUES } from "./mistake-tables/declarations.js";
+import { MEMORY } from "./mistake-tables/memory.js";
 import { PHRASES } from "./mistake-tables/phrases.js";
 import { PROGRESS } from "./mistake-tables/progress.js";
 import { SIGNS } from "./mistake-tables/signs.js";
@@ -13,6 +14,7 @@ import { OPTIONAL_TYPES, TYPES, VARIANTS } from "./mistake-tables/types.js";
 import { WORDS } from "./mistake-tables/words.js";
 import { foreignArms, indentedBlocks, restartsFromOutside, shorthandFields } from "./mistakes/blocks.js";
 import { linearizableClaims } from "./mistakes/linearizable.js";
+import { memoryLines } from "./mistakes/memory.js";
 import { narratedSteps } from "./mistakes/narrated-steps.js";
 import {
   foreignCalls,
@@ -227,6 +229,8 @@ const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly 
   reservedWordsDeclared,
   progressLines,
   PROGRESS,
+  memoryLines,
+  MEMORY,
   linearizableClaims,
   malformedProcedures,
   misplacedReturns,

@@ -69,7 +69,8 @@ function headAt(text: string, tokens: readonly Token[], keyword: number): Head |
   let first = keyword;
   while (MODIFIERS.includes(textAt(first - 1))) first--;
   const name = textAt(keyword + 1);
-  if (tokens[keyword + 1]?.kind !== "word" || isReserved(name) || !isFirstOnLine(first)) return undefined;
+  const beginsLine = isFirstOnLine(first) || textAt(first - 1) === "atomic";
+  if (tokens[keyword + 1]?.kind !== "word" || isReserved(name) || !beginsLine) return undefined;
   const afterParameters = textAt(keyword + 2) === "(" ? endOf(tokens, keyword + 2) + 1 : keyword + 2;
   for (let open = afterParameters; open < tokens.length; open = endOf(tokens, open) + 1) {
     if (textAt(open) === ":" && isFirstOnLine(open + 1)) {

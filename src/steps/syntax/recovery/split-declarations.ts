@@ -74,8 +74,8 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
       const isInFirstColumn = lineStart(text, token.span.start) === token.span.start;
       const mayBeGlobal = token.text !== "var" || !isInProcess || isInFirstColumn;
       const isTopLevel = (depth === 0 && mayBeGlobal) || (isInFirstColumn && (token.text !== "var" || isClosed));
-      // A variable can have this name.
-      const isValue = token.text === "procedure" && !isProcedureHead(tokens[index + 1], endOfLine);
+      // A variable can have these names.
+      const isValue = ["procedure", "atomic"].includes(token.text) && !isProcedureHead(tokens[index + 1], endOfLine);
       const isStart =
         isDeclarationStart(token, tokens[index + 1]) ||
         isProgressHead(tokens, index) ||

@@ -1,5 +1,6 @@
 import { suggest } from "../../../../base/suggest.js";
 import * as errors from "../../errors.js";
+import { MEMORY_LINE_WORDS } from "../../memory.js";
 import { STATEMENT_KEYWORDS } from "../../statement-kinds.js";
 import { DECLARING, type Token } from "../../tokens.js";
 import { insert, type ParseFailure, type Repair, replace } from "../parse-failure.js";
@@ -95,7 +96,18 @@ export function missingKeywords(failure: ParseFailure): readonly Repair[] {
   });
 }
 
-const EXPECTATIONS = ["holds", "fails", "proved", "deadlock", "states", "steps", "depth", "reduced", "compare"];
+export const EXPECTATIONS = [
+  "holds",
+  "fails",
+  "proved",
+  "deadlock",
+  "states",
+  "steps",
+  "depth",
+  "reduced",
+  "compare",
+  ...MEMORY_LINE_WORDS,
+];
 const CHANNEL_WORDS = ["fifo", "lossy", "duplicating"];
 
 /** A word that is no expectation of a model, or no property of a channel. */
