@@ -77,9 +77,9 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   const judged = withAssumed(engine.withEmptyClaims?.(result, arms) ?? result, engine, arms);
   // A premise may be true in an initial state that the search has not listed.
   const late = result.exact || depth > 1 ? (context.temporal.remarks ?? []) : [];
-  const onSends = languageOf(engine.model).remarksOnSends?.(engine.model, listStanding(result, engine.model)) ?? [];
+  const assumed = languageOf(engine.model).assumptions?.(engine.model, listStanding(result, engine.model)) ?? [];
   const omitted = judged.claims.filter(({ status }) => status === "fails" || status === "not selected");
-  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, omitted), ...late, ...onSends]);
+  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, omitted), ...late, ...assumed]);
   return withNotes(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 

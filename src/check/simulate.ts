@@ -87,10 +87,10 @@ export async function simulate(model: Outline, wanted: InternalOptions = {}): Pr
   const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selected) : [];
   const language = languageOf(model);
   const checked = ["deadlock", ...result.checked.map(({ name }) => name)];
-  const onSends = language.remarksOnSends?.(model, checked) ?? [];
+  const assumed = language.assumptions?.(model, checked) ?? [];
   const omitted = model.claims.filter((_, claim) => !selected.includes(claim));
   const bare = findBareConjuncts(model, omitted);
-  return withRemarks(result, [...(language.remarksOnWalks?.(model) ?? []), ...bare, ...onSends, ...unnamed]);
+  return withRemarks(result, [...(language.remarksOnWalks?.(model) ?? []), ...bare, ...assumed, ...unnamed]);
 }
 
 async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {

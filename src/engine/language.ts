@@ -97,8 +97,10 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   partsOfProperty?(model: M, name: string): readonly PropertyPart[];
   /** Returns the variables that only steps with two assignments to them can change. */
   undoneChanges?(model: M): readonly UndoneChange[];
-  /** Returns what the text assumes of the network, as remarks on these claims. */
-  remarksOnSends?(model: M, claims: readonly string[]): readonly Remark[];
+  /** Returns what the text assumes of the network and the memory, as remarks on these claims. */
+  assumptions?(model: M, claims: readonly string[]): readonly Remark[];
+  /** Returns sentences on the last state of a counterexample without a loop. */
+  adviceOnViolation?(model: M, claim: string, trace: Trace): readonly string[];
   /** Returns the variables that have no declared bound and that no constraint reads. */
   unbounded?(model: M): readonly { readonly name: string; readonly span: Span }[];
   /** Describes the deadlock at the end of a trace. Throws a `RangeError` for a trace of another model. */

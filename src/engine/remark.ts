@@ -35,6 +35,7 @@ export type RemarkBasis = "text" | "witness" | "all states";
 
 /** The codes of `ownRemarks`. */
 export const REMARKS = {
+  "atomic steps assumed": { level: "assumption", basis: "text" },
   "busy wait": { level: "doubt", basis: "witness" },
   "busy wait undecided": { level: "note", basis: "witness" },
   "call seen before its first step": { level: "note", basis: "text" },
@@ -45,8 +46,10 @@ export const REMARKS = {
   "depends on atomicity": { level: "caveat", basis: "witness" },
   "finding in other version": { level: "doubt", basis: "all states" },
   "forced branch undecided": { level: "caveat", basis: "witness" },
+  "ghosts assumed": { level: "assumption", basis: "text" },
   "only the initial state": { level: "doubt", basis: "text" },
   "no crash within broadcast": { level: "caveat", basis: "text" },
+  "order of accesses assumed": { level: "assumption", basis: "text" },
   "possible hidden race": { level: "note", basis: "witness" },
   "random constant": { level: "caveat", basis: "text" },
   "random sample": { level: "doubt", basis: "witness" },

@@ -55,7 +55,8 @@ export function specSubject(text: string, options: CompileOptions & Pick<CheckOp
       const { outcome } = await checkMutant(model, baseline, { ...limits, claims });
       if (outcome.status !== "unnoticed") return outcome;
       if (mutant.isOfFairness) return { ...outcome, effect: "other fairness" };
-      if (Math.max(baseline.steps, outcome.steps) > MAX_TRANSITIONS) return outcome;
+      // Under `memory`, equal steps of two texts can differ in their logs.
+      if (model.memory || Math.max(baseline.steps, outcome.steps) > MAX_TRANSITIONS) return outcome;
       return { ...outcome, difference: compare(model) };
     },
   };

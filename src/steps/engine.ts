@@ -31,6 +31,7 @@ import { symmetricIn } from "../typed/values/permute.js";
 import { mayReadOwnFrames } from "./crashes/own-frames.js";
 import { executedSpans } from "./executed-spans.js";
 import { withoutBuiltInSteps } from "./findings/built-in-steps.js";
+import { withIdleSplitSteps } from "./findings/memory/idle-steps.js";
 import { withoutSwitchedOff } from "./findings/switched-off.js";
 import { findUntakenArms } from "./findings/untaken-arms.js";
 import { keyNameOf } from "./key-names.js";
@@ -60,6 +61,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
   const stepInvariants = kinds("step invariant");
   const system = new Interpreter(program, { invariants, reachables, stepInvariants });
   const queries = new QueryCompiler(program);
+  const written = (): Program => (model.memory ? programOf(model.memory.original) : program);
   return {
     model,
     system,
@@ -82,10 +84,10 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     temporal: () => new InterpretedSemantics(system, engineOf),
     symmetry: (selected = claims) => symmetryOf(program, selected),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
-    untakenArms: (taken) => findUntakenArms(program, taken),
+    untakenArms: (taken) => findUntakenArms(written(), taken),
     fullMailboxes: (arms) => listFullMailboxes(model, arms),
-    withEmptyClaims: (result, arms) => withUntestedCalls(result, arms, model),
-    conclude: (result) => withoutSwitchedOff(withoutBuiltInSteps(result, model), program),
+    withEmptyClaims: (result, arms) => withUntestedCalls(withIdleSplitSteps(result, arms, model), arms, model),
+    conclude: (result) => withoutSwitchedOff(withoutBuiltInSteps(result, model), written()),
     identity: () => identityOf(program),
     formerIdentity: () => formerIdentityOf(program),
   };

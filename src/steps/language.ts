@@ -20,6 +20,8 @@ import { findEmptySteps } from "./findings/empty-steps.js";
 import { endingOf } from "./findings/ending.js";
 import { frozenReads } from "./findings/frozen-variables.js";
 import { labelVariant } from "./findings/joined-steps.js";
+import { adviseOnUnfinishedWrites } from "./findings/memory/advice.js";
+import { remarksOnMemory } from "./findings/memory/assumptions.js";
 import { partsOfProperty } from "./findings/property-parts.js";
 import { remarksOnSends } from "./findings/sends/sends.js";
 import { findForcedBranches } from "./findings/stuttering-branches.js";
@@ -28,7 +30,7 @@ import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
 import { findUndoneChanges } from "./findings/undone-changes.js";
 import { lateWaitsOf, repairWaits } from "./findings/wait-repairs.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
-import type { Model } from "./model.js";
+import { asWritten, type Model } from "./model.js";
 import { addMonitors } from "./monitor/monitor.js";
 import { partialOrders } from "./partial-order/partial-order.js";
 import { resetDeadLocals } from "./reduce/reset-locals.js";
@@ -51,7 +53,7 @@ export const steps: Language<Model> = {
   reduce: resetDeadLocals,
   partialOrders,
   symmetricTypes: findSymmetricTypes,
-  emptySteps: findEmptySteps,
+  emptySteps: (model) => (model.memory ? [] : findEmptySteps(model)),
   busyWaitVariant,
   crashVariant,
   forcedBranches: findForcedBranches,
@@ -61,14 +63,15 @@ export const steps: Language<Model> = {
   repairWaits,
   refinement: { isPlain: (model, refined: RefinedModel) => isPlain(refined, model) },
   grouping: { compile: compileGrouping, labelsIn },
-  findings: (model) => [...findUncalledProcedures(model), ...findMergedSums(model)],
-  unrelated: findUnrelated,
-  frozenReads,
+  findings: (model) => [...findUncalledProcedures(asWritten(model)), ...findMergedSums(asWritten(model))],
+  unrelated: (model) => findUnrelated(asWritten(model)),
+  frozenReads: (model) => frozenReads(asWritten(model)),
   partsOfProperty,
   undoneChanges: findUndoneChanges,
-  remarksOnSends,
+  assumptions: (model, claims) => [...remarksOnSends(model, claims), ...remarksOnMemory(model, claims)],
+  adviceOnViolation: adviseOnUnfinishedWrites,
   unbounded,
-  ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
+  ending: (model, trace, waits) => endingOf(asWritten(model), interpret(model, []), trace, waits),
 };
 
 /** True if a refinement maps only numbers, booleans and literal constants, which release 0.2.0 did correctly. */

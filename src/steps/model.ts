@@ -44,7 +44,7 @@ export interface Model extends ir.Model {
 }
 
 export interface MarkedArm extends ir.WrittenArm {
-  /** Present in a monitor, whose arms the text does not have. */
+  /** Present in the arms of a monitor or a split step, which the text does not have. */
   readonly reports?: { readonly finding: Finding; readonly ifTaken: boolean };
 }
 
@@ -52,6 +52,11 @@ export interface MarkedArm extends ir.WrittenArm {
 export function withTree(model: ir.Model): Model {
   if (!("tree" in model)) throw new Error("internal error: a model without a syntax tree");
   return model as Model;
+}
+
+/** Returns the model before `memory` has rewritten it. Analyses of the text read this one. */
+export function asWritten(model: Model): Model {
+  return model.memory?.original ?? model;
 }
 
 /** Returns the name of the model and the additional constants with which a spec was compiled. */

@@ -15,6 +15,8 @@ ${others}
 process P(p in 1..2) { var seen: 0..2 = 0  var k: 0..1 = 0  ${body} }
 invariant Claim: (forall p in 1..2: P(p) at done) => n == 2`;
 
+const onMachine = (body: string, lines = "") => race(body, `model machine { memory sequential  ${lines} }`);
+
 /** An audit reads two accounts while money moves. */
 const audit = (reader: string) => `spec Audit
 var money: 1..2 -> 0..1 = [1: 1, 2: 0]
@@ -239,6 +241,14 @@ const ROWS: readonly Row[] = [
     "label only the call",
     algorithm("a: add()", `macro add() { ${READ} «w:¦» ${WRITE} }`),
     { assumes: "If the real operation is atomic" },
+  ],
+  ["E0531", "put a label", onMachine("a: seen := n  «¦b:» when n < 2  n := seen + 1"), "fails"],
+  ["E0531", "to read again", onMachine("a: let v = n  «when n < 2¦if not (n < 2) { goto a }»  n := v + 1"), "fails"],
+  [
+    "E0531",
+    "add `atomic P.a`",
+    onMachine("a: seen := n  when n < 2  n := seen + 1", "«¦atomic P.a»"),
+    { assumes: "if the real system takes the step atomically" },
   ],
 ];
 

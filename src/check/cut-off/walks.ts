@@ -178,7 +178,7 @@ function withFailures(result: CheckResult, { claims: violated, faults }: Failure
   const { ownRemarks = [], ...rest } = result;
   const failed: CheckResult = { ...rest, status: "fails", claims, faults };
   // Beside a failure, the remarks on sends are about fewer claims, or none.
-  const onSends = (of: CheckResult) => languageOf(model).remarksOnSends?.(model, listStanding(of, model)) ?? [];
-  const kept = ownRemarks.filter(({ code }) => !onSends(result).some((each) => each.code === code));
-  return withRemarks(failed, [...kept, ...onSends(failed)]);
+  const assumed = (of: CheckResult) => languageOf(model).assumptions?.(model, listStanding(of, model)) ?? [];
+  const kept = ownRemarks.filter(({ code }) => !assumed(result).some((each) => each.code === code));
+  return withRemarks(failed, [...kept, ...assumed(failed)]);
 }

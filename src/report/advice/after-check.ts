@@ -1,6 +1,7 @@
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
 import { sanitize } from "../printable-text.js";
 import { listShownNotes } from "../unchecked-claims.js";
 import { adviseOnCrashes, caveatsOf } from "./crashes.js";
@@ -36,7 +37,11 @@ export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOpt
   if (status !== "fails" || trace === undefined) return [];
   if (kind === "deadlock" && trace.language === "tla") return adviseOnTlaDeadlock(trace, waits, source);
   if (kind === "deadlock") return outline ? adviseOnStepsDeadlock(trace, waits, outline) : [];
-  if (trace.loop === undefined || (trace.language !== "tla" && outline === undefined)) return [];
+  if (trace.loop === undefined) {
+    const sentences = outline && languageOf(outline).adviceOnViolation?.(outline, claim.name, trace);
+    return (sentences ?? []).map((text) => ({ text: sanitize(text) }));
+  }
+  if (trace.language !== "tla" && outline === undefined) return [];
   return adviseOnFairness(trace, trace.loop);
 }
 

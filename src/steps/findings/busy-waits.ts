@@ -12,7 +12,7 @@ import type { Binder, Block, Claim, Expr, Process, Statement, StepReference } fr
 import { blocksOf, hasPart, withParts } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { BOOL } from "../../typed/values/bounded-types.js";
-import type { Model } from "../model.js";
+import { asWritten, type Model } from "../model.js";
 import { joined } from "../partial-order/conditions.js";
 
 /*
@@ -28,17 +28,19 @@ const NAME = "not stalled";
 const OWN = "own member";
 
 export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
-  const { processes, done } = model;
+  const written = asWritten(model);
+  const { processes } = written;
+  const { done, memory } = model;
   if (processes.length === 0 || (done?.kind === "literal" && done.value === true)) return undefined;
-  const shared = sharedSlotsOf(model);
-  const waits = processes.map((process) => waitLabelsOf(process, shared, model));
+  const shared = sharedSlotsOf(written);
+  const waits = processes.map((process) => waitLabelsOf(process, shared, written));
   const hasWaitLoop = waits.some((labels) => labels.length > 0);
-  if (!hasWaitLoop && !mayStutter(model)) return undefined;
+  if (!hasWaitLoop && !mayStutter(written)) return undefined;
   const { span } = model.tree.spec.name;
   const predicate = isNotStalled(model, shared, waits, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
   const variant: Model = { ...model, claims: [claim], fairness: [] };
-  const needsStandstill = processes.every((process) => idlesOnlyInPlace(process, shared, model));
+  const needsStandstill = !memory && processes.every((process) => idlesOnlyInPlace(process, shared, model));
   return { model: variant, hasWaitLoop, needsStandstill };
 }
 
@@ -218,7 +220,7 @@ function isNotStalled(model: Model, shared: ReadonlySet<number>, waits: readonly
   return some([
     mayMove({ outcome: some(changes) }),
     all([{ kind: "not", ...node, operand: some(spins) }, mayMove({})]),
-    all(model.processes.map((_, process) => hasEnded(process, model))),
+    all(model.processes.map((_, process) => hasEnded(process, asWritten(model)))),
     ...(model.done ? [model.done] : []),
   ]);
 }

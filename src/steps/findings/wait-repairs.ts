@@ -15,7 +15,12 @@ import { compileWith, parseWith } from "./joined-steps.js";
 
 const LOST_NAME = "E0511";
 
-export function lateWaitsOf({ tree, processes, source }: Model, blocked?: readonly Wait[]): readonly LateWait[] {
+export function lateWaitsOf(
+  { tree, processes, source, memory }: Model,
+  blocked?: readonly Wait[],
+): readonly LateWait[] {
+  // Under `memory`, a step that waits after a shared write is split, refused, or declared atomic.
+  if (memory !== undefined) return [];
   const isAt = ({ waits, writes }: LateWait, { name, from, line }: Wait): boolean => {
     if (!waits.some(({ start }) => source.lineOf(start) === line)) return false;
     const labels = processes.find((each) => each.name === name)?.labels ?? [];

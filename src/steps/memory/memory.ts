@@ -3,6 +3,7 @@ import { present } from "../../base/present.js";
 import type { Model } from "../model.js";
 import { findSplitSteps } from "./accesses.js";
 import { Cells } from "./cells.js";
+import { markProgress } from "./mark-progress.js";
 import { findRefusals, withRefusedClaims } from "./refusals/refusals.js";
 import type { MemorySettings } from "./settings.js";
 import { StepSplitter } from "./split-steps.js";
@@ -33,7 +34,8 @@ export function withMemory(original: Model, settings: MemorySettings): Rewritten
   const flushed = t.all([...store.flushed(), ...splitter.flushed()]);
   if (settings.flushed !== undefined)
     t.definitions[settings.flushed] = { ...present(t.definitions[settings.flushed]), body: t.renamed(flushed) };
-  const model = t.complete(store.finish({ ...original, processes }));
+  const rewritten = t.complete(store.finish({ ...original, processes }));
+  const model = markProgress(rewritten, original, splitSteps);
   const memory = { settings, original, splitSteps, hidden: t.addedSlots(), flushed };
   return { model: { ...withRefusedClaims(model, original, settings), memory }, diagnostics: [] };
 }

@@ -9,7 +9,8 @@ import { hasSend, hasStatement, type KnownValues } from "./known-values.js";
 /** Without `on crash`, only the name of an action, a branch or a variable shows that a spec has crashes. */
 const CRASH = /crash|^(alive|dead|die|kill)$/i;
 
-export function findAtomicBroadcasts(known: KnownValues): Remark[] {
+/** `split`: the bodies of the steps that `memory` splits. A crash can fall between their sends. */
+export function findAtomicBroadcasts(known: KnownValues, split: readonly Block[]): Remark[] {
   const { model } = known.program;
   const mayAllCrash = !hasCrashes(model) && hasOnlyWholeCrashes(model);
   const found = new Map<string, Statement>();
@@ -21,7 +22,7 @@ export function findAtomicBroadcasts(known: KnownValues): Remark[] {
     if (!process.mayCrash && !mayAllCrash) continue;
     for (const member of known.membersOf(at))
       for (const { name, copyOf, body } of known.labelsOf(process, member))
-        if (hasSend(body) && !sendsToSubset(body, model))
+        if (hasSend(body) && !split.includes(body) && !sendsToSubset(body, model))
           examine(copyOf?.name ?? `${process.name}.${name}`, withoutCrash(body), member);
   }
   const advice = found.size > 0 ? "put a label before each `send`, also inside a loop" : "send one message a step";

@@ -1,0 +1,17 @@
+import { type ArmSet, hasArm } from "../../../engine/arms.js";
+import type { CheckResult, Finding } from "../../../engine/result.js";
+import type { Model } from "../../model.js";
+
+/** Adds the findings that `markProgress` has prepared, and drops those about the steps of buffers. */
+export function withIdleSplitSteps(result: CheckResult, taken: ArmSet, { memory, arms = [], actions }: Model) {
+  if (memory === undefined) return result;
+  const nameOf = (finding: Finding) => ("name" in finding ? finding.name : undefined);
+  const findings = result.findings.filter(
+    (each) => !actions.some(({ name, ofBuffer }) => ofBuffer && name === nameOf(each)),
+  );
+  if (!result.exact || result.counts.states === 0) return { ...result, findings };
+  const idle = arms
+    .flatMap(({ reports }, arm) => (reports === undefined || hasArm(taken, arm) ? [] : reports.finding))
+    .filter((finding) => "name" in finding && !findings.some((each) => nameOf(each) === finding.name));
+  return { ...result, findings: [...idle, ...findings] };
+}

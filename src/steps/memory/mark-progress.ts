@@ -1,0 +1,58 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
+import type { Block, Statement } from "../../typed/ir/ir.js";
+import { withParts } from "../../typed/ir/visit.js";
+import { BOOL } from "../lower/context.js";
+import type { Model } from "../model.js";
+import { labelAt, statementsWith, stepNameOf } from "./refusals/steps.js";
+import type { LabelPlace } from "./settings.js";
+
+/*
+ * Each read of a split step changes the log, so the counters of a search take any such step for a useful one. A step
+ * that may wait or spin therefore gets an arm, which it takes when it leaves its label or has an effect.
+ */
+
+export function markProgress(model: Model, original: Model, splitSteps: readonly LabelPlace[]): Model {
+  const scopeOf = (each: Statement) => (each.kind === "assign" ? model.variables[each.slot]?.scope : undefined);
+  const arms = [...(model.arms ?? [])];
+  const armsByName = new Map<string, number>();
+  for (const step of splitSteps) {
+    const statements = statementsWith(withoutCrash(labelAt(step, original).body), () => true);
+    const maySpin = statements.some((each) => each.kind === "goto" && each.label === step.label);
+    const mayWait = statements.some(({ kind }) => ["when", "pick", "send", "receive"].includes(kind));
+    // A new element of a loop is progress too, but looks like the replay of an old one.
+    const changesFrame = statements.some((each) => (scopeOf(each)?.kind ?? "temporary") !== "temporary");
+    if (maySpin ? changesFrame : !mayWait) continue;
+    const { span } = step;
+    const name = stepNameOf(step, original);
+    const finding = { kind: maySpin ? "step changes nothing" : "step never taken", name, span } as const;
+    cached(armsByName, name, () => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1);
+  }
+
+  const isProgress = (statement: Statement, label: number): boolean => {
+    if (statement.kind === "goto") return statement.label !== label;
+    if (statement.kind !== "assign") return "channel" in statement;
+    const { scope, isBuffer } = present(model.variables[statement.slot]);
+    return scope === undefined || isBuffer === true;
+  };
+  const processes = model.processes.map((each, process) => ({
+    ...each,
+    labels: each.labels.map((step, label) => {
+      const arm = armsByName.get(stepNameOf({ process, label, span: step.span }, original));
+      if (arm === undefined) return step;
+      return { ...step, body: withArm(step.body, arm, (statement) => isProgress(statement, label)) };
+    }),
+  }));
+  return { ...model, arms, processes };
+}
+
+function withArm(block: Block, arm: number, isMarked: (statement: Statement) => boolean): Block {
+  const inBlock = (inner: Block): Block => withArm(inner, arm, isMarked);
+  return block.flatMap((statement): Block => {
+    if (!isMarked(statement)) return [withParts(statement, (expr) => expr, inBlock)];
+    const { span } = statement;
+    const condition = { kind: "literal", type: BOOL, span, value: true } as const;
+    return [{ kind: "if", span, condition, then: [], else: [], marks: [[arm], []] }, statement];
+  });
+}
