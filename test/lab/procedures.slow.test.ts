@@ -59,6 +59,8 @@ describe("a lab with procedures", () => {
     [acquire(TAKE).replace("me:", "var me:"), /^invalid.*not a `var` parameter/],
     [`${acquire("a: break")}def break { skip }`, /^invalid.*the lab uses `break`/],
     [`${acquire("let k = max(1, 2)")}procedure max(x: int, y: int): int { a: return 0 }`, /^invalid.*`max`/],
+    [`atomic ${acquire(TAKE)}`, /^invalid.*not an `atomic procedure`/],
+    [`${acquire("own()")}atomic procedure own() { ${TAKE} }`, /^invalid.*not an `atomic procedure`/],
     [acquire("a: if held { goto done }"), /^invalid/],
   ])("grades %s", async (answer, expected) => {
     const { status, cause } = await grade(LOCK, answer);

@@ -180,9 +180,12 @@ export const rows: Readonly<Record<string, Row>> = {
       "compile-queries",
     ].map((name) => `steps/${name}`),
     folders: [...model, "steps/syntax"],
-    files: ["src/engine/crash-caveat.js"],
+    files: ["src/engine/crash-caveat.js", "src/steps/memory/memory.js", "src/steps/memory/settings.js"],
   },
-  "steps/compile": { folders: ["base", "steps/syntax", "steps/model", "typed/interpreter/semantics"] },
+  "steps/compile": {
+    folders: ["base", "steps/syntax", "steps/model", "typed/interpreter/semantics"],
+    files: ["src/steps/memory/memory.js"],
+  },
   /** The language service. */
   "steps/service": { folders: [...frontEnd, ...model, "typed/values", "typed/interpreter/semantics"] },
   /** `.steps` as a `Language`, and its static findings. */
