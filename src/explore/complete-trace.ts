@@ -1,7 +1,8 @@
 import type { Datum } from "../engine/datum.js";
-import type { Trace } from "../engine/result.js";
+import type { Trace, TraceStep } from "../engine/result.js";
 import { isInternal, withoutInternal } from "../engine/scopes.js";
 import { isSameDatum } from "../report/plain-data.js";
+import { sameStepsAs } from "./step-effects.js";
 import type { Stepper, StepperState } from "./stepper.js";
 
 interface Path {
@@ -21,11 +22,11 @@ export function completeTrace(trace: Trace, stepper: Stepper): Trace {
   const blanks = stepper.initialStates(1)[0]?.values ?? [];
   const start = variables.map((each, slot) => (isInternal(each) ? blanks[slot] : first.values[shown.indexOf(each)]));
   let paths: readonly Path[] = [{ state: { ...first, values: start.map((value) => value ?? null) } }];
-  for (const { values } of others) {
+  for (const { values, step: recorded } of others) {
     const longer = new Map<string, Path>();
     for (const before of paths) {
-      for (const { state } of stepper.steps(before.state))
-        if (state !== undefined && isSameDatum(withoutInternal(state.values, stepper), values))
+      for (const { state, step } of stepper.steps(before.state))
+        if (state !== undefined && mayBe(recorded, step) && isSameDatum(withoutInternal(state.values, stepper), values))
           longer.set(JSON.stringify(state.values), { state, before });
     }
     if (longer.size === 0) break;
@@ -36,4 +37,10 @@ export function completeTrace(trace: Trace, stepper: Stepper): Trace {
   found.reverse();
   const states = trace.states.slice(0, found.length).map((state, at) => ({ ...state, values: found[at] ?? [] }));
   return { ...trace, variables, states, loop: found.length === trace.states.length ? trace.loop : undefined };
+}
+
+/** A read changes only internal variables, so the states do not show which process has read what. */
+function mayBe(recorded: TraceStep | undefined, step: TraceStep): boolean {
+  if (recorded === undefined || !(recorded.isUnfinished ?? step.isUnfinished)) return true;
+  return sameStepsAs(recorded, [{ step }]).length > 0;
 }

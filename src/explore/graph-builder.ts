@@ -110,7 +110,7 @@ export interface StepName {
 /** Returns the name of a step without the label that it leads to, and without messages. */
 export function stepName(step: TraceStep, { code }: Engine<unknown>): StepName {
   if (step.kind === "lose") return { kind: `lose ${sanitize(step.name)}`, name: `lose ${sanitize(step.name)}` };
-  const short = { ...asLabelStep(step), to: undefined, branches: undefined };
+  const short = { ...asLabelStep(step), to: undefined, isUnfinished: undefined, branches: undefined };
   const kind = formatStep({ ...short, arguments: [] });
   return { kind, name: code?.hasFewInstances(step) === false ? kind : formatStep(short) };
 }

@@ -12,7 +12,7 @@ import { LabelMapping } from "./label-mapping.js";
 import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";
 import { differencesOf, namedParts, type Parts, valueKey } from "./state-differences.js";
 import { ChoiceComparison, isSameActor } from "./step-choices.js";
-import { isSameStep, sameStepsAs } from "./step-effects.js";
+import { cellsReadBy, isSameStep, sameStepsAs } from "./step-effects.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
 /*
@@ -115,7 +115,10 @@ export class StepMatcher {
     const all = this.#stepper.steps(state);
     if (!this.#isDeclared(old, state)) return this.#findRenamed(recorded, state, all);
     const own = all.filter(({ step }) => isSameActor(step, old));
-    const agreeing = own.filter(({ step }) => this.#choices.agree(old, step));
+    const agreeing = preferSameReads(
+      old,
+      own.filter(({ step }) => this.#choices.agree(old, step)),
+    );
     const candidates = distinct([...sameStepsAs(old, agreeing), ...agreeing]);
     const same = this.#withSameEffect(recorded, state, candidates);
     if (same[0] !== undefined && same.length === 1) return { kind: "step", step: same[0], notes: [] };
@@ -252,6 +255,12 @@ export function mismatch(
 
 function blocked(waits: readonly Wait[], reasons: readonly string[], instead: readonly StepperStep[]): Mismatch {
   return { kind: "blocked", reasons: [...formatBlocked(waits), ...reasons], waits, instead };
+}
+
+/** Under `memory`, the cell that a step reads next is one of its choices. */
+function preferSameReads(old: TraceStep, steps: readonly StepperStep[]): readonly StepperStep[] {
+  const same = steps.filter(({ step }) => isSameDatum(cellsReadBy(step), cellsReadBy(old)));
+  return same.length > 0 ? same : steps;
 }
 
 /** Keeps the first of the steps that lead to the same state. */

@@ -21,8 +21,14 @@ export function sameStepsAs<Candidate extends { readonly step: TraceStep }>(
   return exact.length > 0 ? exact : same;
 }
 
-function identityOf({ isCrash, branches, kind, name, arguments: values, from, to, bindings, messages }: TraceStep) {
-  return [isCrash, branches, kind, name, values, from, to, bindings, messages];
+function identityOf(step: TraceStep) {
+  const { isCrash, branches, kind, name, arguments: values, from, to, bindings, messages } = step;
+  return [isCrash, branches, kind, name, values, from, to, bindings, messages, step.isUnfinished, cellsReadBy(step)];
+}
+
+/** Under `memory`, the parts of a split step can differ in nothing else. */
+export function cellsReadBy({ readSpans, accesses = [] }: TraceStep) {
+  return readSpans && accesses.filter(({ kind }) => kind === "read").map(({ variable, keys }) => [variable, keys]);
 }
 
 /** Keeps only the names from `pick`. Those from `let` and `receive` show in the effects and on the arrows. */

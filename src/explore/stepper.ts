@@ -27,6 +27,7 @@ import { formatStateLines } from "../report/state.js";
 import { describeChanges } from "../report/state-changes.js";
 import {
   formatCalls,
+  formatCellReads,
   formatChoices,
   formatMessageLines,
   formatMessages,
@@ -305,7 +306,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const trace = this.trace(before, []);
     const messages = formatMessageLines(trace, { step: undefined, ...before }, { step, ...after }, step);
     const changed = describeChanges(trace, before, { ...after, step });
-    return [...messages, ...formatCalls(step), ...changed];
+    return [...formatCellReads(step), ...messages, ...formatCalls(step), ...changed];
   }
 
   #findViolations(before: S, after: S): readonly string[] {

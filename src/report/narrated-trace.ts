@@ -29,7 +29,7 @@ export function findLoopCounters(trace: Trace, causes: readonly { readonly text:
     // A restart repeats labels without a loop, and a procedure assigns results and `var` parameters.
     if (step.isCrash) labels.clear();
     const isInProcedure = step.from?.includes(".");
-    const isReturn = labels.has(step.to) && !isInProcedure;
+    const isReturn = labels.has(step.to) && !step.isUnfinished && !isInProcedure;
     return [{ step, isReturn, before: trace.states[at - 1]?.values ?? values, after: values }];
   });
   const slots = trace.variables.flatMap((variable, slot) => {

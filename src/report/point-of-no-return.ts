@@ -6,7 +6,14 @@ import { groupDigits, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { describeChanges } from "./state-changes.js";
-import { formatCalls, formatChoices, formatMessages, formatSentenceFirst, formatStep } from "./step.js";
+import {
+  formatCalls,
+  formatCellReads,
+  formatChoices,
+  formatMessages,
+  formatSentenceFirst,
+  formatStep,
+} from "./step.js";
 import type { Style } from "./style.js";
 import { formatArguments } from "./values.js";
 
@@ -45,7 +52,8 @@ interface Line {
 /** Returns one line for each step. Steps with the same text and mark share one. */
 function formatOthers(others: readonly OtherChoice[], trace: Trace, at: number): Line[] {
   const lines = others.map((other): Line => {
-    const text = [formatChoice(other, others), ...formatCalls(other.step), ...effectsOf(other, trace, at)].join("; ");
+    const details = [...formatCellReads(other.step), ...formatCalls(other.step), ...effectsOf(other, trace, at)];
+    const text = [formatChoice(other, others), ...details].join("; ");
     return { avoidable: other.avoidable, text };
   });
   return [...groupBy(lines, ({ avoidable, text }) => `${avoidable} ${text}`).values()].map(([first]) => first);

@@ -21,10 +21,16 @@ export function formatStep(step: TraceStep): string {
   }
 }
 
-/** Formats the step of a process without the process: `Li3 → Li1`. */
+/** Formats the step of a process without the process: `Li3 → Li1`, or `in Li3` if more accesses follow. */
 export function formatLabels(step: TraceStep): string {
   const { from = "", to = "" } = step.written ?? step;
+  if (step.isUnfinished) return `in ${sanitize(from)}${formatBranches(step)}`;
   return sanitize(from) + (step.to === undefined ? "" : ` → ${sanitize(to)}`) + formatBranches(step);
+}
+
+/** Formats the reads of a step under `memory`, where a read can be all that a step does: `reads number[2] = 0`. */
+export function formatCellReads({ readSpans, effects = [], accesses = [] }: TraceStep): string[] {
+  return readSpans === undefined ? [] : effects.filter((_, at) => accesses[at]?.kind === "read").map(sanitize);
 }
 
 /** Formats the crash and the named branches of a step: ` (timeout)`. */

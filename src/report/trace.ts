@@ -237,7 +237,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
     .flatMap((race) => wrapWords(race, context.width - 2))
     .map(indent);
   if (summary !== undefined) {
-    const body = fillRows([...rest, ...summary.texts, ...changes], context);
+    const body = fillRows([...rest, ...joinReads(effects), ...summary.texts, ...changes], context);
     return [...heading, ...body.map((row, at) => (at === 0 ? { ...row, lanes: summary.sends } : row)), ...races];
   }
   const isLate = (row: MessageRow): boolean => row.isSend && effects.length > 0;

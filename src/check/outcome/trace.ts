@@ -123,6 +123,7 @@ function describeStart(step: TraceStep, language: LanguageName | undefined): str
 /** `Read(John)`, `P(2): Li3 → Li4`, `lose road[John]` */
 export function stepName(step: TraceStep): string {
   const { from, to } = step.written ?? step;
+  if (step.isUnfinished) return `${describeActor(step)}: in ${from}`;
   return step.kind === "label" ? `${describeActor(step)}: ${from} → ${to}` : describeActor(step);
 }
 

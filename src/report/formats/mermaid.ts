@@ -98,7 +98,8 @@ function formatStepLines(account: StepAccount, state: number, hasNumber: boolean
   if (actor === undefined) return received;
   const number = hasNumber ? `${state}. ` : "";
   const labels = step.written ?? step;
-  const name = step.kind === "label" ? `${labels.from} → ${labels.to}` : formatStep(step);
+  const move = step.isUnfinished ? `in ${labels.from}` : `${labels.from} → ${labels.to}`;
+  const name = step.kind === "label" ? move : formatStep(step);
   const texts = rowPhrasesOf(account)
     .filter(({ kind, isInVariable }) => isInVariable || !["send", "receive", "lose"].includes(kind))
     .map(({ text }) => text);

@@ -46,20 +46,21 @@ export function phrasesOf(account: StepAccount): readonly Phrase[] {
   ];
 }
 
-/** Returns the phrases of a step's row. A sentence stands for the reads, locals and calls. */
+/** Returns the phrases of a step's row. A sentence stands for locals and calls, and without `memory` for reads. */
 export function rowPhrasesOf(account: StepAccount): readonly Phrase[] {
-  return phrasesOf(account).filter((phrase) => !account.sentence || isBesideSentence(phrase));
+  return phrasesOf(account).filter((phrase) => !account.sentence || isBesideSentence(phrase, account));
 }
 
-function isBesideSentence({ kind }: Phrase): boolean {
-  return kind !== "read" && kind !== "local" && kind !== "call";
+function isBesideSentence({ kind }: Phrase, { step }: StepAccount): boolean {
+  if (kind === "read") return step.readSpans !== undefined;
+  return kind !== "local" && kind !== "call";
 }
 
 /** Returns the texts that tell a step from its alternatives. They name no other step, and include the locals. */
 export function formatOutcome(account: StepAccount): string[] {
   const messages = account.messages.map((message) => ({ ...message, sent: undefined }));
   return phrasesOf({ ...account, messages, races: [] })
-    .filter(({ kind }) => !account.sentence || kind !== "read")
+    .filter(({ kind }) => !account.sentence || kind !== "read" || account.step.readSpans !== undefined)
     .map(({ text }) => text);
 }
 
