@@ -35,7 +35,9 @@ export interface TraceStep {
   readonly accesses?: readonly StepAccess[] | undefined;
   /** Under `memory`: present if the process stays inside the step of `from`. `to` is then that label too. */
   readonly isUnfinished?: true | undefined;
-  /** Under `memory`: the expressions whose cells this part of a split step reads. `accesses` has the cells. */
+  /** Present if such a step finds a wait false by the values that it has read, and will read them again. */
+  readonly isRetry?: true | undefined;
+  /** Under `memory`: the expressions whose cells the step reads. `effects` names the reads, also beside a sentence. */
   readonly readSpans?: readonly Span[] | undefined;
   /** The text with which the spec marks this step: `lie`. */
   readonly mark?: string | undefined;

@@ -24,7 +24,7 @@ export function formatStep(step: TraceStep): string {
 /** Formats the step of a process without the process: `Li3 → Li1`, or `in Li3` if more accesses follow. */
 export function formatLabels(step: TraceStep): string {
   const { from = "", to = "" } = step.written ?? step;
-  if (step.isUnfinished) return `in ${sanitize(from)}${formatBranches(step)}`;
+  if (step.isUnfinished) return `in ${sanitize(from)}${formatBranches(step)}${step.isRetry ? ", must test again" : ""}`;
   return sanitize(from) + (step.to === undefined ? "" : ` → ${sanitize(to)}`) + formatBranches(step);
 }
 

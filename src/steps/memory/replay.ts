@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
-import type { Block, Expr, Statement, Type } from "../../typed/ir/ir.js";
+import type { Block, Expr, MilestoneKind, Statement, Type } from "../../typed/ir/ir.js";
 import { BOOL } from "../lower/context.js";
 import { type Log, POSITION } from "./log.js";
 import type { Temporaries, Temporary } from "./temporaries.js";
-import type { Builder } from "./terms.js";
+import { type Builder, WILDCARD } from "./terms.js";
 
 /*
  * A split step runs in parts. Each part starts at the label, replays the log, and makes one new access. Before a second
@@ -57,9 +57,10 @@ export class Replay {
     const flags = [this.#hasAccessed, this.#isCommitted, this.#hasChosen, this.#isChoosingAgain];
     const counts = [this.position, this.#kept];
     const reset = [...counts.map((each) => each.put(t.number(0))), ...flags.map((each) => each.put(t.truth(false)))];
+    reset.push(this.milestone("replayed"));
     if (!this.shape.mayChooseAgain) return reset;
     const hasLooseEntries = t.less(log.mark.get(), log.length());
-    const again = [t.when(hasLooseEntries), log.cut(log.mark.get()), this.#isChoosingAgain.put(t.truth(true))];
+    const again = [this.#select(hasLooseEntries), log.cut(log.mark.get()), this.#isChoosingAgain.put(t.truth(true))];
     return [...reset, t.statement("either", { branches: [[], again] })];
   }
 
@@ -67,7 +68,7 @@ export class Replay {
   once(first: Block, values: readonly Expr[] = []): Block {
     const { t, log, position } = this;
     const isNew = t.equal(position.get(), log.length());
-    return [t.branch(isNew, [...first, log.append(values)]), position.put(this.#next())];
+    return [t.branch(isNew, [...first, log.append(values)], [this.milestone("replayed")]), position.put(this.#next())];
   }
 
   /** Returns the values of the entry that `once` has passed. */
@@ -105,7 +106,12 @@ export class Replay {
   /** Runs the statements once, and never forgets that. */
   effect(statements: Block, values: readonly Expr[] = []): Block {
     const { t, log } = this;
-    const done = [...statements, log.hasEffect.put(t.truth(true)), this.#kept.put(this.#next())];
+    const done = [
+      ...statements,
+      log.hasEffect.put(t.truth(true)),
+      this.#kept.put(this.#next()),
+      this.milestone("kept"),
+    ];
     if (!this.shape.mayForget) return this.once(done, values);
     return [...this.once([...done, log.mark.put(this.#next())], values), this.#hasChosen.put(t.truth(false))];
   }
@@ -113,7 +119,7 @@ export class Replay {
   /** Begins a branch that the values identify. In a replay, only the logged branch continues. */
   follow(values: readonly Expr[]): Block {
     const { t, log } = this;
-    return [...this.once([], values), t.when(t.equal(log.at(this.position.get()), log.entry(values)))];
+    return [...this.once([], values), this.#select(t.equal(log.at(this.position.get()), log.entry(values)))];
   }
 
   /** The same for a choice in the text. */
@@ -122,31 +128,42 @@ export class Replay {
   }
 
   /**
-   * Precedes a wait, whose condition is `asRead` by the log and `now` by the memory. If only old reads make it false,
-   * they are forgotten. If it is false by both, the step is not enabled, so a deadlock remains one.
+   * Waits for a condition that is `asRead` by the log. If only old reads make it false, they are forgotten. If it is
+   * also false by the memory, `waitNow` blocks the step, so a deadlock remains one.
    */
-  beforeWait(asRead: Expr, now: Expr): Statement {
+  wait(asRead: Expr, waitNow: Statement): Statement {
     const { t } = this;
-    const mayMove = t.join("or", this.#isCommitted.get(), now);
-    return t.branch(t.join("and", t.not(t.renamed(asRead)), mayMove), this.#pause(this.log.mark.get()));
+    const block = t.branch(this.#isCommitted.get(), [], [waitNow]);
+    return t.branch(t.renamed(asRead), [], [block, ...this.#pause(this.log.mark.get(), "retry")]);
   }
 
   /** Replaces all entries after the first `base` by one. */
   collapse(base: Expr, values: readonly Expr[]): Block {
     const { t, log, position } = this;
     const replace = [log.cut(base), log.append(values), position.put(log.length()), this.#kept.put(position.get())];
+    replace.push(this.milestone("kept"));
     if (!this.shape.mayForget) return replace;
     return [...replace, t.branch(t.less(base, log.mark.get()), [log.mark.put(position.get())])];
   }
 
+  /** Returns a statement that does nothing. Traces find the new part of a step by these. */
+  milestone(milestone: MilestoneKind): Statement {
+    return this.t.statement("let", { pattern: WILDCARD, value: this.t.truth(true), isParameter: true, milestone });
+  }
+
+  /** Ends the branches in which the condition is false. The process does not wait for it. */
+  #select(condition: Expr): Statement {
+    return this.t.statement("when", { condition, isSilent: true });
+  }
+
   #access(isLast: Expr): Block {
-    const pause = this.t.branch(this.#hasAccessed.get(), this.#pause(this.#kept.get()));
+    const pause = this.t.branch(this.#hasAccessed.get(), this.#pause(this.#kept.get(), "pause"));
     return [pause, this.#hasAccessed.put(isLast), this.#kept.put(this.#next())];
   }
 
-  #pause(length: Expr): Block {
+  #pause(length: Expr, reason: MilestoneKind): Block {
     const { restore, label } = this.shape;
-    return [this.log.cut(length), ...restore, this.t.statement("goto", { label })];
+    return [this.milestone(reason), this.log.cut(length), ...restore, this.t.statement("goto", { label })];
   }
 
   #next(): Expr {

@@ -157,8 +157,8 @@ export class ExpressionSplitter implements Reader {
     const seen = (): Expr => ({ ...this.store.see(cell), type: cell.type, span: cell.span });
     if (this.#cells.isOwn(place, this.accesses.process)) return replay.remember([], seen(), out);
     const { pattern, value } = t.name(cell.type);
-    const read = t.statement("let", { pattern, value: seen(), isParameter: true, isRead: true });
-    const access = [...replay.beforeRead(this.#isInWait), read];
+    const read = t.bindPattern(pattern, seen());
+    const access = [...replay.beforeRead(this.#isInWait), read, replay.milestone("kept")];
     const isOwn = this.#isOwnAtRunTime(place);
     if (isOwn === undefined) return replay.remember(access, value, out);
     return replay.remember([t.branch(isOwn, [], access)], seen(), out);

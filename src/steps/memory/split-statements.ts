@@ -35,12 +35,13 @@ export class StatementSplitter {
         return this.#assign(statement, out);
       case "when": {
         const condition = reader.awaited(statement.condition, out);
-        return [replay.beforeWait(condition, this.#now(statement.condition)), { ...statement, condition }];
+        return [replay.wait(condition, { ...statement, condition: this.#now(statement.condition) })];
       }
       case "assert": {
         const access = reader.accesses.inStatement(statement) > 0 ? replay.beforeRead(true) : [];
         const seen = this.#atOnce(statement);
-        return reader.isStable(statement.condition) ? [seen] : replay.once([...access, seen]);
+        const kept = access.length > 0 ? [replay.milestone("kept")] : [];
+        return reader.isStable(statement.condition) ? [seen] : replay.once([...access, seen, ...kept]);
       }
       case "send":
         return replay.effect([...replay.beforeWrite(), this.#withValues(statement, out)]);
@@ -115,7 +116,9 @@ export class StatementSplitter {
     out.push(...replay.effect([...replay.beforeReceive(), receive], received));
     const types = received.map(({ type }) => type);
     const values = replay.recall(types, out);
-    return namesIn(statement.pattern).map((name, at) => t.bindPattern(patternOf(name), present(values[at])));
+    return namesIn(statement.pattern).map((name, at) =>
+      t.statement("let", { pattern: patternOf(name), value: present(values[at]), isParameter: true, isRecalled: true }),
+    );
   }
 
   #pick(statement: StatementNode<"pick">, out: Statement[]): Block {
@@ -128,7 +131,9 @@ export class StatementSplitter {
       const choice = statement.isOfLoop ? replay.follow(values) : replay.choose(values);
       const body = this.block(rest.length > 0 ? [{ ...statement, binders: rest }] : statement.body);
       const pick = { ...statement, binders: [{ patterns: [pattern], set }], body: [...choice, ...body] };
-      return statement.isOfLoop ? [pick] : [replay.beforeWait(hasElement(set), hasElement(this.#now(written))), pick];
+      if (statement.isOfLoop) return [pick];
+      const empty = { ...statement, binders: [{ patterns: [t.renamed(pattern)], set: this.#now(written) }], body: [] };
+      return [replay.wait(hasElement(set), t.branch(hasElement(this.#now(written)), [], [empty])), pick];
     };
     if (reader.isStable(written)) return pickFrom(written);
     const set = statement.isOfLoop ? reader.value(written, out) : reader.awaited(written, out);

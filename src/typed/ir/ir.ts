@@ -353,6 +353,8 @@ export interface Model {
   readonly standIns?: readonly Span[];
   /** The uses of the `var` parameters of macros and procedures. */
   readonly varParameters?: readonly Span[];
+  /** Present if each access of a shared cell is a step. `hidden` has the slots of the logs and queues. */
+  readonly memory?: { readonly hidden: readonly number[] };
   /** Present in a model for proofs, but not in those that it refines. */
   readonly proof?: ProofParts;
 }
@@ -406,6 +408,13 @@ export interface Forking {
   readonly marks?: readonly (readonly number[])[];
 }
 
+/**
+ * - `replayed`: all before it belongs to earlier parts of the step.
+ * - `kept`: a pause does not undo what precedes it.
+ * - `pause`, `retry`: the part ends before a second access, or at a wait that has to read again.
+ */
+export type MilestoneKind = "replayed" | "kept" | "pause" | "retry";
+
 export interface StatementOf {
   /**
    * `variables[slot]` at the path := value. The value is already `check`ed. A path through a missing key is a fault.
@@ -419,8 +428,8 @@ export interface StatementOf {
     /** At the end of a temporary: traces and sentences have its last value under this name. */
     readonly shownAs?: Binding | undefined;
   };
-  /** `isFence`: it waits until the buffer of the process is empty. */
-  when: { readonly condition: Expr; readonly isFence?: true };
+  /** `isFence`: it waits until the buffer of the process is empty. `isSilent`: reports omit it. */
+  when: { readonly condition: Expr; readonly isFence?: true; readonly isSilent?: true };
   /** The sentence is evaluated only after a failure, by the interpreter. An added assertion has a `message`. */
   assert: { readonly condition: Expr; readonly says?: Template | undefined; readonly message?: string };
   /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
@@ -429,8 +438,10 @@ export interface StatementOf {
     readonly value: Expr;
     readonly isParameter?: boolean;
     readonly event?: CallEvent;
-    /** Under `memory`: the value is a cell, which this step reads for the first time. */
-    readonly isRead?: true;
+    /** Present if it only marks a point of a split step for traces. */
+    readonly milestone?: MilestoneKind;
+    /** It binds a name of an earlier part of a split step again, which a sentence may use. */
+    readonly isRecalled?: true;
   };
   if: Forking & { readonly condition: Expr; readonly then: Block; readonly else: Block };
   /** `hasCrash`: it is the whole body of a label, and its second branch is `on crash`. See crashes.ts. */

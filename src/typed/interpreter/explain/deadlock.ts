@@ -149,6 +149,7 @@ type BlockedStep = Pick<Wait, "kind" | "name" | "from"> & Pick<TraceStep, "argum
 
 class BlockedSteps {
   readonly #byPoint = new Map<string, Wait>();
+  readonly #choices = new Set<string>();
 
   constructor(readonly draws?: Draws) {}
 
@@ -165,6 +166,12 @@ class BlockedSteps {
     describe: () => BlockedStep,
   ): void {
     const key = `${owner} ${point.span.start}`;
+    if (frame.program.model.memory && running) {
+      // The branches of a split step can differ only in the order of their reads.
+      const choices = key + JSON.stringify(bindingsIn(frame.trail ?? []));
+      if (this.#choices.has(choices)) return;
+      this.#choices.add(choices);
+    }
     const found = this.#byPoint.get(key);
     const sampled = this.draws?.isInChoice ? { isSampled: true } : {};
     if (found !== undefined && found.ways.length >= MAX_BRANCHES) {

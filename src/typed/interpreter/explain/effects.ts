@@ -40,26 +40,36 @@ interface Effect<Use = Read | Assignment> {
   readonly lost?: Value | undefined;
 }
 
-/** Returns the `accesses` of a step, and its `effects` if `hasTexts` is true. */
+interface EffectText {
+  readonly text: string;
+  readonly isSummary?: true;
+}
+
+/** Returns the `accesses` of a step, and its `effects` if `hasTexts` is true. Under `memory`, reads always are. */
 export function describeEffects(frame: Frame, running: RunningProcess | undefined, hasTexts: boolean) {
   const names = new PlaceNames(frame.program.model, running);
   const uses = frame.accesses?.uses() ?? [];
   const { reads, writes } = selectUses(uses, names, parametersIn(frame));
   const all: Effect[] = [...reads.values(), ...writes.values()].sort((one, other) => one.at - other.at);
-  const texts = hasTexts ? formatEffects(frame, reads, writes, names) : undefined;
+  const cells = names.model.memory && running ? [...reads.values()].filter(({ use }) => !names.isOwn(use)) : [];
+  const texts = hasTexts ? formatEffects(frame, reads, writes, names) : new Map<Effect, EffectText>();
+  if (cells.length <= MAX_PARTS)
+    for (const read of cells) texts.set(read, { text: formatRead(read, names) ?? `reads ${read.name}` });
   // A local that an assignment reads shows in its result. Any other can have decided what the step does.
   const isAssigning = new Uint8Array(uses.length);
   for (const [at, use] of uses.entries())
     if (use.kind === "write") isAssigning.fill(1, Math.max(0, at - use.reads), at + 1);
   const kept = all.filter(
-    (effect) => texts?.has(effect) || !names.isOwn(effect.use) || (hasTexts && !isAssigning[effect.at]),
+    (effect) => texts.has(effect) || !names.isOwn(effect.use) || (hasTexts && !isAssigning[effect.at]),
   );
-  return recordAccesses(
+  const recorded = recordAccesses(
     kept.map((effect) => {
-      const { text, ...form } = texts?.get(effect) ?? {};
+      const { text, ...form } = texts.get(effect) ?? {};
       return [{ ...accessOf(effect, names), ...form }, text];
     }),
   );
+  const readSpans = [...new Set(cells.map(({ use }) => use.span))].map(({ start, end }) => ({ start, end }));
+  return { ...recorded, ...(readSpans.length > 0 && { readSpans }) };
 }
 
 function accessOf({ use, name }: Effect, names: PlaceNames): StepAccess {
@@ -81,7 +91,7 @@ function formatEffects(
   writes: ReadonlyMap<string, Effect<Assignment>>,
   names: PlaceNames,
 ) {
-  const texts = new Map<Effect, { readonly text: string; readonly isSummary?: true }>();
+  const texts = new Map<Effect, EffectText>();
   for (const own of byVariable(writes.values())) {
     const isMany = own.length > MAX_PARTS;
     for (const write of isMany ? own.slice(0, 1) : own) {
@@ -98,13 +108,19 @@ function formatEffects(
     // The last read decides a quantifier that ends early.
     const omitted = own.length > MAX_PARTS ? own.splice(1, own.length - 2) : [];
     for (const read of own) {
-      const value = shortText(read.use.value);
-      if (value) texts.set(read, { text: `reads ${read.name} ${names.isLabel(read.use) ? "at" : "="} ${value}` });
+      const text = formatRead(read, names);
+      if (text) texts.set(read, { text });
     }
     const [first] = omitted;
     if (first) texts.set(first, { text: `reads ${names.variableOf(first.use)} in ${omitted.length} more places` });
   }
   return texts;
+}
+
+/** Undefined for a long value. */
+function formatRead({ use, name }: Effect<Read>, names: PlaceNames): string | undefined {
+  const value = shortText(use.value);
+  return value && `reads ${name} ${names.isLabel(use) ? "at" : "="} ${value}`;
 }
 
 /** Names a part of a variable by the values of its keys: `forks[2]`. */

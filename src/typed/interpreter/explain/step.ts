@@ -28,6 +28,7 @@ import { type DescribedCode, withClearedLocals } from "./cleared-locals.js";
 import { describeEffects } from "./effects.js";
 import { withLane } from "./lane.js";
 import { valuesForSentence } from "./sentence-values.js";
+import { partOf } from "./step-parts.js";
 
 /** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
 export function describeStep(
@@ -39,11 +40,12 @@ export function describeStep(
   const { model } = frame.program;
   const events = frame.trail ?? [];
   const named = events.flatMap((event, at) => ("branch" in event ? { ...event.branch, start: at + 1 } : []));
-  const branches = events.flatMap((event) => (event.kind === "branch" ? (event.branch.name ?? []) : []));
+  const { frame: part, branches, pause } = partOf(frame);
+  const isFinished = isComplete && pause === undefined;
   const trail = {
     ...(branches.length > 0 && { branches }),
     ...(frame.isCrash && { isCrash: true as const }),
-    bindings: bindingsIn(events),
+    bindings: bindingsIn(isComplete ? (part.trail ?? []) : events),
     messages: events.flatMap((event) => messageEvent(event, frame)),
     ...witnessesOf(frame),
   };
@@ -63,8 +65,8 @@ export function describeStep(
           text ?? (template && formatSays(template, binders, values, running, frameFrom(start), codeFrom(start))),
         undefined,
       );
-    const [mark, actor] = [isComplete ? format("marks") : undefined, format("by")];
-    return { says: isComplete ? format("says") : undefined, ...(mark && { mark }), ...(actor && { actor }) };
+    const [mark, actor] = [isFinished ? format("marks") : undefined, format("by")];
+    return { says: isFinished ? format("says") : undefined, ...(mark && { mark }), ...(actor && { actor }) };
   };
   const data = values.map(toDatum);
   const noLabels = { from: undefined, to: undefined };
@@ -80,10 +82,12 @@ export function describeStep(
       const process = present(model.processes[source.stepper.process]);
       const label = present(process.labels[source.label]);
       const to = isComplete ? present(process.labels[currentLabel(frame, process.pc, running?.instance)]) : undefined;
-      const calls = describeCalls(frame, running);
+      const calls = describeCalls(part, running);
       const control = {
         from: label.name,
         to: to?.name,
+        ...(pause && { isUnfinished: true as const }),
+        ...(pause === "retry" && { isRetry: true as const }),
         ...((label.copyOf ?? to?.copyOf) && { written: { from: writtenName(label), to: to && writtenName(to) } }),
         ...(calls.length > 0 && { calls }),
         ...describeWaitingWrites(frame),
@@ -216,17 +220,17 @@ function eachDescribableBranch(
   const model = only === undefined ? system.program.model : { ...system.program.model, steppers: [only.stepper] };
   const sources = transitionSources(model);
   const visitEnd = (fault: Fault | undefined, frame: Frame, transition: number, running: RunningProcess | undefined) =>
-    visit(() => ({
-      step: withEffects(
-        describeStep(present(sources[transition]), frame, running, fault === undefined),
-        frame,
-        running,
-      ),
-      next: fault === undefined ? new State(frame.values, state) : undefined,
-      fault,
-      accesses: frame.accesses?.all() ?? [],
-      executed: frame.accesses?.executed() ?? [],
-    }));
+    visit(() => {
+      const step = describeStep(present(sources[transition]), frame, running, fault === undefined);
+      const part = partOf(frame).frame;
+      return {
+        step: withEffects(step, part, running),
+        next: fault === undefined ? new State(frame.values, state) : undefined,
+        fault,
+        accesses: part.accesses?.all() ?? [],
+        executed: part.accesses?.executed() ?? [],
+      };
+    });
   const end: SuccessorVisitor["end"] = (frame, transition, running) => visitEnd(undefined, frame, transition, running);
   eachBranch(model, system.frame(state).startTrail(), { end, fault: visitEnd, draws: system.draws }, only?.arguments);
 }

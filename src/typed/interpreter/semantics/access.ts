@@ -40,7 +40,7 @@ function readOf(expr: Expr, { accesses, program }: Frame): Read | undefined {
 /** Records what a process sees through its buffer as a read of the variable. */
 export function evaluateView(expr: ExprNode<"fold">, slot: number, frame: Frame): Value {
   const value = evaluate(expr, frame.withoutTrail());
-  if (!expr.isSilent) frame.accesses?.addView(slot, value);
+  if (!expr.isSilent) frame.accesses?.addView(slot, value, expr.span);
   return value;
 }
 
@@ -51,8 +51,8 @@ export function evaluateApply(expr: ExprNode<"apply">, frame: Frame): Value {
   const key = evaluate(expr.key, frame);
   const value = valueAt(table, key);
   if (value !== undefined) {
-    if (target.kind === "variable") frame.accesses?.addRead(target.slot, key, value);
-    else frame.accesses?.narrow(read, key, value);
+    if (target.kind === "variable") frame.accesses?.addRead(target.slot, key, value, expr.span);
+    else frame.accesses?.narrow(read, key, value, expr.span);
     if (read && target.kind === "fold") read.key = key;
     return value;
   }
@@ -75,14 +75,14 @@ export function evaluateElement(expr: ExprNode<"element">, frame: Frame): Value 
   const read = readOf(expr.target, frame);
   const position = evaluate(expr.index, frame);
   const value = present(sequence.get(indexOfPosition(sequence, position, target, frame)));
-  frame.accesses?.narrow(read, position, value);
+  frame.accesses?.narrow(read, position, value, expr.span);
   return value;
 }
 
 export function evaluateField(expr: ExprNode<"field">, frame: Frame): Value {
   const { items, shape } = asProduct(evaluate(expr.target, frame));
   const value = present(items[expr.field]);
-  frame.accesses?.narrow(readOf(expr.target, frame), shape.fields[expr.field] ?? expr.field + 1, value);
+  frame.accesses?.narrow(readOf(expr.target, frame), shape.fields[expr.field] ?? expr.field + 1, value, expr.span);
   return value;
 }
 

@@ -71,7 +71,7 @@ function evaluateKind(expr: RarerExpr, frame: Frame): Value {
     case "constant":
       return present(frame.program.constants[expr.index]);
     case "variable":
-      frame.accesses?.addRead(expr.slot, undefined, frame.value(expr.slot));
+      frame.accesses?.addRead(expr.slot, undefined, frame.value(expr.slot), expr.span);
       return frame.value(expr.slot);
     case "variant":
       return product(expr.type, expr.variant, evaluateAll(expr.arguments, frame));
@@ -197,7 +197,7 @@ function isAt(expr: ExprNode<"at">, frame: Frame): boolean {
   const instance = expr.instance && evaluate(expr.instance, frame);
   const label = instance === undefined ? labels : lookUp(entriesOf(labels), instance);
   if (label === undefined) throw noSuchProcess(process.name, instance ?? null, expr, [present(expr.instance)], frame);
-  frame.accesses?.addRead(process.pc, instance, label);
+  frame.accesses?.addRead(process.pc, instance, label, expr.span);
   return expr.labels.includes(asProduct(label).shape.index);
 }
 

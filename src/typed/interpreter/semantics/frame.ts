@@ -2,7 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { NamedValue } from "../../../engine/result.js";
-import type { Binding, CallEvent, Executed, Expr, NamedBranch, StatementNode } from "../../ir/ir.js";
+import type { Binding, CallEvent, Executed, Expr, MilestoneKind, NamedBranch, StatementNode } from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
@@ -44,6 +44,7 @@ export interface Place {
 
 export interface Read extends Access, Place {
   readonly kind: "read";
+  span: Span;
   key: Value | undefined;
   /** True if the value includes the waiting writes of the process. */
   isView?: true;
@@ -68,6 +69,14 @@ export interface Witness {
   readonly value: Value;
 }
 
+/** A point of a split step, with the number of records of each kind that precede it. */
+export interface Milestone {
+  readonly kind: MilestoneKind;
+  readonly events: number;
+  readonly accesses: number;
+  readonly executed: number;
+}
+
 /** The accesses and the executed code on the branches through a step. They share the part before their choice. */
 class AccessLog {
   /** After a place is evaluated, this is its read. */
@@ -76,6 +85,7 @@ class AccessLog {
   readonly #own: (Access | Read | Assignment)[] = [];
   readonly #executed: Executed[] = [];
   #witnesses: Witness[] = [];
+  readonly #milestones: Milestone[] = [];
 
   constructor(readonly shared: AccessLog | undefined = undefined) {}
 
@@ -84,22 +94,23 @@ class AccessLog {
     this.#own.push({ kind, slot, key });
   }
 
-  addRead(slot: number, key: Value | undefined, value: Value): void {
-    this.lastRead = { kind: "read", slot, key, path: key === undefined ? [] : [key], value };
+  addRead(slot: number, key: Value | undefined, value: Value, span: Span): void {
+    this.lastRead = { kind: "read", slot, key, path: key === undefined ? [] : [key], value, span };
     this.reads += 1;
     this.#own.push(this.lastRead);
   }
 
-  addView(slot: number, value: Value): void {
-    this.addRead(slot, undefined, value);
+  addView(slot: number, value: Value, span: Span): void {
+    this.addRead(slot, undefined, value, span);
     present(this.lastRead).isView = true;
   }
 
   /** Records that the step uses only this part of what it has read. */
-  narrow(read: Read | undefined, part: Value | string, value: Value): void {
+  narrow(read: Read | undefined, part: Value | string, value: Value, span: Span): void {
     if (read === undefined) return;
     read.path.push(part);
     read.value = value;
+    read.span = span;
     this.lastRead = read;
   }
 
@@ -109,6 +120,28 @@ class AccessLog {
 
   addExecuted(code: Executed): void {
     this.#executed.push(code);
+  }
+
+  addAll(accesses: readonly Access[], executed: readonly Executed[]): void {
+    for (const access of accesses) this.#own.push(access);
+    for (const code of executed) this.#executed.push(code);
+  }
+
+  addMilestone(kind: MilestoneKind, events: number): void {
+    this.#milestones.push({ kind, events, accesses: this.#own.length, executed: this.#executed.length });
+  }
+
+  /** Their numbers are positions in the trail, in `all()` and in `executed()`. */
+  milestones(): readonly Milestone[] {
+    const all: Milestone[] = [];
+    let [accesses, executed] = [0, 0];
+    for (const log of this.#chain()) {
+      for (const own of log.#milestones)
+        all.push({ ...own, accesses: accesses + own.accesses, executed: executed + own.executed });
+      accesses += log.#own.length;
+      executed += log.#executed.length;
+    }
+    return all;
   }
 
   addWitness(slot: number, value: Value): void {

@@ -43,7 +43,7 @@ export function runBlock(
         frame = assign(statement, frame);
         break;
       case "when":
-        if (!holds(statement.condition, frame)) return reportBlocked(statement, frame, visitor);
+        if (!holds(statement.condition, frame)) return statement.isSilent ?? reportBlocked(statement, frame, visitor);
         break;
       case "assert":
         if (!holds(statement.condition, frame)) throw assertionFailed(statement, frame);
@@ -51,7 +51,7 @@ export function runBlock(
       case "let":
         frame = bindLet(statement, frame);
         if (!statement.isParameter) frame = recordNames([statement.pattern], frame);
-        else if (frame.trail !== undefined) frame = recordCall(statement, frame);
+        else if (frame.trail !== undefined) frame = recordAdded(statement, frame);
         break;
       case "send": {
         const next = send(statement, frame);
@@ -91,7 +91,13 @@ function comparisonsOf(block: Block, at: number): readonly Expr[] {
   return conditions;
 }
 
-function recordCall({ event, pattern }: StatementNode<"let">, frame: Frame): Frame {
+/** Records what a `let` stands for that the text does not have. */
+function recordAdded({ event, pattern, milestone, isRecalled }: StatementNode<"let">, frame: Frame): Frame {
+  if (milestone !== undefined) frame.accesses?.addMilestone(milestone, frame.trail?.length ?? 0);
+  if (isRecalled && pattern.kind === "binding") {
+    const { binding } = pattern;
+    return frame.record({ kind: "name", binding, value: frame.lookUp(binding), isTemporary: true });
+  }
   if (event === undefined) return frame;
   const result = pattern.kind === "binding" ? frame.lookUp(pattern.binding) : undefined;
   return frame.record({ ...event, values: frame.values, result });
