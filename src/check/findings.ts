@@ -85,6 +85,7 @@ function findIdleSteps<S>({ system, counters: own }: Engine<S>, search: SearchRe
   const { taken, changed, evaluations = own } = search;
   if (search.counters.states === 0) return [];
   return writtenTransitions(system.transitions).flatMap(({ kind, name, span, copies }): Finding[] => {
+    if (copies.some((index) => system.transitions[index]?.isOfBuffer)) return [];
     if (copies.every((index) => taken[index] === 0)) {
       const isTried = copies.some((index) => (evaluations.tried[index] ?? 0) > 0);
       const isReached = kind !== "label" || isTried || search.counters.outside > 0;

@@ -419,6 +419,8 @@ export interface TraceVariable {
   readonly lanes?: readonly PartSet[] | undefined;
   /** For `pc` of a PlusCal algorithm, whose role is `variable`: the processes whose labels it holds. */
   readonly processes?: readonly AlgorithmProcess[] | undefined;
+  /** True for the waiting writes of a process, under `memory tso` and `memory safe`. */
+  readonly isBuffer?: boolean | undefined;
   /** True for `stack` of a PlusCal algorithm. */
   readonly isStack?: boolean | undefined;
   /** True if a process of PlusCal declares it. */

@@ -98,6 +98,8 @@ export interface Transition {
   readonly name: string;
   /** For a label of a procedure, its name in all calls and processes: `rpc.await`. */
   readonly copyOf?: string;
+  /** True for a step of a write buffer, which the text does not have. */
+  readonly isOfBuffer?: true;
   readonly span: Span;
 }
 

@@ -1,3 +1,4 @@
+import { waitingWritesIn } from "../engine/memory/buffers.js";
 import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceVariable } from "../engine/result.js";
@@ -66,6 +67,7 @@ export function formatStateLines(
     procedure !== undefined && positions.length > 0 && !trace.arbitrary && !called.includes(procedure);
   return trace.variables.flatMap((variable, slot) => {
     if (slots === undefined ? isUnused(variable) : !slots.includes(slot)) return [];
+    if (variable.isBuffer) return formatBufferLines(trace, variable, values[slot] ?? null, before[slot] ?? null);
     if (variable.scope !== undefined && slots === undefined) {
       const old = new Map(partsInScope(trace, slot, before).map(({ path, value }) => [path, value]));
       const parts = partsInScope(trace, slot, values).map((part) => ({ ...part, old: old.get(part.path) }));
@@ -118,6 +120,7 @@ export function formatFixedLines(trace: Trace, values: readonly Datum[], before 
     const control = trace.arbitrary ? undefined : formatControlLines(variable, positions, earlier, false);
     if (control !== undefined) return control;
     const [value = null, old = null] = [values[slot], before[slot]];
+    if (variable.isBuffer) return formatBufferLines(trace, variable, value, old);
     if (variable.role === "local" || isInternal(variable)) return [];
     if (variable.role === "pc") {
       const locals = trace.variables.flatMap((each, at) =>
@@ -144,6 +147,17 @@ export function formatFixedLines(trace: Trace, values: readonly Datum[], before 
     return value.function.map(([key, each]) =>
       lineOf(`${name}[${formatKey(key)}] = ${formatDatum(each)}`, each, oldAt(key)),
     );
+  });
+}
+
+/** `waiting in P(0): flag[0] := true, turn := 1`. An empty buffer has no line. */
+function formatBufferLines(trace: Trace, variable: TraceVariable, value: Datum, old: Datum): StateLine[] {
+  const before = partsOf(variable, old, trace);
+  return partsOf(variable, value, trace).flatMap(({ key, value: queue }, at) => {
+    const writes = waitingWritesIn(queue).map((write) => `${sanitize(write.place)} := ${formatDatum(write.value)}`);
+    const owner = sanitize(variable.process ?? "") + (key === undefined ? "" : `(${formatDatum(key)})`);
+    const changed = !isSameDatum(queue, before[at]?.value);
+    return writes.length === 0 ? [] : { text: `waiting in ${owner}: ${writes.join(", ")}`, changed };
   });
 }
 

@@ -147,7 +147,7 @@ function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State
   };
 }
 
-function traceVariable({ name, role, type, scope, span }: Variable, model: Model): TraceVariable {
+function traceVariable({ name, role, type, scope, span, isBuffer }: Variable, model: Model): TraceVariable {
   const process = "process" in role ? present(model.processes[role.process]) : undefined;
   const keyName = keyNameOf(process?.name ?? name, model);
   const variable = { name, role: role.kind, process: process?.name, type, ...(keyName && { keyName }) };
@@ -160,7 +160,7 @@ function traceVariable({ name, role, type, scope, span }: Variable, model: Model
     .map((label) => present(process?.labels[label]))
     .filter(({ copyOf }) => !copyOf?.calls.some((call) => earlier.some((local) => isInside(call.span, local))))
     .map((label) => label.name);
-  return { ...variable, scope: { kind: scope.kind, labels } };
+  return { ...variable, scope: { kind: scope.kind, labels }, ...(isBuffer && { isBuffer }) };
 }
 
 /** Returns the declarations of a procedure's locals up to the one with this name. Any other name has none. */

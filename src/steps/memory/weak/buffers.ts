@@ -47,7 +47,7 @@ export class Buffers implements Store {
     });
   }
 
-  /** Returns the places whose writes can wait. A step assigns a record or function cell by cell, and a crash at once. */
+  /** Returns the places whose writes can wait. Only a crash assigns several cells at once. */
   #targetsOf(process: number): readonly Place[] {
     return present(this.cells.model.processes[process]).labels.flatMap(({ body, isAtomic }, label) => {
       const ofStep = new Set(statementsIn(withoutCrash(body)));

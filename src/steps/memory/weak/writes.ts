@@ -10,7 +10,7 @@ export interface Write extends Place {
   readonly value: Expr;
 }
 
-/** Encodes writes as values. Places that differ only in their keys share a variant, which has the keys and the value. */
+/** Encodes writes as values. Places that differ only in their keys share a variant. */
 export class Writes {
   readonly type: Type;
   /** By variant. */

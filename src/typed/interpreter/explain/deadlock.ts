@@ -53,6 +53,7 @@ export function blockedIn(
       return remaining > 0;
     },
     blocked: (point, at, transition, running) => {
+      if (isWanted === undefined && sources[transition]?.transition.isOfBuffer) return true;
       if (isWanted?.(describeStep(present(sources[transition]), at, running, false)) === false) return true;
       const member = running?.instance === undefined ? "" : datumText(toDatum(running.instance));
       blockedSteps.add(`${transition} ${member}`, point, at, running, () => {
@@ -80,6 +81,7 @@ export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => vo
     end: count,
     fault: count,
     blocked(point, at, transition, running) {
+      if (sources[transition]?.transition.isOfBuffer) return count();
       const step = describeStep(present(sources[transition]), at, running, false);
       const describe = (): Wait => {
         const single = new BlockedSteps();
@@ -222,6 +224,7 @@ function describePoint(point: BlockingPoint, frame: Frame): PointDescription {
   const text = source.slice(span);
   switch (point.kind) {
     case "when":
+      if (point.isFence) return { reason: "false", span, text: "when its writes have reached memory", parts: [] };
       return { reason: "false", span, text, parts: decidingParts(point.condition, frame) };
     case "send":
     case "receive": {

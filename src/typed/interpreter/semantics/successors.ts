@@ -171,8 +171,8 @@ export function transitionSources(model: Model): readonly TransitionSource[] {
 function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSource[] {
   switch (stepper.kind) {
     case "action": {
-      const { name, body, span } = present(model.actions[stepper.action]);
-      return [{ stepper, label: 0, body, transition: { kind: "action", name, span } }];
+      const { name, body, span, ofBuffer } = present(model.actions[stepper.action]);
+      return [{ stepper, label: 0, body, transition: { kind: "action", name, span, ...(ofBuffer && { isOfBuffer: true }) } }];
     }
     case "process": {
       const { name, labels } = present(model.processes[stepper.process]);
