@@ -1,6 +1,6 @@
-import { waitingWritesIn } from "../engine/memory/buffers.js";
 import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
+import { waitingWritesIn } from "../engine/memory/buffers.js";
 import type { Trace, TraceVariable } from "../engine/result.js";
 import { isInScope, isInternal, shownName } from "../engine/scopes.js";
 import { formatPlace, formatProcess, isInRecursion, type Position, positionsIn } from "./algorithm-state.js";

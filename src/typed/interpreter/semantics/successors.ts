@@ -172,7 +172,9 @@ function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSo
   switch (stepper.kind) {
     case "action": {
       const { name, body, span, ofBuffer } = present(model.actions[stepper.action]);
-      return [{ stepper, label: 0, body, transition: { kind: "action", name, span, ...(ofBuffer && { isOfBuffer: true }) } }];
+      return [
+        { stepper, label: 0, body, transition: { kind: "action", name, span, ...(ofBuffer && { isOfBuffer: true }) } },
+      ];
     }
     case "process": {
       const { name, labels } = present(model.processes[stepper.process]);
