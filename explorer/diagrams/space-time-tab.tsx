@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { isMessage } from "../../src/pictures/space-time/parts.js";
 import { ShownWeakness } from "../induction/check-result.jsx";
 import { weaknessOf } from "../induction/weakness.js";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
@@ -56,7 +57,7 @@ function CausalPanel({ session, shown }: CausalPanelProps) {
       ofCall={selectedStepsOf(shown)}
       fillsHeight
     >
-      {(hasDetails.value || !isAtFailure.value) && arrows.some(({ kind }) => kind !== "variable") && (
+      {(hasDetails.value || !isAtFailure.value) && arrows.some(isMessage) && (
         <label>
           <input
             type="checkbox"

@@ -67,6 +67,7 @@ export const theme = EditorView.theme({
     boxShadow: "0 0 0 2px var(--accent-soft)",
     borderRadius: "2px",
   },
+  ".read": { backgroundColor: "var(--accent-soft)", outline: "2px solid var(--accent)", borderRadius: "2px" },
   ".cm-line": { paddingLeft: "calc(6px + var(--hanging, 0px))", textIndent: "calc(-1 * var(--hanging, 0px))" },
   ".cm-gutter-lint": { width: "0.7em" },
   ".cm-gutter-lint .cm-gutterElement": { padding: "0.45em 0 0" },

@@ -111,7 +111,7 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
     return;
   }
   const { doc, edits } = checked;
-  const { markers, taken, executed, actors, processes } = shown.view;
+  const { markers, taken, executed, read, actors, processes } = shown.view;
   // Offsets differ if the file has CRLF line ends, but lines do not.
   const source = new Source("", textOf(shown.spec, isTla(shown.spec) ? file : shown.spec.file));
   const lineStart = (offset: number): number => doc.line(Math.min(source.position(offset).line, doc.lines)).from;
@@ -121,17 +121,17 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
   for (const { process, start } of markers)
     byLine.set(lineStart(start), [...(byLine.get(lineStart(start)) ?? []), process]);
   const ranges = [...byLine].map(([from, names]) => new ProcessMarker(names, actors).range(from));
-  const spans = executed.map(({ start, end }) => ({ start: offsetIn(start), end: offsetIn(end) }));
+  const inEditor = ({ start, end }: Span): Span => ({ start: offsetIn(start), end: offsetIn(end) });
   const effect = setMarks.of({
     processes: moveMarks(RangeSet.of(ranges, true), doc, edits, editor.state.doc),
-    taken: moveMarks(highlight(doc, spans), doc, edits, editor.state.doc),
+    taken: moveMarks(highlight(doc, executed.map(inEditor), read.map(inEditor)), doc, edits, editor.state.doc),
     checked,
     width: Math.min(MAX_WIDTH, widthOf(processes)),
   });
   // An algorithm of PlusCal often follows a long comment.
   const first = isTla(shown.spec) ? markers[0] : undefined;
   const target = editor.hasFocus ? undefined : (taken ?? executed[0] ?? first);
-  const end = Math.max(target?.start ?? 0, ...executed.map((span) => span.end));
+  const end = Math.max(target?.start ?? 0, ...[...executed, ...read].map((span) => span.end));
   const editedLine = (offset: number): number => edits.mapPos(lineStart(offset), 1);
   const scroll = target ? [scrollToLines(editor, editedLine(target.start), editedLine(end))] : [];
   // A gutter of another width wraps the lines anew, which can move the cursor out of sight.
@@ -161,15 +161,17 @@ export function markSpan(editor: EditorView, text: string, span: Span): void {
 }
 
 /** Highlights the text that ran, and puts a bar beside its lines. One line can have both branches of an `if`. */
-function highlight(doc: Text, spans: readonly Span[]): DecorationSet {
+function highlight(doc: Text, spans: readonly Span[], reads: readonly Span[] = []): DecorationSet {
   const lines = new Set<number>();
-  for (const { start, end } of spans)
+  for (const { start, end } of [...spans, ...reads])
     for (let at = doc.lineAt(start).from; at < end; at = doc.lineAt(at).to + 1) lines.add(at);
-  const texts = spans.filter(({ start, end }) => start < end);
+  const markAll = (texts: readonly Span[], name: string) =>
+    texts.flatMap(({ start, end }) => (start < end ? Decoration.mark({ class: name }).range(start, end) : []));
   return Decoration.set(
     [
       ...[...lines].map((at) => Decoration.line({ class: "taken" }).range(at)),
-      ...texts.map(({ start, end }) => Decoration.mark({ class: "executed" }).range(start, end)),
+      ...markAll(spans, "executed"),
+      ...markAll(reads, "read"),
     ],
     true,
   );

@@ -1,4 +1,5 @@
 import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
+import { isOfMemory } from "../../src/engine/memory/buffers.js";
 import type { LabelOutline, Outline } from "../../src/engine/outline.js";
 import type { TraceVariable } from "../../src/engine/result.js";
 import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
@@ -26,6 +27,8 @@ export interface View {
   readonly takenIn: string | undefined;
   /** The label or the head of that step, and those of its statements that ran. */
   readonly executed: readonly Range[];
+  /** Under `memory`: the expressions whose cells that step read. */
+  readonly read: readonly Range[];
   /** Every process, in their order in the spec. */
   readonly processes: readonly string[];
   /** Every process and action, in their order in the spec. */
@@ -89,6 +92,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     taken: taken && inFile(taken),
     takenIn: file.start === 0 ? undefined : file.source.name,
     executed: executed.filter(isInFile).map(inFile),
+    read: (step?.step.readSpans ?? []).filter(isInFile).map(inFile),
     processes,
     actors: [...processes, ...new Set(actionsOf(stepper.model).map(({ name }) => name))],
   };
@@ -131,7 +135,9 @@ function processNames(stepper: Stepper): readonly string[] {
 }
 
 /** Returns the range of an action, or the statements from a label to the next one. */
-function statementsOf({ model }: Stepper, { step: { kind, name, from } }: StepperStep): Range | undefined {
+function statementsOf({ model }: Stepper, { step }: StepperStep): Range | undefined {
+  if (isOfMemory(step)) return undefined;
+  const { kind, name, from } = step;
   const text = model.source.text;
   if (kind === "action") return actionsOf(model).find((action) => action.name === name)?.span;
   const process = model.processes?.find((each) => each.name === name);

@@ -1,6 +1,7 @@
 import type { Outline } from "../engine/outline.js";
 import type { FirstRun, TwoRuns } from "../explore/two-runs.js";
 import type { Story } from "./space-time/layout.js";
+import { isMessage } from "./space-time/parts.js";
 import { storyOf } from "./space-time/space-time-svg.js";
 
 export interface RunOfModel extends Pick<FirstRun, "trace" | "claim" | "failingStep"> {
@@ -24,7 +25,7 @@ export function storiesOf(runs: TwoRuns, first: RunOfModel, second: RunOfModel |
     storyOf(trace, model, { violated: claim, failing, error: failing && "ends in an error" }),
   );
   const names = [...new Set(own.flatMap(({ causality }) => causality.columns))];
-  const messages = own.flatMap(({ causality }) => causality.arrows).filter(({ kind }) => kind !== "variable");
+  const messages = own.flatMap(({ causality }) => causality.arrows).filter(isMessage);
   const observer = findObserver(runs, own, names);
   const stories = own.map((story) => ({
     ...story,

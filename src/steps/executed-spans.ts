@@ -2,6 +2,7 @@ import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
 import type { TraceStep } from "../engine/result.js";
 import type { Block, CallEvent, Executed, Statement } from "../typed/ir/ir.js";
+import { isAmong } from "./memory/accesses.js";
 import { type Model, routineAt } from "./model.js";
 import type * as ast from "./syntax/ast.js";
 import { isJump } from "./syntax/statement-kinds.js";
@@ -29,6 +30,7 @@ export function executedSpans(
   const label = model.processes.find((each) => each.name === name)?.labels.find((each) => each.name === from)?.span;
   const first = (label && routineAt(label, model)) ?? declaration;
   const statement = labelsIn(first.body).find((each) => each.name.span.start === label?.start);
+  if (!isCrash && isSplit(model, step)) return [...(statement ? [statement.span] : []), ...effectsIn(executed, model)];
   const { start } = declaration.span;
   const head = model.source.slice({ start, end: declaration.body.span.start }).replace(/\s*\{?\s*$/, "");
   const text = new ExecutedText(declarations, executed, isCrash ? "crash" : statement);
@@ -39,6 +41,23 @@ export function executedSpans(
     text.visit(present(kind === "call" ? callee : routineAt(call.span, model)).body, kind === "call");
   }
   return [...text.spans.values()];
+}
+
+function isSplit({ memory, processes }: Model, { name, from }: Pick<TraceStep, "name" | "from">): boolean {
+  const process = processes.findIndex((each) => each.name === name);
+  const label = processes[process]?.labels.findIndex((each) => each.name === from) ?? -1;
+  return isAmong(memory?.splitSteps ?? [], process, label);
+}
+
+/** Each part of a split step passes all earlier statements again. Only its effects and `TraceStep.readSpans` are new. */
+function effectsIn(executed: readonly Executed[], { variables }: Model): readonly Span[] {
+  const isEffect = (statement: Statement): boolean => {
+    if (statement.kind !== "assign") return statement.kind === "send" || statement.kind === "receive";
+    const { scope, isBuffer = false } = present(variables[statement.slot]);
+    return isBuffer || (scope === undefined && statement.implicit === undefined);
+  };
+  const spans = executed.flatMap((each) => ("kind" in each && isEffect(each) ? each.span : []));
+  return [...new Map(spans.map((span) => [span.start, span])).values()];
 }
 
 class ExecutedText {

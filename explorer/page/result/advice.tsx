@@ -13,6 +13,8 @@ export function Advice({ session, advice }: { readonly session: Session; readonl
     const file = repair.span === undefined ? configOf(spec) : spec.file;
     const text = applyRepair(textOf(spec, file), repair);
     session.edit(file, text);
+    if (repair.model !== undefined)
+      return session.configure({ model: repair.model, ...(repair.isLaterFailure && { allClaims: true }) });
     if (repair.span !== undefined) {
       const line = text.slice(0, repair.span.start + repair.text.length).split("\n").length;
       session.line.value = { line, isQuiet: true };

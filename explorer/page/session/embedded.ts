@@ -77,10 +77,15 @@ export function followHost(session: Session): void {
       const [from, to] = [source.position(start), source.position(end)];
       return { line: from.line, column: from.column, endLine: to.line, endColumn: to.column };
     };
-    const { markers, executed, takenIn } = shown.view;
+    const { markers, executed, read, takenIn } = shown.view;
     const taken = takenIn === file ? shown.view.taken : undefined;
     const positions = markers.map(({ process, ...range }) => ({ process, ...placed(range) }));
-    send("positions", { positions, taken: taken && placed(taken), executed: taken && executed.map(placed), file });
+    send("positions", {
+      positions,
+      taken: taken && placed(taken),
+      executed: taken && [...executed, ...read].map(placed),
+      file,
+    });
   });
   effect(() => {
     const requested = session.line.value;

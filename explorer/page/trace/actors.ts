@@ -1,5 +1,6 @@
 import type { Causality, TraceStep } from "everystep";
 import { cached } from "../../../src/base/cached.js";
+import { isOfMemory } from "../../../src/engine/memory/buffers.js";
 import { keysOf } from "../../../src/report/messages/diagram-actors.js";
 import { laneFinder } from "../../../src/report/messages/space-time-diagram.js";
 import { formatDatum } from "../../../src/report/values.js";
@@ -39,7 +40,7 @@ export function coloursOfColumns({ columns, events }: Causality, walk: Steps, vi
   const wanted = columns.map((name, column) => {
     const state = events.find((event) => event.column === column && !event.isLoss)?.state ?? 0;
     const step = walk.steps[state - 1]?.step;
-    return colourOf(step === undefined ? name : nameOf(step), order);
+    return colourOf(step === undefined || isOfMemory(step) ? name : nameOf(step), order);
   });
   const free = [...Array(COLOURS).keys()].filter((colour) => !wanted.includes(colour));
   return wanted.map((colour, column) => (wanted.indexOf(colour) === column ? colour : (free.shift() ?? colour)));

@@ -1,3 +1,4 @@
+import { isOfMemory } from "../../engine/memory/buffers.js";
 import type { CausalArrow, CausalEvent, Causality } from "../../explore/causality/causality.js";
 import type { ClaimChange } from "../../explore/causality/claim-changes.js";
 import { groupBy } from "../../report/plain-data.js";
@@ -43,7 +44,8 @@ export function arrowsOf(
       const from = own[0].state - 1;
       const fromColumn = events[from]?.column ?? 0;
       const text = own.map(({ place }) => place).join(", ");
-      const label = `${columns[fromColumn]} reads ${own.map(formatRead).join(", ")} before ${columns[toColumn]} writes`;
+      const change = isOfMemory(accounts[state]?.step) ? "it changes" : `${columns[toColumn]} writes`;
+      const label = `${columns[fromColumn]} reads ${own.map(formatRead).join(", ")} before ${change}`;
       return { kind: "variable", access: "read-write", from, to, fromColumn, toColumn, text, label };
     }),
   );
@@ -51,7 +53,9 @@ export function arrowsOf(
   const others = arrows.flatMap((arrow) => {
     const { access, label, from, to, fromColumn, toColumn } = arrow;
     if (access === undefined || access === "read-write" || pairs.has(`${from} ${to}`)) return [];
-    return { ...arrow, label: `${columns[toColumn]} ${label} from\u00a0${columns[fromColumn]}` };
+    const isFromMemory = from !== undefined && isOfMemory(accounts[from + 1]?.step);
+    const origin = isFromMemory ? "" : ` from\u00a0${columns[fromColumn]}`;
+    return { ...arrow, label: `${columns[toColumn]} ${label}${origin}` };
   });
   return [...arrows.filter(({ kind }) => kind !== "variable"), ...races, ...others];
 }

@@ -27,8 +27,13 @@ export interface Fact extends Pick<Phrase, "kind" | "text"> {
   readonly isOfClaim: boolean;
 }
 
+export interface DrawnArrow extends CausalArrow {
+  /** Present for a write on its way to memory. */
+  readonly isWrite?: true;
+}
+
 export interface Story {
-  readonly causality: Causality;
+  readonly causality: Omit<Causality, "arrows"> & { readonly arrows: readonly DrawnArrow[] };
   /** One for each event. */
   readonly sentences: readonly string[];
   readonly facts?: readonly (readonly Fact[])[] | undefined;

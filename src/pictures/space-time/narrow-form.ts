@@ -1,8 +1,7 @@
-import type { CausalArrow } from "../../explore/causality/causality.js";
 import { type Line, type Point, roundCorners } from "../geometry.js";
 import { type Font, wrap } from "../text.js";
-import type { Arrangement, PlacedArrow, PlacedLabel, PlacedRow, Room, Story } from "./layout.js";
-import { kindOfEvent, styleOf } from "./parts.js";
+import type { Arrangement, DrawnArrow, PlacedArrow, PlacedLabel, PlacedRow, Room, Story } from "./layout.js";
+import { isMessage, kindOfEvent, styleOf } from "./parts.js";
 import { LOOP_WIDTH, numbersWidthOf } from "./plan.js";
 import { colourOf, FACT, measureRows } from "./row-texts.js";
 
@@ -84,10 +83,10 @@ function shorten(name: string): string {
   return [...characters.slice(0, MAX_NAME / 2), "…", ...characters.slice(1 - MAX_NAME / 2)].join("");
 }
 
-/** Keeps messages and races. Beside messages, other arrows of variables exist only on request, and so they stay. */
-export function selectArrows({ causality: { arrows } }: Story): readonly CausalArrow[] {
-  const hasMessages = arrows.some(({ kind }) => kind !== "variable");
-  return arrows.filter(({ access }) => hasMessages || access === "read-write");
+/** Keeps messages, writes and races. Beside messages, other arrows of variables exist only on request, and stay. */
+export function selectArrows({ causality: { arrows } }: Story): readonly DrawnArrow[] {
+  const hasMessages = arrows.some(isMessage);
+  return arrows.filter(({ access, isWrite }) => hasMessages || isWrite || access === "read-write");
 }
 
 /** The last arrows on a track. They begin at one event. */
@@ -100,7 +99,7 @@ interface Track {
 
 /** The arrows of a broadcast share a track. If none is free, an arrow shares the one that ends first. */
 function routeArrows(
-  arrows: readonly CausalArrow[],
+  arrows: readonly DrawnArrow[],
   pointOf: (column: number, event: number | undefined) => Point,
   gap: number,
 ): readonly PlacedArrow[] {
@@ -119,7 +118,7 @@ function routeArrows(
     track.end = Math.max(track.end, end);
     return track.offset;
   };
-  const lineOf = (arrow: CausalArrow): Line => {
+  const lineOf = (arrow: DrawnArrow): Line => {
     const [from, to] = [pointOf(arrow.fromColumn, arrow.from), pointOf(arrow.toColumn, arrow.to)];
     const [side, isToSelf] = [to.x < from.x ? -1 : 1, to.x === from.x];
     const [start, y] = [{ x: from.x + (side * DOT) / 2, y: from.y + DOT / 2 }, from.y + DROP];

@@ -1,7 +1,7 @@
 import type { CausalArrow } from "../../explore/causality/causality.js";
 import type { Size } from "../geometry.js";
 import { type Font, type Text, wrap, wrapEvenly } from "../text.js";
-import type { Story } from "./layout.js";
+import type { DrawnArrow, Story } from "./layout.js";
 
 /* The parts of a space-time diagram with their sizes, before they have a place. Row 0 is that of the first state. */
 
@@ -16,7 +16,14 @@ export interface Label extends Size {
   readonly text: Text;
 }
 
-export type ArrowStyle = "message" | "in transit" | "lost" | "variable" | NonNullable<CausalArrow["access"]>;
+export type ArrowStyle =
+  | "message"
+  | "in transit"
+  | "lost"
+  | "write"
+  | "waiting write"
+  | "variable"
+  | NonNullable<CausalArrow["access"]>;
 
 export interface Link {
   readonly style: ArrowStyle;
@@ -114,14 +121,18 @@ export function kindOfEvent({ causality, crashes, marks }: Story, event: number)
   return crashes?.[event] ? "crash" : marks?.[event] ? "marked" : "step";
 }
 
-export function styleOf({ kind, access }: CausalArrow): ArrowStyle {
+export function styleOf({ kind, access, isWrite }: DrawnArrow): ArrowStyle {
+  if (isWrite) return kind === "received" ? "write" : "waiting write";
   return kind === "received" ? "message" : kind === "variable" ? (access ?? kind) : kind;
+}
+
+export function isMessage({ kind, isWrite }: DrawnArrow): boolean {
+  return kind !== "variable" && !isWrite;
 }
 
 /** Returns the first words of the messages if there are just two, such as `attack` and `retreat`. Each has its look. */
 export function kindsOf({ causality, contents, crashes }: Story): readonly string[] {
-  const labels =
-    contents ?? causality.arrows.flatMap(({ kind, label, text }) => (kind === "variable" ? [] : (label ?? text)));
+  const labels = contents ?? causality.arrows.filter(isMessage).map(({ label, text }) => label ?? text);
   const kinds = [...new Set(labels.map(firstWordOf))].sort();
   // Dark labels would hide a crash among them.
   return kinds.length === 2 && (contents || !crashes?.some(Boolean)) ? kinds : [];

@@ -37,6 +37,8 @@ const LOOKS: Readonly<Record<ArrowStyle, Look>> = {
   message: { legend: "message", colour: "text", head: "filled" },
   "in transit": { legend: "still in transit", colour: "muted", dashes: "4 4", head: "hollow" },
   lost: { legend: "lost", colour: "muted", head: "none" },
+  write: { legend: "write reaches memory", colour: "text", head: "filled" },
+  "waiting write": { legend: "write still waits", colour: "text", dashes: "4 4", head: "hollow" },
   "write-read": { legend: "write, then read", colour: "muted", head: "open" },
   "read-write": { legend: "read, then write", colour: "race", dashes: "5 3", head: "open" },
   "write-write": { legend: "write, then write", colour: "muted", dashes: "1 4", head: "open" },

@@ -13,6 +13,7 @@ import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import { arrowsOf, factsOf } from "./facts.js";
 import type { Story } from "./layout.js";
+import { withMemoryLane } from "./memory-lane.js";
 
 export interface SpaceTimeSvgOptions extends CausalityOptions, Failure {
   /** Default: the names of the spec and the model, and the violation. */
@@ -50,7 +51,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const changes = why && findClaimChanges(trace, model, why, causes);
   const crashes = findCrashes(steps);
   const told = found.events.map((event) => factsOf(event, present(accounts[event.state]), changes?.[event.state]));
-  return {
+  const story: Story = {
     causality: {
       ...found,
       events: found.events.map((event) => ({ ...event, state: first + event.state })),
@@ -72,6 +73,8 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     crashes: found.events.map(({ state }) => crashes[state]),
     changes: told.map(({ parts }) => parts),
   };
+  const ofEvents = found.events.map(({ state }) => present(accounts[state]));
+  return withMemoryLane(story, { trace, accounts: ofEvents, findColumn });
 }
 
 function commentsOf({ chosen, claims }: Outline, violated: string | undefined): readonly string[] {

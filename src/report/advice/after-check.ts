@@ -1,10 +1,11 @@
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
+import type { Remark } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { sanitize } from "../printable-text.js";
 import { listShownNotes } from "../unchecked-claims.js";
-import { adviseOnCrashes, caveatsOf } from "./crashes.js";
+import { adviseOnCrashes, caveatsOf, offerRepair } from "./crashes.js";
 import { adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import { adviseOnFairness } from "./fairness.js";
 import { adviseOnSize } from "./large-search.js";
@@ -26,10 +27,20 @@ export function listAdvice(result: CheckResult, outline: Outline): readonly Sugg
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...result.claims.flatMap((claim) => adviseOnClaim(claim, { outline, source: outline.source })),
     ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
-    ...(result.ownRemarks ?? []).flatMap(({ repair }) => (repair ? { text: sanitize(repair.advice) } : [])),
+    ...(result.ownRemarks ?? []).flatMap((remark) => adviseOnRemark(remark, outline.source)),
     ...[...growing, ...adviseOnSize(result, outline, true, false)].map((text) => ({ text })),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];
+}
+
+/** Only a repair that adds a model gets a button, because it leaves the design as it is. */
+function adviseOnRemark({ repair, evidence }: Remark, source: Source): readonly Suggestion[] {
+  if (repair === undefined) return [];
+  const [offer] = offerRepair(repair, "Show the race", source);
+  if (evidence?.model === undefined || offer?.repair === undefined) return [{ text: sanitize(repair.advice) }];
+  const added = sanitize(repair.edits.at(-1)?.text.trim().replace(/\s+/g, " ") ?? "");
+  const text = `A machine takes one step for each read and write. To check that, add \`${added}\`.`;
+  return [{ text, repair: { ...offer.repair, model: evidence.model, isLaterFailure: !evidence.isRepaired } }];
 }
 
 export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOptions): readonly Suggestion[] {

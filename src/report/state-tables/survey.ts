@@ -1,10 +1,11 @@
 import type { Datum } from "../../engine/datum.js";
+import { waitingWritesIn } from "../../engine/memory/buffers.js";
 import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
 import { isInternal, shownName } from "../../engine/scopes.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { entriesOf } from "../untyped-values.js";
-import { currentNotation } from "../values.js";
+import { currentNotation, formatDatum } from "../values.js";
 import { Places } from "./places.js";
 import { elementsOf, fieldOf, type Key, KIND, Shape } from "./shape.js";
 
@@ -54,6 +55,7 @@ export class Survey {
       ...variables.flatMap((each, slot) =>
         isInternal(each) ? [] : variableSource(each, ({ values }) => values[slot]),
       ),
+      ...variables.flatMap((each, slot) => (each.isBuffer ? bufferSource(each, slot) : [])),
       ...places.variables.map((each) => variableSource(each, ({ values }) => places.read(each, values))),
     ];
     for (const source of sources) this.#sources.set(source.id, source);
@@ -134,6 +136,18 @@ function variableSource(variable: TraceVariable, read: Source["read"]): Source {
     shape: new Shape(),
     read,
   };
+}
+
+/** Shows the writes that wait in a process like a local: `[flag[0] := true, turn := 1]`. */
+function bufferSource({ scope, type, ...variable }: TraceVariable, slot: number): Source {
+  const describe = (queue: Datum): Datum => {
+    if (hasForm(queue, "function")) return { function: queue.function.map(([key, own]) => [key, describe(own)]) };
+    return {
+      seq: waitingWritesIn(queue).map(({ place, value }) => ({ variant: `${place} := ${formatDatum(value)}` })),
+    };
+  };
+  const name = `${variable.process}.waiting writes`;
+  return variableSource({ ...variable, name }, ({ values }) => describe(values[slot] ?? null));
 }
 
 function showSource(name: string, example: State): Source {
