@@ -96,8 +96,9 @@ export class ExpressionSplitter implements Reader {
     const written = placeOf(expr);
     if (written !== undefined) {
       const place = this.located(written, out);
-      if (!this.#cells.isCell(place.slot)) return this.value(t.place(place), out);
-      return this.#cells.hasParts(place) ? this.value(this.#byParts(t.place(place)), out) : this.#read(place, out);
+      const cell = withSpansOf(expr, t.place(place));
+      if (!this.#cells.isCell(place.slot)) return this.value(cell, out);
+      return this.#cells.hasParts(place) ? this.value(this.#byParts(cell), out) : this.#read(place, cell, out);
     }
     if ("binder" in expr || "binders" in expr) {
       const isRepeated = !repeatedPartsOf(expr).every((part) => this.isStable(part));
@@ -151,9 +152,8 @@ export class ExpressionSplitter implements Reader {
     return t.node("function", type, { binders: [binder], body: t.apply(whole, key) });
   }
 
-  #read(place: Place, out: Statement[]): Expr {
+  #read(place: Place, cell: Expr, out: Statement[]): Expr {
     const { t, replay } = this;
-    const cell = t.place(place);
     const seen = (): Expr => ({ ...this.store.see(cell), type: cell.type, span: cell.span });
     if (this.#cells.isOwn(place, this.accesses.process)) return replay.remember([], seen(), out);
     const { pattern, value } = t.name(cell.type);
@@ -192,6 +192,15 @@ export class ExpressionSplitter implements Reader {
     out.push(write((value) => blockOf((arm) => arm.push(result.put(this.value(value, arm))))));
     return this.t.bind(result.get(), out);
   }
+}
+
+/** Gives each part of a path the span of the written one, which an error quotes. */
+function withSpansOf(written: Expr, built: Expr): Expr {
+  const { span } = written;
+  if (written.kind === "require") return withSpansOf(written.operand, built);
+  if (built.kind === "require") return { ...built, span, operand: withSpansOf(written, built.operand) };
+  if (!("target" in built && "target" in written)) return { ...built, span };
+  return { ...built, span, target: withSpansOf(written.target, built.target) };
 }
 
 /** Returns the set from which a binder selects, or the sequence over whose positions it ranges. */

@@ -46,7 +46,9 @@ export function splitLoop(expr: LoopExpr, reader: Reader, out: Statement[]): Exp
     case "filter":
       return select(expr.binder, expr.predicate, reader, out);
     case "the": {
-      const [binder] = t.each(select(expr.binder, expr.body, reader, out));
+      // No text has the value of the selected set, so an error must not list it.
+      const span = { start: expr.span.start, end: expr.span.start };
+      const [binder] = t.each({ ...select(expr.binder, expr.body, reader, out), span });
       return { ...expr, binder, body: t.truth(true) };
     }
     case "function":
