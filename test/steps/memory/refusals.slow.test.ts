@@ -52,6 +52,8 @@ test.each([
   ["", "sequential except a, b", "E0530"],
   [`procedure f() { w: a := false  when b }  ${step("f()  t: f()")}`, "sequential", "E0531"],
   [step("when Other at done"), "sequential", "E0532"],
+  ["action Look { when Other.own  g := 1 }", "sequential", "E0532"],
+  ["action Look { when Other at done  g := 1 }", "sequential", ""],
   [step("when P(3 - i).v"), "sequential  atomic P.s", "E0532"],
   [`def has(k: 1..2) = P(k).v  ${step("a := has(i)")}`, "sequential", ""],
   [step("assert Other.own  g := if Other at done then 1 else 0"), "sequential except g", ""],

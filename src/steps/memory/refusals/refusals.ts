@@ -19,6 +19,7 @@ import { findRefusedFairness, findRefusedPredicates, refusalOfClaim } from "./cl
 import {
   findForeignReads,
   findLateWaits,
+  findLocalsInAction,
   findRecursiveReads,
   findRepeatedGhost,
   labelAt,
@@ -43,6 +44,7 @@ export function findRefusals(cells: Cells, settings: MemorySettings, splitSteps:
   );
   const all = [
     ...steps.flatMap((step) => findForeignReads(step, cells)),
+    ...model.actions.flatMap((action) => findLocalsInAction(action, cells)),
     ...splitSteps.flatMap((step) => refusalsOfSplitStep(step, cells)),
     ...ordinary.flatMap((step) => settings.ghosts.flatMap((slot) => findRepeatedGhost(step, slot, model))),
     ...findRefusedPredicates(model, settings),

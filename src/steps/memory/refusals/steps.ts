@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
 import { AccessWalk, firstKeyOf, isRunningProcess } from "../../../typed/ir/analysis/accesses.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
-import type { Block, Expr, Label, Model, Statement } from "../../../typed/ir/ir.js";
+import type { Action, Block, Expr, Label, Model, Statement } from "../../../typed/ir/ir.js";
 import { blocksOf, eachStatement, ownExpressions } from "../../../typed/ir/visit.js";
 import {
   type Commitment,
@@ -110,6 +110,19 @@ export function findForeignReads(step: LabelPlace, cells: Cells): readonly Diagn
     new Map(parameter ? [[parameter.number, true]] : []),
   );
   for (const expr of programExprsOf(labelAt(step, model).body, cells)) walk.visitExpr(expr);
+  return errors;
+}
+
+/** An action can read labels, as a timeout does: each value of a label lasts for at least one state. */
+export function findLocalsInAction({ name, parameters, body }: Action, cells: Cells): readonly Diagnostic[] {
+  const errors: Diagnostic[] = [];
+  const walk = new AccessWalk(cells.model, {
+    access({ slot, span }) {
+      const local = present(cells.model.variables[slot]);
+      if (local.role.kind === "local") errors.push(foreignState(span, name, `the local \`${local.name}\``));
+    },
+  });
+  for (const expr of [...parameters.map(({ set }) => set), ...programExprsOf(body, cells)]) walk.visitExpr(expr);
   return errors;
 }
 
