@@ -55,8 +55,7 @@ export function specSubject(text: string, options: CompileOptions & Pick<CheckOp
       const { outcome } = await checkMutant(model, baseline, { ...limits, claims });
       if (outcome.status !== "unnoticed") return outcome;
       if (mutant.isOfFairness) return { ...outcome, effect: "other fairness" };
-      // Under `memory`, equal steps of two texts can differ in their logs.
-      if (model.memory || Math.max(baseline.steps, outcome.steps) > MAX_TRANSITIONS) return outcome;
+      if (Math.max(baseline.steps, outcome.steps) > MAX_TRANSITIONS) return outcome;
       return { ...outcome, difference: compare(model) };
     },
   };

@@ -3,7 +3,8 @@ import type { CheckResult, Finding } from "../../../engine/result.js";
 import type { Model } from "../../model.js";
 
 /** Adds the findings that `markProgress` has prepared, and drops those about the steps of buffers. */
-export function withIdleSplitSteps(result: CheckResult, taken: ArmSet, { memory, arms = [], actions }: Model) {
+export function withIdleSplitSteps(result: CheckResult, taken: ArmSet, model: Model): CheckResult {
+  const { memory, arms = [], actions } = model;
   if (memory === undefined) return result;
   const nameOf = (finding: Finding) => ("name" in finding ? finding.name : undefined);
   const findings = result.findings.filter(
