@@ -1,7 +1,10 @@
 import { present } from "../../base/present.js";
-import { type Access, type Block, componentsOf, type Expr, type Model, type Type } from "../../typed/ir/ir.js";
+import { componentsOf } from "../../engine/types.js";
+import { crashIn } from "../../typed/ir/crashes.js";
+import type { Access, Block, Expr, Model, Statement, Type } from "../../typed/ir/ir.js";
 import { sizeOf } from "../../typed/ir/sizes.js";
-import { eachStatement, hasPart } from "../../typed/ir/visit.js";
+import { eachStatement, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { findObserved, readsOf } from "../reduce/live-locals.js";
 
 /** A function with more keys is one cell. */
 const MAX_CELLS = 256;
@@ -39,6 +42,9 @@ export class Cells {
   readonly shared: ReadonlySet<number>;
   /** Has each assigned slot. */
   readonly #writers = new Map<number, number | undefined>();
+  /** The slots that have an assignment in the text. */
+  readonly #assignedInText = new Set<number>();
+  #observed: ReadonlySet<number> | undefined;
 
   constructor(
     readonly model: Model,
@@ -54,6 +60,7 @@ export class Cells {
     eachStatement(body, {
       statement: (write) => {
         if (write.kind !== "assign") return;
+        if (write.implicit === undefined) this.#assignedInText.add(write.slot);
         const isOnly = !this.#writers.has(write.slot) || this.#writers.get(write.slot) === process;
         const isSingle = isOnly && process !== undefined && this.isOfSelf(write, process);
         this.#writers.set(write.slot, isSingle ? process : undefined);
@@ -109,13 +116,27 @@ export class Cells {
   }
 
   /**
-   * True if the place has the same value whenever a split step starts again: a temporary, a part of the frame of a call
-   * or a loop, or a global that no step assigns. An assignment to any other place is an effect.
+   * True if the place has the same value whenever a split step starts again: a temporary, an unobserved part of the
+   * frame of a call or a loop, or a global that no step assigns. An assignment to any other place is an effect.
    */
   isReplayed(place: Place, process: number): boolean {
     const { role, scope } = present(this.model.variables[place.slot]);
     if (scope === undefined) return role.kind === "variable" && !this.#writers.has(place.slot);
-    return scope.kind === "temporary" || this.isLocal(place, process);
+    if (scope.kind === "temporary") return true;
+    return this.isLocal(place, process) && !(this.#assignedInText.has(place.slot) && this.#isObserved(place.slot));
+  }
+
+  /** True if a claim, a crash or another process can read a local while its step is unfinished. */
+  #isObserved(slot: number): boolean {
+    if (this.#observed === undefined) {
+      const { model } = this;
+      const atCrashes: Expr[] = [];
+      const statement = (each: Statement) => atCrashes.push(...ownExpressions(each));
+      for (const { body } of model.processes.flatMap(({ labels }) => labels))
+        eachStatement(crashIn(body), { statement });
+      this.#observed = new Set([...findObserved(model, [...model.claims.keys()]), ...readsOf(atCrashes, model)]);
+    }
+    return this.#observed.has(slot);
   }
 
   /** True if the place is in a local of the running member. */

@@ -61,7 +61,9 @@ export class Log {
   }
 
   cut(length: Expr): Statement {
-    return this.entries.put(this.t.builtin("slice", this.#type, this.entries.get(), this.t.number(1), length));
+    const { t, entries } = this;
+    const kept = t.builtin("slice", this.#type, entries.get(), t.number(1), length);
+    return t.branch(t.less(length, this.length()), [entries.put(kept)]);
   }
 
   clear(): readonly Statement[] {

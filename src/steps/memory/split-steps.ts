@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { withoutCrash } from "../../typed/ir/crashes.js";
+import { crashIn, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Access, Block, Expr, Label, Process, Statement } from "../../typed/ir/ir.js";
 import { eachStatement, withParts } from "../../typed/ir/visit.js";
 import { Accesses, isAmong } from "./accesses.js";
@@ -53,7 +53,7 @@ export class StepSplitter {
     const log = isAmong(this.splitSteps, process, at) ? this.#logs.get(process) : undefined;
     const step = this.#step(label, process, at, log);
     if (first.kind !== "either" || !first.hasCrash) return { ...label, body: step };
-    const crash = [...(log?.clear() ?? []), ...this.#whole(present(first.branches[1]), process)];
+    const crash = [...(log?.clear() ?? []), ...this.#whole(crashIn(label.body), process)];
     return { ...label, body: [{ ...first, branches: [step, crash] }] };
   }
 

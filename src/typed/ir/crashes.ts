@@ -17,6 +17,11 @@ export function withoutCrash(body: Block): Block {
   return branchesIn(body)[0] ?? body;
 }
 
+/** Returns the copy of `on crash` in the body of a label, or no statements. */
+export function crashIn(body: Block): Block {
+  return branchesIn(body)[1] ?? [];
+}
+
 export function crashBlockOf({ labels: [first] }: Process): Block | undefined {
   return first && branchesIn(first.body)[1];
 }
