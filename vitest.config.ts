@@ -65,6 +65,7 @@ const ofSource = {
   setupFiles: [
     ...(process.env.EVERYSTEP_COVERAGE ? ["test/support/coverage.ts"] : []),
     "test/support/small-batches.ts",
+    "test/support/whole-steps.ts",
     "test/support/notation.ts",
     "test/support/release-modules.ts",
   ],
@@ -117,7 +118,13 @@ export default defineConfig({
       },
       {
         plugins: [builtModules],
-        test: { ...shared, name: "corpus", execArgv: forSmallSpecs, include: corpus },
+        test: {
+          ...shared,
+          name: "corpus",
+          setupFiles: ["test/support/whole-steps.ts"],
+          execArgv: forSmallSpecs,
+          include: corpus,
+        },
       },
       {
         plugins: [builtModules],

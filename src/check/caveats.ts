@@ -2,6 +2,7 @@ import { withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import { RACE_SEARCH, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
+import { listAtomicityQuestions } from "./atomicity/question.js";
 import { listBusyWaitQuestions } from "./busy-waits/question.js";
 import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, isUnrefuted, unanswered } from "./call-caveat.js";
 import type { InternalOptions } from "./check.js";
@@ -41,6 +42,7 @@ export async function withCaveats(
     ...listCrashQuestions(result, model),
     ...listChangeQuestions(result, model, options),
     ...listBusyWaitQuestions(result, model),
+    ...listAtomicityQuestions(result, model),
   ];
   return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
 }

@@ -11,7 +11,7 @@ import { isCutByCaller, STOPPED, withUnfinished } from "./unfinished.js";
 export type CheckVariant = (
   variant: Outline,
   claims: readonly string[],
-  options?: Pick<InternalOptions, "continue" | "engine" | "reduce" | "workers" | "log" | "maxStates">,
+  options?: Pick<InternalOptions, "continue" | "engine" | "reduce" | "workers" | "log" | "maxStates" | "maxSteps">,
 ) => Promise<CheckResult>;
 
 export type Amendment = (result: CheckResult) => CheckResult;

@@ -144,7 +144,7 @@ function check(): Command {
     .option("--progress", "show the progress, even if the output is not a terminal")
     .option("--profile", "show where the time went, and what each step cost")
     .addOption(
-      new Option("--warn <what>", "warn about steps that use several shared variables")
+      new Option("--warn <what>", "warn about steps that make several shared accesses")
         .choices(["atomicity"])
         .argParser(collect),
     )

@@ -80,6 +80,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   lateWaits?(model: M, blocked?: readonly Wait[]): readonly LateWait[];
   /** Returns undefined if the spec would have errors. */
   repairWaits?(model: M, waits: readonly LateWait[]): WaitRepair | undefined;
+  /** Returns undefined if the text rules out that these claims, or an assertion, hold by an unintended atomic step. */
+  splitVariants?(model: M, holding: readonly string[]): SplitVariants | undefined;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */
@@ -120,6 +122,32 @@ export interface BusyWaitVariant {
   readonly hasWaitLoop: boolean;
   /** True if each deadlock of busy waits leads to a state that has no successor but itself. */
   readonly needsStandstill: boolean;
+}
+
+/** A step with several accesses of shared cells. */
+export interface CoarseStep {
+  /** As written after `atomic`. The copies of a procedure's label share it. */
+  readonly name: string;
+  readonly process: string;
+  readonly label: string;
+  readonly span: Span;
+}
+
+/** The variants of a model in which each access of some of its `steps` is a step. */
+export interface SplitVariants {
+  readonly claims: readonly string[];
+  readonly steps: readonly CoarseStep[];
+  /** The variant allows deadlock, and tests invariants only where `flushed` holds. Undefined if it is refused. */
+  split(steps: readonly CoarseStep[]): Outline | undefined;
+  /** Returns undefined if the spec would have errors. */
+  write(steps: readonly CoarseStep[], failing: string | undefined): MachineModel | undefined;
+}
+
+/** A `model` declaration with `memory sequential`. The edits append its text to the spec. */
+export interface MachineModel extends Pick<CrashRepair, "edits"> {
+  readonly name: string;
+  readonly text: string;
+  readonly model: Outline;
 }
 
 /** A model with the steps of the original. Its claims keep their names and indices. */

@@ -1,3 +1,4 @@
+import { splitVariantsOf } from "../check/atomicity/question.js";
 import { callQuestionOf, unanswered } from "../check/call-caveat.js";
 import { check } from "../check/check.js";
 import { listUnrefuted } from "../check/unfinished.js";
@@ -63,6 +64,7 @@ export function needsCheck({ model }: Problem, claims: readonly KnownClaim[]): b
   if (proved.some(({ kind, name }) => kind === "property" || name === DEADLOCK)) return true;
   if (proved.length > 0 && listLateWaits(model).length > 0) return true;
   if (proved.some(({ name }) => listUndoneChanges(model, [name]).length > 0)) return true;
+  if (proved.some(({ name }) => splitVariantsOf(model, [name]) !== undefined)) return true;
   return proved.length > 0 && callQuestionOf(model, [...proved.map(({ name }) => name), DEADLOCK]) !== undefined;
 }
 

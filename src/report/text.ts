@@ -111,7 +111,10 @@ export function formatRemarkBlocks(
 
 /** Formats the first trace of a remark, or with `full` all of them, and its repair. */
 export function formatEvidenceBlocks(remark: Remark, options: SourceDisplay): string[][] {
-  const { claims = [], faults = [], premise } = remark.evidence ?? {};
+  const { claims = [], faults = [], premise, model } = remark.evidence ?? {};
+  // The check of that model shows the trace, which would distract from a step that is atomic on purpose.
+  if (model !== undefined && remark.repair !== undefined && !options.full)
+    return [fillAdvice(`${formatRemarkSentence(remark)} ${sanitize(remark.repair.advice)}`)];
   const message = premise === undefined ? remark.message : `${premise}, this would happen`;
   const title = options.style.caution(formatRemarkSentence({ ...remark, message }));
   const blocks = [

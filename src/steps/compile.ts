@@ -13,9 +13,9 @@ import { fixOf, withFix } from "./errors/fixes.js";
 import { asErrorOfProof } from "./errors/proofs.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import { withMemory } from "./memory/memory.js";
+import { findNonAtomicSteps } from "./memory/non-atomic-steps.js";
 import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
-import { findNonAtomicSteps } from "./processes/atomicity.js";
 import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
 import { memoryChoiceOf } from "./syntax/memory.js";
@@ -36,7 +36,7 @@ export interface CompileOptions extends ModelChoice {
    * give the function a member `identify` that returns one key for all of them.
    */
   readonly read?: Read;
-  /** Also warns about steps that touch several shared variables at once. */
+  /** Also warns about steps that make several accesses of shared variables at once. */
   readonly atomicity?: boolean;
   /** False to leave out the check for deadlock. */
   readonly checksDeadlock?: boolean | undefined;
@@ -162,8 +162,7 @@ export function compileChosen(
   const lowered = lowerChosen(typed.typed, chosen, source, options.every);
   const constants = lowered.model === undefined ? [] : examineConstants(lowered.model);
   const refinements = lowered.model === undefined || constants.length > 0 ? [] : examineRefinements(lowered.model);
-  // Too many uses of macros are refused above, and would take too long here.
-  const steps = options.atomicity && lowered.model !== undefined ? findNonAtomicSteps(resolved.resolved) : [];
+  const steps = options.atomicity && lowered.model && !lowered.memory ? findNonAtomicSteps(lowered.model) : [];
   const model = lowered.model && options.checksDeadlock === false ? withDeadlockAllowed(lowered.model) : lowered.model;
   const diagnostics = [
     ...found,

@@ -40,6 +40,8 @@ export interface Model extends ir.Model {
     readonly chosen: ast.ModelDeclaration | undefined;
     readonly joined?: readonly JoinedCode[];
     readonly lateWaits?: readonly LateWait[];
+    /** True if a check tries neither labels before waits nor split steps. Tests of many specs set it. */
+    readonly skipsFinerSteps?: boolean;
   };
 }
 

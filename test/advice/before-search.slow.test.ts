@@ -157,6 +157,12 @@ const ROWS: readonly Row[] = [
   ["E0519", "a step of its own", race("a: seen := get()  «¦write:» n := seen + 1", GET), "fails"],
   ["E0522", "nest the loops", audit("process A { s: for i in 1..2«,¦ { for» j in 1..1 { b: Read }«¦ }» }"), "fails"],
   ["W0110", "put a label between them", audit("process A { s: Read  «¦b:» Read }"), "fails"],
+  [
+    "W0110",
+    "`memory sequential`",
+    audit("process A { s: total := money[1] + money[2]  k := 3 }«¦ model m { memory sequential }»"),
+    "fails",
+  ],
   ["W0110", "Otherwise", audit("process A { s: Read  Read }"), { assumes: "the real system must access them all" }],
   ["W0113", "a label of its own", shop("«¦note:» paid := true  on crash { goto done }"), "fails"],
   ["W0113", "Otherwise", shop("paid := true  on crash { goto done }"), { assumes: "the real system must" }],

@@ -265,11 +265,12 @@ Fails, as expected: Both.
   it("warns of steps that are not atomic only when asked", () => {
     const both = race
       .replace("read:  seen := count", "read:  seen := count + twice")
+      .replace("count := seen + 1", "count := seen + 1  reset: twice := 0")
       .replace("var count", "var twice: 0..2 = 0\nvar count");
     expect(check(both).stderr).toBe("");
     const { status, stderr } = check(both, "--warn", "atomicity");
     expect(status).toBe(1);
-    expect(stderr).toMatch(/^warning W0110: one step from `read` reads or writes 2 shared places: `count`, `twice`\n/);
+    expect(stderr).toMatch(/^warning W0110: one step from `read` makes several accesses of `count`, `twice`\n/);
     expect(stderr).toMatch(/\n1 warning\n$/);
   });
 

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { findNonAtomicSteps } from "../../src/steps/processes/atomicity.js";
 import type * as ast from "../../src/steps/syntax/ast.js";
 import { examine, PRELUDE, treeOf } from "../support/problems.js";
 
@@ -78,8 +77,7 @@ describe("mutated trees", () => {
       const tree = trees[Math.floor(next() * trees.length)];
       const donor = donors[Math.floor(next() * donors.length)];
       if (tree === undefined || donor === undefined) continue;
-      const { typed, found } = examine(mutated(tree, donor, next));
-      findNonAtomicSteps(typed.resolved);
+      const { found } = examine(mutated(tree, donor, next));
       if (found.length > 0) wrong++;
     }
     expect(wrong).toBeGreaterThan(MUTANTS / 3);

@@ -39,7 +39,9 @@ export function listAssumptionLines(result: RemarkedResult): string[] {
 /** Returns the lines for two sections. A caveat is also among the notes if it has a place, which a headline lacks. */
 export function formatRemarkSections(result: RemarkedResult, { source, style }: SourceDisplay) {
   const format = (remark: Remark): string => `  ${formatRemarkLine(remark, source, style)}`;
-  const placed = ofLevels(result, "caveat").filter(({ span }) => source !== undefined && span.end > 0);
+  const placed = ofLevels(result, "caveat").filter(
+    ({ span, evidence }) => source !== undefined && span.end > 0 && evidence?.model === undefined,
+  );
   return {
     notes: [...placed, ...ofLevels(result, "note")].map(format),
     findings: ofLevels(result, "doubt").map(format),

@@ -105,12 +105,13 @@ export function commentedDivisor(span: Span, dividend: ast.Expr, code: string): 
 }
 
 /** `variables`: the variables that one step uses, as the spec writes them. */
-export function stepNotAtomic(label: ast.Name, variables: readonly string[], spans: readonly Span[]): Diagnostic {
-  const list = variables.map((variable) => `\`${variable}\``).join(", ");
-  const notes = spans.map((span, i) => ({ message: `\`${variables[i] ?? ""}\` is accessed here`, span }));
-  const message = `one step from \`${label.text}\` reads or writes ${variables.length} shared places: ${list}`;
-  return warning("W0110", label.span, message, {
+export function stepNotAtomic(label: ast.Name, uses: ReadonlyMap<string, Span>): Diagnostic {
+  const list = [...uses.keys()].map((variable) => `\`${variable}\``).join(", ");
+  const notes = [...uses].map(([variable, span]) => ({ message: `\`${variable}\` is accessed here`, span }));
+  return warning("W0110", label.span, `one step from \`${label.text}\` makes several accesses of ${list}`, {
     notes,
-    hint: "put a label between them. Otherwise, the real system must access them all atomically",
+    hint:
+      "put a label between them. If no label fits, check a model with `memory sequential`. " +
+      "Otherwise, the real system must access them all atomically",
   });
 }

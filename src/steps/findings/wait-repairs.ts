@@ -21,6 +21,7 @@ export function lateWaitsOf(
 ): readonly LateWait[] {
   // Under `memory`, a step that waits after a shared write is split, refused, or declared atomic.
   if (memory !== undefined) return [];
+  if (tree.skipsFinerSteps) return [];
   const isAt = ({ waits, writes }: LateWait, { name, from, line }: Wait): boolean => {
     if (!waits.some(({ start }) => source.lineOf(start) === line)) return false;
     const labels = processes.find((each) => each.name === name)?.labels ?? [];

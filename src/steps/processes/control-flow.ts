@@ -7,15 +7,13 @@ import { binderExpressions, blocksOf, statementExpressions, statementsIn } from 
 import { hasSteps } from "./paths.js";
 
 /** The callbacks of a data-flow analysis over the steps of a process; `S` is the state of the analysis. */
-export interface FlowAnalysis<S> {
+interface FlowAnalysis<S> {
   /** Returns the state at the start of the step from a label. */
   readonly start: (label: string) => S;
   /**
    * Returns the state after a statement whose expressions `parts` are evaluated. Nested blocks are followed separately.
    */
   readonly transfer: (state: S, statement: ast.Statement, parts: readonly ast.Expr[]) => S;
-  /** Returns the body of a macro, which is followed before the next use is entered. */
-  readonly enter?: (use: ast.StatementNode<"macro">) => ast.Block | undefined;
   /** Called at the end of the step, when it reaches `label`. */
   readonly arrive: (state: S, label: string) => void;
   /** Returns a key that is equal for equal states. */
@@ -30,7 +28,7 @@ type Iteration<S> = Readonly<Record<"from" | "ends" | "breaks", States<S>>>;
  * true or false. Of more than a hundred different states at one point, the rest is dropped. A call counts as a
  * label, because the code that runs in a step of another body is private.
  */
-export function followSteps<S>({ body }: Routine["declaration"], control: Control, analysis: FlowAnalysis<S>): void {
+function followSteps<S>({ body }: Routine["declaration"], control: Control, analysis: FlowAnalysis<S>): void {
   const solver = new FlowSolver(analysis, control);
   solver.arrive(solver.followBlock(body, solver.collect([analysis.start(ENTRY)])), "done");
 }
@@ -115,11 +113,8 @@ class FlowSolver<S> {
       }
       case "while":
         return this.followLoop(s, from, before);
-      case "macro": {
-        const here = this.transfer(from, s, s.arguments);
-        const body = this.analysis.enter?.(s);
-        return body === undefined ? here : this.followBlock(body, here);
-      }
+      case "macro":
+        return this.transfer(from, s, s.arguments);
       case "assign":
       case "when":
       case "assert":

@@ -103,11 +103,11 @@ var m: Node -> int = [n2 in Node: 0]\nprocess Q { var y: int = 0  q: skip }`;
     const warningsOf = (body: string) =>
       messagesOf(
         `${MACROS}def At(var f: 1..2 -> int, k) { Up(f[k]) }\nvar m: 1..2 -> int = [j in 1..2: 0]
-process P { var r: int = 0  go: ${body}  when r + m[1] > 0 }`,
+process P(i in 1..2) { var r: int = 0  go: ${body}  last: when r + m[1] > 0 }`,
         true,
       );
-    expect(warningsOf("Swap(r, m[1])  At(m, 1)")).toEqual([]);
-    expect(warningsOf("At(m, 2)")).toEqual([expect.stringContaining("m[2]")]);
+    expect(warningsOf("Up(r)  Put(m[1], r)")).toEqual([]);
+    expect(warningsOf("At(m, 2)")).toEqual([expect.stringContaining("accesses of `m`")]);
   });
 
   it("is formatted", () => {

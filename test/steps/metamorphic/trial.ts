@@ -1,5 +1,5 @@
 import type { CheckOptions, check, compile, createStepper, Model } from "../../../src/index.js";
-import { withoutLateWaits } from "../../support/late-waits.js";
+import { withoutFinerSteps } from "../../support/finer-steps.js";
 import { OBSERVED } from "./additions.js";
 import { type Difference, differences, type Outcome } from "./compare.js";
 import { Draw } from "./draw.js";
@@ -81,7 +81,7 @@ async function outcomeOf(
   try {
     const { model, diagnostics } = checker.compile(text, { read: () => abstract, constants });
     if (model === undefined) return { refusal: `${diagnostics[0]?.code}: ${diagnostics[0]?.message}` };
-    const result = await checker.check(withoutLateWaits(model), options);
+    const result = await checker.check(withoutFinerSteps(model), options);
     return { result, queried: isQueried ? queriedValues(checker, model) : [] };
   } catch (error) {
     return { exception: error instanceof Error ? (error.stack ?? error.message) : String(error) };

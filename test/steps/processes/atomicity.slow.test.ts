@@ -1,60 +1,54 @@
-import { describe, expect, it } from "vitest";
-import { resolveNames } from "../../../src/steps/names/resolve-names.js";
-import { findNonAtomicSteps } from "../../../src/steps/processes/atomicity.js";
-import { PRELUDE, treeOf } from "../../support/problems.js";
+import { expect, it } from "vitest";
+import { compile } from "../../../src/index.js";
 
 /** Messages for the process `R` with this body. */
-function warnings(body: string): readonly string[] {
-  const { resolved } = resolveNames(treeOf(`${PRELUDE}process R(me in Proc) { var own: int = 0  ${body} }`));
-  return findNonAtomicSteps(resolved)
-    .map((each) => each.message)
-    .filter((message) => !message.includes("`a0`"));
+function warnings(body: string, declarations = ""): readonly string[] {
+  const text = `spec T
+type Proc = 1..3
+var x: int = 0
+var k: Proc = 1
+var b: Proc -> bool = [_: true]
+channel c: Proc of bool
+channel d of bool
+action A(p in Proc) { x := 0  k := p  b[p] := false }
+def Raise(p, n) { b[p] := true  x := n }
+def both = x + k
+process R(me in Proc) { var own: int = 0  ${body} }
+${declarations}`;
+  const { model, diagnostics } = compile(text, { atomicity: true });
+  expect(model, diagnostics[0]?.message).toBeDefined();
+  return diagnostics.filter(({ code }) => code === "W0110").map(({ message }) => message);
 }
 
-const cases: readonly (readonly [string, readonly string[]])[] = [
-  ["l: x := x + 1", []],
-  ["l: own := own + 1  b[me] := true  b[me] := false", []],
-  ["l: b[me] := true  m: x := 1", []],
-  ["l: b[me] := true  x := 1", ["one step from `l` reads or writes 2 shared places: `b[me]`, `x`"]],
-  ["l: b[k] := true", ["one step from `l` reads or writes 2 shared places: `b[k]`, `k`"]],
-  ["l: when b[me] and not b[own]", ["one step from `l` reads or writes 2 shared places: `b[me]`, `b[own]`"]],
-  ["l: either { x := 1 } or { k := 1 }", []],
-  ["l: if own > 0 { x := 1 } else if own > 1 { k := 1 } else { phase := idle }", []],
-  ["l: if own > 0 { x := 1 }  k := 1", ["one step from `l` reads or writes 2 shared places: `x`, `k`"]],
-  ["l: send Ack to d  m: receive Ack from c[me]", []],
-  ["l: send Ack to d  receive Ack from c[me]", ["one step from `l` reads or writes 2 shared places: `d`, `c[me]`"]],
-  ["l: own := P(1).y", []],
-  ["l: own := R(me).own + x", []],
-  ["l: own := P(1).y + x", ["one step from `l` reads or writes 2 shared places: `P(1).y`, `x`"]],
-  ["l: when forall p in Proc: b[p]", ["one step from `l` reads or writes 2 shared places: `b[p]`, `b[p] for other p`"]],
-  ["l: while own < 3 { own := own + 1  if b[own] { goto m } }  m: skip", []],
-  [
-    "l: skip  while own < 3 { if x > 1 { m: skip } else { n: k := 1 } }",
-    ["one step from `n` reads or writes 2 shared places: `k`, `x`"],
-  ],
-];
+it.each([
+  "l: own := own + 1  b[me] := true",
+  "l: b[me] := true  m: x := 1",
+  "l: either { x := 1 } or { k := 1 }",
+  "l: if own > 0 { x := 1 } else if own > 1 { k := 1 } else { b[me] := false }",
+  "l: send true to d  m: receive _ from c[me]",
+  "l: own := R(me).own + x",
+  "l: while own < 3 { own := own + 1  if b[own] { goto m } }  m: skip",
+])("no step has several accesses: %s", (body) => {
+  expect(warnings(body)).toEqual([]);
+});
 
-describe("atomicity", () => {
-  it.each(cases)("%s", (body, messages) => {
-    expect(warnings(body)).toEqual(messages);
-  });
+it.each([
+  ["l: x := x + 1", "`x`"],
+  ["l: for j in 1..3 { x := j }", "`x`"],
+  ["l: b[me] := true  b[me] := false", "`b`"],
+  ["l: b[me] := true  x := 1", "`b`, `x`"],
+  ["l: b[k] := true", "`k`, `b`"],
+  ["l: when b[me] and not b[own]", "`b`"],
+  ["l: if own > 0 { x := 1 }  k := 1", "`x`, `k`"],
+  ["l: send true to d  receive _ from c[me]", "`d`, `c`"],
+  ["l: when forall p in Proc: b[p]", "`b`"],
+  ["n: skip  while own < 3 { if x > 1 { m: skip } else { l: k := 1 } }", "`k`, `x`"],
+  ["l: Raise(me, 1)", "`b`, `x`"],
+  ["l: own := both", "`x`, `k`"],
+])("a step has several accesses: %s", (body, names) => {
+  expect(warnings(body)).toEqual([`one step from \`l\` makes several accesses of ${names}`]);
+});
 
-  it("follows groups of statements", () => {
-    const text = `${PRELUDE}def Raise(p, n) { b[p] := true  x := n }
-      process R(me in Proc) { l: Raise(me, 1)  b[me] := false }`;
-    const { resolved, diagnostics } = resolveNames(treeOf(text));
-    expect(diagnostics).toEqual([]);
-    expect(findNonAtomicSteps(resolved).map((each) => each.message)).toContain(
-      "one step from `l` reads or writes 2 shared places: `b[me]`, `x`",
-    );
-  });
-
-  it("sees through definitions", () => {
-    const { resolved } = resolveNames(
-      treeOf(`${PRELUDE}def both = x + k  process R { var own: int = 0  l: own := both }`),
-    );
-    expect(findNonAtomicSteps(resolved).map((each) => each.message)).toEqual([
-      "one step from `l` reads or writes 2 shared places: `x`, `k`",
-    ]);
-  });
+it("is silent in a model that splits the steps", () => {
+  expect(warnings("l: x := x + 1", "model m { memory sequential }")).toEqual([]);
 });

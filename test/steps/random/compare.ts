@@ -14,7 +14,7 @@ import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import type { ExprAtom } from "../../../src/typed/program/atoms.js";
-import { withoutLateWaits } from "../../support/late-waits.js";
+import { withoutFinerSteps } from "../../support/finer-steps.js";
 import { Shelf } from "../../support/shelf.js";
 import { twinOf } from "./places.js";
 import { type Piece, treeOf } from "./template.js";
@@ -29,7 +29,7 @@ const MANY = 2500;
 /** Returns the model of a random spec. Undefined for the few that do not compile. */
 export function modelOf(spec: Piece): Model | undefined {
   const { model } = compileTree(treeOf(spec), new Source("random.steps", spec.text));
-  return model && withoutLateWaits(model);
+  return model && withoutFinerSteps(model);
 }
 
 export const options = (mayContinue: boolean, maxStates = FEW): CheckOptions => ({ continue: mayContinue, maxStates });
@@ -48,7 +48,7 @@ function thrown(error: unknown): { readonly thrown: string } {
 }
 
 export function byReference(model: Model, mayContinue: boolean, maxStates?: number): Promise<Outcome> {
-  return outcomeOf(() => check(withoutLateWaits(model), { ...options(mayContinue, maxStates), engine: "reference" }));
+  return outcomeOf(() => check(withoutFinerSteps(model), { ...options(mayContinue, maxStates), engine: "reference" }));
 }
 
 export async function behavioursDiffer(model: Model, seed: number): Promise<string | undefined> {
@@ -118,7 +118,7 @@ export async function byCompiled(
       };
     });
   const found = await outcomeOf(() =>
-    checkWithCaveats(withoutLateWaits(model), options(mayContinue, maxStates), checkFirst, checkClaims),
+    checkWithCaveats(withoutFinerSteps(model), options(mayContinue, maxStates), checkFirst, checkClaims),
   );
   threads?.end();
   return found;

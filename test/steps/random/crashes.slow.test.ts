@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { check } from "../../../src/index.js";
-import { withoutLateWaits } from "../../support/late-waits.js";
+import { withoutFinerSteps } from "../../support/finer-steps.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
 import { modelOf } from "../../support/spec.js";
@@ -70,7 +70,7 @@ it("a crash has the states of the written form, and the verdicts of an unfair ac
       ({ name, status }) => status === "holds" && withLateCrash[name === "deadlock" ? "Live" : name] === "fails",
     );
     expect(result.crashCaveats?.[0]?.claims ?? [], short).toMatchObject(broken.map(({ name }) => ({ name })));
-    const long = await check(withoutLateWaits(modelOf(written)), { continue: true });
+    const long = await check(withoutFinerSteps(modelOf(written)), { continue: true });
     expect(result.counts, short).toEqual(long.counts);
     for (const { name, status } of long.claims) if (status !== expected[name]) differing.add(name);
     const reduced = await checkWithBoth(short, "", { reduce: true, claims: ["Small"] });

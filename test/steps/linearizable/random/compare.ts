@@ -9,7 +9,7 @@ import {
   type Datum,
   type Trace,
 } from "../../../../src/index.js";
-import { withoutLateWaits } from "../../../support/late-waits.js";
+import { withoutFinerSteps } from "../../../support/finer-steps.js";
 import { seeded } from "../../../support/mutations.js";
 import { Interpreter, present } from "../../procedures/random/interpreter.js";
 import { randomFamily, type Spec } from "./generator.js";
@@ -74,7 +74,7 @@ export function sampleOf(seed: number): Sample {
 function checkText(text: string, options: CheckOptions): Promise<CheckResult> {
   const { model, diagnostics } = compile(text);
   ok(model, diagnostics.flatMap(({ severity, message }) => (severity === "error" ? message : [])).join("\n"));
-  return check(withoutLateWaits(model), { ...options, continue: true, maxStates: 50_000 });
+  return check(withoutFinerSteps(model), { ...options, continue: true, maxStates: 50_000 });
 }
 
 /** Throws if Everystep differs from the oracle. */

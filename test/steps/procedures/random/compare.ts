@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert";
 import { type CheckOptions, type CheckResult, check, compile } from "../../../../src/index.js";
-import { withoutLateWaits } from "../../../support/late-waits.js";
+import { withoutFinerSteps } from "../../../support/finer-steps.js";
 import { seeded } from "../../../support/mutations.js";
 import { randomClaims } from "./claims.js";
 import { randomProgram } from "./generator.js";
@@ -73,7 +73,7 @@ export async function compare(sample: Sample, isThorough: boolean): Promise<"acc
   if (!readsAtCrash) compareWithPauses(sample);
 
   const run = (options: CheckOptions) =>
-    check(withoutLateWaits(model), { continue: true, maxStates: 20 * MAX_STATES, ...options });
+    check(withoutFinerSteps(model), { continue: true, maxStates: 20 * MAX_STATES, ...options });
   const expected: Sample["distances"] = { ...distances, deadlock: graph.deadlock, error: graph.error };
   for (const engine of isThorough ? (["reference", "generated"] as const) : (["reference"] as const)) {
     const result = await run({ engine, symmetry: false });

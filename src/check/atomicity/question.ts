@@ -1,0 +1,121 @@
+import { present } from "../../base/present.js";
+import { spanBefore } from "../../engine/crash-caveat.js";
+import type { CoarseStep, MachineModel, SplitVariants } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
+import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { CheckResult, TraceStep } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { isGranted } from "../outcome/grant-holds.js";
+import type { Question } from "../variant-search.js";
+import { type Race, RaceSearch } from "./race-search.js";
+
+/*
+ * A claim can hold only because a step makes several accesses at once. So the claims are checked again under
+ * `memory sequential`. Only a failure is reported, and silence proves nothing. See docs/internals/reductions.md.
+ */
+
+/** A race that occurs if only these steps are split. */
+interface Cause {
+  readonly race: Race;
+  readonly steps: readonly CoarseStep[];
+}
+
+const PREMISE = "with each access as a step";
+
+export function splitVariantsOf(model: Outline, holding: readonly string[]): SplitVariants | undefined {
+  return languageOf(model).splitVariants?.(model, holding);
+}
+
+export function listAtomicityQuestions(first: CheckResult, model: Outline): Question[] {
+  if (!first.exact || first.status === "fails" || first.faults.length > 0) return [];
+  const holding = first.claims.filter(isGranted).map(({ name }) => name);
+  const variants = splitVariantsOf(model, holding);
+  if (variants === undefined) return [];
+  return [
+    {
+      name: "accesses",
+      leaveOpen: () => (result) => result,
+      answer: async (check) => {
+        const search = new RaceSearch(check, first);
+        const cause = await findCause(variants, search);
+        const remarks = cause === undefined ? [] : [await describeCause(cause, variants, search)];
+        return (result) => withRemarks(result, remarks);
+      },
+    },
+  ];
+}
+
+/** Splits all steps, and then makes each whole again if the claim still fails. */
+async function findCause(variants: SplitVariants, search: RaceSearch): Promise<Cause | undefined> {
+  const first = await search.findAny(variants.split(variants.steps), variants.claims);
+  if (first === undefined) return undefined;
+  let cause = causeOf(first, variants.steps);
+  for (const step of cause.steps.toReversed()) {
+    const fewer = cause.steps.filter(({ name }) => name !== step.name);
+    if (fewer.length === 0 || fewer.length === cause.steps.length || !search.hasSpareWork) continue;
+    const race = await search.findAny(variants.split(fewer), claimsOf(first));
+    if (race !== undefined && race.claim === first.claim) cause = causeOf(race, fewer);
+  }
+  return cause.steps.length === 0 ? undefined : cause;
+}
+
+/** A split step that no other process interrupts has the effect of the whole one. */
+function causeOf(race: Race, split: readonly CoarseStep[]): Cause {
+  const actorOf = (step: TraceStep | undefined): string => JSON.stringify([step?.name, step?.arguments]);
+  const interrupted = race.steps.filter(
+    (step, at) => step.from === step.to && actorOf(step) !== actorOf(race.steps[at + 1] ?? step),
+  );
+  const isInterrupted = ({ process, label }: CoarseStep): boolean =>
+    interrupted.some(({ name, from }) => name === process && from === label);
+  return { race, steps: split.filter(isInterrupted) };
+}
+
+function claimsOf({ claim }: Race): string[] {
+  return claim === undefined ? [] : [claim];
+}
+
+async function describeCause(cause: Cause, variants: SplitVariants, search: RaceSearch): Promise<Remark> {
+  const { race, steps } = cause;
+  const names = [...new Set(steps.map(({ name }) => name))];
+  return remarkOn("depends on atomicity", {
+    claims: [race.claim ?? "deadlock"],
+    span: present(steps[0]).span,
+    message: `${race.claim ?? "an assertion"} depends on ${names.join(" or ")} being atomic`,
+    ...(await proposeModel(cause, variants, search)),
+  });
+}
+
+/**
+ * Prefers the model that splits all steps. That model also sees deadlocks and steps that are half done, so it can end
+ * with another failure. The second choice splits only the steps of the cause.
+ */
+async function proposeModel(
+  { race, steps }: Cause,
+  variants: SplitVariants,
+  search: RaceSearch,
+): Promise<Pick<Remark, "evidence" | "repair">> {
+  let machine: MachineModel | undefined;
+  for (const split of steps.length < variants.steps.length ? [variants.steps, steps] : [steps]) {
+    machine = variants.write(split, race.claim);
+    const shown = machine && (await search.findFirst(machine.model, claimsOf(race)));
+    if (machine === undefined || shown === undefined || shown.claim !== race.claim) continue;
+    const isSameCause = shown.steps.length >= race.steps.length && causeOf(shown, steps).steps.length > 0;
+    if (isSameCause || split === steps) return { evidence: evidenceOf(shown, machine), repair: repairOf(machine, "") };
+  }
+  const evidence = { claims: race.claims, faults: race.faults, premise: PREMISE, model: machine?.name };
+  return { evidence, repair: machine && repairOf(machine, " --continue") };
+}
+
+function repairOf({ name, text, edits }: MachineModel, flags: string): Remark["repair"] {
+  return { advice: `To see the race, add \`${text}\` and check with \`--model ${name}${flags}\`.`, edits };
+}
+
+function evidenceOf({ claims, faults }: Race, { name, edits }: MachineModel): RemarkEvidence {
+  return {
+    claims: claims.map((each) => ({ ...each, span: each.span && spanBefore(edits, each.span) })),
+    faults: faults.map((each) => ({ ...each, fault: { ...each.fault, span: spanBefore(edits, each.fault.span) } })),
+    premise: PREMISE,
+    isRepaired: true,
+    model: name,
+  };
+}

@@ -1,0 +1,113 @@
+import { present } from "../../../base/present.js";
+import type { CoarseStep, MachineModel, SplitVariants } from "../../../engine/language.js";
+import type { Claim, Expr } from "../../../typed/ir/ir.js";
+import { hasPart } from "../../../typed/ir/visit.js";
+import { compileTree } from "../../compile.js";
+import { insertion } from "../../errors/fixes.js";
+import { findSplitSteps } from "../../memory/accesses.js";
+import { Cells } from "../../memory/cells.js";
+import { withMemory } from "../../memory/memory.js";
+import { refusalsOfSplitStep } from "../../memory/refusals/refusals.js";
+import { labelAt } from "../../memory/refusals/steps.js";
+import type { LabelPlace, MemorySettings } from "../../memory/settings.js";
+import { type Model, withDeadlockAllowed } from "../../model.js";
+import { isClaim } from "../../syntax/visit.js";
+import { statementsOf } from "../ending.js";
+import { parseWith } from "../joined-steps.js";
+import { isMeantWhole } from "./meant-whole.js";
+
+interface PlacedStep extends CoarseStep {
+  readonly place: LabelPlace;
+}
+
+export function splitVariants(given: Model, holding: readonly string[]): SplitVariants | undefined {
+  if (given.memory !== undefined || given.tree.skipsFinerSteps || !isProgram(given)) return undefined;
+  const claims = given.claims.filter((each) => holding.includes(each.name) && isPlainInvariant(each, given));
+  if (claims.length === 0 && !hasAssertion(given)) return undefined;
+  const { proof, ...searched } = given;
+  const model: Model = { ...searched, claims, chosen: undefined, done: undefined };
+  const cells = new Cells(model);
+  const all = findSplitSteps(cells).map((place) => describeStep(place, model));
+  const others = (split: readonly CoarseStep[]) => all.filter((each) => !split.includes(each));
+  const settingsFor = (split: readonly CoarseStep[]): MemorySettings => {
+    const atomic = others(split).map(({ place }) => place);
+    return { level: "sequential", ghosts: [], atomic, fences: [], span: model.tree.spec.name.span };
+  };
+  const steps = all
+    .filter(({ place }) => !isMeantWhole(labelAt(place, model).body, cells))
+    .filter(({ place }) => refusalsOfSplitStep(place, cells).length === 0);
+  if (steps.length === 0) return undefined;
+  return {
+    claims: claims.map(({ name }) => name),
+    steps,
+    split: (some) => {
+      const split = withMemory(model, settingsFor(some)).model;
+      return split && withDeadlockAllowed(withFlushedClaims(split));
+    },
+    write: (some, claim) => writeModel(given, listNames(others(some), some), claim),
+  };
+}
+
+/** True for threads that share memory. The steps of a protocol or of a design are large on purpose. */
+function isProgram({ channels, actions, processes }: Model): boolean {
+  const isConcurrent = processes.length > 1 || processes[0]?.parameter !== undefined;
+  return isConcurrent && channels.length + actions.length === 0 && !processes.some(({ mayCrash }) => mayCrash);
+}
+
+function isPlainInvariant({ kind, predicate }: Claim, { definitions }: Model): boolean {
+  return kind === "invariant" && !(predicate && hasPart(predicate, definitions, (part) => part.kind === "enabled"));
+}
+
+function hasAssertion({ processes }: Model): boolean {
+  const labels = processes.flatMap((process) => process.labels);
+  return labels.some(({ body }) => statementsOf(body).some(({ kind }) => kind === "assert"));
+}
+
+function describeStep(place: LabelPlace, model: Model): PlacedStep {
+  const process = present(model.processes[place.process]).name;
+  const { name: label, copyOf, span } = labelAt(place, model);
+  return { name: `${process}.${copyOf?.name ?? label}`, process, label, span, place };
+}
+
+/** One name covers all copies of a procedure's label, unless one of them is split. */
+function listNames(whole: readonly CoarseStep[], split: readonly CoarseStep[]): string[] {
+  const names = whole.map(({ name, process, label }) =>
+    split.some((each) => each.name === name) ? `${process}.${label}` : name,
+  );
+  return [...new Set(names)];
+}
+
+/** An invariant was written for the states between steps, so a step that is half done excuses it. */
+function withFlushedClaims(model: Model): Model {
+  const left = present(model.memory).flushed;
+  const guard = (right: Expr): Expr => {
+    return { kind: "implies", type: right.type, span: right.span, left, right, site: undefined };
+  };
+  const claims = model.claims.map((each) => ({ ...each, predicate: each.predicate && guard(each.predicate) }));
+  return { ...model, claims };
+}
+
+function writeModel(original: Model, atomic: readonly string[], claim: string | undefined): MachineModel | undefined {
+  const { source, tree } = original;
+  const name = newModelName(original);
+  const constants = (tree.chosen?.constants ?? []).map(
+    (each) => `${each.name.text} = ${source.slice(each.value.span)}`,
+  );
+  const head = constants.length === 0 ? name : `${name} with ${constants.join(", ")}`;
+  const lines = ["memory sequential"];
+  if (atomic.length > 0) lines.push(`atomic ${atomic.join(", ")}`);
+  // Another claim could fail first, or be refused.
+  if (claim !== undefined && tree.spec.declarations.filter(isClaim).length > 1) lines.push(`fails ${claim}`);
+  const text = `model ${head} { ${lines.join("  ")} }`;
+  const edits = [insertion(source.text.length, `${source.text.endsWith("\n") ? "" : "\n"}\n${text}\n`)];
+  const { spec, file, options } = parseWith(edits, original);
+  const model = spec && compileTree(spec, file, { ...options, model: name }).model;
+  return model && { name, text, edits, model };
+}
+
+function newModelName({ tree }: Model): string {
+  const taken = tree.spec.declarations.flatMap((each) => (each.kind === "model" ? each.name.text : []));
+  let name = "machine";
+  for (let number = 2; taken.includes(name); number++) name = `machine${number}`;
+  return name;
+}

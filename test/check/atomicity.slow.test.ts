@@ -1,0 +1,125 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { present } from "../../src/base/present.js";
+import { checkWithCaveats } from "../../src/check/caveats.js";
+import { checkClaims, type InternalOptions } from "../../src/check/check.js";
+import { applyEdits } from "../../src/engine/crash-caveat.js";
+import { type CheckResult, check, compile } from "../../src/index.js";
+import { splitVariants } from "../../src/steps/findings/atomicity/split-variants.js";
+import { steps } from "../../src/steps/language.js";
+import { withoutFinerSteps } from "../support/finer-steps.js";
+import { modelOf } from "../support/spec.js";
+
+beforeEach(() => void vi.spyOn(steps, "splitVariants").mockImplementation(splitVariants));
+afterEach(() => void vi.restoreAllMocks());
+
+const counter = (body: string, rest = "") => `spec Counter
+import "sync.steps"
+const N = 2
+var n: int = 0
+var lock: Lock = newLock
+process P(i in 1..N) { ${body} }
+invariant Total: (forall i in 1..N: P(i) at done) => n == N
+${rest}`;
+
+const mutex = (variables: string, body: string) => `spec Lock
+${variables}
+process P(i in 0..1) { ${body} }
+invariant Mutex: not (P(0) at cs and P(1) at cs)`;
+
+const peterson = (entry: string) =>
+  mutex(
+    "var up: 0..1 -> bool = [_: false]  var turn: 0..1 = 0",
+    `ask: ${entry}  wait: when not up[1 - i] or turn == i  cs: up[i] := false  goto ask`,
+  );
+
+const remarkIn = ({ ownRemarks }: CheckResult) => ownRemarks?.find(({ code }) => code === "depends on atomicity");
+
+describe("a claim that depends on an atomic step", () => {
+  it.each([
+    ["Total depends on P.add", "machine { memory sequential }", counter("add: n += 1")],
+    ["Mutex depends on P.ask", "machine { memory sequential }", peterson("turn := 1 - i  up[i] := true")],
+    [
+      "Total depends on P.late",
+      "machine { memory sequential }",
+      counter("a: mutexLock(lock, i)  b: mutexUnlock(lock, i)  late: n += 1"),
+    ],
+    [
+      "Total depends on P.bump.add",
+      "machine2 with N = 3 { memory sequential  fails Total }",
+      counter("a: bump()", "procedure bump() { add: n += 1 }  invariant Up: n >= 0  model machine with N = 3 {}"),
+    ],
+    [
+      "Total depends on P.add",
+      "machine { memory sequential  atomic P.take }",
+      counter("take: when free > 0  free -= 1  add: n += 1", "var free: int = 2"),
+    ],
+    [
+      "Total depends on P.all",
+      "machine { memory sequential }",
+      counter("all: when free  free := false  free := true  n += 1", "var free: bool = true"),
+    ],
+    [
+      "an assertion depends on P.a",
+      "machine { memory sequential }",
+      "spec A  var x: int = 0  process P(i in 1..2) { a: x := i  assert x == i }",
+    ],
+  ])("%s, and the model %s shows it", async (start, declaration, text) => {
+    const result = await check(modelOf(text));
+    const { message, level, repair, evidence } = present(remarkIn(result));
+    expect([result.status, level, message]).toEqual(["holds", "caveat", `${start} being atomic`]);
+    expect(repair?.advice).toContain(`\`model ${declaration}\``);
+
+    const { model } = compile(applyEdits(text, present(repair).edits), { model: evidence?.model });
+    const { status, claims, faults } = await check(present(model));
+    expect(status).toBe("fails");
+    expect(claims.filter((each) => each.status === "fails")).toEqual(evidence?.claims);
+    expect(faults).toEqual(evidence?.faults);
+  });
+
+  it.each([
+    ["a right lock", peterson("up[i] := true  turn := 1 - i")],
+    ["a step within a lock", counter("a: mutexLock(lock, i)  b: n += 1  c: mutexUnlock(lock, i)")],
+    ["a half-done step", counter("a: if i == 1 { n := N  m := N }", "var m: int = 0  invariant Same: m == n")],
+  ])("is sought in vain for %s", async (_, text) => {
+    const model = modelOf(text);
+    expect(splitVariants(model, ["Mutex", "Total"])).toBeDefined();
+    const result = await check(model);
+    expect([result.status, remarkIn(result)]).toEqual(["holds", undefined]);
+  });
+
+  it.each([
+    ["a test-and-set", counter("a: when n < N  n += 1")],
+    ["a swap", counter("var old: int = 0  var mine: int = N  a: old := n  n := mine")],
+    ["a set", counter("a: n += 1  seen := seen union {i}", "var seen: set of int = {}")],
+    ["a wait after a write", counter("a: n += 1  when n > 0")],
+    ["an action", counter("a: n += 1", "action A { n := n }")],
+    ["a model with `memory`", counter("a: n += 1", "model m { memory sequential  atomic P.a }")],
+  ])("is not sought for %s", (_, text) => {
+    expect(splitVariants(modelOf(text), ["Total"])).toBeUndefined();
+  });
+
+  it("is not sought for random specs", () => {
+    expect(splitVariants(withoutFinerSteps(modelOf(counter("a: n += 1"))), ["Total"])).toBeUndefined();
+  });
+
+  it.each<[string, InternalOptions]>([
+    ["max-states", {}],
+    ["interrupted", { signal: AbortSignal.abort() }],
+  ])("leaves the result as it is after the cut-off %s", async (kind, limits) => {
+    const model = modelOf(counter("a: n += 1", "model large with N = 12 {}"));
+    const first = await checkClaims(model);
+    const cuts: (string | undefined)[] = [];
+    const result = await checkWithCaveats(
+      model,
+      {},
+      async () => first,
+      async (variant, options) => {
+        const found = await checkClaims(variant, { ...options, ...limits });
+        cuts.push(found.cut?.kind);
+        return found;
+      },
+    );
+    expect(cuts).toEqual([kind]);
+    expect({ ...result, seconds: 0 }).toEqual({ ...first, seconds: 0 });
+  });
+});
