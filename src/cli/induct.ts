@@ -1,3 +1,4 @@
+import { requireWholeSteps } from "../base/whole-steps.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import { isStateInvariant } from "../engine/outline.js";
 import type { InductionProgress } from "../index.js";
@@ -36,6 +37,7 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   const { model, source, diagnostics } = compileFile(path, command, readSpec);
   printDiagnostics({ source, diagnostics }, command.format);
   if (model === undefined) return status.wrong;
+  requireWholeSteps(model, "`induct`");
   if (model.claims.find(({ name }) => name === command.claim)?.linearizable) throw noInductionOf(command.claim);
   const invariants = model.claims.filter(isStateInvariant);
   const names = invariants.map(({ name }) => name);
