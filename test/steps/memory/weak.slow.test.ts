@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { formatResult } from "../../../src/index.js";
+import { formatReport } from "../../../src/index.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 
 const run = (text: string, memory: string) => checkWithBoth(`spec Weak\n${text}\nmodel machine { memory ${memory} }`);
 const statuses = async (text: string, memory: string) => statusesOf(await run(text, memory));
-const errors = async (text: string, memory: string) => (await run(text, memory)).faults.map(({ message }) => message);
+const errors = async (text: string, memory: string) => (await run(text, memory)).faults.map(({ fault }) => fault.message);
 
 describe.each(["tso", "safe"])("%s", (level) => {
   test.each([
@@ -12,7 +12,7 @@ describe.each(["tso", "safe"])("%s", (level) => {
     ["0..1 -> {a: bool} = [_: {a: false}]", "x := [_: {a: true}]  x[1].a := false", "x[0].a and not x[1].a"],
     ["seq of bool max 2 = [false]", "x := [false, false]  x[2] := true", "x == [false, true]"],
     ["{a: bool}? = none", "x := {a: false}  x.a := true", "x == {a: true}"],
-    ["set of 0..1 = {}", "x += {0}  x += {1}", "x == {0, 1}"],
+    ["set of 0..1 = {}", "x := {0}  x := x union {1}", "x == {0, 1}"],
   ])("a process and then memory have the writes to %s", async (type, writes, isWritten) => {
     const text = `var x: ${type}
       def isWritten = ${isWritten}
@@ -31,7 +31,7 @@ describe.each(["tso", "safe"])("%s", (level) => {
       process P { write: x.a := true  stay: goto stay  on crash { x := {a: false, b: true}  goto done } }
       invariant Reset: P at done and flushed => x.b and not x.a
       reachable Late: P at done and x.a`;
-    expect(await statuses(text, level)).toMatchObject({ Reset: "holds", Late: "reached" });
+    expect(await statuses(text, level)).toMatchObject({ Reset: "holds", Late: "holds" });
   });
 });
 
@@ -97,7 +97,7 @@ describe("reports", () => {
     const text = `var x: 0..1 -> 0..2 = [_: 0]
       process P { first: x[0] := 1  second: x[1] := 2  look: when x[1] == 2 }
       invariant Whole: P at done and x[0] == 1 => x[1] == 2`;
-    const report = formatResult(await run(text, "tso"));
+    const report = formatReport(await run(text, "tso"));
     expect(report).toContain("x[0] := 1 waits");
     expect(report).toContain("reads x[1] = 2 from its buffer");
     expect(report).toContain("x[0] := 1 reaches memory");
@@ -105,7 +105,7 @@ describe("reports", () => {
   });
 
   test("neither a deadlock nor a finding names the step of a buffer", async () => {
-    const report = formatResult(await run("var x: bool = false  process P { write: x := false  wait: when x }", "tso"));
+    const report = formatReport(await run("var x: bool = false  process P { write: x := false  wait: when x }", "tso"));
     expect(report).toContain("when x");
     expect(report).not.toMatch(/flush P|waiting#/);
   });
