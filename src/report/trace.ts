@@ -16,7 +16,7 @@ import { formatStateChanges } from "./state-changes.js";
 import { formatCalls, formatChoices, formatStep, formatTransfer, KEEPS_COPY } from "./step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount, type StepChange } from "./steps/step-account.js";
 import { joinReads, splitEffects } from "./steps/step-effects.js";
-import { formatRaces, messagePhrasesOf } from "./steps/step-phrases.js";
+import { formatRaces, formatWaitingWrites, messagePhrasesOf } from "./steps/step-phrases.js";
 import { type Style, withoutStyle } from "./style.js";
 import { formatLoopNote } from "./trace-table.js";
 
@@ -232,7 +232,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
   const summary = isShort ? lanes?.summarize(index, account) : undefined;
   const heading = [{ marker, lanes: summary?.heading ?? lanes?.drawHeading(index), text }, ...more.map(indent)];
   const { effects, changes: others } = splitEffects(account, !options.full);
-  const changes = formatChanges(context, move, others, messages.length > 0);
+  const changes = [...formatWaitingWrites(account), ...formatChanges(context, move, others, messages.length > 0)];
   const races = formatRaces(account, (place) => `\`${place}\``)
     .flatMap((race) => wrapWords(race, context.width - 2))
     .map(indent);

@@ -1,6 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
-import type { CallEvent } from "../../engine/trace-step.js";
+import type { CallEvent, StepAccess } from "../../engine/trace-step.js";
 import type { Arrow, DiagramStep, SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
@@ -113,7 +113,9 @@ function accountOf(trace: Trace, state: number, { step, actor, arrows }: Diagram
     changes: after === undefined ? [] : changesOf(trace, step, before, after).filter((change) => !isMessage(change)),
     messages,
     calls: step.calls ?? [],
-    effects: effectsOf(trace, step).filter(({ target }) => target === undefined || messagesIn(target).length === 0),
+    effects: effectsOf(trace, step, before).filter(
+      ({ target }) => target === undefined || messagesIn(target).length === 0,
+    ),
     isFailing: after === undefined,
     omitted: trace.omitted ?? 0,
   };
@@ -126,10 +128,14 @@ function readsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepR
   return accesses.flatMap((read) => {
     const value = isOverwritten(read) ? undefined : valueAt(before, read);
     const isLabel = trace.variables[read.slot]?.role === "pc";
-    if (read.seen !== undefined && !isEqual(read.seen, valueAt(before, read)))
-      return { ...namePlace(trace, step, read), value: read.seen, isLabel, isFromBuffer: true as const };
+    if (isFromBuffer(read, before))
+      return { ...namePlace(trace, step, read), value: read.seen ?? null, isLabel, isFromBuffer: true as const };
     return value === undefined ? [] : { ...namePlace(trace, step, read), value, isLabel };
   });
+}
+
+function isFromBuffer(read: Place & Pick<StepAccess, "seen">, before: readonly Datum[]): boolean {
+  return read.seen !== undefined && !isEqual(read.seen, valueAt(before, read));
 }
 
 function changesOf(trace: Trace, step: TraceStep, before: readonly Datum[], after: readonly Datum[]): StepChange[] {
@@ -160,11 +166,12 @@ function changesOf(trace: Trace, step: TraceStep, before: readonly Datum[], afte
   });
 }
 
-function effectsOf(trace: Trace, step: TraceStep): StepEffect[] {
+function effectsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepEffect[] {
   const accesses = accessesOf(trace, step);
   return (step.effects ?? []).map(sanitize).map((text, at) => {
     const target = accesses[at];
     if (target === undefined) return { kind: kindOfStoredEffect(text), text, target };
+    if (isFromBuffer(target, before)) return { kind: "read", text: `${text} from its buffer`, target };
     return { kind: target.kind === "read" ? "read" : target.isSummary ? "summary" : "assignment", text, target };
   });
 }

@@ -106,7 +106,7 @@ function formatRead({ place, value, isLabel, isFromBuffer }: StepRead): string {
   return `${place} ${isLabel ? "at" : "="} ${formatDatum(value)}${isFromBuffer ? " from its buffer" : ""}`;
 }
 
-function formatWaitingWrites({ step: { buffered = [] } }: StepAccount): string[] {
+export function formatWaitingWrites({ step: { buffered = [] } }: StepAccount): string[] {
   const waiting = buffered.filter(({ phase }) => phase === "waits");
   return waiting.map(({ place, value }) => `${sanitize(place)} := ${formatBrief(value, MAX_VALUE)} waits`);
 }

@@ -4,7 +4,8 @@ import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 
 const run = (text: string, memory: string) => checkWithBoth(`spec Weak\n${text}\nmodel machine { memory ${memory} }`);
 const statuses = async (text: string, memory: string) => statusesOf(await run(text, memory));
-const errors = async (text: string, memory: string) => (await run(text, memory)).faults.map(({ fault }) => fault.message);
+const errors = async (text: string, memory: string) =>
+  (await run(text, memory)).faults.map(({ fault }) => fault.message);
 
 describe.each(["tso", "safe"])("%s", (level) => {
   test.each([
@@ -97,7 +98,7 @@ describe("reports", () => {
     const text = `var x: 0..1 -> 0..2 = [_: 0]
       process P { first: x[0] := 1  second: x[1] := 2  look: when x[1] == 2 }
       invariant Whole: P at done and x[0] == 1 => x[1] == 2`;
-    const report = formatReport(await run(text, "tso"));
+    const report = formatReport(await run(text, "tso"), { full: true });
     expect(report).toContain("x[0] := 1 waits");
     expect(report).toContain("reads x[1] = 2 from its buffer");
     expect(report).toContain("x[0] := 1 reaches memory");
