@@ -94,13 +94,9 @@ export class Replay {
     return [...access, t.branch(this.#hasChosen.get(), [], commit)];
   }
 
+  /** Also precedes a `send` or a `receive`. */
   beforeWrite(): Block {
     return [...this.#access(this.t.truth(true)), this.#isCommitted.put(this.t.truth(true))];
-  }
-
-  /** A condition on the message that directly follows still selects it. */
-  beforeReceive(): Block {
-    return this.#access(this.t.truth(true));
   }
 
   /** Runs the statements once, and never forgets that. */

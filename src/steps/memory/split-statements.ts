@@ -113,7 +113,7 @@ export class StatementSplitter {
     const pattern = t.renamed(statement.pattern);
     const received = this.#valuesOf(pattern);
     const receive = this.#withValues({ ...statement, pattern }, out);
-    out.push(...replay.effect([...replay.beforeReceive(), receive], received));
+    out.push(...replay.effect([...replay.beforeWrite(), receive], received));
     const types = received.map(({ type }) => type);
     const values = replay.recall(types, out);
     return namesIn(statement.pattern).map((name, at) =>
