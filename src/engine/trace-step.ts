@@ -39,6 +39,8 @@ export interface TraceStep {
   readonly isRetry?: true | undefined;
   /** Under `memory`: the expressions whose cells the step reads. `effects` names the reads, also beside a sentence. */
   readonly readSpans?: readonly Span[] | undefined;
+  /** Under `memory`: values that it uses without an access, such as that of its own cell: `number[1] = 0`. */
+  readonly known?: readonly string[] | undefined;
   /** The text with which the spec marks this step: `lie`. */
   readonly mark?: string | undefined;
   /** The names of the branches of `either` that the step takes, in order: `timeout`. */

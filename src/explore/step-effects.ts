@@ -27,8 +27,9 @@ function identityOf(step: TraceStep) {
 }
 
 /** Under `memory`, the parts of a split step can differ in nothing else. */
-export function cellsReadBy({ readSpans, accesses = [] }: TraceStep) {
-  return readSpans && accesses.filter(({ kind }) => kind === "read").map(({ variable, keys }) => [variable, keys]);
+export function cellsReadBy({ readSpans, accesses = [], known }: TraceStep) {
+  const reads = readSpans && accesses.filter(({ kind }) => kind === "read");
+  return [reads?.map(({ variable, keys }) => [variable, keys]), known?.length];
 }
 
 /** Keeps only the names from `pick`. Those from `let` and `receive` show in the effects and on the arrows. */

@@ -29,6 +29,7 @@ import {
   formatCalls,
   formatCellReads,
   formatChoices,
+  formatKnown,
   formatMessageLines,
   formatMessages,
   formatSentence,
@@ -306,7 +307,10 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const trace = this.trace(before, []);
     const messages = formatMessageLines(trace, { step: undefined, ...before }, { step, ...after }, step);
     const changed = describeChanges(trace, before, { ...after, step });
-    return [...formatCellReads(step), ...messages, ...formatCalls(step), ...changed];
+    const lines = [...formatCellReads(step), ...messages, ...formatCalls(step), ...changed];
+    // The access of such a part writes the value that its cell already has.
+    if (step.isUnfinished && lines.length === 0) lines.push(...(step.effects ?? []).map(sanitize));
+    return [...lines, ...formatKnown(step)];
   }
 
   #findViolations(before: S, after: S): readonly string[] {

@@ -33,6 +33,11 @@ export function formatCellReads({ readSpans, effects = [], accesses = [] }: Trac
   return readSpans === undefined ? [] : effects.filter((_, at) => accesses[at]?.kind === "read").map(sanitize);
 }
 
+/** Two enabled parts of a split step can differ only in this: `knows number[1] = 0`. */
+export function formatKnown({ known = [] }: TraceStep): string[] {
+  return known.map((text) => `knows ${sanitize(text)}`);
+}
+
 /** Formats the crash and the named branches of a step: ` (timeout)`. */
 export function formatBranches({ isCrash, branches = [] }: TraceStep): string {
   const names = new Set(isCrash ? ["crash", ...branches] : branches);

@@ -2,7 +2,7 @@ import { type Arrow, SYSTEM } from "../messages/space-time-diagram.js";
 import { joinWords, pluralize } from "../phrases.js";
 import { groupBy, hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
-import { formatCalls } from "../step.js";
+import { formatCalls, formatKnown } from "../step.js";
 import { formatBrief, formatDatum } from "../values.js";
 import { formatDifference, formatSelector, isShort } from "./differences.js";
 import { isWithin } from "./places.js";
@@ -61,7 +61,8 @@ export function formatOutcome(account: StepAccount): string[] {
   const messages = account.messages.map((message) => ({ ...message, sent: undefined }));
   return phrasesOf({ ...account, messages, races: [] })
     .filter(({ kind }) => !account.sentence || kind !== "read" || account.step.readSpans !== undefined)
-    .map(({ text }) => text);
+    .map(({ text }) => text)
+    .concat(formatKnown(account.step));
 }
 
 /** Returns `CausalEvent.effects`: the calls, reads and assignments of a step without a sentence. */

@@ -117,6 +117,12 @@ function formatEffects(
   return texts;
 }
 
+/** Returns `TraceStep.known`. */
+export function describeKnown(reads: readonly Read[], model: Model, running: RunningProcess | undefined): string[] {
+  const names = new PlaceNames(model, running);
+  return [...new Set(reads.map((read) => `${names.along(read).at(-1)} = ${shortText(read.value) ?? "…"}`))];
+}
+
 /** Undefined for a long value. */
 function formatRead({ use, name }: Effect<Read>, names: PlaceNames): string | undefined {
   const value = shortText(use.value);

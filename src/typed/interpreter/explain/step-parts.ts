@@ -1,5 +1,5 @@
 import type { Model, Statement } from "../../ir/ir.js";
-import type { Access, Assignment, Frame, Milestone, StepEvent } from "../semantics/frame.js";
+import type { Access, Assignment, Frame, Milestone, Read, StepEvent } from "../semantics/frame.js";
 
 /*
  * Under `memory`, each part of a split step first replays the earlier parts. After its access it runs on to the next
@@ -11,6 +11,8 @@ export interface StepPart {
   readonly frame: Frame;
   /** The branches of `either` that this part and the earlier ones have taken. */
   readonly branches: readonly string[];
+  /** Reads that take no step, such as that of the process's own cell. `frame` lacks them. */
+  readonly freeReads?: readonly Read[];
   /** Present if the step is unfinished. */
   readonly pause?: Milestone["kind"] | undefined;
 }
@@ -25,27 +27,28 @@ export function partOf(whole: Frame): StepPart {
   const end = pause && milestones.findLast(({ kind }) => kind === "kept" || kind === "replayed");
   const frame = whole.startTrail().record(...trail.slice(start.events, end?.events));
   const executed = accesses.executed().slice(0, end?.executed);
+  const uses = accesses.all().slice(start.accesses, end?.accesses);
+  const freeReads = findFreeReads(uses, program.model);
   frame.accesses?.addAll(
-    withoutLogged(accesses.all().slice(start.accesses, end?.accesses), program.model),
+    uses.filter((use) => !freeReads.some((read) => read === use)),
     executed.filter((code, at) => !("kind" in code) || (at >= start.executed && !isBookkeeping(code, program.model))),
   );
-  return { frame, branches: branchesIn(trail.slice(0, end?.events)), pause };
+  return { frame, branches: branchesIn(trail.slice(0, end?.events)), freeReads, pause };
 }
 
 function branchesIn(trail: readonly StepEvent[]): readonly string[] {
   return trail.flatMap((event) => (event.kind === "branch" ? (event.branch.name ?? []) : []));
 }
 
-/** Omits the reads that take no step, such as that of the process's own cell, unless the part has no other access. */
-function withoutLogged(accesses: readonly (Access | Assignment)[], { memory, variables }: Model): readonly Access[] {
-  const kept: Access[] = [];
-  for (const access of accesses) {
-    if ("reads" in access && memory?.hidden.includes(access.slot)) kept.length -= Math.min(kept.length, access.reads);
-    else kept.push(access);
-  }
+/** Returns the reads of globals that go straight into the log. There are none if the part has no other access. */
+function findFreeReads(uses: readonly (Access | Read | Assignment)[], { memory, variables }: Model): readonly Read[] {
   const isGlobal = ({ slot }: Access): boolean => variables[slot]?.role.kind === "variable" && !variables[slot]?.scope;
-  const isBuffered = ({ kind, slot }: Access): boolean => kind === "write" && variables[slot]?.isBuffer === true;
-  return kept.some(isGlobal) || accesses.some(isBuffered) ? kept : accesses;
+  const logged = uses.flatMap((use, at) =>
+    "reads" in use && memory?.hidden.includes(use.slot) ? uses.slice(at - use.reads, at) : [],
+  );
+  const isAccess = (use: Access): boolean =>
+    isGlobal(use) ? !logged.includes(use) : use.kind === "write" && variables[use.slot]?.isBuffer === true;
+  return uses.some(isAccess) ? logged.filter((use): use is Read => "span" in use && isGlobal(use)) : [];
 }
 
 function isBookkeeping(statement: Statement, { memory }: Model): boolean {

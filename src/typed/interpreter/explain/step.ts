@@ -25,7 +25,7 @@ import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { asBufferStep, describeWaitingWrites } from "./buffers.js";
 import { bindMember, describeCalls } from "./call-events.js";
 import { type DescribedCode, withClearedLocals } from "./cleared-locals.js";
-import { describeEffects } from "./effects.js";
+import { describeEffects, describeKnown } from "./effects.js";
 import { withLane } from "./lane.js";
 import { valuesForSentence } from "./sentence-values.js";
 import { partOf } from "./step-parts.js";
@@ -40,7 +40,7 @@ export function describeStep(
   const { model } = frame.program;
   const events = frame.trail ?? [];
   const named = events.flatMap((event, at) => ("branch" in event ? { ...event.branch, start: at + 1 } : []));
-  const { frame: part, branches, pause } = partOf(frame);
+  const { frame: part, branches, freeReads = [], pause } = partOf(frame);
   const isFinished = isComplete && pause === undefined;
   const trail = {
     ...(branches.length > 0 && { branches }),
@@ -87,6 +87,7 @@ export function describeStep(
         from: label.name,
         to: to?.name,
         ...(pause && { isUnfinished: true as const }),
+        ...(freeReads.length > 0 && { known: describeKnown(freeReads, model, running) }),
         ...(pause === "retry" && { isRetry: true as const }),
         ...((label.copyOf ?? to?.copyOf) && { written: { from: writtenName(label), to: to && writtenName(to) } }),
         ...(calls.length > 0 && { calls }),

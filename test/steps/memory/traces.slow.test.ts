@@ -1,0 +1,162 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { completeTrace } from "../../../src/explore/complete-trace.js";
+import { executedText } from "../../../src/explore/executed-text.js";
+import { replay } from "../../../src/explore/replay.js";
+import { createStepper, type StepperStep } from "../../../src/explore/stepper.js";
+import { check, formatReport, formatTrace, stateGraph } from "../../../src/index.js";
+import { toTraceJson } from "../../../src/report/formats/json.js";
+import { violations } from "../../support/schema.js";
+import { modelOf } from "../../support/spec.js";
+
+/** `Other` assigns all variables, so that no cell is the process's own. */
+function specWith(declarations: string, memory = "memory sequential"): string {
+  return `spec S
+    var x: 0..3 = 0
+    var y: 0..3 = 3
+    var f: 1..2 -> 0..3 = [_: 0]
+    var o: {a: 0..1}? = none
+    ${declarations}
+    process Other { a: x := 1  b: y := 1  c: f[1] := 1  d: o := none }
+    model m { ${memory} }`;
+}
+
+function lineOf({ description, changes }: StepperStep): string {
+  return [description, ...changes].join(" | ");
+}
+
+/** For each of `wanted`, takes the first step whose line contains it. */
+function walk(text: string, ...wanted: readonly string[]) {
+  const stepper = createStepper(modelOf(text));
+  const start = present(stepper.initialStates()[0]);
+  let state = start;
+  const steps = wanted.map((part) => {
+    const step = present(stepper.steps(state).find((each) => lineOf(each).includes(part)));
+    state = step.state ?? state;
+    return step;
+  });
+  return { stepper, state, steps, lines: steps.map(lineOf), trace: stepper.trace(start, steps) };
+}
+
+describe("the parts of a split step", () => {
+  it("show each access and choice once, and the sentence at the last one", () => {
+    const spec = specWith(`process P { a says "adds {k}": pick k in 1..2 { x := x + k  if y == 0 { skip } } }`);
+    const { lines, trace } = walk(spec, "k = 2", "P:", "P:");
+    expect(lines).toEqual([
+      "P: in a with k = 2 | reads x = 0",
+      "P: in a | x: 0 → 2",
+      "P: a → done — adds 2 | reads y = 3",
+    ]);
+    expect(formatTrace(trace)).toMatch(/adds 2 — P: a → done\s+reads y = 3/);
+  });
+
+  it("differ from a jump to the same label, and hide the choices that come later", () => {
+    const spec = specWith("process P { a: x := 1  pick k in 1..2 { y := k }  goto a }");
+    expect(walk(spec, "P:", "P:").lines).toEqual(["P: in a | x: 0 → 1", "P: a → a with k = 1 | y: 3 → 1"]);
+  });
+
+  it("show a return once", () => {
+    const spec = specWith(`procedure get(): 0..3 { load: return y }
+      process P { var got: 0..3 = 0  a: got := get()  x := got  y := x }`);
+    const { steps } = walk(spec, "P:", "P:", "P:", "P:", "P:");
+    expect(steps.flatMap(({ step }) => step.calls ?? []).map(({ kind }) => kind)).toEqual(["call", "return"]);
+    expect(steps.at(-1)?.step.to).toBe("done");
+  });
+
+  it("give a sentence the message of an earlier part", () => {
+    const spec = specWith(`channel box of 0..3
+      process Q { a: send 2 to box }
+      process P { a says "stores {n}": receive n from box  x := n }`);
+    expect(walk(spec, "Q:", "P:", "P:").lines.at(-1)).toBe("P: a → done — stores 2 | x: 0 → 2");
+  });
+
+  it("have the text of their read, and only their own statements", () => {
+    const { stepper, steps, trace } = walk(specWith("process P { a: y := 1  x := 1 + f[2] }"), "P:", "P:", "P:");
+    const { model } = stepper;
+    const texts = steps.map((taken, at) => {
+      const spans = [...executedText(model, present(trace.states[at]), taken), ...(taken.step.readSpans ?? [])];
+      return spans.map((span) => model.source.slice(span)).join(" ");
+    });
+    expect(texts).toEqual(["a: y := 1", "a: f[2]", "a: x := 1 + f[2]"]);
+  });
+
+  it("are told apart if only one has passed the process's own cell", () => {
+    const { stepper, state } = walk(
+      specWith(`var n: 1..2 -> 0..3 = [_: 0]
+        process P(i in 1..2) { a: x := 1  n[i] := max({n[j] for j in 1..2}) }`),
+    );
+    const own = stepper.steps(state).filter(({ actor }) => actor === "P(1)");
+    expect(own.map(lineOf)).toEqual(["P(1): in a | x: 0 → 1 | knows n[1] = 0", "P(1): in a | x: 0 → 1"]);
+  });
+});
+
+describe("a wait in a split step", () => {
+  it("says that it reads again, and lists no read for that decision", () => {
+    const { lines } = walk(specWith("process P { a: when x == 1 or y == 1 }"), "P:", "Other", "P:", "P:");
+    expect(lines.slice(2)).toEqual(["P: in a, must test again | reads y = 3", "P: a → done | reads x = 1"]);
+  });
+
+  it.each([
+    "when x == 1 or y == 1",
+    "when exists k in 1..2: f[k] == 1",
+    "pick k in {j in 1..2: f[j] == 1} { x := k }",
+    "either { when x == 1 or y == 1 } or { when x == 0 and y == 2 }",
+  ])("is explained as without `memory`: %s", (wait) => {
+    const process = `process P { a: ${wait} }`;
+    const [split, whole] = [walk(specWith(process), "P:"), walk(specWith(process, ""))];
+    expect(split.stepper.blocked(split.state)).not.toEqual([]);
+    expect(split.stepper.blocked(split.state)).toEqual(whole.stepper.blocked(whole.state));
+  });
+});
+
+describe("an error in a split step", () => {
+  it.each(["x := f[y]", "x := y + o.a", "x := x + y + 1", "y += 1", "x := 1  assert x == y"])(
+    "is explained as without `memory`: %s",
+    (code) => {
+      const faultUnder = (memory: string) => {
+        const { stepper, state } = walk(specWith(`process P { a: ${code} }`, memory));
+        let [step] = stepper.steps(state);
+        while (step?.state) [step] = stepper.steps(step.state);
+        return present(step?.fault);
+      };
+      expect(faultUnder("memory sequential")).toEqual(faultUnder(""));
+    },
+  );
+});
+
+describe("a trace under `memory`", () => {
+  const spec = specWith(`process P(i in 1..2) { a: x := 2 + max({f[j] for j in 1..2}) }
+    invariant Small: x < 2`);
+  const reads = ["P(2): in a | reads f[2]", "P(1): in a | reads f[2]"];
+
+  it("gets its log back from JSON, although its states look alike", () => {
+    const { stepper, trace } = walk(spec, ...reads);
+    const json = toTraceJson(trace);
+    const states = json.states.map((state) => ({ ...state, values: Object.values(state.values) }));
+    expect(completeTrace({ ...json, states }, stepper)).toEqual(trace);
+  });
+
+  it("is replayed with the same reads after an edit", () => {
+    const { trace, lines } = walk(spec, ...reads);
+    const { stepper } = walk(spec.replace("var x", "var added: bool = false\nvar x"));
+    expect(replay(stepper, trace)?.steps.map(lineOf)).toEqual(lines);
+  });
+
+  it("has its reads and no log in each format", async () => {
+    const model = modelOf(spec);
+    const result = await check(model);
+    const trace = present(result.claims.find(({ name }) => name === "Small")?.trace);
+    const json = formatReport(result, { source: model.source, format: "json" });
+    const texts = [
+      json,
+      formatTrace(trace, { full: true }),
+      ...(["itf", "mermaid", "markdown"] as const).map((format) => formatReport(result, { format })),
+      JSON.stringify(await stateGraph(modelOf(specWith("process P { a: x := f[1] }")))),
+    ];
+    for (const text of texts) {
+      expect(text).toMatch(/reads f\W+1\W+= 0/);
+      expect(text).not.toMatch(/\b(log|mark|effect|t)#\d/);
+    }
+    expect(violations("check", JSON.parse(json))).toEqual([]);
+  });
+});
