@@ -2,7 +2,7 @@ import { present } from "../base/present.js";
 import { asLabelStep } from "../engine/label-step.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import { languageOf } from "../languages.js";
-import { formatCellReads, formatChoices, formatStep } from "../report/step.js";
+import { formatChoices, formatHiddenAccesses, formatStep } from "../report/step.js";
 import { inLanguage } from "../report/values.js";
 import { Traversal } from "../search/traversal.js";
 import { engineOf } from "./engine-of.js";
@@ -36,7 +36,7 @@ export async function buildInterpretedGraph(
     const from = present(nodeOf[id]);
     for (const { step, next } of engine.branches(state, true)) {
       if (next === undefined) continue;
-      const whole = [formatStep(asLabelStep(step)) + formatChoices(step), ...formatCellReads(step)].join(", ");
+      const whole = [formatStep(asLabelStep(step)) + formatChoices(step), ...formatHiddenAccesses(step)].join(", ");
       const to = present(nodeOf[traversal.add(next, 0, id)]);
       if (by.length === 0) builder.connect(from, to, { kind: whole, name: whole }, sentenceOf(step));
       else builder.connect(from, to, stepName(step, engine));

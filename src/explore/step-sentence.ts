@@ -2,7 +2,7 @@ import { cached } from "../base/cached.js";
 import type { Trace, TraceStep } from "../engine/result.js";
 import { drawSpaceTime } from "../report/messages/space-time-diagram.js";
 import { sanitize } from "../report/printable-text.js";
-import { formatCalls, formatMergedChoices, formatMessages, formatStep } from "../report/step.js";
+import { formatCalls, formatMergedChoices, formatMessages, formatStep, formatWaitingWrites } from "../report/step.js";
 import { type LazyAccounts, lazyAccountsOf } from "../report/steps/step-account.js";
 import { formatOutcome } from "../report/steps/step-phrases.js";
 
@@ -10,7 +10,12 @@ import { formatOutcome } from "../report/steps/step-phrases.js";
 export function sentenceOf(step: TraceStep): string | undefined {
   if (step.says !== undefined)
     return step.kind === "label" ? `${formatStep(step)} — ${sanitize(step.says)}` : sanitize(step.says);
-  const phrases = [...(step.effects ?? []).map(sanitize), ...formatMessages(step), ...formatCalls(step)];
+  const phrases = [
+    ...(step.effects ?? []).map(sanitize),
+    ...formatWaitingWrites(step),
+    ...formatMessages(step),
+    ...formatCalls(step),
+  ];
   return phrases.length === 0 ? undefined : `${formatStep(step)} — ${phrases.join(", ")}`;
 }
 

@@ -27,8 +27,8 @@ import { formatStateLines } from "../report/state.js";
 import { describeChanges } from "../report/state-changes.js";
 import {
   formatCalls,
-  formatCellReads,
   formatChoices,
+  formatHiddenAccesses,
   formatKnown,
   formatMessageLines,
   formatMessages,
@@ -307,7 +307,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const trace = this.trace(before, []);
     const messages = formatMessageLines(trace, { step: undefined, ...before }, { step, ...after }, step);
     const changed = describeChanges(trace, before, { ...after, step });
-    const lines = [...formatCellReads(step), ...messages, ...formatCalls(step), ...changed];
+    const lines = [...formatHiddenAccesses(step), ...messages, ...formatCalls(step), ...changed];
     // The access of such a part writes the value that its cell already has.
     if (step.isUnfinished && lines.length === 0) lines.push(...(step.effects ?? []).map(sanitize));
     return [...lines, ...formatKnown(step)];

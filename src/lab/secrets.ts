@@ -164,6 +164,8 @@ export function withoutText(step: TraceStep): TraceStep {
     calls: undefined,
     effects: undefined,
     accesses: undefined,
+    readSpans: undefined,
+    known: undefined,
     variables: undefined,
     mark: undefined,
     actor: undefined,

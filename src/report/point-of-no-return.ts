@@ -8,8 +8,8 @@ import { sanitize } from "./printable-text.js";
 import { describeChanges } from "./state-changes.js";
 import {
   formatCalls,
-  formatCellReads,
   formatChoices,
+  formatHiddenAccesses,
   formatMessages,
   formatSentenceFirst,
   formatStep,
@@ -52,7 +52,7 @@ interface Line {
 /** Returns one line for each step. Steps with the same text and mark share one. */
 function formatOthers(others: readonly OtherChoice[], trace: Trace, at: number): Line[] {
   const lines = others.map((other): Line => {
-    const details = [...formatCellReads(other.step), ...formatCalls(other.step), ...effectsOf(other, trace, at)];
+    const details = [...formatHiddenAccesses(other.step), ...formatCalls(other.step), ...effectsOf(other, trace, at)];
     const text = [formatChoice(other, others), ...details].join("; ");
     return { avoidable: other.avoidable, text };
   });

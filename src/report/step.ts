@@ -28,9 +28,19 @@ export function formatLabels(step: TraceStep): string {
   return sanitize(from) + (step.to === undefined ? "" : ` → ${sanitize(to)}`) + formatBranches(step);
 }
 
-/** Formats the reads of a step under `memory`, where a read can be all that a step does: `reads number[2] = 0`. */
-export function formatCellReads({ readSpans, effects = [], accesses = [] }: TraceStep): string[] {
-  return readSpans === undefined ? [] : effects.filter((_, at) => accesses[at]?.kind === "read").map(sanitize);
+/** Formats the accesses under `memory` that change no shown variable: `reads number[2] = 0`, `turn := 1 waits`. */
+export function formatHiddenAccesses(step: TraceStep): string[] {
+  const { readSpans, effects = [], accesses = [] } = step;
+  const reads = readSpans === undefined ? [] : effects.filter((_, at) => accesses[at]?.kind === "read");
+  return [...reads.map(sanitize), ...formatWaitingWrites(step)];
+}
+
+/** About the most characters of the value of a waiting write. */
+const MAX_WAITING_VALUE = 60;
+
+export function formatWaitingWrites({ buffered = [] }: TraceStep): string[] {
+  const waiting = buffered.filter(({ phase }) => phase === "waits");
+  return waiting.map(({ place, value }) => `${sanitize(place)} := ${formatBrief(value, MAX_WAITING_VALUE)} waits`);
 }
 
 /** Two enabled parts of a split step can differ only in this: `knows number[1] = 0`. */
@@ -58,9 +68,9 @@ export function formatCalls({ calls = [] }: TraceStep): string[] {
 /** About the most characters of an argument or a result. */
 const MAX_CALL_VALUE = 200;
 
-/** Appends the calls and returns of a step to its name. */
+/** Appends what a table of states does not show: the calls and returns of a step, and accesses under `memory`. */
 export function withCalls(name: string, step: TraceStep): string {
-  return [name, ...formatCalls(step)].join(", ");
+  return [name, ...formatHiddenAccesses(step), ...formatCalls(step)].join(", ");
 }
 
 /** Returns the actor of a step: `P(2)`, the first parameter of an action, or `system` without one. */

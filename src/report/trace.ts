@@ -13,10 +13,10 @@ import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
 import { formatStateChanges } from "./state-changes.js";
-import { formatCalls, formatChoices, formatStep, formatTransfer, KEEPS_COPY } from "./step.js";
+import { formatCalls, formatChoices, formatStep, formatTransfer, formatWaitingWrites, KEEPS_COPY } from "./step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount, type StepChange } from "./steps/step-account.js";
 import { joinReads, splitEffects } from "./steps/step-effects.js";
-import { formatRaces, formatWaitingWrites, messagePhrasesOf } from "./steps/step-phrases.js";
+import { formatRaces, messagePhrasesOf } from "./steps/step-phrases.js";
 import { type Style, withoutStyle } from "./style.js";
 import { formatLoopNote } from "./trace-table.js";
 
@@ -232,7 +232,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
   const summary = isShort ? lanes?.summarize(index, account) : undefined;
   const heading = [{ marker, lanes: summary?.heading ?? lanes?.drawHeading(index), text }, ...more.map(indent)];
   const { effects, changes: others } = splitEffects(account, !options.full);
-  const changes = [...formatWaitingWrites(account), ...formatChanges(context, move, others, messages.length > 0)];
+  const changes = [...formatWaitingWrites(account.step), ...formatChanges(context, move, others, messages.length > 0)];
   const races = formatRaces(account, (place) => `\`${place}\``)
     .flatMap((race) => wrapWords(race, context.width - 2))
     .map(indent);

@@ -19,7 +19,7 @@ import { remarksOf } from "../../report/remarks/remarks.js";
 import { formatDuring, formatFaultMessage } from "../../report/runtime-errors.js";
 import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
-import { formatSentenceFirst, formatStep } from "../../report/step.js";
+import { formatHiddenAccesses, formatSentenceFirst, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { listShownNotes } from "../../report/unchecked-claims.js";
 import { formatBindings } from "../../report/values.js";
@@ -174,7 +174,7 @@ class Report {
       const changes =
         before === undefined
           ? formatStateLines(trace, state.values).map(({ text }) => text)
-          : describeChanges(trace, before, state);
+          : [...(step ? formatHiddenAccesses(step) : []), ...describeChanges(trace, before, state)];
       const title = step === undefined ? "initial state" : formatSentenceFirst(step);
       return this.#related(this.#placeOf(step) ?? this.places.start, [`${index}  ${title}`, ...changes].join("; "));
     });

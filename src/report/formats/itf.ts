@@ -4,7 +4,7 @@ import type { Trace, TraceState } from "../../engine/result.js";
 import { withoutInternal } from "../../engine/scopes.js";
 import { componentsOf, type Type } from "../../engine/types.js";
 import { hasForm } from "../plain-data.js";
-import { formatCalls, formatCellReads, formatStep } from "../step.js";
+import { formatCalls, formatHiddenAccesses, formatStep } from "../step.js";
 import type { TitledTrace } from "../titled-traces.js";
 import { type Form, type Itf, variableForm } from "./itf-forms.js";
 
@@ -76,7 +76,8 @@ function stateToItf({ variables }: Trace, forms: readonly Form[], { step, values
   if (step !== undefined) {
     meta.action = formatStep(step);
     if (step.says !== undefined) meta.says = step.says;
-    if (step.readSpans !== undefined) meta.reads = formatCellReads(step);
+    const accesses = formatHiddenAccesses(step);
+    if (accesses.length > 0) meta.accesses = accesses;
     if (step.calls !== undefined) meta.calls = formatCalls(step);
   }
   const entries = variables.map(({ name }, slot) => [name, forms[slot]?.write(values[slot] ?? null)] as const);

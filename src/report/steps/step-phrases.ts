@@ -2,7 +2,7 @@ import { type Arrow, SYSTEM } from "../messages/space-time-diagram.js";
 import { joinWords, pluralize } from "../phrases.js";
 import { groupBy, hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
-import { formatCalls, formatKnown } from "../step.js";
+import { formatCalls, formatKnown, formatWaitingWrites } from "../step.js";
 import { formatBrief, formatDatum } from "../values.js";
 import { formatDifference, formatSelector, isShort } from "./differences.js";
 import { isWithin } from "./places.js";
@@ -38,7 +38,7 @@ export function phrasesOf(account: StepAccount): readonly Phrase[] {
     ...messages.filter(({ kind }) => kind !== "send"),
     ...effects.map(({ kind, text }): Phrase => ({ kind: kind === "read" ? kind : "change", text })),
     ...ofKind("read", isWorded ? [] : formatReads(account)),
-    ...ofKind("change", formatWaitingWrites(account)),
+    ...ofKind("change", formatWaitingWrites(account.step)),
     ...changePhrasesOf({ ...account, changes }),
     ...messages.filter(({ kind }) => kind === "send"),
     ...ofKind("call", formatCalls(account.step)),
@@ -70,7 +70,7 @@ export function formatEffects(account: StepAccount): string[] {
   if (account.sentence !== undefined) return [];
   const { effects, changes } = splitEffects(account);
   const others = changePhrasesOf({ ...account, changes }).map(({ text }) => text);
-  return [...formatCalls(account.step), ...joinReads(effects), ...formatWaitingWrites(account), ...others];
+  return [...formatCalls(account.step), ...joinReads(effects), ...formatWaitingWrites(account.step), ...others];
 }
 
 /** Returns no text, or one: `steps 2 and 5 read registry before this write`. */
@@ -105,11 +105,6 @@ function formatReads({ reads, changes }: StepAccount): string[] {
 
 function formatRead({ place, value, isLabel, isFromBuffer }: StepRead): string {
   return `${place} ${isLabel ? "at" : "="} ${formatDatum(value)}${isFromBuffer ? " from its buffer" : ""}`;
-}
-
-export function formatWaitingWrites({ step: { buffered = [] } }: StepAccount): string[] {
-  const waiting = buffered.filter(({ phase }) => phase === "waits");
-  return waiting.map(({ place, value }) => `${sanitize(place)} := ${formatBrief(value, MAX_VALUE)} waits`);
 }
 
 function changePhrasesOf(account: StepAccount): Phrase[] {

@@ -55,12 +55,17 @@ describe("the parts of a split step", () => {
     expect(walk(spec, "P:", "P:").lines).toEqual(["P: in a | x: 0 → 1", "P: a → a with k = 1 | y: 3 → 1"]);
   });
 
-  it("show a return once", () => {
-    const spec = specWith(`procedure get(): 0..3 { load: return y }
-      process P { var got: 0..3 = 0  a: got := get()  x := got  y := x }`);
-    const { steps } = walk(spec, "P:", "P:", "P:", "P:", "P:");
+  it("show a call and its return once", () => {
+    const spec = specWith(`procedure get(): 0..3 { load: return min({x, y}) }
+      process P { var got: 0..3 = 0  a: x := y  got := get() }`);
+    const { steps } = walk(spec, "P:", "P:", "P:", "P:");
     expect(steps.flatMap(({ step }) => step.calls ?? []).map(({ kind }) => kind)).toEqual(["call", "return"]);
     expect(steps.at(-1)?.step.to).toBe("done");
+  });
+
+  it("show a waiting write, and the read that sees it", () => {
+    const { lines } = walk(specWith("process P { a: x := 2  y := x }", "memory tso"), "P:", "P:");
+    expect(lines).toEqual(["P: in a | x := 2 waits", "P: in a | reads x = 2"]);
   });
 
   it("give a sentence the message of an earlier part", () => {
