@@ -85,6 +85,8 @@ export type CheckReport =
       readonly unchecked: readonly Unchecked[];
       /** True if no claim was checked, if one is in no model, or if a remark qualifies one. */
       readonly hasGap: boolean;
+      /** True if the model has `memory`, which the prover refuses. */
+      readonly hasMemory: boolean;
     };
 
 export type Unchecked = Pick<CheckNote, "name" | "entry">;
@@ -97,6 +99,8 @@ export interface Outcome {
   readonly status: ClaimResult["status"];
   /** `fails after 18 steps` */
   readonly text: string;
+  /** True if the claim holds, but the text says what that hides. */
+  readonly isQualified?: boolean;
   readonly trace: Trace | undefined;
   /** What a diagram marks at the end of the trace. */
   readonly failure?: Failure | undefined;
@@ -196,6 +200,7 @@ export async function checkSpec(
       entry: notes.find((each) => each.entry && each.name === name)?.entry,
     })),
     hasGap: hasGap(result, warnings),
+    hasMemory: model.memory !== undefined,
   };
 }
 
@@ -280,11 +285,13 @@ function outcomeOf(
 ): Outcome {
   const selection = { expectedToFail, isSelectedByName: false };
   const { trace, status } = claim;
+  const busyWait = formatBusyWait(claim.kind === "deadlock", ownRemarks);
   const isExplained = rejection?.claims.includes(claims.indexOf(claim));
   return {
     name: formatClaimName(claim),
     status,
-    text: formatOutcome(claim, name, selection) + formatBusyWait(claim.kind === "deadlock", ownRemarks),
+    text: formatOutcome(claim, name, selection) + busyWait,
+    isQualified: status !== "fails" && busyWait !== "",
     trace,
     failure: status === "fails" ? { violated: claim.name, why: claim.why, history: claim.history } : undefined,
     doc: claim.doc,

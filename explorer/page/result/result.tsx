@@ -159,7 +159,7 @@ function Done({ session, spec, report }: DoneProps) {
         <Proposal session={session} spec={spec} />
         <CrashTraces traces={report.crashTraces} />
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
-        {tone === "good" && <ProveOffer session={session} />}
+        {tone === "good" && !report.hasMemory && <ProveOffer session={session} />}
         <ComparisonButton session={session} />
       </div>
       <ul class="outcomes" aria-label="Claims" hidden={isBrief}>
@@ -253,10 +253,11 @@ interface OutcomeProps {
 
 function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
   const [sign, tone] = outcome.weakness ? ["↛", "weak"] : signs[outcome.status];
-  const isPlain = outcome.status === "holds" || (outcome.status === "holds within" && !hasDetails.value);
+  const isSaidBySign = outcome.status === "holds" || (outcome.status === "holds within" && !hasDetails.value);
+  const isPlain = isSaidBySign && !outcome.isQualified;
   const content = (
     <>
-      <span class={`sign ${tone}`} aria-hidden="true">
+      <span class={`sign ${outcome.isQualified ? "warn" : tone}`} aria-hidden="true">
         {sign}
       </span>
       <span>

@@ -19,6 +19,12 @@ export interface AdviceOptions {
   readonly outline?: Outline | undefined;
 }
 
+/** By the code of a remark. These repairs only add behaviours. */
+const BUTTONS = new Map([
+  ["depends on atomicity", "Show the race"],
+  ["wait after write", "Add the label"],
+]);
+
 export function listAdvice(result: CheckResult, outline: Outline): readonly Suggestion[] {
   const growing = listShownNotes(result).flatMap(({ kind, message }) =>
     kind === "variable grows" ? `${message}.` : [],
@@ -33,12 +39,13 @@ export function listAdvice(result: CheckResult, outline: Outline): readonly Sugg
   return [...new Map(all.map((each) => [each.text, each])).values()];
 }
 
-/** Only a repair that adds a model gets a button, because it leaves the design as it is. */
-function adviseOnRemark({ repair, evidence }: Remark, source: Source): readonly Suggestion[] {
+function adviseOnRemark({ code, repair, evidence }: Remark, source: Source): readonly Suggestion[] {
   if (repair === undefined) return [];
-  const [offer] = offerRepair(repair, "Show the race", source);
-  if (evidence?.model === undefined || offer?.repair === undefined) return [{ text: sanitize(repair.advice) }];
-  const added = sanitize(repair.edits.at(-1)?.text.trim().replace(/\s+/g, " ") ?? "");
+  const label = BUTTONS.get(code);
+  const offers = label === undefined ? [] : offerRepair(repair, label, source);
+  const offer: Suggestion = offers[0] ?? { text: sanitize(repair.advice) };
+  if (evidence?.model === undefined || offer.repair === undefined) return [offer];
+  const added = sanitize(repair.edits.at(-1)?.text.trim() ?? "");
   const text = `A machine takes one step for each read and write. To check that, add \`${added}\`.`;
   return [{ text, repair: { ...offer.repair, model: evidence.model, isLaterFailure: !evidence.isRepaired } }];
 }
