@@ -49,7 +49,7 @@ function isSplit({ memory, processes }: Model, { name, from }: Pick<TraceStep, "
   return isAmong(memory?.splitSteps ?? [], process, label);
 }
 
-/** Each part of a split step passes all earlier statements again. Only its effects and `TraceStep.readSpans` are new. */
+/** A part of a split step can end inside a statement, so only effects count. `TraceStep.readSpans` has the reads. */
 function effectsIn(executed: readonly Executed[], { variables }: Model): readonly Span[] {
   const isEffect = (statement: Statement): boolean => {
     if (statement.kind !== "assign") return statement.kind === "send" || statement.kind === "receive";

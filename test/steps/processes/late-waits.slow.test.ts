@@ -117,6 +117,12 @@ describe("a wait after a write", () => {
     expect(await run(applyRepair(text, present(label?.repair)))).toMatchObject({ status: "holds", remarks: [] });
   });
 
+  it("has a button that shows the hidden deadlock", async () => {
+    const text = flags(`${RAISE}  ${WAIT}`);
+    const [label] = listAdvice(await run(text), modelOf(text));
+    expect(await run(applyRepair(text, present(label?.repair)))).toMatchObject({ status: "fails" });
+  });
+
   it("is not blamed for a deadlock in another step", async () => {
     const text = semaphores(0, "P(s[i])  b: V(s[i])  P(s[1 - i])");
     expect(listAdvice(await run(text), modelOf(text))[0]?.text).toMatch(/are stuck at a/);

@@ -51,6 +51,7 @@ function findFreeReads(uses: readonly (Access | Read | Assignment)[], { memory, 
   return uses.some(isAccess) ? logged.filter((use): use is Read => "span" in use && isGlobal(use)) : [];
 }
 
-function isBookkeeping(statement: Statement, { memory }: Model): boolean {
-  return statement.kind === "assign" && memory?.hidden.includes(statement.slot) === true;
+function isBookkeeping(statement: Statement, { memory, variables }: Model): boolean {
+  if (statement.kind !== "assign" || variables[statement.slot]?.isBuffer) return false;
+  return memory?.hidden.includes(statement.slot) === true;
 }
