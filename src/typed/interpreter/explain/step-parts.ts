@@ -1,4 +1,4 @@
-import type { Model, Statement } from "../../ir/ir.js";
+import type { Model } from "../../ir/ir.js";
 import type { Access, Assignment, Frame, Milestone, Read, StepEvent } from "../semantics/frame.js";
 
 /*
@@ -7,7 +7,7 @@ import type { Access, Assignment, Frame, Milestone, Read, StepEvent } from "../s
  */
 
 export interface StepPart {
-  /** The frame at the end of the branch, with only the records of this part. */
+  /** The frame at the end of the branch, with only the events and accesses of this part. */
   readonly frame: Frame;
   /** The branches of `either` that this part and the earlier ones have taken. */
   readonly branches: readonly string[];
@@ -26,13 +26,9 @@ export function partOf(whole: Frame): StepPart {
   const pause = milestones.find(({ kind }) => kind === "pause" || kind === "retry")?.kind;
   const end = pause && milestones.findLast(({ kind }) => kind === "kept" || kind === "replayed");
   const frame = whole.startTrail().record(...trail.slice(start.events, end?.events));
-  const executed = accesses.executed().slice(0, end?.executed);
   const uses = accesses.all().slice(start.accesses, end?.accesses);
   const freeReads = findFreeReads(uses, program.model);
-  frame.accesses?.addAll(
-    uses.filter((use) => !freeReads.some((read) => read === use)),
-    executed.filter((code, at) => !("kind" in code) || (at >= start.executed && !isBookkeeping(code, program.model))),
-  );
+  frame.accesses?.addAll(uses.filter((use) => !freeReads.some((read) => read === use)));
   return { frame, branches: branchesIn(trail.slice(0, end?.events)), freeReads, pause };
 }
 
@@ -49,9 +45,4 @@ function findFreeReads(uses: readonly (Access | Read | Assignment)[], { memory, 
   const isAccess = (use: Access): boolean =>
     isGlobal(use) ? !logged.includes(use) : use.kind === "write" && variables[use.slot]?.isBuffer === true;
   return uses.some(isAccess) ? logged.filter((use): use is Read => "span" in use && isGlobal(use)) : [];
-}
-
-function isBookkeeping(statement: Statement, { memory, variables }: Model): boolean {
-  if (statement.kind !== "assign" || variables[statement.slot]?.isBuffer) return false;
-  return memory?.hidden.includes(statement.slot) === true;
 }

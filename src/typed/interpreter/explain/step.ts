@@ -229,7 +229,7 @@ function eachDescribableBranch(
         next: fault === undefined ? new State(frame.values, state) : undefined,
         fault,
         accesses: part.accesses?.all() ?? [],
-        executed: part.accesses?.executed() ?? [],
+        executed: frame.accesses?.executed() ?? [],
       };
     });
   const end: SuccessorVisitor["end"] = (frame, transition, running) => visitEnd(undefined, frame, transition, running);

@@ -74,7 +74,6 @@ export interface Milestone {
   readonly kind: MilestoneKind;
   readonly events: number;
   readonly accesses: number;
-  readonly executed: number;
 }
 
 /** The accesses and the executed code on the branches through a step. They share the part before their choice. */
@@ -122,24 +121,21 @@ class AccessLog {
     this.#executed.push(code);
   }
 
-  addAll(accesses: readonly Access[], executed: readonly Executed[]): void {
+  addAll(accesses: readonly Access[]): void {
     for (const access of accesses) this.#own.push(access);
-    for (const code of executed) this.#executed.push(code);
   }
 
   addMilestone(kind: MilestoneKind, events: number): void {
-    this.#milestones.push({ kind, events, accesses: this.#own.length, executed: this.#executed.length });
+    this.#milestones.push({ kind, events, accesses: this.#own.length });
   }
 
-  /** Their numbers are positions in the trail, in `all()` and in `executed()`. */
+  /** Their numbers are positions in the trail and in `all()`. */
   milestones(): readonly Milestone[] {
     const all: Milestone[] = [];
-    let [accesses, executed] = [0, 0];
+    let accesses = 0;
     for (const log of this.#chain()) {
-      for (const own of log.#milestones)
-        all.push({ ...own, accesses: accesses + own.accesses, executed: executed + own.executed });
+      for (const own of log.#milestones) all.push({ ...own, accesses: accesses + own.accesses });
       accesses += log.#own.length;
-      executed += log.#executed.length;
     }
     return all;
   }
