@@ -184,7 +184,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   "steps/compile": {
     folders: ["base", "steps/syntax", "steps/model", "typed/interpreter/semantics"],
-    files: ["src/steps/memory/memory.js"],
+    files: ["src/steps/memory/memory.js", "src/steps/memory/non-atomic-steps.js"],
   },
   /** The language service. */
   "steps/service": { folders: [...frontEnd, ...model, "typed/values", "typed/interpreter/semantics"] },
