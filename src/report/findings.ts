@@ -1,4 +1,5 @@
 import type { Source, Span } from "../base/source.js";
+import { MEMORY } from "../engine/memory/buffers.js";
 import type { CheckNote } from "../engine/note.js";
 import type { CheckResult, ClaimResult, Finding } from "../engine/result.js";
 import { quote } from "./explain-violation.js";
@@ -141,5 +142,7 @@ function formatExampleLines(result: Pick<CheckResult, "constraints">, name: stri
   const last = example?.states.at(-1);
   if (example === undefined || last === undefined) return [];
   const lines = formatStateLines(example, last.values).map(({ text }) => `        ${text}`);
+  if (name === MEMORY && example.variables.some(({ isBuffer }) => isBuffer))
+    lines.push("      to search further, raise the bound: `memory tso max …` or `memory safe up to …`");
   return [`      one of them, ${formatAfterSteps(example.states.length)}:`, ...lines];
 }

@@ -47,7 +47,9 @@ describe("the bound of tso", () => {
     property Ends: eventually P(0) at done`;
 
   test("is a constraint", async () => {
-    expect(await statuses(DEEP, "tso max 2")).toMatchObject({ Mutex: "holds within", Ends: "undecided" });
+    const short = await run(DEEP, "tso max 2");
+    expect(formatReport(short)).toContain("raise the bound");
+    expect(statusesOf(short)).toMatchObject({ Mutex: "holds within", Ends: "undecided" });
     expect(await statuses(DEEP, "tso max 3")).toMatchObject({ Mutex: "fails", Ends: "holds" });
   });
 

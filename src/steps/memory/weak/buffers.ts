@@ -137,7 +137,10 @@ export class Buffers implements Store {
   /** Returns what the process sees at a place. Traces show no read. */
   protected peek({ slot, path }: Place, buffer: Buffer): Expr {
     const { t } = this;
-    const view = t.at(present(t.variables[slot]).span, () => this.#view(slot, buffer));
+    // An error quotes the variable, with which the text of the place begins.
+    const written = path[0]?.span ?? t.span;
+    const [name = ""] = t.model.source.slice(written).split(/[[.]/);
+    const view = t.at({ start: written.start, end: written.start + name.length }, () => this.#view(slot, buffer));
     const whole = view.kind === "fold" ? { ...view, isSilent: true as const } : view;
     return path.reduce<Expr>((outer, access) => t.at(access.span, () => t.into(outer, access)), whole);
   }
