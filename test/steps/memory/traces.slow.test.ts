@@ -92,6 +92,7 @@ describe("the parts of a split step", () => {
     );
     const own = stepper.steps(state).filter(({ actor }) => actor === "P(1)");
     expect(own.map(lineOf)).toEqual(["P(1): in a | x: 0 → 1 | knows n[1] = 0", "P(1): in a | x: 0 → 1"]);
+    expect(stepper.steps(present(own[0]?.state)).map(lineOf)).toContain("P(1): in a | reads n[2] = 0");
   });
 });
 

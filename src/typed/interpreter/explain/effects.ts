@@ -4,7 +4,7 @@ import { isInside } from "../../../base/source.js";
 import { briefText, datumText, keyText } from "../../../engine/datum-text.js";
 import { isInternal, shownName } from "../../../engine/scopes.js";
 import { recordAccesses } from "../../../engine/step-accesses.js";
-import type { StepAccess } from "../../../engine/trace-step.js";
+import type { StepAccess, TraceStep } from "../../../engine/trace-step.js";
 import type { Expr, Model } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { same, type Value } from "../../values/value.js";
@@ -45,7 +45,7 @@ interface EffectText {
   readonly isSummary?: true;
 }
 
-/** Returns the `accesses` of a step, and its `effects` if `hasTexts` is true. Under `memory`, reads always are. */
+/** Returns the `accesses` of a step, and its `effects` if `hasTexts` is true. Under `memory`, a read has a text. */
 export function describeEffects(frame: Frame, running: RunningProcess | undefined, hasTexts: boolean) {
   const names = new PlaceNames(frame.program.model, running);
   const uses = frame.accesses?.uses() ?? [];
@@ -117,10 +117,19 @@ function formatEffects(
   return texts;
 }
 
-/** Returns `TraceStep.known`. */
-export function describeKnown(reads: readonly Read[], model: Model, running: RunningProcess | undefined): string[] {
-  const names = new PlaceNames(model, running);
-  return [...new Set(reads.map((read) => `${names.along(read).at(-1)} = ${shortText(read.value) ?? "…"}`))];
+/** Returns `TraceStep.known`, without the cells whose read is an access of the part. */
+export function describeKnown(
+  freeReads: readonly Read[],
+  part: Frame,
+  running: RunningProcess | undefined,
+): Pick<TraceStep, "known"> {
+  if (freeReads.length === 0) return {};
+  const names = new PlaceNames(part.program.model, running);
+  const format = (read: Read): string => `${names.along(read).at(-1)} = ${shortText(read.value) ?? "…"}`;
+  const known = new Set(freeReads.map(format));
+  for (const use of part.accesses?.uses() ?? [])
+    if (use.kind === "read" && !names.isInternal(use)) known.delete(format(use));
+  return known.size > 0 ? { known: [...known] } : {};
 }
 
 /** Undefined for a long value. */

@@ -87,7 +87,7 @@ export function describeStep(
         from: label.name,
         to: to?.name,
         ...(pause && { isUnfinished: true as const }),
-        ...(freeReads.length > 0 && { known: describeKnown(freeReads, model, running) }),
+        ...describeKnown(freeReads, part, running),
         ...(pause === "retry" && { isRetry: true as const }),
         ...((label.copyOf ?? to?.copyOf) && { written: { from: writtenName(label), to: to && writtenName(to) } }),
         ...(calls.length > 0 && { calls }),
