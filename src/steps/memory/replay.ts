@@ -88,7 +88,7 @@ export class Replay {
   /** Precedes a new read. That of a wait or an assertion can be forgotten, as can one after a choice. */
   beforeRead(isLoose: boolean): Block {
     const { t } = this;
-    const access = this.#access(t.not(this.#isChoosingAgain.get()));
+    const access = this.#access();
     if (isLoose || !this.shape.mayForget) return access;
     const commit = [this.log.mark.put(this.#next()), this.#isCommitted.put(t.truth(true))];
     return [...access, t.branch(this.#hasChosen.get(), [], commit)];
@@ -96,7 +96,7 @@ export class Replay {
 
   /** Also precedes a `send` or a `receive`. */
   beforeWrite(): Block {
-    return [...this.#access(this.t.truth(true)), this.#isCommitted.put(this.t.truth(true))];
+    return [...this.#access(), this.#isCommitted.put(this.t.truth(true))];
   }
 
   /** Runs the statements once, and never forgets that. */
@@ -109,7 +109,8 @@ export class Replay {
       this.milestone("kept"),
     ];
     if (!this.shape.mayForget) return this.once(done, values);
-    return [...this.once([...done, log.mark.put(this.#next())], values), this.#hasChosen.put(t.truth(false))];
+    const commit = [log.mark.put(this.#next()), this.#isChoosingAgain.put(t.truth(false))];
+    return [...this.once([...done, ...commit], values), this.#hasChosen.put(t.truth(false))];
   }
 
   /** Begins a branch that the values identify. In a replay, only the logged branch continues. */
@@ -152,9 +153,11 @@ export class Replay {
     return this.t.statement("when", { condition, isSilent: true });
   }
 
-  #access(isLast: Expr): Block {
-    const pause = this.t.branch(this.#hasAccessed.get(), this.#pause(this.#kept.get(), "pause"));
-    return [pause, this.#hasAccessed.put(isLast), this.#kept.put(this.#next())];
+  #access(): Block {
+    const { t } = this;
+    const isSecond = t.join("and", this.#hasAccessed.get(), t.not(this.#isChoosingAgain.get()));
+    const pause = t.branch(isSecond, this.#pause(this.#kept.get(), "pause"));
+    return [pause, this.#hasAccessed.put(t.truth(true)), this.#kept.put(this.#next())];
   }
 
   #pause(length: Expr, reason: MilestoneKind): Block {
