@@ -204,13 +204,14 @@ export async function checkSpec(
   };
 }
 
-/** The repairs are among the advice. */
+/** The repairs are among the advice. One that adds a model has a button that shows its trace. */
 function formatEvidence(result: CheckResult, source: Source): string[] {
   const display = { style: plain, source, full: false, lanes: false };
   const caveats = caveatsOf(result).filter(isSerious);
+  const remarks = (result.ownRemarks ?? []).filter(({ evidence }) => evidence?.model === undefined);
   return [
     ...caveats.flatMap((each) => formatCrashTraces(each, display)),
-    ...(result.ownRemarks ?? []).flatMap((each) => formatEvidenceBlocks({ ...each, repair: undefined }, display)),
+    ...remarks.flatMap((each) => formatEvidenceBlocks({ ...each, repair: undefined }, display)),
   ].map((lines) => lines.join("\n"));
 }
 

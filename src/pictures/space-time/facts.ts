@@ -44,8 +44,10 @@ export function arrowsOf(
       const from = own[0].state - 1;
       const fromColumn = events[from]?.column ?? 0;
       const text = own.map(({ place }) => place).join(", ");
-      const change = isOfMemory(accounts[state]?.step) ? "it changes" : `${columns[toColumn]} writes`;
-      const label = `${columns[fromColumn]} reads ${own.map(formatRead).join(", ")} before ${change}`;
+      const reads = `reads ${own.map(formatRead).join(", ")}`;
+      // The arrows of writes leave little room beside the lane of memory.
+      const isBrief = isOfMemory(accounts[state]?.step);
+      const label = isBrief ? reads : `${columns[fromColumn]} ${reads} before ${columns[toColumn]} writes`;
       return { kind: "variable", access: "read-write", from, to, fromColumn, toColumn, text, label };
     }),
   );

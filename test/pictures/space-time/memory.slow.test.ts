@@ -45,7 +45,7 @@ it("draws each write from its step to its arrival, and a read from there", () =>
 
 it("draws a read that overtakes a write as a race with memory", () => {
   const story = walk("tso", ["A", "A", "B", "flush A", "flush A"]).storyFrom(0);
-  expect(arrowsIn(story)).toContain("B 2 → memory 4: B reads ready = false before it changes");
+  expect(arrowsIn(story)).toContain("B 2 → memory 4: reads ready = false");
 });
 
 it("lets a write from before a part of a trace arrive first", () => {
