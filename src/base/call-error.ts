@@ -12,6 +12,8 @@ export function callError(code: string, message: string, hint?: string): CallErr
   return new CallError({ code, severity: "error", message, notes: [], ...(hint === undefined ? {} : { hint }) });
 }
 
+export const FILE_NOT_FOUND = "E0701";
+
 /** The codes of the only errors that end the command with status 3, as other limits do. */
 export const DATA_EXCEEDS_MEMORY = "E1444";
 export const SPEC_EXCEEDS_MEMORY = "E0709";

@@ -1,4 +1,4 @@
-import { CallError, callError } from "../base/call-error.js";
+import { CallError, callError, FILE_NOT_FOUND } from "../base/call-error.js";
 import { type Diagnostic, didYouMean } from "../base/diagnostic.js";
 import { NOT_UTF8 } from "../base/source.js";
 import { suggest } from "../base/suggest.js";
@@ -28,7 +28,7 @@ export function withoutLogin(text: string): string {
 
 /** `likely`: a similar file that exists. */
 export function fileNotFound(path: string, likely: string | undefined): CallError {
-  return callError("E0701", `there is no file \`${withoutLogin(path)}\``, didYouMean(likely));
+  return callError(FILE_NOT_FOUND, `there is no file \`${withoutLogin(path)}\``, didYouMean(likely));
 }
 
 /** `module`: a TLA+ file in the folder, if it has no `.steps` spec. */

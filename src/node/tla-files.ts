@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
+import { FILE_NOT_FOUND } from "../base/call-error.js";
 import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
 import { didYouMean, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
 import { withMemoryObserver } from "../base/memory-observer.js";
@@ -172,7 +173,7 @@ function moduleBeside(path: string, { model, config }: SpecOptions, readText: (p
   const module = named === undefined ? withEnding(path, ".tla") : withActualEnding(join(dirname(path), named.text));
   if (existsSync(module)) return module;
   if (named !== undefined) throw wrongExpectation(new Source(path, text), named.span, `there is no file \`${module}\``);
-  if (!existsSync(path)) throw callError("E0701", `there is no file \`${path}\``, likelyConfig(path));
+  if (!existsSync(path)) throw callError(FILE_NOT_FOUND, `there is no file \`${path}\``, likelyConfig(path));
   const modules = filesBeside(path, ".tla");
   const example = modules.length === 1 ? join(dirname(path), modules[0] ?? "") : "MODULE.tla";
   const others = modules.length > 1 ? `; the folder has ${list(modules)}` : "";

@@ -1,4 +1,4 @@
-import { CallError, exceedsMemory } from "../call-error.js";
+import { CallError, exceedsMemory, FILE_NOT_FOUND } from "../call-error.js";
 import type { Span } from "../source.js";
 import { resolvePath } from "./paths.js";
 
@@ -95,7 +95,7 @@ function readFile(
 
 /** False if the code of a reader's error says that the file may exist. */
 function isAbsence(problem: unknown): boolean {
-  if (problem instanceof CallError) return problem.diagnostic.code === "E0701";
+  if (problem instanceof CallError) return problem.diagnostic.code === FILE_NOT_FOUND;
   return !(problem instanceof Error && "code" in problem) || problem.code === "ENOENT";
 }
 
