@@ -85,8 +85,8 @@ export type CheckReport =
       readonly unchecked: readonly Unchecked[];
       /** True if no claim was checked, if one is in no model, or if a remark qualifies one. */
       readonly hasGap: boolean;
-      /** True if the model has `memory`, which the prover refuses. */
-      readonly hasMemory: boolean;
+      /** False under `memory`, which the prover refuses, and for any gap but a step that has to be atomic. */
+      readonly mayOfferProof: boolean;
     };
 
 export type Unchecked = Pick<CheckNote, "name" | "entry">;
@@ -174,6 +174,7 @@ export async function checkSpec(
   // As in the terminal, the cuts of constraints stand among the findings, which are folded.
   const cuts = remarks.filter(({ code }) => code === "cut off by a constraint");
   const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
+  const besideAtomicity = result.ownRemarks?.filter(({ code }) => code !== "depends on atomicity");
   const fault = result.faults[0]?.fault;
   return {
     status: result.status,
@@ -200,7 +201,7 @@ export async function checkSpec(
       entry: notes.find((each) => each.entry && each.name === name)?.entry,
     })),
     hasGap: hasGap(result, warnings),
-    hasMemory: model.memory !== undefined,
+    mayOfferProof: model.memory === undefined && !hasGap({ ...result, ownRemarks: besideAtomicity }, warnings),
   };
 }
 

@@ -159,7 +159,7 @@ function Done({ session, spec, report }: DoneProps) {
         <Proposal session={session} spec={spec} />
         <CrashTraces traces={report.crashTraces} />
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
-        {tone === "good" && !report.hasMemory && <ProveOffer session={session} />}
+        {isExpected && report.mayOfferProof && !isProposed(spec) && <ProveOffer session={session} />}
         <ComparisonButton session={session} />
       </div>
       <ul class="outcomes" aria-label="Claims" hidden={isBrief}>
