@@ -4,6 +4,8 @@ import { checkWithCaveats } from "../../src/check/caveats.js";
 import { checkClaims, type InternalOptions } from "../../src/check/check.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
 import { type CheckResult, check, compile } from "../../src/index.js";
+import { needsCheck } from "../../src/prove/findings-stage.js";
+import { Problem } from "../../src/prove/problem.js";
 import { splitVariants } from "../../src/steps/findings/atomicity/split-variants.js";
 import { steps } from "../../src/steps/language.js";
 import { withoutFinerSteps } from "../support/finer-steps.js";
@@ -96,6 +98,19 @@ describe("a claim that depends on an atomic step", () => {
     ["a model with `memory`", counter("a: n += 1", "model m { memory sequential  atomic P.a }")],
   ])("is not sought for %s", (_, text) => {
     expect(splitVariants(modelOf(text), ["Total"])).toBeUndefined();
+  });
+
+  it("needs `--continue` if the model has an earlier deadlock", async () => {
+    const text = counter("a: m += 1  n += 1  b: when m == N  c: skip", "var m: int = 0");
+    const { advice, edits } = present(remarkIn(await check(modelOf(text)))?.repair);
+    expect(advice).toContain("`--model machine --continue`");
+    const { claims } = await check(modelOf(applyEdits(text, edits)), { continue: true });
+    expect(claims.find(({ name }) => name === "Total")?.status).toBe("fails");
+  });
+
+  it("is sought after a proof", () => {
+    const problem = new Problem({ text: peterson("turn := 1 - i  up[i] := true") });
+    expect(needsCheck(problem, [{ kind: "invariant", name: "Mutex", status: "proved" }])).toBe(true);
   });
 
   it("is not sought for random specs", () => {

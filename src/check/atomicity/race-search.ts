@@ -15,6 +15,7 @@ type EngineName = EngineUsed["name"];
 /** The work of all searches together. Its unit is one state of the compiled engine. */
 const BUDGET = 120_000;
 const MAX_WORK_OF_SEARCH = 50_000;
+const MAX_WORK_BEFORE_COMPILING = 12_000;
 const WORK = { generated: { start: 20_000, state: 1 }, reference: { start: 2000, state: 50 } };
 const STEPS_PER_STATE = 8;
 /** Up to this size of the model, the interpreter is likely to finish before a variant would be compiled. */
@@ -28,10 +29,10 @@ export class RaceSearch {
   #left = BUDGET;
   #latestWork = 0;
 
-  constructor(check: CheckVariant, { engine, counts }: CheckResult) {
+  constructor(check: CheckVariant, { engine, counts, symmetry }: CheckResult) {
     this.#check = check;
     this.#engine = engine.name;
-    this.#isTiny = engine.name === "generated" && counts.states <= MAX_INTERPRETED_STATES;
+    this.#isTiny = engine.name === "generated" && symmetry === undefined && counts.states <= MAX_INTERPRETED_STATES;
   }
 
   /** True if the budget is likely to last for one more search after the next. */
@@ -56,7 +57,7 @@ export class RaceSearch {
   async #search(model: Outline, claims: readonly string[], mayContinue: boolean): Promise<CheckResult> {
     const engine = this.#isTiny ? "reference" : this.#engine;
     const work = WORK[engine];
-    const allowed = Math.min(this.#left, this.#isTiny ? WORK.generated.start : MAX_WORK_OF_SEARCH);
+    const allowed = Math.min(this.#left, this.#isTiny ? MAX_WORK_BEFORE_COMPILING : MAX_WORK_OF_SEARCH);
     const maxStates = Math.ceil(allowed / work.state);
     const limits = { maxStates, maxSteps: STEPS_PER_STATE * maxStates, continue: mayContinue };
     const found = await this.#check(model, claims, { ...limits, engine, workers: 1, reduce: false, log: undefined });
