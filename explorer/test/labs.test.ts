@@ -103,6 +103,15 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await page.getByText("Solved", { exact: true }).waitFor();
   });
 
+  it("grades a lab with weak memory, and shows its waiting writes", async () => {
+    const page = await open("#docs/teaching/labs/13-fences.steps");
+    await expectText(page, ".space-time").toContain("waits");
+    await poll(() => page.locator(".cm-focused").count()).toBe(1);
+    await page.keyboard.insertText(" union {1, 3}");
+    await page.getByRole("button", { name: "Check my answer" }).click();
+    await expectText(page, ".verdict.good strong").toBe("Solved");
+  });
+
   it("steps through runs of hidden models, and shows nothing of the solution", async () => {
     const page = await open();
     await answer(page, "cars < Places and cars < 3");

@@ -267,4 +267,16 @@ export const answers: Readonly<Record<string, Answers>> = {
       "if g == Michael then attack else retreat": "the two lieutenants still get different orders",
     },
   },
+  "13-fences": {
+    form: "def Fences: set of Place = $",
+    right: ["{p in Place: p in {3, 1}}"],
+    wrong: {
+      "{1, 2}": "lab: `OneInside` fails",
+      "{3, 5}": "lab: `OneInside` fails",
+      "{1, 3, 4}": "lab: `AtMostTwo` fails",
+      "1..5": "lab: `AtMostTwo` fails",
+      "if turn == 0 then {1} else {3}": "may not use `turn`",
+      "{}  model lab { holds OneInside, AtMostTwo }": "lab: `OneInside` fails",
+    },
+  },
 };

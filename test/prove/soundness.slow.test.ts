@@ -50,7 +50,10 @@ it("proves no expected failure", LONG, () => {
   for (const file of specsIn("specs").filter((each) => /\bfails\b/.test(textOf(each)))) {
     const compile = createCompiler(textOf(file), { name: file, read: readerFor(file) });
     for (const name of compile({}).models) {
-      const model = present(compile({ model: name, every: [] }).model);
+      const compiled = compile({ model: name, every: [] });
+      // A proof refuses a model with `memory`.
+      if (compiled.diagnostics.some(({ code }) => code === "E0621")) continue;
+      const model = present(compiled.model);
       const failing = present(model.chosen).expectations.flatMap((each) => (each.kind === "fails" ? [each.claim] : []));
       const claims = provableClaims(model).filter((claim) => failing.includes(present(model.claims[claim]).name));
       if (claims.length === 0) continue;

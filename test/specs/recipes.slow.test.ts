@@ -45,7 +45,6 @@ const BUGS: [recipe: string, model: string, claim: string, right: string, wrong:
   ["resend", "lossy", "Arrives", "fair action Send", "action Send"],
   ["lock", "two", "Counted", "write: count", "mutexUnlock(lock, t)  mutexLock(lock, t)\n  write: count"],
   ["condition", "with_while", "Joined", "if not Rechecks", "if Rechecks"],
-  ["tso", "fenced", "OneSeesTheOther", "buffer[c] == []", "len(buffer[c]) <= 1"],
   ["sum", "two", "Conserved", "balance[a] for a in 1..2", "range(balance)"],
   ["reachability", "three", "AllOnCycle", "closure(S union successors(S))", "S union successors(S)"],
   ["history", "two", "InsideEntered", "append(entered, p)", "[p] ++ entered"],
