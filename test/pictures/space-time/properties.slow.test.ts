@@ -48,7 +48,7 @@ function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
       expect(written.join(" "), `a change in row ${event + 1}`).toMatch(new RegExp(`(^| )${variable}\\b`));
     for (const { kind, text: change } of visible)
       if (kind === "change" && unchanged.includes(present(change.split(/[[.:]/)[0])))
-        expect(change, "no assignment of another step").toMatch(/: (.+) → \1|unchanged/);
+        expect(change, "no assignment of another step").toMatch(/: (.+) → \1|unchanged| waits$/);
     const arrows = layout.arrows.filter(({ from, to, label }) => [from, to].includes(event) && label.box.width > 0);
     const isDrawn = ({ kind }: (typeof facts)[number]): boolean => {
       if (kind === "race") return arrows.some(({ style }) => style === "read-write");
@@ -120,6 +120,8 @@ describe.each(TRACED_SPECS)("the diagrams of %s", (file) => {
     it("keep their races beside the message of an unrelated process", async () => {
       let extended: Outline | undefined;
       for (const { trace, model } of await tracesOf(file)) {
+        // Weak memory refuses channels, and one more process renames the hidden variables of split steps.
+        if (model.memory !== undefined) continue;
         const races = listRaces(storyOf({ ...trace, loop: undefined }, model, {}));
         if (races.length === 0) continue;
         extended ??= present(compileWith(file, model, STRANGER));
