@@ -227,6 +227,7 @@ describe("every folder", () => {
       "steps/language",
       "steps/linearizable",
       "steps/linearizable/random",
+      "steps/memory/random",
       "steps/metamorphic",
       "steps/procedures",
       "steps/procedures/random",
