@@ -33,7 +33,7 @@ function graphOfSpec(model: Model): readonly Node[] | undefined {
   const slots = VISIBLE.map((name) => variables.findIndex((each) => each.name === name)).filter((slot) => slot >= 0);
   const initial = onlyInitial(engine);
   const keyOf = (state: typeof initial) => JSON.stringify(engine.values(state));
-  return explore(initial, keyOf, 20 * MAX_STATES, (state, indexOf): Node => {
+  return explore(initial, keyOf, 100 * MAX_STATES, (state, indexOf): Node => {
     const values = engine.values(state);
     const view = [...slots.flatMap((slot) => leavesOf(values[slot] ?? null)), system.invariant(0, state)].join(" ");
     if (model.constraints.some((_, index) => system.constraint(index, state) !== true))

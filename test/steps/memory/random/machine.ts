@@ -102,7 +102,7 @@ export function writersOf({ processes }: Program): ReadonlyMap<string, Process |
 interface Options {
   /** True if reading its own cell costs a thread a move too, and no write is dropped. */
   readonly isLiteral?: boolean;
-  /** True if a move may also end at a fork after its access. */
+  /** True if a move may also end at a fork after an access or an effect. */
   readonly mayChooseLate?: boolean;
 }
 
@@ -169,7 +169,8 @@ export class Machine {
         const ends = [instruction.next, instruction.other].flatMap((address) =>
           this.finish({ ...run, ...copyOf(run.state, instance.index, { address }) }),
         );
-        return this.options.mayChooseLate && run.hasAccessed ? [...ends, ["moved", run]] : ends;
+        const mayEndHere = this.options.mayChooseLate && (run.hasAccessed || run.isProgress);
+        return mayEndHere ? [...ends, ["moved", run]] : ends;
       }
       if (!run.isWhole && this.isAccess(instruction, run)) {
         if (run.hasAccessed) return [["moved", run]];
