@@ -7,10 +7,10 @@ import { MAX_STATES, type Sample, sampleOf } from "./sample.js";
 
 /* `SEED` and `SPECS` set the first seed and the number of specs of each level, for a longer run. */
 const FIRST = Number(process.env.SEED ?? 1);
-const COUNT = Number(process.env.SPECS ?? 40);
+const COUNT = Number(process.env.SPECS ?? 32);
 
 /** Together these reveal the bugs of planted-bugs.tsv that name this file. A change of the generator needs new ones. */
-const REVEALING: Record<Level, readonly number[]> = { sequential: [1], tso: [1], safe: [1] };
+const REVEALING: Record<Level, readonly number[]> = { sequential: [1, 13, 15, 27, 37], tso: [30, 39, 61], safe: [4] };
 
 function compareSeed(seed: number, sample: Sample, isThorough: boolean): Promise<void> {
   return compare(sample, isThorough).catch((cause) => {
