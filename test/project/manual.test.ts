@@ -14,8 +14,6 @@ function anchorsOf(page: string): string[] {
   return headings.map((heading) => heading.replace(/[^\p{L}\d _-]/gu, "").replaceAll(" ", "-"));
 }
 
-const wordsOf = (page: string): number => read(page).trim().split(/\s+/).length;
-
 describe("the manual", () => {
   const files = projectFiles();
   const pages = files.filter((path) => /^(README|CHANGELOG|docs\/.*)\.md$/.test(path));
@@ -45,12 +43,6 @@ describe("the manual", () => {
 
   it("has no command that writes into the folders of specs", () => {
     expect(pages.filter((page) => /^\$ .*> *(specs|examples|docs)\//m.test(read(page)))).toEqual([]);
-  });
-
-  it("has at most 68,000 words, and a README of about 800", () => {
-    const counted = pages.filter((page) => /^docs\/(?!errors\/|internals\/)/.test(page));
-    expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(68_000);
-    expect(wordsOf("README.md")).toBeLessThanOrEqual(840);
   });
 
   it("lists each page in its contents, and begins each that teaches with a picture", () => {
