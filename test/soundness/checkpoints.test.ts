@@ -58,10 +58,13 @@ test.each([
   await expect(run(failing, { from: restored(await save(holding)) })).rejects.toThrow("foreign: ");
 });
 
-test("a checkpoint in which a crash has read blanks is refused", async () => {
+test("a checkpoint in which a crash has read blanks starts again", async () => {
   const model = modelOf("spec S  process P { a: for k in 1..20 { b: skip }  on crash { when P.k > 1  goto a } }");
   const from = ofOtherCode(await save({ ...model, readsLostFrames: false }));
-  await expect(run(model, { from })).rejects.toThrow("foreign: ");
+  const onRestart = vi.fn();
+  const [resumed, fresh] = [await run(model, { from, onRestart }), await run(model, {})];
+  expect(onRestart).toHaveBeenCalledWith(expect.stringContaining("`on crash`"));
+  expect(resumed.counts).toEqual(fresh.counts);
 });
 
 test("the order of constants from outside does not make another spec", async () => {

@@ -71,7 +71,7 @@ function found(example: string, { code, files }: Page): string[] {
 function codesOfSource(): Map<string, Set<string>> {
   const codes = new Map<string, Set<string>>();
   for (const path of projectFiles().filter((name) => /^src\/.*\.ts$/.test(name))) {
-    for (const [, code = ""] of readFileSync(join(root, path), "utf8").matchAll(/(?:(?<!=== )"| # )([EW]\d{4})\b/g)) {
+    for (const [, code = ""] of readFileSync(join(root, path), "utf8").matchAll(/(?:"| # )([EW]\d{4})\b/g)) {
       codes.set(code, (codes.get(code) ?? new Set()).add(partOf(path)));
     }
   }
