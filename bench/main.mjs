@@ -35,7 +35,7 @@ npm run bench -- --against CLONE           in turns with another built clone of 
 npm run bench -- --off NAME,NAME           in turns with a run without these shortcuts; may be repeated;
                                            both also with --examples or --industrial, in place of --tlc
 npm run bench -- --json bench.json         the figures for programs as well
-npm run bench -- --write bench/README.md   puts the tables between the two marks in this file`;
+npm run bench -- --write bench/results.md  puts the tables between the two marks in this file`;
 
 /** Reported without a stack. */
 class UsageError extends Error {}
