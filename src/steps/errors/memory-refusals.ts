@@ -33,6 +33,15 @@ export function waitWithinStep(span: Span, step: string, label: string, earlier:
   });
 }
 
+/** `keyword`: that of the statement that can wait. */
+export function waitAfterChoice(span: Span, keyword: string, decision: Span, step: string): Diagnostic {
+  const message = `under \`memory\`, ${step} cannot wait after it makes a choice and then tests a shared variable`;
+  return error("E0531", span, message, {
+    notes: [{ message: "the test is here", span: decision }],
+    hint: `to wait here, put a label before this \`${keyword}\`; ${ifAtomic(step)}`,
+  });
+}
+
 /** `part`: "the label" or "the local `x`". */
 export function foreignState(span: Span, step: string, part: string): Diagnostic {
   return error("E0532", span, `under \`memory\`, ${step} cannot read ${part} of another process`, {
@@ -58,6 +67,13 @@ export function ghostAssignedTwice(span: Span, first: Span, ghost: string, step:
       hint: `put a label before this assignment, or remove \`${ghost}\` from \`except\``,
     },
   );
+}
+
+export function localAroundWrite(span: Span, first: Span, local: string, step: string): Diagnostic {
+  return error("E0534", span, `${step} assigns \`${local}\` twice around one write, so no claim sees the first value`, {
+    notes: [{ message: "the first assignment is here", span: first }],
+    hint: "put a label before this assignment",
+  });
 }
 
 /** `user`: the name of a claim, or "`done when`". */
@@ -105,6 +121,12 @@ export function actionWritesWhenWeak(span: Span, action: string, variable: strin
   const message = `under \`memory ${level}\`, the action ${action} cannot assign the shared variable \`${variable}\``;
   return error("E0537", span, message, {
     hint: `make ${action} a process; if the real program has no \`${variable}\`, list it after \`except\``,
+  });
+}
+
+export function constraintNamedMemory(span: Span, level: string): Diagnostic {
+  return error("E0537", span, `\`memory ${level}\` adds its own constraint with the name \`memory\``, {
+    hint: "rename this constraint",
   });
 }
 

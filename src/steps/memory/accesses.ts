@@ -21,6 +21,10 @@ export function repeatedPartsOf(expr: Expr): readonly Expr[] {
 interface Path {
   readonly count: number;
   readonly hasWritten: boolean;
+  /** Outside waits and assertions. */
+  readonly hasRead: boolean;
+  /** True if it has branched after such a read. */
+  readonly hasDecided: boolean;
 }
 
 /** Counts the accesses of one process, from above: 0, 1, or 2 for several. */
@@ -72,7 +76,7 @@ export class Accesses {
     return Math.min(total, SEVERAL);
   }
 
-  /** Counts on the longest path. A wait after a write counts too, because it must not undo the write. */
+  /** Counts on the longest path. A wait after a write or a decision counts too, because it must not undo them. */
   inStep(body: Block): number {
     let most = 0;
     // Returns undefined if each path ends the step.
@@ -80,20 +84,43 @@ export class Accesses {
       let path = start;
       for (const statement of block) {
         if (statement.kind === "goto" || most >= SEVERAL) return undefined;
-        const count = path.count + this.inStatement(statement) + Number(path.hasWritten && this.#mayWait(statement));
-        const entered = { count, hasWritten: path.hasWritten || this.#isWrite(statement) };
+        const isLate = path.hasWritten ? this.#mayWait(statement) : path.hasDecided && this.mayBlock(statement);
+        const count = path.count + this.inStatement(statement) + Number(isLate);
+        const hasRead = path.hasRead || this.isPlainRead(statement);
+        const hasDecided = path.hasDecided || (hasRead && isBranch(statement));
+        const entered = { count, hasWritten: path.hasWritten || this.#isWrite(statement), hasRead, hasDecided };
         most = Math.max(most, count);
         const blocks = blocksOf(statement);
         const ends = blocks.flatMap((inner) => follow(inner, entered) ?? []);
         if (statement.kind === "for" && ends.some((end) => end.count > count)) most = SEVERAL;
         if (statement.kind === "for" || blocks.length === 0) ends.push(entered);
         if (ends.length === 0) return undefined;
-        path = { count: Math.max(...ends.map((end) => end.count)), hasWritten: ends.some((end) => end.hasWritten) };
+        path = {
+          count: Math.max(...ends.map((end) => end.count)),
+          hasWritten: ends.some((end) => end.hasWritten),
+          hasRead: ends.some((end) => end.hasRead),
+          hasDecided: ends.some((end) => end.hasDecided),
+        };
       }
       return path;
     };
-    follow(body, { count: 0, hasWritten: false });
+    follow(body, { count: 0, hasWritten: false, hasRead: false, hasDecided: false });
     return Math.min(most, SEVERAL);
+  }
+
+  /** True if it reads a cell, and is neither a wait nor an assertion. */
+  isPlainRead(statement: Statement): boolean {
+    if (isWait(statement) || statement.kind === "assert") return false;
+    return this.inStatement(statement) > 0 && this.inExprs(ownExpressions(statement)) > 0;
+  }
+
+  /** True for a statement at which the state can make a process wait. */
+  mayBlock(statement: Statement): boolean {
+    const { channels, definitions } = this.cells.model;
+    if (statement.kind === "send") return present(channels[statement.channel]).max !== undefined;
+    if (statement.kind !== "pick") return statement.kind === "when" || statement.kind === "receive";
+    const varies = ({ kind }: Expr) => kind === "variable" || kind === "filter";
+    return !statement.isOfLoop && statement.binders.some(({ set }) => hasPart(set, definitions, varies));
   }
 
   #isWrite(statement: Statement): boolean {
@@ -106,6 +133,18 @@ export class Accesses {
     const { definitions } = this.cells.model;
     return !statement.isOfLoop && statement.binders.some(({ set }) => hasPart(set, definitions, varies));
   }
+}
+
+export function isWait(statement: Statement): boolean {
+  return statement.kind === "when" || (statement.kind === "pick" && !statement.isOfLoop);
+}
+
+export function isChoice(statement: Statement): boolean {
+  return statement.kind === "either" || (statement.kind === "pick" && !statement.isOfLoop);
+}
+
+export function isBranch({ kind }: Statement): boolean {
+  return kind === "if" || kind === "match";
 }
 
 export function isAmong(places: readonly LabelPlace[], process: number, label: number): boolean {

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Access, Binding, Block, Expr, Pattern, Statement, StatementNode } from "../../typed/ir/ir.js";
 import { eachBinding, withChildren, withParts } from "../../typed/ir/visit.js";
+import { statementsIn } from "../../typed/program/program.js";
 import { withAnyBounds } from "../lower/range-checks.js";
 import { placeOf } from "./cells.js";
 import { POSITION } from "./log.js";
@@ -147,7 +148,13 @@ export class StatementSplitter {
       const body = this.block(rest.length > 0 ? [{ ...statement, binders: rest }] : statement.body);
       if (!hasSymmetricPart(set.type)) return [{ ...statement, binders: [{ patterns: [pattern], set }], body }];
       const pending = replay.temporaries.take(set.type);
-      return [pending.put(set), ...inEveryOrder(pending, (each) => [t.bindPattern(pattern, each), ...body], replay)];
+      // Taking an element is then a part of its own. Otherwise the loop would avoid the elements at which it blocks.
+      const mayBlock = statementsIn(statement.body).some(
+        (each) => each.kind !== "when" && this.reader.accesses.mayBlock(each),
+      );
+      const taken = mayBlock ? replay.once([...replay.beforeRead(false), replay.milestone("kept")]) : [];
+      const iterate = (each: Expr): Block => [t.bindPattern(pattern, each), ...taken, ...body];
+      return [pending.put(set), ...inEveryOrder(pending, iterate, replay)];
     });
   }
 

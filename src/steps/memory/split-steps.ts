@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import { crashIn, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Access, Block, Expr, Label, Process, Statement } from "../../typed/ir/ir.js";
 import { eachStatement, withParts } from "../../typed/ir/visit.js";
-import { Accesses, isAmong } from "./accesses.js";
+import { Accesses, isAmong, isChoice, isWait } from "./accesses.js";
 import type { Cells } from "./cells.js";
 import { Log } from "./log.js";
 import { firstOf } from "./loops.js";
@@ -111,7 +111,7 @@ export class StepSplitter {
 }
 
 /** Lists all statements. If one can run after another, it also stands somewhere after it. */
-function inRunningOrder(block: Block): readonly Statement[] {
+export function inRunningOrder(block: Block): readonly Statement[] {
   const statements: Statement[] = [];
   const add = (statement: Statement): void => {
     statements.push(statement);
@@ -122,16 +122,12 @@ function inRunningOrder(block: Block): readonly Statement[] {
   return statements;
 }
 
-function isWait(statement: Statement): boolean {
-  return statement.kind === "when" || (statement.kind === "pick" && !statement.isOfLoop);
-}
-
 function mayBlockAfterChoice(statements: readonly Statement[]): boolean {
-  const choice = statements.findIndex((each) => each.kind === "either" || (each.kind === "pick" && !each.isOfLoop));
+  const choice = statements.findIndex(isChoice);
   return choice >= 0 && statements.slice(choice + 1).some((each) => isWait(each) || "channel" in each);
 }
 
-function beforeJumps(block: Block, inserted: Block): Block {
+export function beforeJumps(block: Block, inserted: Block): Block {
   const insertInside = (inner: Block): Block => beforeJumps(inner, inserted);
   return block.flatMap((statement) =>
     statement.kind === "goto" ? [...inserted, statement] : withParts(statement, (expr) => expr, insertInside),

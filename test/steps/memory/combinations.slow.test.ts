@@ -52,6 +52,41 @@ describe.each(["reference", "generated"] as const)("split steps in the %s engine
     expect(verdicts).toEqual(["deadlock fails"]);
   });
 
+  test("do not take back their only read at an empty pick", async () => {
+    const { verdicts } = await check(`
+      var ready: bool = false
+      process W { up: ready := true }
+      process R { var jobs: set of bool = {}  look: if not ready { pick job in jobs { skip } } }`);
+    expect(verdicts).toEqual(["deadlock fails"]);
+  });
+
+  test.each([
+    ["when heard[t]", ["deadlock fails"]],
+    ["skip", []],
+  ])("can wait for any symmetric value first, if the sender runs `%s`", async (between, expected) => {
+    const { verdicts } = await check(`
+      type T = symmetric 2
+      var heard: T -> bool = [_: false]
+      channel c: T of bool
+      process R { all: for t in T { receive true from c[t]  heard[t] := true } }
+      process W { all: for t in T { tell: send true to c[t]  rest: ${between} } }`);
+    expect(verdicts).toEqual(expected);
+  });
+
+  test.each([
+    ["over", "holds"],
+    ["not over", "fails"],
+  ])("overlap with an atomic write only if its later `when %s` passes", async (condition, status) => {
+    const text = `spec S
+      var x: 0..2 = 0
+      var over: bool = false
+      process P { both: x := 1  over := true }
+      process Q { late: x := 2  when ${condition} }
+      done when P at done
+      model machine { memory safe  atomic Q.late }`;
+    expect((await checkClaims(modelOf(text, "machine"), { engine })).status).toBe(status);
+  });
+
   test("do not evaluate a wait again after it has passed", async () => {
     const { verdicts } = await check(`
       var q: seq of bool max 1 = [true]

@@ -27,6 +27,9 @@ describe("a split step", () => {
     step("a := false  when b"),
     step("v := true  when a and b"),
     step("if a { when b }"),
+    step("if a { when v }"),
+    step("let old = a  if old { when v }"),
+    `channel c of bool  ${step("pick j in 1..2 { if a { receive m from c } }")}`,
     step("let old = a  when old == b"),
     step("for j in 1..2 { when b  a := false }"),
     step("either { a := false } or { skip }  when b"),
@@ -43,6 +46,8 @@ describe("a split step", () => {
     "if i == 1 { a := false  goto done }  when a and b",
     "pick x in {a} { when x == b }",
     "if v { when a and b }",
+    "let old = a  when old",
+    "pick j in 1..2 { if a { b := false  pick k in {v} { skip } } }",
   ])("can wait in %s", (body) => {
     expect(errorsOf(step(body), "sequential")).toBe("");
   });
@@ -63,6 +68,10 @@ test.each([
   [step("g += 1  g -= 1"), "sequential except g", "E0534"],
   [step("for j in 1..2 { g := j }"), "sequential except g", "E0534"],
   [step("if a { g := 1  goto done }  g := 2"), "sequential except g", ""],
+  [`${step("v := true  a := false  v := false")}  invariant Idle: not P(1).v`, "sequential", "E0534"],
+  [`${step("v := true  a := b  v := false")}  invariant Idle: not P(1).v`, "sequential", ""],
+  [step("v := true  a := false  v := false"), "sequential", ""],
+  ["constraint memory: not a", "tso", "E0537"],
   [MOVES, "sequential", "E0535"],
   ["done when not enabled Other", "sequential", "E0535"],
   ["step invariant Kept: Other.own => a' == a", "tso", "E0535"],

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
+import { MEMORY } from "../../../engine/memory/buffers.js";
 import { componentsOf, isUnboundedInt } from "../../../engine/types.js";
 import { crashBlockOf, withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Block, Expr, StatementNode, Type, Variable } from "../../../typed/ir/ir.js";
@@ -8,6 +9,7 @@ import { ownExpressions } from "../../../typed/ir/visit.js";
 import {
   actionWritesWhenWeak,
   channelWhenWeak,
+  constraintNamedMemory,
   endlessRegister,
   nothingToSplit,
 } from "../../errors/memory-refusals.js";
@@ -19,9 +21,11 @@ import { findRefusedFairness, findRefusedPredicates, refusalOfClaim } from "./cl
 import {
   findForeignReads,
   findLateWaits,
+  findLocalsAroundWrite,
   findLocalsInAction,
   findRecursiveReads,
   findRepeatedGhost,
+  findWaitsAfterChoices,
   labelAt,
   programExprsOf,
   statementsWith,
@@ -47,6 +51,7 @@ export function findRefusals(cells: Cells, settings: MemorySettings, splitSteps:
     ...model.actions.flatMap((action) => findLocalsInAction(action, cells)),
     ...splitSteps.flatMap((step) => refusalsOfSplitStep(step, cells)),
     ...ordinary.flatMap((step) => settings.ghosts.flatMap((slot) => findRepeatedGhost(step, slot, model))),
+    ...ordinary.flatMap((step) => findLocalsAroundWrite(step, cells)),
     ...findRefusedPredicates(model, settings),
     ...(settings.level === "sequential" ? [] : refusalsOfWaitingWrites(ordinary, settings, cells)),
   ];
@@ -61,6 +66,7 @@ export function refusalsOfSplitStep(step: LabelPlace, cells: Cells): readonly Di
   const exprs = programExprsOf(withoutCrash(labelAt(step, model).body), cells);
   return [
     ...findLateWaits(step, cells),
+    ...findWaitsAfterChoices(step, cells),
     ...findRecursiveReads(exprs, stepNameOf(step, model), cells),
     ...findRefusedFairness(step, true, model),
   ];
@@ -78,6 +84,7 @@ function refusalsOfWaitingWrites(steps: readonly LabelPlace[], settings: MemoryS
   const buffered = sharedWritesIn([...writers.flatMap(bodyOf), ...crashes], cells);
   return [
     ...(level === "safe" ? buffered.flatMap(({ slot }) => refusalsOfRegister(variableAt(slot), settings)) : []),
+    ...model.constraints.flatMap(({ name, span }) => (name === MEMORY ? constraintNamedMemory(span, level) : [])),
     ...model.channels.map(({ name, slot }) => channelWhenWeak(variableAt(slot).span, name, level)),
     ...model.actions.flatMap(({ name, body }) =>
       sharedWritesIn(body, cells).map(({ span, slot }) =>

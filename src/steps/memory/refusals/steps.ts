@@ -9,10 +9,13 @@ import {
   type Commitment,
   foreignState,
   ghostAssignedTwice,
+  localAroundWrite,
   recursiveRead,
+  waitAfterChoice,
   waitWithinStep,
 } from "../../errors/memory-refusals.js";
-import { Accesses } from "../accesses.js";
+import { readsOf } from "../../reduce/live-locals.js";
+import { Accesses, isBranch, isChoice } from "../accesses.js";
 import type { Cells } from "../cells.js";
 import type { LabelPlace } from "../settings.js";
 
@@ -32,8 +35,12 @@ export function statementsWith(block: Block, isWanted: (statement: Statement) =>
   return found;
 }
 
-/** Maps each statement to a marked one that precedes it on some path, if there is one. */
-function findPredecessors(body: Block, isMarked: (statement: Statement) => boolean): ReadonlyMap<Statement, Statement> {
+/** Maps each statement to a marked one that precedes it on some path, with no barrier between them. */
+function findPredecessors(
+  body: Block,
+  isMarked: (statement: Statement) => boolean,
+  isBarrier?: (statement: Statement) => boolean,
+): ReadonlyMap<Statement, Statement> {
   const found = new Map<Statement, Statement>();
   // Returns one item if a path gets through the block, and none otherwise.
   const follow = (block: Block, before: Statement | undefined): (Statement | undefined)[] => {
@@ -41,6 +48,7 @@ function findPredecessors(body: Block, isMarked: (statement: Statement) => boole
     for (const statement of block) {
       if (statement.kind === "goto") return [];
       if (marked !== undefined) found.set(statement, marked);
+      if (isBarrier?.(statement)) marked = undefined;
       const entered = marked ?? (isMarked(statement) ? statement : undefined);
       const blocks = blocksOf(statement);
       const ends = blocks.flatMap((inner) => follow(inner, entered));
@@ -73,6 +81,45 @@ export function findLateWaits(step: LabelPlace, cells: Cells): readonly Diagnost
   return [...late].flatMap(([{ kind, span }, earlier]) =>
     kind === "when" ? waitWithinStep(span, stepNameOf(step, model), label, present(commitmentOf(earlier))) : [],
   );
+}
+
+/** A blocked choice is made again. That would also take back an `if` that has read a cell since. */
+export function findWaitsAfterChoices(step: LabelPlace, cells: Cells): readonly Diagnostic[] {
+  const accesses = new Accesses(cells, step.process);
+  const body = withoutCrash(labelAt(step, cells.model).body);
+  const isEffect = (each: Statement): boolean =>
+    "channel" in each || (each.kind === "assign" && !cells.isReplayed(each, step.process));
+  const afterChoice = findPredecessors(body, isChoice, isEffect);
+  const isRead = (each: Statement): boolean => afterChoice.has(each) && !isEffect(each) && accesses.isPlainRead(each);
+  const afterRead = findPredecessors(body, isRead, isEffect);
+  const isDecision = (each: Statement): boolean => isBranch(each) && (isRead(each) || afterRead.has(each));
+  return [...findPredecessors(body, isDecision, isEffect)]
+    .filter(([wait]) => wait.kind !== "when" && accesses.mayBlock(wait))
+    .map(([{ kind, span }, decision]) => waitAfterChoice(span, kind, decision.span, stepNameOf(step, cells.model)));
+}
+
+/** In `busy := true  x := 1  busy := false`, both assignments join the write, so no claim sees the first. */
+export function findLocalsAroundWrite(step: LabelPlace, cells: Cells): readonly Diagnostic[] {
+  const { model } = cells;
+  const accesses = new Accesses(cells, step.process);
+  const body = withoutCrash(labelAt(step, model).body);
+  const afterAccess = findPredecessors(body, (each) => accesses.inStatement(each) > 0);
+  const predicates = model.claims.flatMap(({ predicate }) => predicate ?? []);
+  const isClaimed = (slot: number): boolean => readsOf(predicates, model).has(slot);
+  const inBlock = (block: Block): readonly Diagnostic[] => {
+    const [at = -1, next] = block.flatMap((each, index) => (accesses.inStep([each]) > 0 ? index : []));
+    const write = block[at];
+    if (write?.kind !== "assign" || !cells.shared.has(write.slot)) return [];
+    if (afterAccess.has(write) || accesses.inStatement(write) > 1) return [];
+    return block.slice(at + 1, next).flatMap((second) => {
+      if (second.kind !== "assign" || second.implicit || !cells.isLocal(second, step.process)) return [];
+      const { slot, span } = second;
+      const first = block.slice(0, at).find((each) => each.kind === "assign" && each.slot === slot);
+      if (first === undefined || !isClaimed(slot)) return [];
+      return localAroundWrite(span, first.span, present(model.variables[slot]).name, stepNameOf(step, model));
+    });
+  };
+  return [body, ...statementsWith(body, () => true).flatMap(blocksOf)].flatMap(inBlock);
 }
 
 export function findRepeatedGhost(step: LabelPlace, slot: number, model: Model): readonly Diagnostic[] {

@@ -1,11 +1,13 @@
 import { present } from "../../../base/present.js";
 import { isUnboundedInt } from "../../../engine/types.js";
-import type { Action, Binder, Block, Expr, Statement } from "../../../typed/ir/ir.js";
+import type { Action, Binder, Block, Expr, Statement, StatementNode } from "../../../typed/ir/ir.js";
 import { withParts } from "../../../typed/ir/visit.js";
 import { unwrapped } from "../../../typed/values/bounded-types.js";
 import { BOOL, INT } from "../../lower/context.js";
 import type { Model } from "../../model.js";
+import { isWait } from "../accesses.js";
 import { keysOf, type Place } from "../cells.js";
+import { beforeJumps, inRunningOrder } from "../split-steps.js";
 import { blockOf } from "../terms.js";
 import { type Buffer, Buffers } from "./buffers.js";
 import { updated, type Write } from "./writes.js";
@@ -34,7 +36,7 @@ export class SafeRegisters extends Buffers {
   }
 
   /** Returns an assertion that no other process is writing the place. */
-  #requireAlone(place: Place, writer: number): Statement {
+  #requireAlone(place: Place, writer: number): StatementNode<"assert"> {
     const { t } = this;
     const { parameter } = present(t.model.processes[writer]);
     const conditions = this.forQueues((queue, process, member) => {
@@ -44,7 +46,7 @@ export class SafeRegisters extends Buffers {
     });
     const { name } = present(t.variables[place.slot]);
     const message = `two writes of one cell of \`${name}\` overlap, and a safe register allows one writer at a time`;
-    return t.statement("assert", { condition: t.all(conditions), message });
+    return { kind: "assert", span: t.span, condition: t.all(conditions), message };
   }
 
   /** Undefined if the places never have a common cell. */
@@ -73,19 +75,38 @@ export class SafeRegisters extends Buffers {
   override finish(model: Model): Model {
     const processes = model.processes.map((process, index) => ({
       ...process,
-      labels: process.labels.map((label) => ({ ...label, body: this.#withCheckedWrites(label.body, index) })),
+      labels: process.labels.map((label) => ({ ...label, body: this.#checkedStep(label.body, index) })),
     }));
     return super.finish({ ...model, processes });
   }
 
   /** The write of an atomic step takes no time, but can still fall into that of another process. */
-  #withCheckedWrites(block: Block, process: number): Block {
-    const inBlock = (inner: Block) => this.#withCheckedWrites(inner, process);
-    return block.flatMap((each) => {
-      if (each.kind !== "assign") return [withParts(each, (expr) => expr, inBlock)];
-      if (!this.buffers.some(({ slots }) => slots.has(each.slot))) return [each];
-      return [this.t.at(each.span, () => this.#requireAlone(this.targetOf(each), process)), each];
-    });
+  #checkedStep(body: Block, process: number): Block {
+    const { t } = this;
+    const [first] = body;
+    if (first?.kind === "either" && first.hasCrash)
+      return [{ ...first, branches: first.branches.map((branch) => this.#checkedStep(branch, process)) }];
+    const statements = inRunningOrder(body);
+    const lastWait = statements.findLastIndex(isWait);
+    const atStart: Statement[] = [];
+    const atEnd: Statement[] = [];
+    const check = (write: StatementNode<"assign">): Statement => {
+      const assertion = this.#requireAlone(this.targetOf(write), process);
+      if (statements.indexOf(write) > lastWait) return assertion;
+      // A later wait can take the write back, so only the end of the step reports an overlap.
+      const overlaps = t.variable("overlaps", BOOL, t.truth(false));
+      atStart.push(overlaps.put(t.truth(false)));
+      atEnd.push({ ...assertion, condition: t.not(overlaps.get()) });
+      return t.branch(assertion.condition, [], [overlaps.put(t.truth(true))]);
+    };
+    const inBlock = (block: Block): Block =>
+      block.flatMap((each) => {
+        if (each.kind !== "assign") return [withParts(each, (expr) => expr, inBlock)];
+        if (!this.buffers.some(({ slots }) => slots.has(each.slot))) return [each];
+        return [t.at(each.span, () => check(each)), each];
+      });
+    const checked = inBlock(body);
+    return [...atStart, ...beforeJumps(checked, atEnd)];
   }
 
   protected override actionsOf(buffer: Buffer): readonly Action[] {

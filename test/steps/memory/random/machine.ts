@@ -46,6 +46,8 @@ interface Run {
   readonly thread: Thread;
   readonly isWhole: boolean;
   hasAccessed: boolean;
+  /** An overlap in an atomic step counts only if the step ends. */
+  hasOverlap?: boolean;
   isProgress: boolean;
 }
 
@@ -250,6 +252,7 @@ export class Machine {
         if (pop() === 0) thread.address = instruction.other;
         break;
       case "goto":
+        if (run.hasOverlap) return "error";
         Object.assign(thread, startOf(instruction.label));
         run.isProgress = true;
         return "moved";
@@ -266,7 +269,8 @@ export class Machine {
     const { level } = this.program;
     const cell = variable + key;
     const isOverlap = level === "safe" && state.threads.some(({ buffer }) => new Map(buffer).has(cell));
-    if (isOverlap || !VALUES.includes(value)) return "error";
+    if ((isOverlap && !isWhole) || !VALUES.includes(value)) return "error";
+    run.hasOverlap ||= isOverlap;
     const isDropped = level === "tso" && this.isOwn(instance, variable, key) && this.load(run, cell) === value;
     if (level === "sequential" || isWhole) state.cells = { ...state.cells, [cell]: value };
     else if (!isDropped) thread.buffer = [...thread.buffer, [cell, value]];
