@@ -6,7 +6,7 @@ import { languageOf } from "../../languages.js";
 import { sanitize } from "../printable-text.js";
 import { listShownNotes } from "../unchecked-claims.js";
 import { adviseOnCrashes, caveatsOf, offerRepair } from "./crashes.js";
-import { adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
+import { adviseOnLateWaits, adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import { adviseOnFairness } from "./fairness.js";
 import { adviseOnSize } from "./large-search.js";
 import type { Suggestion } from "./suggestion.js";
@@ -60,7 +60,11 @@ export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOpt
     return (sentences ?? []).map((text) => ({ text: sanitize(text) }));
   }
   if (trace.language !== "tla" && outline === undefined) return [];
-  return adviseOnFairness(trace, trace.loop);
+  const blocked = trace.loop.idle?.flatMap((actor) => actor.waits) ?? [];
+  const ofLabels = outline ? adviseOnLateWaits(blocked, outline) : [];
+  const ofFairness = adviseOnFairness(trace, trace.loop);
+  const link = ofLabels.length > 0 && ofFairness.length > 0 ? [{ text: "If the failure remains after that:" }] : [];
+  return [...ofLabels, ...link, ...ofFairness];
 }
 
 /** Offers to record that a claim holds, if the model still expects it to fail. */

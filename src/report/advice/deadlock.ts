@@ -50,7 +50,7 @@ function adviseOnEnding(trace: Trace, waits: readonly Wait[], model: Outline): r
 }
 
 /** Proposes the labels of all late waits, because the next check would stop at the others. */
-function adviseOnLateWaits(waits: readonly Wait[], model: Outline): readonly Suggestion[] {
+export function adviseOnLateWaits(waits: readonly Wait[], model: Outline): readonly Suggestion[] {
   const language = languageOf(model);
   const blocked = language.lateWaits?.(model, waits) ?? [];
   const [first] = blocked;

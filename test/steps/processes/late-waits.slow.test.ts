@@ -117,6 +117,21 @@ describe("a wait after a write", () => {
     expect(await run(applyRepair(text, present(label?.repair)))).toMatchObject({ status: "holds", remarks: [] });
   });
 
+  it("is the first advice on a process that starves at it", async () => {
+    const rest = "var turn: 0..1 = 0  property Served: forall i in 0..1: T(i) at enter ~> T(i) at cs";
+    const text = flags(`${RAISE}  turn := 1 - i  ${WAIT} or turn == i`, rest);
+    const [cause, label, link, fairness] = listAdvice(await run(text), modelOf(text));
+    expect(cause?.text).toMatch(/^While .* waits, .* not happened/);
+    expect(`${link?.text} ${fairness?.text}`).toMatch(/^If the failure remains .*`strongly fair`/);
+    expect(await run(applyRepair(text, present(label?.repair)))).toMatchObject({ status: "holds" });
+  });
+
+  it("is not blamed for starvation in another step", async () => {
+    const entry = `${WAIT}  ${RAISE}  next: ${RAISE}  ${WAIT}`;
+    const text = flags(entry, "property Served: T(0) at enter ~> T(0) at cs");
+    expect(listAdvice(await run(text), modelOf(text))[0]?.text).toContain("`strongly fair`");
+  });
+
   it("has a button that shows the hidden deadlock", async () => {
     const text = flags(`${RAISE}  ${WAIT}`);
     const [label] = listAdvice(await run(text), modelOf(text));
