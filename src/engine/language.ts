@@ -138,16 +138,23 @@ export interface SplitVariants {
   readonly claims: readonly string[];
   readonly steps: readonly CoarseStep[];
   /** The variant allows deadlock, and tests invariants only where `flushed` holds. Undefined if it is refused. */
-  split(steps: readonly CoarseStep[]): Outline | undefined;
+  split(steps: readonly CoarseStep[]): SizedModel | undefined;
   /** Returns undefined if the spec would have errors. */
   write(steps: readonly CoarseStep[], failing: string | undefined): MachineModel | undefined;
 }
 
 /** A `model` declaration with `memory sequential`. The edits append its text to the spec. */
-export interface MachineModel extends Pick<CrashRepair, "edits"> {
+export interface MachineModel extends SizedModel, Pick<CrashRepair, "edits"> {
   readonly name: string;
   readonly text: string;
+  /** The name of an equal model that the spec has already. */
+  readonly twin: string | undefined;
+}
+
+export interface SizedModel {
   readonly model: Outline;
+  /** The number of expressions in its steps, with which the work of compiling grows. */
+  readonly size: number;
 }
 
 /** A model with the steps of the original. Its claims keep their names and indices. */

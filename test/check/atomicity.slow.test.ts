@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
@@ -106,6 +107,24 @@ describe("a claim that depends on an atomic step", () => {
     expect(advice).toContain("`--model machine --continue`");
     const { claims } = await check(modelOf(applyEdits(text, edits)), { continue: true });
     expect(claims.find(({ name }) => name === "Total")?.status).toBe("fails");
+  });
+
+  it.each([
+    ["{ memory sequential }", "own"],
+    ["{ memory sequential  fails Total in 4 steps }", "own"],
+    ["with N = 1 { memory sequential }", "machine"],
+    ["{ memory sequential  atomic P.a }", "machine"],
+    ["{ memory sequential except n }", "machine"],
+  ])("beside `model own %s` is shown by the model %s", async (rest, name) => {
+    const result = await check(modelOf(counter("a: n += 1", `model whole {}  model own ${rest}`)));
+    expect(remarkIn(result)?.repair?.advice).toContain(`check with \`--model ${name}\``);
+  });
+
+  it("is named, but not sought again, if its variants are long to compile", async () => {
+    const text = readFileSync("test/steps/memory/locks/szymanski.steps", "utf8");
+    const remark = remarkIn(await check(modelOf(text, "broken_whole")));
+    expect(remark?.message).toBe("Mutex depends on P.door being atomic");
+    expect(remark?.repair?.advice).toContain("`--model broken --continue`");
   });
 
   it("is sought after a proof", () => {

@@ -37,26 +37,24 @@ export function listAtomicityQuestions(first: CheckResult, model: Outline): Ques
       leaveOpen: () => (result) => result,
       answer: async (check) => {
         const search = new RaceSearch(check, first);
-        const cause = await findCause(variants, search);
-        const remarks = cause === undefined ? [] : [await describeCause(cause, variants, search)];
+        const race = await search.findAny(variants.split(variants.steps), variants.claims);
+        const remarks = race === undefined ? [] : await explainRace(race, variants, search);
         return (result) => withRemarks(result, remarks);
       },
     },
   ];
 }
 
-/** Splits all steps, and then makes each whole again if the claim still fails. */
-async function findCause(variants: SplitVariants, search: RaceSearch): Promise<Cause | undefined> {
-  const first = await search.findAny(variants.split(variants.steps), variants.claims);
-  if (first === undefined) return undefined;
+/** Makes each split step whole again if the claim still fails. */
+async function findCause(first: Race, variants: SplitVariants, search: RaceSearch): Promise<Cause> {
   let cause = causeOf(first, variants.steps);
   for (const step of cause.steps.toReversed()) {
     const fewer = cause.steps.filter(({ name }) => name !== step.name);
-    if (fewer.length === 0 || fewer.length === cause.steps.length || !search.hasSpareWork) continue;
+    if (fewer.length === 0 || fewer.length === cause.steps.length || !search.mayRepeat(cause.race)) continue;
     const race = await search.findAny(variants.split(fewer), claimsOf(first));
     if (race !== undefined && race.claim === first.claim) cause = causeOf(race, fewer);
   }
-  return cause.steps.length === 0 ? undefined : cause;
+  return cause;
 }
 
 /** A split step that no other process interrupts has the effect of the whole one. */
@@ -74,22 +72,27 @@ function claimsOf({ claim }: Race): string[] {
   return claim === undefined ? [] : [claim];
 }
 
-async function describeCause(cause: Cause, variants: SplitVariants, search: RaceSearch): Promise<Remark> {
+async function explainRace(first: Race, variants: SplitVariants, search: RaceSearch): Promise<Remark[]> {
+  const cause = await findCause(first, variants, search);
   const { race, steps } = cause;
+  if (steps.length === 0) return [];
   const names = [...new Set(steps.map(({ name }) => name))];
-  return remarkOn("depends on atomicity", {
+  const remark = remarkOn("depends on atomicity", {
     claims: [race.claim ?? "deadlock"],
     span: present(steps[0]).span,
     message: `${race.claim ?? "an assertion"} depends on ${names.join(" or ")} being atomic`,
-    ...(await proposeModel(cause, variants, search)),
+    ...(await proposeModel(first, cause, variants, search)),
   });
+  return [remark];
 }
 
 /**
  * Prefers the model that splits all steps. That model also sees deadlocks and steps that are half done, so it can end
- * with another failure. The second choice splits only the steps of the cause.
+ * with another failure. The second choice splits only the steps of the cause. A model that is not searched, or
+ * still ends with another failure, needs `--continue`.
  */
 async function proposeModel(
+  first: Race,
   { race, steps }: Cause,
   variants: SplitVariants,
   search: RaceSearch,
@@ -97,7 +100,8 @@ async function proposeModel(
   let machine: MachineModel | undefined;
   for (const split of steps.length < variants.steps.length ? [variants.steps, steps] : [steps]) {
     machine = variants.write(split, race.claim);
-    const shown = machine && (await search.findFirst(machine.model, claimsOf(race)));
+    if (!search.mayRepeat(split === steps ? race : first)) break;
+    const shown = machine && (await search.findFirst(machine, claimsOf(race)));
     if (machine === undefined || shown === undefined || shown.claim !== race.claim) continue;
     const isSameCause = shown.steps.length >= race.steps.length && causeOf(shown, steps).steps.length > 0;
     if (isSameCause || split === steps) return { evidence: evidenceOf(shown, machine), repair: repairOf(machine, "") };
@@ -106,7 +110,8 @@ async function proposeModel(
   return { evidence, repair: machine && repairOf(machine, " --continue") };
 }
 
-function repairOf({ name, text, edits }: MachineModel, flags: string): Remark["repair"] {
+function repairOf({ name, text, edits, twin }: MachineModel, flags: string): Remark["repair"] {
+  if (twin !== undefined) return { advice: `To see the race, check with \`--model ${twin}${flags}\`.`, edits };
   return { advice: `To see the race, add \`${text}\` and check with \`--model ${name}${flags}\`.`, edits };
 }
 

@@ -1,4 +1,4 @@
-import type { Outline } from "../../engine/outline.js";
+import type { SizedModel } from "../../engine/language.js";
 import type { RemarkEvidence } from "../../engine/remark.js";
 import type { CheckResult, EngineUsed, Trace, TraceStep } from "../../engine/result.js";
 import type { CheckVariant } from "../variant-search.js";
@@ -8,15 +8,19 @@ export interface Race extends Pick<RemarkEvidence, "claims" | "faults"> {
   /** Undefined for an assertion. */
   readonly claim: string | undefined;
   readonly steps: readonly TraceStep[];
+  /** The work of the search that found it. */
+  readonly work: number;
 }
 
 type EngineName = EngineUsed["name"];
 
 /** The work of all searches together. Its unit is one state of the compiled engine. */
-const BUDGET = 120_000;
+const BUDGET = 80_000;
+const MIN_WORK_OF_SEARCH = 5000;
 const MAX_WORK_OF_SEARCH = 50_000;
 const MAX_WORK_BEFORE_COMPILING = 12_000;
-const WORK = { generated: { start: 20_000, state: 1 }, reference: { start: 2000, state: 50 } };
+const WORK = { generated: { expression: 12, state: 1 }, reference: { expression: 0, state: 50 } };
+const WORK_OF_START = 2000;
 const STEPS_PER_STATE = 8;
 /** Up to this size of the model, the interpreter is likely to finish before a variant would be compiled. */
 const MAX_INTERPRETED_STATES = 100;
@@ -35,49 +39,53 @@ export class RaceSearch {
     this.#isTiny = engine.name === "generated" && symmetry === undefined && counts.states <= MAX_INTERPRETED_STATES;
   }
 
-  /** True if the budget is likely to last for one more search after the next. */
-  get hasSpareWork(): boolean {
-    return this.#left > 2 * this.#latestWork;
+  /** True if the budget is likely to last for a search that finds this race again. */
+  mayRepeat({ work }: Race): boolean {
+    return this.#left >= work;
   }
 
   /** Returns a race only if a plain check of the model would end with it. */
-  async findFirst(model: Outline, claims: readonly string[]): Promise<Race | undefined> {
-    return this.#left <= 0 ? undefined : raceIn(await this.#search(model, claims, false));
+  async findFirst(variant: SizedModel, claims: readonly string[]): Promise<Race | undefined> {
+    return raceIn(await this.#search(variant, claims, false), this.#latestWork);
   }
 
   /** Also looks behind other errors. */
-  async findAny(model: Outline | undefined, claims: readonly string[]): Promise<Race | undefined> {
-    if (model === undefined) return undefined;
-    const found = await this.#search(model, claims, false);
-    const race = raceIn(found);
-    if (race !== undefined || found.faults.length === 0 || this.#left <= 0) return race;
-    return raceIn(await this.#search(model, claims, true));
+  async findAny(variant: SizedModel | undefined, claims: readonly string[]): Promise<Race | undefined> {
+    if (variant === undefined) return undefined;
+    const found = await this.#search(variant, claims, false);
+    const race = raceIn(found, this.#latestWork);
+    if (race !== undefined || found.faults.length === 0 || this.#left < this.#latestWork) return race;
+    return raceIn(await this.#search(variant, claims, true), this.#latestWork);
   }
 
-  async #search(model: Outline, claims: readonly string[], mayContinue: boolean): Promise<CheckResult> {
+  async #search(variant: SizedModel, claims: readonly string[], mayContinue: boolean): Promise<CheckResult> {
     const engine = this.#isTiny ? "reference" : this.#engine;
     const work = WORK[engine];
-    const allowed = Math.min(this.#left, this.#isTiny ? MAX_WORK_BEFORE_COMPILING : MAX_WORK_OF_SEARCH);
+    const start = WORK_OF_START + work.expression * variant.size;
+    const rest = Math.max(this.#left - start, MIN_WORK_OF_SEARCH);
+    const allowed = Math.min(rest, this.#isTiny ? MAX_WORK_BEFORE_COMPILING : MAX_WORK_OF_SEARCH);
     const maxStates = Math.ceil(allowed / work.state);
     const limits = { maxStates, maxSteps: STEPS_PER_STATE * maxStates, continue: mayContinue };
+    const { model } = variant;
     const found = await this.#check(model, claims, { ...limits, engine, workers: 1, reduce: false, log: undefined });
     const { states, steps } = found.counts;
-    this.#latestWork = work.start + work.state * Math.max(states, steps / STEPS_PER_STATE);
+    this.#latestWork = start + work.state * Math.max(states, steps / STEPS_PER_STATE);
     this.#left -= this.#latestWork;
     const isAtLimit = found.cut?.kind === "max-states" || steps > limits.maxSteps;
     if (found.cut !== undefined && !isAtLimit) this.#left = 0;
-    if (!this.#isTiny || !isAtLimit || this.#left <= 0 || raceIn(found) !== undefined) return found;
+    if (!this.#isTiny || !isAtLimit || this.#left <= 0 || raceIn(found, this.#latestWork) !== undefined) return found;
     this.#isTiny = false;
-    return this.#search(model, claims, mayContinue);
+    return this.#search(variant, claims, mayContinue);
   }
 }
 
-function raceIn({ claims, faults }: CheckResult): Race | undefined {
+function raceIn({ claims, faults }: CheckResult, work: number): Race | undefined {
   const failed = claims.find(({ kind, status }) => status === "fails" && kind !== "deadlock");
-  if (failed?.trace) return { claim: failed.name, steps: stepsOf(failed.trace), claims: [failed], faults: [] };
+  if (failed?.trace) return { claim: failed.name, steps: stepsOf(failed.trace), claims: [failed], faults: [], work };
   const assertion = faults.find(({ fault }) => fault.kind === "assert");
   if (assertion?.step === undefined) return undefined;
-  return { claim: undefined, steps: [...stepsOf(assertion.trace), assertion.step], claims: [], faults: [assertion] };
+  const steps = [...stepsOf(assertion.trace), assertion.step];
+  return { claim: undefined, steps, claims: [], faults: [assertion], work };
 }
 
 function stepsOf({ states }: Trace): TraceStep[] {

@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
-import type { CoarseStep, MachineModel, SplitVariants } from "../../../engine/language.js";
+import type { CoarseStep, MachineModel, SizedModel, SplitVariants } from "../../../engine/language.js";
 import type { Claim, Expr } from "../../../typed/ir/ir.js";
-import { hasPart } from "../../../typed/ir/visit.js";
+import { hasPart, ownExpressions } from "../../../typed/ir/visit.js";
 import { compileTree } from "../../compile.js";
 import { insertion } from "../../errors/fixes.js";
 import { findSplitSteps } from "../../memory/accesses.js";
@@ -11,6 +11,7 @@ import { refusalsOfSplitStep } from "../../memory/refusals/refusals.js";
 import { labelAt } from "../../memory/refusals/steps.js";
 import type { LabelPlace, MemorySettings } from "../../memory/settings.js";
 import { type Model, withDeadlockAllowed } from "../../model.js";
+import type { ModelDeclaration } from "../../syntax/ast.js";
 import { isClaim } from "../../syntax/visit.js";
 import { statementsOf } from "../ending.js";
 import { parseWith } from "../joined-steps.js";
@@ -42,7 +43,7 @@ export function splitVariants(given: Model, holding: readonly string[]): SplitVa
     steps,
     split: (some) => {
       const split = withMemory(model, settingsFor(some)).model;
-      return split && withDeadlockAllowed(withFlushedClaims(split));
+      return split && withSize(withDeadlockAllowed(withFlushedClaims(split)));
     },
     write: (some, claim) => writeModel(given, listNames(others(some), some), claim),
   };
@@ -90,19 +91,46 @@ function withFlushedClaims(model: Model): Model {
 function writeModel(original: Model, atomic: readonly string[], claim: string | undefined): MachineModel | undefined {
   const { source, tree } = original;
   const name = newModelName(original);
-  const constants = (tree.chosen?.constants ?? []).map(
-    (each) => `${each.name.text} = ${source.slice(each.value.span)}`,
-  );
+  const constants = constantsOf(tree.chosen, original);
   const head = constants.length === 0 ? name : `${name} with ${constants.join(", ")}`;
   const lines = ["memory sequential"];
   if (atomic.length > 0) lines.push(`atomic ${atomic.join(", ")}`);
+  const linesWithClaim = claim === undefined ? lines : [...lines, `fails ${claim}`];
   // Another claim could fail first, or be refused.
-  if (claim !== undefined && tree.spec.declarations.filter(isClaim).length > 1) lines.push(`fails ${claim}`);
-  const text = `model ${head} { ${lines.join("  ")} }`;
+  const needed = tree.spec.declarations.filter(isClaim).length > 1 ? linesWithClaim : lines;
+  const twin = findModel(original, [...constants, ...needed]) ?? findModel(original, [...constants, ...linesWithClaim]);
+  const text = `model ${head} { ${needed.join("  ")} }`;
   const edits = [insertion(source.text.length, `${source.text.endsWith("\n") ? "" : "\n"}\n${text}\n`)];
   const { spec, file, options } = parseWith(edits, original);
   const model = spec && compileTree(spec, file, { ...options, model: name }).model;
-  return model && { name, text, edits, model };
+  return model && { name, text, edits, twin, ...withSize(model) };
+}
+
+function constantsOf(declaration: ModelDeclaration | undefined, { source }: Model): string[] {
+  return (declaration?.constants ?? []).map(({ name, value }) => `${name.text} = ${source.slice(value.span)}`);
+}
+
+/** Returns the name of a model with just these constants and lines. Expected lengths of traces do not count. */
+function findModel(original: Model, parts: readonly string[]): string | undefined {
+  const { source, tree } = original;
+  for (const each of tree.spec.declarations) {
+    if (each.kind !== "model" || each.memory === undefined) continue;
+    const lines = [...each.memory, ...each.expectations].map(({ span }) => source.slice(span));
+    const own = [...constantsOf(each, original), ...lines.map((line) => line.replace(/ in \d+ steps?$/, ""))];
+    if (own.length === parts.length && parts.every((part) => own.includes(part))) return each.name.text;
+  }
+  return undefined;
+}
+
+function withSize(model: Model): SizedModel {
+  const statements = model.processes.flatMap(({ labels }) => labels).flatMap(({ body }) => statementsOf(body));
+  let size = 0;
+  for (const expr of statements.flatMap((each) => ownExpressions(each)))
+    hasPart(expr, model.definitions, () => {
+      size++;
+      return false;
+    });
+  return { model, size };
 }
 
 function newModelName({ tree }: Model): string {
