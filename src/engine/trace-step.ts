@@ -73,7 +73,8 @@ export interface TraceStep {
  * `flickers` to other values. These two are steps of the kind `action`, whose `lane` is that process.
  */
 export interface BufferedWrite {
-  readonly phase: "waits" | "arrives" | "flickers";
+  /** A write is `dropped` if the only writer of the cell sees that value already. */
+  readonly phase: "waits" | "arrives" | "flickers" | "dropped";
   /** `flag[0]` */
   readonly place: string;
   readonly value: Datum;

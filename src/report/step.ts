@@ -39,8 +39,11 @@ export function formatHiddenAccesses(step: TraceStep): string[] {
 const MAX_WAITING_VALUE = 60;
 
 export function formatWaitingWrites({ buffered = [] }: TraceStep): string[] {
-  const waiting = buffered.filter(({ phase }) => phase === "waits");
-  return waiting.map(({ place, value }) => `${sanitize(place)} := ${formatBrief(value, MAX_WAITING_VALUE)} waits`);
+  const issued = buffered.filter(({ phase }) => phase === "waits" || phase === "dropped");
+  return issued.map(({ phase, place, value }) => {
+    const effect = phase === "waits" ? "waits" : "changes nothing";
+    return `${sanitize(place)} := ${formatBrief(value, MAX_WAITING_VALUE)} ${effect}`;
+  });
 }
 
 /** Two enabled parts of a split step can differ only in this: `knows number[1] = 0`. */

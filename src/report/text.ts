@@ -22,6 +22,7 @@ import type { Warning } from "./remarks/of-warnings.js";
 import { formatRemarkSections } from "./remarks/placement.js";
 import type { RemarkedResult } from "./remarks/remarks.js";
 import { formatFaultLines } from "./runtime-errors.js";
+import { formatMemoryBoundLines } from "./steps/memory-bound.js";
 import { formatStrictLines } from "./strict.js";
 import type { Style } from "./style.js";
 import { groupByTrace } from "./titled-traces.js";
@@ -87,6 +88,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       [
         ...formatVerdictLines(result, style, isExpected, full, warnings),
         ...formatBoundLines(result.status === "holds" ? bounds : []),
+        ...formatMemoryBoundLines(result),
         ...(strict ? formatStrictLines(result, warnings, style) : []),
         ...formatMissingNoReturnLines(result, options),
       ],

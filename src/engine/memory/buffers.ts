@@ -10,7 +10,7 @@ export const KEY_GAP = "[]";
 
 /** True if a write reaches memory in the step, or a cell flickers. The spec has no text for such a step. */
 export function isOfMemory(step: TraceStep | undefined): boolean {
-  return step?.buffered?.some(({ phase }) => phase !== "waits") === true;
+  return step?.buffered?.some(({ phase }) => phase === "arrives" || phase === "flickers") === true;
 }
 
 /** Returns the writes in the queue of one process, the oldest first. */

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { monitoredModel } from "../../../src/check/monitor/monitored.js";
+import { simulate } from "../../../src/check/simulate.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { Sizes } from "../../../src/search/packed/worker/memory-map.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
@@ -12,6 +14,7 @@ import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
 import { counters, searched } from "../../support/packed.js";
+import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
 import { modelOf } from "../../support/spec.js";
 import { DyingThreads, ReadyThreads, ReusedThreads } from "../../support/threads.js";
 
@@ -64,6 +67,23 @@ test("the models of the specs, with any number of workers", async () => {
     if ((await same(model, options, [at % 3 === 0 ? 4 : 2])) > 0) shared += 1;
   }
   expect(shared).toBeGreaterThan(20);
+});
+
+test("`memory tso` has the same race with workers, on a cluster and in walks", async () => {
+  const model = modelOf(
+    `spec T
+     var up: 0..2 -> bool = [_: false]
+     process P(i in 0..2) { ask: up[i] := true  wait: when not up[(i + 1) mod 3]  cs: up[i] := false }
+     invariant NotAll: exists i in 0..2: not P(i) at cs
+     model x86 { memory tso }`,
+  );
+  expect(await same(model, { continue: true }, [2])).toBeGreaterThan(0);
+  const { claims } = await expectSameOnCluster(present(await checkLocally(() => model)), { partitions: 3 });
+  expect(claims.find(({ name }) => name === "NotAll")?.status).toBe("fails");
+  const options = { seed: 1, runs: 200, steps: 8 };
+  const walks = await simulate(model, { ...options, engine: "generated" });
+  expect(walks).toEqual(await simulate(model, { ...options, engine: "reference" }));
+  expect(walks.endings.violation).toBeGreaterThan(0);
 });
 
 test("a behaviour that fails in the middle of a batch", async () => {

@@ -49,6 +49,8 @@ describe("the bound of tso", () => {
   test("is a constraint", async () => {
     const short = await run(DEEP, "tso max 2");
     expect(formatReport(short)).toContain("raise the bound");
+    const holding = await run(DEEP.replace(/property.*/, ""), "tso max 2");
+    expect(formatReport(holding)).toContain("3 waiting writes in one process exceed `max`");
     expect(statusesOf(short)).toMatchObject({ Mutex: "holds within", Ends: "undecided" });
     expect(await statuses(DEEP, "tso max 3")).toMatchObject({ Mutex: "fails", Ends: "holds" });
   });
@@ -105,6 +107,22 @@ describe("reports", () => {
     expect(report).toContain("reads x[1] = 2 from its buffer");
     expect(report).toContain("x[0] := 1 reaches memory");
     expect(report).toContain("waiting in P: x[1] := 2");
+  });
+
+  test("a trace shows a write that changes nothing", async () => {
+    const text = "var x: 0..1 = 0  process P { write: x := 0  x := 1  x := 1 }  invariant Busy: not P at done";
+    const writes = formatReport(await run(text, "tso")).match(/x := \d (waits|changes nothing)/g);
+    expect(writes).toEqual(["x := 0 changes nothing", "x := 1 waits", "x := 1 changes nothing"]);
+  });
+
+  test("a ticket beyond the range of a safe register leads to `up to`, which keeps the bug", async () => {
+    const tickets = (type: string) => `var n: 0..1 -> ${type} = [_: 0]
+      process P(i in 0..1) { draw: n[i] := n[1 - i] + 1 }`;
+    const { faults } = await run(tickets("0..2"), "safe");
+    expect(faults[0]?.fault.hint).toContain("declare `0..` and bound the search with `memory safe up to …`");
+    expect(formatReport(await run(tickets("0.."), "safe up to 2"))).toContain("a number exceeds `up to`");
+    const claim = "invariant Apart: flushed and n[0] > 0 => n[0] != n[1]";
+    expect((await statuses(`${tickets("0..")}  ${claim}`, "safe up to 2")).Apart).toBe("fails");
   });
 
   test("neither a deadlock nor a finding names the step of a buffer", async () => {

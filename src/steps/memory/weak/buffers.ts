@@ -150,7 +150,11 @@ export class Buffers implements Store {
     const { t } = this;
     const append = this.append(write, buffer);
     if (this.cells.singleWriterOf(write.slot) !== buffer.process) return append;
-    return [t.branch(t.equal(old, write.value), [], append)];
+    // The write passes through the queue, so that a trace can show it.
+    return blockOf((out) => {
+      const before = t.bind(buffer.queue.get(), out);
+      out.push(...append, t.branch(t.equal(old, write.value), [buffer.queue.put(before)], []));
+    });
   }
 
   protected append(write: Write, { queue }: Buffer): Block {

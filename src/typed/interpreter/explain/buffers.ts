@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
 import { waitingWritesIn } from "../../../engine/memory/buffers.js";
-import type { TraceStep } from "../../../engine/trace-step.js";
+import type { BufferedWrite, TraceStep } from "../../../engine/trace-step.js";
 import type { Action } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
 import type { Assignment, Frame } from "../semantics/frame.js";
@@ -10,12 +10,17 @@ function writesOf({ accesses }: Frame): readonly Assignment[] {
   return (accesses?.uses() ?? []).filter((use) => use.kind === "write");
 }
 
-/** Lists the writes that a step of a process has put into its buffer. */
+/** Lists the writes that a step of a process has put into its buffer, or dropped. */
 export function describeWaitingWrites(frame: Frame): Pick<TraceStep, "buffered"> {
   const { variables } = frame.program.model;
   if (!variables.some(({ isBuffer }) => isBuffer)) return {};
-  const appends = writesOf(frame).filter(({ slot }) => variables[slot]?.isBuffer);
-  const buffered = appends.flatMap(({ value }) => waitingWritesIn(toDatum(value)).slice(-1));
+  const buffered: BufferedWrite[] = [];
+  for (const { old, value } of writesOf(frame).filter(({ slot }) => variables[slot]?.isBuffer)) {
+    const queue = waitingWritesIn(toDatum(value));
+    const dropped = waitingWritesIn(toDatum(old))[queue.length];
+    if (dropped === undefined) buffered.push(...queue.slice(-1));
+    else buffered.splice(-1, 1, { ...dropped, phase: "dropped" });
+  }
   return buffered.length > 0 ? { buffered } : {};
 }
 

@@ -32,7 +32,7 @@ export function outsideType(operand: Expr, value: Value, type: Type, frame: Fram
   const outside = findOutsideType(value, type);
   const why = outside === undefined ? "" : `: ${outside.value} is not ${typeText(outside.type)}`;
   const message = `${subject} is not ${typeText(type)}${why}${rangeHint(outside ?? { value, type })}`;
-  return withHint(fault("range", message, operand.span, [operand], frame), boundHint(value, type));
+  return withHint(fault("range", message, operand.span, [operand], frame), boundHint(value, type, frame));
 }
 
 /** Begins advice that accepts the error. No hint offers a `when`, which would remove the race that led to it. */
@@ -40,13 +40,18 @@ const ONLY_IF = "this may be a bug of the design; only if the real system";
 const IF_GROWING = 'If the value grows for ever, see "Bounds" in the manual';
 
 /** Returns how to admit a number outside its range, or a sequence beyond its `max`. */
-function boundHint(value: Value, type: Type): string | undefined {
-  if (type.kind === "option") return boundHint(value, type.of);
+function boundHint(value: Value, type: Type, frame: Frame): string | undefined {
+  if (type.kind === "option") return boundHint(value, type.of, frame);
   const outside = findOutsideType(value, type);
   if (outside === undefined && type.kind === "seq" && type.max !== undefined)
     return `${ONLY_IF} allows this length, raise the \`max\`. ${IF_GROWING}`;
   const { value: number, type: range } = outside ?? { value, type };
   if (typeof number !== "number" || range.kind !== "range") return undefined;
+  const hasSafeRegisters = frame.program.model.actions.some(({ ofBuffer }) => ofBuffer?.phase === "flickers");
+  if (hasSafeRegisters && number > range.low) {
+    const change = `declare \`${range.low}..\` and bound the search with \`memory safe up to …\``;
+    return `${ONLY_IF} allows any larger value, ${change}. A read during a write can see the top of any range`;
+  }
   const advice = `${ONLY_IF} allows this value, declare a wider range. Can the real step happen in this state?`;
   return number < range.low ? advice : `${advice} ${IF_GROWING}`;
 }
