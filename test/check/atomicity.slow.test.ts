@@ -111,7 +111,7 @@ describe("a claim that depends on an atomic step", () => {
 
   it.each([
     ["{ memory sequential }", "own"],
-    ["{ memory sequential  fails Total in 4 steps }", "own"],
+    ["{ memory sequential  fails Total in 4 steps  states 12 }", "own"],
     ["with N = 1 { memory sequential }", "machine"],
     ["{ memory sequential  atomic P.a }", "machine"],
     ["{ memory sequential except n }", "machine"],

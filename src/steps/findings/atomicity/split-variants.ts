@@ -110,12 +110,13 @@ function constantsOf(declaration: ModelDeclaration | undefined, { source }: Mode
   return (declaration?.constants ?? []).map(({ name, value }) => `${name.text} = ${source.slice(value.span)}`);
 }
 
-/** Returns the name of a model with just these constants and lines. Expected lengths of traces do not count. */
+/** Returns the name of a model with just these constants and lines. It may also expect counts and lengths. */
 function findModel(original: Model, parts: readonly string[]): string | undefined {
   const { source, tree } = original;
   for (const each of tree.spec.declarations) {
     if (each.kind !== "model" || each.memory === undefined) continue;
-    const lines = [...each.memory, ...each.expectations].map(({ span }) => source.slice(span));
+    const verdicts = each.expectations.filter((expected) => !("count" in expected));
+    const lines = [...each.memory, ...verdicts].map(({ span }) => source.slice(span));
     const own = [...constantsOf(each, original), ...lines.map((line) => line.replace(/ in \d+ steps?$/, ""))];
     if (own.length === parts.length && parts.every((part) => own.includes(part))) return each.name.text;
   }
