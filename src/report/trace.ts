@@ -13,7 +13,15 @@ import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
 import { formatStateChanges } from "./state-changes.js";
-import { formatCalls, formatChoices, formatStep, formatTransfer, formatWaitingWrites, KEEPS_COPY } from "./step.js";
+import {
+  formatCalls,
+  formatChoices,
+  formatKnown,
+  formatStep,
+  formatTransfer,
+  formatWaitingWrites,
+  KEEPS_COPY,
+} from "./step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount, type StepChange } from "./steps/step-account.js";
 import { joinReads, splitEffects } from "./steps/step-effects.js";
 import { formatRaces, messagePhrasesOf } from "./steps/step-phrases.js";
@@ -236,8 +244,9 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
   const races = formatRaces(account, (place) => `\`${place}\``)
     .flatMap((race) => wrapWords(race, context.width - 2))
     .map(indent);
+  const deeds = [...formatKnown(account.step), ...joinReads(effects)];
   if (summary !== undefined) {
-    const body = fillRows([...rest, ...joinReads(effects), ...summary.texts, ...changes], context);
+    const body = fillRows([...rest, ...deeds, ...summary.texts, ...changes], context);
     return [...heading, ...body.map((row, at) => (at === 0 ? { ...row, lanes: summary.sends } : row)), ...races];
   }
   const isLate = (row: MessageRow): boolean => row.isSend && effects.length > 0;
@@ -245,7 +254,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
     ...heading,
     ...rest.map(indent),
     ...messages.filter((row) => !isLate(row)),
-    ...fillRows(joinReads(effects), context),
+    ...fillRows(deeds, context),
     ...messages.filter(isLate),
     ...(isShort ? fillRows(changes, context) : changes.map(indent)),
     ...races,

@@ -96,6 +96,19 @@ describe("the parts of a split step", () => {
   });
 });
 
+describe("the reads that a report names", () => {
+  it.each([
+    ["let old = x  if x == old { assert old > 0 }", "sequential", /✗ +P: a.*\s+reads x = 0\n/],
+    ["let k = 1  assert f[k] > 0", "sequential", /✗ +P: a.*\s+reads f\[1\] = 0\n/],
+    ["own := 1  b: v := x + own  y := v  c: assert false", "sequential", /knows own = 1; reads x = 0/],
+    ["x += 1  b: assert false", "sequential  atomic P.a", /reads x = 0; x := 1\n/],
+    ["v := 1  b: x := v  c: assert false", "tso", /b → c\s+x := 1 waits\n/],
+  ])("are those of shared cells in `%s`", async (code, level, expected) => {
+    const spec = specWith(`var own: 0..1 = 0  process P { var v: 0..3 = 0  a: ${code} }`, `memory ${level}`);
+    expect(formatReport(await check(modelOf(spec), { engine: "reference" }))).toMatch(expected);
+  });
+});
+
 describe("a wait in a split step", () => {
   it("says that it reads again, and lists no read for that decision", () => {
     const { lines } = walk(specWith("process P { a: when x == 1 or y == 1 }"), "P:", "Other", "P:", "P:");

@@ -51,7 +51,7 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
   const uses = frame.accesses?.uses() ?? [];
   const { reads, writes } = selectUses(uses, names, parametersIn(frame));
   const all: Effect[] = [...reads.values(), ...writes.values()].sort((one, other) => one.at - other.at);
-  const cells = names.model.memory && running ? [...reads.values()].filter(({ use }) => !names.isOwn(use)) : [];
+  const cells = [...reads.values()].filter(({ use }) => names.isCell(use));
   const texts = hasTexts ? formatEffects(frame, reads, writes, names) : new Map<Effect, EffectText>();
   if (cells.length <= MAX_PARTS)
     for (const read of cells) texts.set(read, { text: formatRead(read, names) ?? `reads ${read.name}` });
@@ -104,7 +104,7 @@ function formatEffects(
   const shared = [...reads.values()].filter(({ use }) => !names.isOwn(use));
   const isIdle =
     texts.size + shared.length === 0 && !frame.trail?.some((event) => "message" in event || "call" in event);
-  for (const own of byVariable(isIdle ? reads.values() : shared)) {
+  for (const own of byVariable(isIdle && !names.model.memory ? reads.values() : shared)) {
     // The last read decides a quantifier that ends early.
     const omitted = own.length > MAX_PARTS ? own.splice(1, own.length - 2) : [];
     for (const read of own) {
@@ -171,8 +171,8 @@ function selectUses(uses: readonly (Read | Assignment)[], names: PlaceNames, par
     if (use.kind === "write" && (use.implicit === "blank" || (use.implicit && parameters.includes(name)))) {
       replaced.add(name);
     } else if (use.kind === "write") {
-      // The read in `n := n + 1` adds nothing.
-      if ((reads.get(name)?.at ?? -1) >= at - use.reads) reads.delete(name);
+      // The read in `n := n + 1` adds nothing, unless it is an access.
+      if ((reads.get(name)?.at ?? -1) >= at - use.reads && !names.isCell(use)) reads.delete(name);
       else if (isFirst && !isBlank(use.old)) overwritten.set(name, use.old);
       writes.set(name, { use, name, at, lost: overwritten.get(name) });
       for (const each of outer) changed.add(each);
@@ -206,8 +206,9 @@ function describeAssignment(
     return `${name} := ${source}${offset} (${value})`;
   }
   const before = reads.has(name) ? reads.get(name)?.use.value : lost;
-  const old = before === undefined || names.isOwn(use) ? undefined : shortText(before);
-  reads.delete(name);
+  const isNamed = reads.has(name) && names.isCell(use);
+  const old = before === undefined || isNamed || names.isOwn(use) ? undefined : shortText(before);
+  if (!isNamed) reads.delete(name);
   return `${name} := ${value}${old === undefined ? "" : old === value ? " (unchanged)" : ` (was ${old})`}`;
 }
 
@@ -253,6 +254,11 @@ class PlaceNames {
 
   isLabel({ slot }: Place): boolean {
     return this.model.variables[slot]?.role.kind === "pc";
+  }
+
+  /** True if a process under `memory` uses a place that is not its own local. */
+  isCell(place: Place): boolean {
+    return this.model.memory !== undefined && this.running !== undefined && !this.isOwn(place);
   }
 
   isOwn(place: Place): boolean {

@@ -76,8 +76,14 @@ export function runBlock(
       case "goto":
         return visitor.end(goTo(statement.label, frame, visitor));
     }
+    // A fault is reported in the frame of the last alternative. Under `memory`, that must have the later accesses.
+    if (frame.accesses !== start.accesses && frame.program.model.memory) return onlyAlternative(frame, after);
   }
   return continuation(frame);
+}
+
+function onlyAlternative(frame: Frame, continuation: Continuation): Progress {
+  return [{ frame, run: () => continuation(frame) }].values();
 }
 
 /** Returns the conditions for the parts `== e` of a `receive`. They follow it as guards. */
