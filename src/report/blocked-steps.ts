@@ -1,3 +1,4 @@
+import { takeVaried } from "../base/take-varied.js";
 import type { Datum } from "../engine/datum.js";
 import type { Trace, Wait, WaitingWay } from "../engine/result.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
@@ -13,24 +14,22 @@ import { formatArguments, formatDatum } from "./values.js";
 
 /** Further lines are only counted. */
 const MAX_LINES = 24;
+/** A longer list gets one line for each action and condition. */
+const MAX_UNMERGED = 16;
 /** If a condition and its values are wider than this, the values go on the next line. */
 const MAX_LINE_WIDTH = 120;
 
 /** Returns one line for each blocked step, with the values that block it, indented like the reasons of a claim. */
-export function formatBlockedLines(waits: readonly Wait[], style: Style): string[] {
-  const all = groupBlocked(waits);
-  const lines = all.slice(0, MAX_LINES).flatMap(({ text, values }) => {
+export function formatBlockedLines(waits: readonly Wait[], style: Style, isFull = false): string[] {
+  return listBlocked(waits, isFull ? Infinity : MAX_LINES).flatMap(({ text, values }) => {
     if (values === "") return [`     ${text}`];
     if (widthOf(text) + widthOf(values) + 8 <= MAX_LINE_WIDTH) return [`     ${text} — ${style.changed(values)}`];
     return [`     ${text}`, `       — ${style.changed(values)}`];
   });
-  return all.length <= MAX_LINES ? lines : [...lines, `     and ${groupDigits(all.length - MAX_LINES)} more`];
 }
 
 export function formatBlocked(waits: readonly Wait[], most = MAX_LINES): string[] {
-  const all = groupBlocked(waits);
-  const texts = all.slice(0, most).map(({ text, values }) => text + (values === "" ? "" : ` — ${values}`));
-  return all.length <= most ? texts : [...texts, `and ${groupDigits(all.length - most)} more`];
+  return listBlocked(waits, most).map(({ text, values }) => text + (values === "" ? "" : ` — ${values}`));
 }
 
 export interface BlockedGroup {
@@ -38,15 +37,57 @@ export interface BlockedGroup {
   readonly values: string;
 }
 
+interface CountedGroup extends BlockedGroup {
+  /** The first one of the group. */
+  readonly wait: Wait;
+  /** The blocked branches, or 1 for a process of PlusCal. */
+  readonly count: number;
+}
+
+/** Shortens a long list. Lines about the same variables give way first. */
+function listBlocked(waits: readonly Wait[], most: number): readonly BlockedGroup[] {
+  const all = countBlocked(waits);
+  if (most === Infinity || all.length <= Math.min(most, MAX_UNMERGED)) return all;
+  const merged = [...groupBy(all, ({ wait }) => conditionKeyOf(wait)).values()].map(([first, ...others]) => {
+    if (others.length === 0) return first;
+    const count = others.reduce((sum, each) => sum + each.count, 0);
+    const more = others.some(({ wait }) => wait.isSampled) ? "more" : `${groupDigits(count)} more`;
+    return { ...first, values: [first.values, `this condition blocks ${more}`].filter(Boolean).join("; ") };
+  });
+  if (merged.length <= most) return merged;
+  const rest = { text: `and ${groupDigits(merged.length - most)} more`, values: "" };
+  return [...takeVaried(merged, most, ({ wait }) => subjectOf(wait)), rest];
+}
+
+function conditionKeyOf({ kind, name, from, line, text }: Wait): string {
+  return JSON.stringify([kind, name, from, line, text]);
+}
+
+/** Returns a key for what a condition reads. `phase[j] = "new"` and `phase[k] = "done"` have the same. */
+export function subjectOf({ text, ways: [way] }: Wait): string {
+  const places = (way?.parts ?? []).map((part) => part.text.replace(/\[.*?\]/g, ""));
+  return places.find((place) => !place.includes(" ")) ?? text;
+}
+
+/** Drops the numbers of calls, as the rows of a trace do: in `acquire[2].take`, the 2 looks like a lock's index. */
+export function formatWaitingLabel(label = ""): string {
+  return sanitize(label).replace(/\[\d+\](?=\.)/g, "");
+}
+
 /** Groups the processes and action instances that the same condition blocks with the same values. */
 export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
+  return countBlocked(waits).map(({ text, values }) => ({ text, values }));
+}
+
+function countBlocked(waits: readonly Wait[]): readonly CountedGroup[] {
   const byProcess = groupBy(
     waits.filter(({ process }) => process !== undefined),
     ({ process }) => (process ? `${formatProcess(process)} at ${sanitize(process.from)}` : ""),
   );
   if (byProcess.size === 0) return groupByCondition(waits);
   const others = waits.filter((wait) => !wait.process && !isAtOtherLabel(wait) && !isTermination(wait));
-  return [...[...byProcess].map(([place, own]) => describeProcess(place, own)), ...groupByCondition(others)];
+  const processes = [...byProcess].map(([place, own]) => ({ ...describeProcess(place, own), wait: own[0], count: 1 }));
+  return [...processes, ...groupByCondition(others)];
 }
 
 /** `P(1) at get, line 7: await free, or line 8: with m \in inbox` */
@@ -88,13 +129,13 @@ export function listDone(trace: Trace): string[] {
   return first.filter((name) => others.every((names) => names.includes(name)));
 }
 
-function groupByCondition(waits: readonly Wait[]): readonly BlockedGroup[] {
+function groupByCondition(waits: readonly Wait[]): readonly CountedGroup[] {
   const groups = new Map<string, { readonly wait: Wait; readonly values: string; readonly actors: string[] }>();
   const relevant = waits.filter((wait) => !isAtOtherLabel(wait));
   for (const wait of relevant.length > 0 ? relevant : waits) {
     for (const branch of wait.ways) {
       const values = formatValues(wait, branch);
-      const key = JSON.stringify([wait.kind, wait.name, wait.from, wait.line, wait.text, values]);
+      const key = conditionKeyOf(wait) + values;
       const group = groups.get(key) ?? { wait, values, actors: [] };
       const actor = sanitize(wait.name) + formatArguments(branch.arguments);
       if (!group.actors.includes(actor)) group.actors.push(actor);
@@ -105,6 +146,8 @@ function groupByCondition(waits: readonly Wait[]): readonly BlockedGroup[] {
   return [...groups.values()].map(({ wait, values, actors: processes }) => ({
     text: formatGroup(wait, processes),
     values,
+    wait,
+    count: processes.length || wait.untold,
   }));
 }
 
@@ -121,7 +164,7 @@ function formatGroup(wait: Wait, processes: readonly string[]): string {
     const branches = wait.isSampled ? "more branches" : counted;
     return `${kind === "start" ? "other initial values" : `${branches} of ${sanitize(name)}`}, ${formatLine(wait)}`;
   }
-  const at = kind === "label" ? ` at ${sanitize(from ?? "")}` : "";
+  const at = kind === "label" ? ` at ${formatWaitingLabel(from)}` : "";
   return `${joinWords(processes)}${at}, ${formatLine(wait)}: ${formatOneLine(text)}`;
 }
 

@@ -2,7 +2,7 @@ import { asLabelStep } from "../engine/label-step.js";
 import type { AlgorithmProcess, AvoidedBranch, IdleActor, Loop, LoopFairness, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
-import { formatBlocked, listDone } from "./blocked-steps.js";
+import { formatBlocked, formatWaitingLabel, listDone } from "./blocked-steps.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
@@ -25,9 +25,9 @@ export function formatWhen(trace: Trace): string {
 }
 
 /** Explains why fairness does not force the behaviour out of its loop, one sentence in each line. */
-export function formatFairnessLines(trace: Trace, style: Style): string[] {
+export function formatFairnessLines(trace: Trace, style: Style, isFull = false): string[] {
   if (trace.loop === undefined) return [];
-  const { taken, disabled, unforced } = explainFairness(trace, trace.loop);
+  const { taken, disabled, unforced } = explainFairness(trace, trace.loop, isFull ? Infinity : MAX_WAITS);
   const lines = [...taken, ...disabled, ...unforced].flatMap((reason) => reason.split("\n"));
   return lines.map((line, at) => `${at === 0 ? style.strong("Fair:") : "     "} ${line}`);
 }
@@ -40,14 +40,14 @@ interface FairnessReasons {
 }
 
 /** Speaks of processes and actions. A fair group gets a sentence only if none of them accounts for it. */
-export function explainFairness(trace: Trace, loop: Loop): FairnessReasons {
+export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS): FairnessReasons {
   const { fairness, back, start, idle = [] } = loop;
   const explained = new Set(idle.flatMap(({ groups = [] }) => groups));
   const unblocked = idle.filter(({ cause }) => cause !== "blocked");
   const alike = groupBy(unblocked, (each) => describeCause(each, loop));
   const reasons = [...alike.values()].map((actors) => {
     const names = actors.map(formatIdleActor);
-    return withWaits(`${joinNames(names)} ${describeCause(actors[0], loop, names.length > 1)}`, actors);
+    return withWaits(`${joinNames(names)} ${describeCause(actors[0], loop, names.length > 1)}`, actors, maxWaits);
   });
   const blocked = lacksOnlyFairness(loop) ? [] : idle.filter(({ cause }) => cause === "blocked");
   const where = back === undefined ? `in state ${start}` : "throughout the loop";
@@ -68,7 +68,7 @@ export function explainFairness(trace: Trace, loop: Loop): FairnessReasons {
       ...describeBranches(loop),
     ],
     disabled: [
-      ...(blocked.length === 0 ? [] : [withWaits(`these steps are blocked ${where}${values}`, blocked)]),
+      ...(blocked.length === 0 ? [] : [withWaits(`these steps are blocked ${where}${values}`, blocked, maxWaits)]),
       ...describeAll(namesOf(disabled), `can take no step that changes anything ${where}`),
       ...describeAll(listDone(trace), "is done", "are done"),
       ...(loop.hasMoreIdle ? ["further processes or actions take no step"] : []),
@@ -89,15 +89,15 @@ function describeAll(names: readonly string[], singular: string, plural = singul
 /** Maximum number of conditions below one sentence. */
 const MAX_WAITS = 10;
 
-function withWaits(sentence: string, actors: readonly IdleActor[]): string {
+function withWaits(sentence: string, actors: readonly IdleActor[], most: number): string {
   const waits = actors.flatMap((each) => each.waits);
-  return waits.length === 0 ? sentence : [`${sentence}:`, ...formatBlocked(waits, MAX_WAITS)].join("\n  ");
+  return waits.length === 0 ? sentence : [`${sentence}:`, ...formatBlocked(waits, most)].join("\n  ");
 }
 
 /** `P(1) at wait`, `Serve(1)` */
 function formatIdleActor(actor: IdleActor): string {
   const step = asLabelStep(actor.step);
-  return formatProcess(step) + (step.kind === "label" ? ` at ${sanitize(step.from ?? "")}` : "");
+  return formatProcess(step) + (step.kind === "label" ? ` at ${formatWaitingLabel(step.from)}` : "");
 }
 
 /** Returns the words that follow the name of an actor. */

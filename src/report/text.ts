@@ -221,7 +221,7 @@ export function formatClaimBlock(
   const deadlock =
     claim.why === undefined && claim.kind === "deadlock" ? ["", formatDeadlock(claim, states - 1, options)] : [];
   const marked = formatMark(claim, claim.trace);
-  const fair = formatFairnessLines(claim.trace, style);
+  const fair = formatFairnessLines(claim.trace, style, options.full);
   const { choices } = claim;
   const causes = group.flatMap((each) => (each.why ? [each.why, ...each.why.parts] : []));
   const display = { ...options, marked, choices, causes: claim.why && causes };
@@ -243,7 +243,7 @@ export function formatClaimBlock(
     ...note,
     ...fair,
     ...deadlock,
-    ...formatBlockedLines(claim.waits ?? [], style),
+    ...formatBlockedLines(claim.waits ?? [], style, options.full),
     ...(claim.kind === "deadlock" ? formatDeadlockNotes(claim.trace) : []),
     ...(suggested.length === 0 ? [] : ["", ...suggested]),
     ...noReturn,

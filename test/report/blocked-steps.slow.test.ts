@@ -112,3 +112,22 @@ it("a deadlock of PlusCal omits the labels at which no process is, unless nothin
   expect(formatBlocked([elsewhere, { ...wait, name: "try", text: "free" }])).toEqual(["try(1), line 5: free"]);
   expect(formatBlocked([elsewhere])).toEqual(['cs(1), line 5: pc[self] = "cs"']);
 });
+
+it("a long list has one line for each action and condition, unless it is shown in full", async () => {
+  const actions = [1, 2, 3, 4, 5, 6, 7].map((n) => `action A${n}(j in 1..4) { when phase[j] == 4 + ${n} }`);
+  const text = `spec Jobs var phase: 1..4 -> int = [j in 1..4: j] var now: int = 2
+    ${actions.join(" ")} action Tick { when now < 2 }`;
+  const waits = (await resultOf(text, "reference")).claims[0]?.waits ?? [];
+  const lines = formatBlocked(waits);
+  expect(lines[0]).toBe("A1(1), line 2: when phase[j] == 4 + 1 — phase[j] is 1; this condition blocks 3 more");
+  expect(lines.slice(7)).toEqual(["Tick, line 2: when now < 2 — now is 2"]);
+  expect(formatBlockedLines(waits, plain, true)).toHaveLength(29);
+});
+
+it("a wait in a second call names the lock, and not the number of the call", async () => {
+  const text = `spec Locks var disk: bool = false var net: bool = true
+    procedure acquire(var busy: bool) { take: when not busy  busy := true }
+    process P { go: acquire(disk)  acquire(net) }`;
+  const [deadlock] = (await resultOf(text, "reference")).claims;
+  expect(formatBlocked(deadlock?.waits ?? [])).toEqual(["P at acquire.take, line 2: when not net — net is true"]);
+});

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { takeVaried } from "../../base/take-varied.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
 import type { IdleActor, Loop, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
@@ -59,7 +60,7 @@ export function findIdleActors<S>(
   const varied = firstOfEach(all, 1, ({ step, cause }) =>
     cause === "blocked" ? actorKeyOf({ ...step, arguments: step.arguments.slice(0, 1) }) : actorKeyOf(step),
   );
-  const listed = firstOfEach(varied, MAX_ALIKE, kindOf).slice(0, MAX_ACTORS);
+  const listed = takeVaried(firstOfEach(varied, MAX_ALIKE, kindOf), MAX_ACTORS, kindOf);
   const waits = describeWaits(engine, cycle, listed);
   const idle = listed
     .map(({ actor, ...facts }) => ({ ...facts, waits: [...(waits.get(actor)?.values() ?? [])] }))

@@ -5,9 +5,10 @@ import type { Outline } from "../../engine/outline.js";
 import type { IdleActor, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
 import type { Part } from "../../engine/transition-system.js";
 import { formatProcess } from "../../report/algorithm-state.js";
-import { isAtOtherLabel, isTermination, listDone } from "../../report/blocked-steps.js";
+import { isAtOtherLabel, isTermination, listDone, subjectOf } from "../../report/blocked-steps.js";
 import { describeAvoided, describeCause } from "../../report/loop-fairness.js";
 import { laneFinder } from "../../report/messages/space-time-diagram.js";
+import { joinWords } from "../../report/phrases.js";
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
 import { sanitize, truncate } from "../../report/printable-text.js";
 import { isCompound } from "../../report/untyped-values.js";
@@ -20,12 +21,19 @@ import { withValues } from "./claim-reason.js";
 
 /** Bounds the clauses of a picture, the conditions of a clause, and the values of a condition. */
 const [MAX_CLAUSES, MAX_CONDITIONS, MAX_PARTS] = [8, 2, 5];
+/** Bounds the further clauses about variables that no other clause names, and the names in a list. */
+const [MAX_EXTRA, MAX_NAMES] = [6, 3];
 const [MAX_TEXT, MAX_VALUE] = [100, 60];
 
 export interface Waiting {
   readonly step?: TraceStep;
   readonly participant: string;
   readonly text: string;
+}
+
+interface Clause extends Waiting {
+  /** What its conditions read. */
+  readonly subject?: string;
 }
 
 /**
@@ -42,9 +50,12 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
   const participantOf = laneFinder(trace);
   const turns = [...groupBy(relevant, ({ step }) => participantOf(step))].flatMap(([participant, own]) => {
     const byAction = groupBy(own, ({ step, cause }) => `${step.name} ${cause}`);
-    return [...byAction.values()].map(([actor], turn) => {
+    const actors = [...byAction.values()].map(([actor]) => actor);
+    return [...groupBy(actors, obstacleOf).values()].map(([actor, ...alike], turn) => {
       const rank = actor.cause === "blocked" ? turn + 0.5 : turn;
-      return { step: actor.step, participant, text: describeActor(actor, participant, trace), rank };
+      const others = alike.map(({ step }) => formatProcess(step));
+      const text = describeActor(actor, participant, trace) + formatOthers("this also blocks", others);
+      return { step: actor.step, participant, text, rank, subject: actor.waits.map(subjectOf).join() };
     });
   });
   const clauses = turns.sort((one, other) => one.rank - other.rank);
@@ -54,7 +65,33 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
     return step ? { step, participant: participantOf(step), text: `the branch ${describeAvoided(branch)}` } : [];
   });
   const done = loop ? listDone(trace).map((participant) => ({ participant, text: "is done" })) : [];
-  return [...branches.slice(0, MAX_CONDITIONS), ...clauses, ...done].slice(0, MAX_CLAUSES);
+  return selectClauses([...branches.slice(0, MAX_CONDITIONS), ...clauses, ...done]);
+}
+
+/** Returns a key that is equal for actions that the same values block. */
+function obstacleOf({ step, cause, waits }: IdleActor): string {
+  const facts = waits.map((wait) => describeWait(wait).facts);
+  const mayMerge = cause === "blocked" && asLabelStep(step).kind !== "label" && facts.every(Boolean);
+  return mayMerge ? facts.join() : `${step.name} ${cause}`;
+}
+
+/** A clause beyond the limit stays if its subject is new. If it repeats a clause, that one names its participant. */
+function selectClauses(all: readonly Clause[]): readonly Waiting[] {
+  const isNew = ({ subject }: Clause, at: number): boolean =>
+    Boolean(subject) && all.findIndex((each) => each.subject === subject) === at;
+  const shown = all.filter((clause, at) => at < MAX_CLAUSES || isNew(clause, at)).slice(0, MAX_CLAUSES + MAX_EXTRA);
+  const omitted = all.filter((clause) => !shown.includes(clause));
+  return shown.map((clause) => {
+    const isLast = shown.findLast(({ text }) => text === clause.text) === clause;
+    const others = omitted.flatMap(({ text, participant }) => (isLast && text === clause.text ? participant : []));
+    return { ...clause, text: clause.text + formatOthers("likewise", others) };
+  });
+}
+
+function formatOthers(words: string, names: readonly string[]): string {
+  if (names.length === 0) return "";
+  const listed = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), "others"] : names;
+  return `; ${words} ${joinWords(listed)}`;
 }
 
 function isOfTranslation(wait: Wait): boolean {
@@ -77,7 +114,7 @@ function endsInDeadlock({ states }: Trace, model: Outline): boolean {
 /** Returns the words that follow the name of the participant. */
 function describeActor(actor: IdleActor, participant: string, { loop }: Trace): string {
   const step = asLabelStep(actor.step);
-  const conditions = actor.waits.map((wait, at) => (at < MAX_CONDITIONS ? describeWait(wait) : "…"));
+  const conditions = actor.waits.map((wait, at) => (at < MAX_CONDITIONS ? describeWait(wait).text : "…"));
   const needs = [...new Set(conditions)].join("; or ");
   const action = step.kind === "label" || formatProcess(step) === participant ? "" : formatProcess(step);
   const label = step.kind === "label" ? `at ${sanitize((step.written ?? step).from ?? "")}` : "";
@@ -89,7 +126,7 @@ function describeActor(actor: IdleActor, participant: string, { loop }: Trace): 
 }
 
 /** `needs turn == 0, but turn = 1`, `requests is full`. It describes the first branch that is blocked there. */
-function describeWait({ reason, text, process, ways: [way] }: Wait): string {
+function describeWait({ reason, text, process, ways: [way] }: Wait): { text: string; facts: string } {
   const { parts = [], bindings = [], parameters = [] } = way ?? {};
   const self = process?.self === undefined ? [] : [{ name: "self", value: process.self }];
   const names = [...bindings.toReversed(), ...parameters, ...self];
@@ -110,7 +147,7 @@ function describeWait({ reason, text, process, ways: [way] }: Wait): string {
   const named = filled
     .filter((part) => !keys.includes(part) || condition.includes(part.text))
     .map((part) => ({ ...part, text: withKeys(part.text) }));
-  if (reason === "full") return `${named[0]?.text} is full`;
+  if (reason === "full") return { text: `${named[0]?.text} is full`, facts: "" };
   const informative = named.filter((part) => part.text !== formatDatum(part.value));
   // The values of the operands show which test of the condition fails.
   const isRepeated = (part: Part): boolean =>
@@ -119,7 +156,7 @@ function describeWait({ reason, text, process, ways: [way] }: Wait): string {
   const shown = operands.length > 0 ? operands : informative;
   const facts = [...new Set(shown.map(formatPart))].slice(0, MAX_PARTS).join(", ");
   const isStatement = /^(receive|pick) /.test(condition);
-  return `needs ${isStatement ? "to " : ""}${condition}${facts && `, but ${facts}`}`;
+  return { text: `needs ${isStatement ? "to " : ""}${condition}${facts && `, but ${facts}`}`, facts };
 }
 
 function isTest({ text, value }: Part): boolean {

@@ -4,6 +4,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { Trace, Wait } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { DONE, formatProcess, positionsIn } from "../algorithm-state.js";
+import { formatWaitingLabel } from "../blocked-steps.js";
 import { formatOneLine, quote } from "../explain-violation.js";
 import { joinWords } from "../phrases.js";
 import { groupBy, hasForm, isSameDatum } from "../plain-data.js";
@@ -164,7 +165,7 @@ function describeWaits(stuck: readonly Wait[]): string {
     const listed = names.length > MAX_NAMED + 1 ? [...names.slice(0, MAX_NAMED), "others"] : names;
     const label = group[0].process?.from ?? group[0].from;
     const conditions = joinWords([...new Set(group.map(({ text }) => quote(text)))], "or");
-    const place = label === undefined ? "" : ` at ${sanitize(label)}`;
+    const place = label === undefined ? "" : ` at ${formatWaitingLabel(label)}`;
     return `${joinWords(listed)} ${names.length === 1 ? "is" : "are"} stuck${place}, waiting for ${conditions}.`;
   });
   return sentences.slice(0, MAX_NAMED).join(" ");

@@ -295,3 +295,28 @@ test.each<[string, (rules: readonly Rule[]) => string]>([
   }
   expect([...seen].sort()).toEqual(["blocked", "interrupted", "moving", "unfair"]);
 });
+
+describe("the cause of a wait is not crowded out", () => {
+  const repeat = (count: number, write: (n: number) => string): string =>
+    Array.from({ length: count }, (_, at) => write(at + 1)).join("\n");
+
+  test("by actions whose turn it is not", async () => {
+    const text = await explain(`type Job = 1..6  var phase: Job -> 0..12 = [_: 0]  var now: 0..2 = 2
+      ${repeat(12, (n) => `fair action A${n}(j in Job) { when phase[j] == ${n}  phase[j] := 0 }`)}
+      fair action Tick { when now < 2  now += 1 }
+      property Live: eventually now == 0`);
+    expect(text).toContain("Tick, line 14: when now < 2 — now is 2");
+    expect(text).toContain("A1(1) waits: needs phase[1] == 1, but phase[1] = 0; this also blocks A2(1), A3(1) and");
+    expect(text).toContain("needs now < 2, but now = 2");
+  });
+
+  test("by processes that wait for the same", async () => {
+    const text = await explain(`var open: bool = false  var key: bool = false
+      ${repeat(10, (n) => `fair process P${n} { a: when open }`)}
+      fair process Porter { a: when key  open := true }
+      property Live: eventually open`);
+    expect(text).toContain("Porter at a, line 12: when key");
+    expect(text).toContain("P8 | waits at a: needs open, but open = false; likewise P9 and P10");
+    expect(text).toContain("Porter | waits at a: needs key, but key = false");
+  });
+});
