@@ -15,6 +15,7 @@ import type { Remark } from "./remark.js";
 import type { ClaimResult, Finding, LanguageName, Trace, TraceStep, Wait } from "./result.js";
 import type { SymmetricType, SymmetryGoal } from "./symmetric-types.js";
 import type { InductionChoices, RefinedSpec, ViewPart } from "./temporal.js";
+import type { Fault } from "./transition-system.js";
 
 /**
  * Returns the language of a file by its ending. A configuration belongs to TLA+. The explorer's page calls this, and
@@ -173,6 +174,8 @@ export interface Monitored {
   readonly seeStuttering: readonly string[];
   /** @param trace a counterexample in `model` */
   historyOf(claim: string, trace: Trace): History;
+  /** Gives an error in an arm its own hint. */
+  restateFault(fault: Fault): Fault;
   /** Returns the suspicions that the text raises about a failure of a claim, or about its lack. */
   remarksOn(claim: string, isViolated: boolean): readonly Remark[];
 }

@@ -55,7 +55,11 @@ export function restateFailures({ claims, faults }: Failures, monitored: Monitor
   };
   return {
     claims: claims.map(restateClaim),
-    faults: faults.map((fault) => ({ ...fault, ...restated(fault, fault.trace) })),
+    faults: faults.map((each) => ({
+      ...each,
+      ...restated(each, each.trace),
+      fault: monitored.restateFault(each.fault),
+    })),
   };
 }
 

@@ -86,9 +86,9 @@ export function provedLinearizable({ text, span }: ast.Name): Diagnostic {
   });
 }
 
-export function unguardedArm({ span }: ast.OperationArm, condition: ast.Expr): Diagnostic {
+export function unguardedArm({ span }: ast.OperationArm, guard: ast.Expr | ast.Binder): Diagnostic {
   return warning("W0114", span, "this arm also applies if an earlier one does, unlike in `match`", {
-    notes: [{ message: "it does not wait for this to be false", span: condition.span }],
+    notes: [{ message: `it does not wait for this to be ${"kind" in guard ? "false" : "empty"}`, span: guard.span }],
     hint: "give it the opposite condition. Only if the real system may answer like this at any time, write `when true`",
   });
 }

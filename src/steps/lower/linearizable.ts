@@ -9,7 +9,7 @@ import { ConstantError } from "./bounds.js";
 import { isEntered } from "./calls/entered-loops.js";
 import { asKind, type Context, lookUp } from "./context.js";
 import { lowerChecked, lowerValue } from "./expressions.js";
-import { lowerPattern } from "./patterns.js";
+import { lowerBinders, lowerPattern } from "./patterns.js";
 
 const DEFAULT_MAX_PENDING = 3;
 
@@ -58,9 +58,10 @@ function lowerOperation(
       arms.every(({ patterns }) => patterns[at]?.kind === "wildcard") ? undefined : declared(type),
     ),
     result,
-    arms: arms.map(({ patterns, when, becomes, returns, pending, span }) => ({
+    arms: arms.map(({ patterns, when, pick, becomes, returns, pending, span }) => ({
       patterns: patterns.map((pattern) => lowerPattern(pattern, context)),
       when: when && lowerValue(when, context),
+      ...(pick && { pick: lowerBinders(pick, context) }),
       becomes: becomes && lowerChecked(becomes, object, context),
       returns: returns && result && lowerChecked(returns, result, context),
       pending: pending && result && lowerChecked(pending, result, context),

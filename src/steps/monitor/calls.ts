@@ -123,9 +123,9 @@ export class Calls {
     const t = this.terms;
     const none = t.set(this.outcome);
     const byArm = this.arms.map((arm) => {
-      const outcome = t.tuple(arm.becomes ?? value, this.effected(arm, arm.returns));
-      const one = t.set(this.outcome, t.check(outcome, this.outcome));
-      return t.ifMatches(call, this.#patternOf(arm), arm.when ? t.if(arm.when, one, none) : one, none);
+      const outcome = t.check(t.tuple(arm.becomes ?? value, this.effected(arm, arm.returns)), this.outcome);
+      const all = arm.pick ? t.collect(arm.pick, outcome) : t.set(this.outcome, outcome);
+      return t.ifMatches(call, this.#patternOf(arm), arm.when ? t.if(arm.when, all, none) : all, none);
     });
     const pattern: Pattern = { kind: "binding", binding: this.object.value };
     return t.node("let", none.type, { pattern, value, body: t.join("union", ...byArm) });

@@ -55,7 +55,9 @@ export function withUntestedCalls(result: CheckResult, taken: ArmSet, { arms = [
 function findUnobserved({ name, span, linearizable }: Claim): Finding[] {
   if (linearizable === undefined) return [];
   const { value, operations } = linearizable;
-  const observers = operations.flatMap(({ arms }) => arms).flatMap(({ when, returns }) => [when, returns]);
+  const observers = operations
+    .flatMap(({ arms }) => arms)
+    .flatMap(({ when, pick = [], returns }) => [when, ...pick.map(({ set }) => set), returns]);
   if (observers.some((expr) => expr && freeNamesIn(expr).some(({ number }) => number === value.number))) return [];
   const cause = `no \`when\` or \`returns\` of ${name} reads \`${value.name}\``;
   const message = `${cause}, so every order of calls will do: give each operation an arm`;

@@ -1,7 +1,9 @@
 import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
+import { isInside } from "../../base/source.js";
 import { FEW_ORDERS, PENDING } from "../../engine/history.js";
 import type { Monitored } from "../../engine/language.js";
+import type { Fault } from "../../engine/transition-system.js";
 import type { Claim, Constraint, Expr, Variable } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { elementsOf } from "../../typed/values/bounded-types.js";
@@ -34,11 +36,23 @@ export function addMonitors(original: Model, claims: readonly number[]): Monitor
     variables: original.variables.length,
     seeStuttering: original.claims.filter(usesTaken).map(({ name }) => name),
     historyOf: (claim, trace) => historyOf(trace, present(added.get(claim)), model),
+    restateFault(fault) {
+      const arms = [...added.values()].flatMap(({ calls }) => calls.arms);
+      return arms.some(({ span }) => isInside(fault.span, span)) ? withHintOnArm(fault) : fault;
+    },
     remarksOn(claim, isViolated) {
       const calls = added.get(claim)?.calls;
       return calls ? (isViolated ? findEarlyReads : findMissingArms)(claim, calls, original) : [];
     },
   };
+}
+
+/** A `when` in an arm only rules out orders, so it cannot hide a violation. */
+function withHintOnArm(fault: Fault): Fault {
+  const guard =
+    "the claim tries every order of the calls, also those that the design avoids. " +
+    "If a single copy would wait or refuse here, give the arm a `when`";
+  return { ...fault, hint: fault.kind === "range" ? `${guard}. If it allows this value, widen the type` : guard };
 }
 
 function withMonitor(model: Model, index: number, parts: MonitorParts): Model {

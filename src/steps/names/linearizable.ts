@@ -9,8 +9,8 @@ import {
   varParameterOfOperation,
 } from "../errors/linearizable.js";
 import type * as ast from "../syntax/ast.js";
-import { allExpressions, CLAUSES, definedOnly } from "../syntax/visit.js";
-import { resolveExpression } from "./expressions.js";
+import { allExpressions, definedOnly, namesIn } from "../syntax/visit.js";
+import { resolveBinders, resolveExpression } from "./expressions.js";
 import { resolvePattern } from "./patterns.js";
 import { bind, type NameContext, type NameResolver, nestedContext } from "./scope.js";
 import type { AnySymbol, ProcedureSymbol } from "./symbols.js";
@@ -29,21 +29,37 @@ export function resolveLinearizable(r: NameResolver, globals: NameContext, d: as
     } else if (!r.isAmbiguous(symbol)) r.report(notAnOperation(arm.procedure, symbol, r.namesOf("procedure")));
     const within = nestedContext(context);
     for (const pattern of arm.patterns) resolvePattern(r, within, pattern, "part");
-    for (const e of definedOnly(CLAUSES.map((word) => arm[word]))) resolveExpression(r, within, e);
-    const use = allExpressions(definedOnly([arm.pending])).find((e) => r.symbolOf.get(e) === object);
-    if (use !== undefined) r.report(pendingReadsObject(use.span, object.name));
-    warnOfFallThrough(r, arm, d.arms.slice(0, d.arms.indexOf(arm)));
+    if (arm.when !== undefined) resolveExpression(r, within, arm.when);
+    const chosen = resolveBinders(r, within, arm.pick ?? []);
+    for (const e of definedOnly([arm.becomes, arm.returns, arm.pending])) resolveExpression(r, chosen, e);
+    const picked = (arm.pick ?? []).flatMap(({ patterns }) => patterns.flatMap(namesIn));
+    for (const late of [object, ...picked.map((name) => r.symbolOf.get(name))]) {
+      if (late?.kind !== "binding") continue;
+      const use = findUse(r, arm.pending, late);
+      if (use !== undefined) r.report(pendingReadsObject(use.span, late.name));
+    }
+    warnOfFallThrough(r, arm, d.arms.slice(0, d.arms.indexOf(arm)), object);
   }
 }
 
+function findUse(r: NameResolver, e: ast.Expr | undefined, symbol: AnySymbol): ast.Expr | undefined {
+  return allExpressions(definedOnly([e])).find((part) => r.symbolOf.get(part) === symbol);
+}
+
 /** An arm that is meant as an `else` would accept wrong results. */
-function warnOfFallThrough(r: NameResolver, arm: ast.OperationArm, earlier: readonly ast.OperationArm[]): void {
-  if (arm.when !== undefined) return;
-  const guarded = earlier.find(
-    ({ procedure, patterns, when }) =>
-      when && procedure.text === arm.procedure.text && mayOverlap(r, patterns, arm.patterns),
-  );
-  if (guarded?.when !== undefined) r.report(unguardedArm(arm, guarded.when));
+function warnOfFallThrough(
+  r: NameResolver,
+  arm: ast.OperationArm,
+  earlier: readonly ast.OperationArm[],
+  object: AnySymbol,
+): void {
+  const guardOf = ({ when, pick }: ast.OperationArm): ast.Expr | ast.Binder | undefined =>
+    when ?? pick?.find(({ set, condition }) => condition ?? findUse(r, set, object));
+  if (guardOf(arm) !== undefined) return;
+  const [guard] = earlier
+    .filter(({ procedure, patterns }) => procedure.text === arm.procedure.text && mayOverlap(r, patterns, arm.patterns))
+    .flatMap((each) => guardOf(each) ?? []);
+  if (guard !== undefined) r.report(unguardedArm(arm, guard));
 }
 
 /** Compares only the outermost variants and literals. */

@@ -19,6 +19,8 @@ export function boundAt(d: ast.Declaration, offset: number, resolved: ResolvedSp
   if (d.kind === "progress") names.push(...inProgress(d, offset, resolved));
   const arm = d.kind === "linearizable" && d.arms.findLast(({ span }) => span.start <= offset);
   if (arm) names.push(d.object.text, ...textsIn(arm.patterns));
+  const picked = arm ? (arm.pick ?? []).filter(({ set }) => set.span.end < offset) : [];
+  names.push(...textsIn(picked.flatMap(({ patterns }) => patterns)));
   for (const e of expressionsIn(d)) {
     if (!hasOffset(e.span, offset)) continue;
     if (e.kind === "fold") names.push(e.accumulator.text);

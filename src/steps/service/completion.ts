@@ -207,7 +207,7 @@ class Completion {
       case "operation":
         return this.#symbols("procedure");
       case "operator or clause":
-        return keywords(`becomes returns pending ${OPERATORS}`);
+        return keywords(`pick becomes returns pending ${OPERATORS}`);
       case "proved claim": {
         const { globals } = this.analysis.resolved;
         const claims = this.#symbols("claim").filter(({ label }) => !isLinearizable(globals.get(label)));

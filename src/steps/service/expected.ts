@@ -205,12 +205,13 @@ function expectedInLinearizable(before: readonly Token[], { text }: Source): Exp
   const isClause = (token: Token | undefined): boolean => CLAUSES.some((word) => word === token?.text);
   if (open === brace) {
     if (last === "{" || last === ",") return "operation";
+    if (last === "pick") return "new name";
     if (isClause(tokens.at(-1))) return "expression";
     return isValueEnd(tokens.at(-1)) ? "operator or clause" : undefined;
   }
   const outer = tokens.filter((_, index) => findOpenBracket(tokens.slice(0, index)) === brace);
   const arm = outer.slice(outer.findLastIndex((token) => token.text === ",") + 1);
-  return open < 0 || arm.some(isClause) ? undefined : "pattern";
+  return open < 0 || arm.some((token) => isClause(token) || token.text === "in") ? undefined : "pattern";
 }
 
 /** These match the tokens of a model's body, each with a space behind it. The groups are an owner and its path. */

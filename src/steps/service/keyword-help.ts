@@ -155,6 +155,7 @@ const RANKING_HELP =
 const HELP_IN_DECLARATION: ReadonlyMap<string, string> = new Map([
   ["progress while", "`while p`: p is true from the start of the wait until the goal of the property is reached."],
   ["model max", "`max n` bounds the search to n waiting writes in each process. The default is 6."],
+  ["linearizable pick", "`pick x in S`: the call may take effect with any element. An empty S rules out the arm."],
   ["linearizable when", "`when p`: the arm applies only if p is true. After `x in S`, it selects elements."],
 ]);
 

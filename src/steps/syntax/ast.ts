@@ -203,6 +203,8 @@ export interface OperationArm extends Node {
   readonly procedure: Name;
   readonly patterns: readonly Pattern[];
   readonly when: Expr | undefined;
+  /** `pick i in free`: the arm applies once for each choice. Never empty. */
+  readonly pick?: readonly Binder[] | undefined;
   readonly becomes: Expr | undefined;
   readonly returns: Expr | undefined;
   readonly pending: Expr | undefined;

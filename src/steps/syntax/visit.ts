@@ -275,7 +275,11 @@ export function templateExpressions(template: ast.Template | undefined): readonl
 }
 
 /** The clauses of an arm of a `linearizable` claim, in their order. */
-export const CLAUSES = ["when", "becomes", "returns", "pending"] as const;
+export const CLAUSES = ["when", "pick", "becomes", "returns", "pending"] as const;
+
+function armExpressions({ when, pick = [], becomes, returns, pending }: ast.OperationArm): readonly ast.Expr[] {
+  return definedOnly([when, ...pick.flatMap(binderExpressions), becomes, returns, pending]);
+}
 
 /** Returns the outermost expressions of a declaration, without the bounds of its types. */
 export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] {
@@ -313,7 +317,7 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "constraint":
       return [d.predicate];
     case "linearizable":
-      return definedOnly([d.initial, d.maxPending, ...d.arms.flatMap((arm) => CLAUSES.map((word) => arm[word]))]);
+      return definedOnly([d.initial, d.maxPending, ...d.arms.flatMap(armExpressions)]);
     case "show":
       return definedOnly([...d.parameters.flatMap(binderExpressions), d.value, ...templateExpressions(d.says)]);
     case "refines":

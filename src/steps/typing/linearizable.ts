@@ -1,5 +1,6 @@
 import type * as ast from "../syntax/ast.js";
 import { definedOnly } from "../syntax/visit.js";
+import { inferBinders } from "./collections.js";
 import type { Inference } from "./context.js";
 import { check, checkDeclared } from "./expressions.js";
 import { inferPattern, refuseComparison } from "./patterns.js";
@@ -17,7 +18,7 @@ export function inferLinearizable(t: Inference, d: ast.LinearizableDeclaration):
   const checkObject = (e: ast.Expr) => checkDeclared(t, e, type, (is) => `\`${d.object.text}\` is ${is}`);
   checkObject(d.initial);
   if (d.maxPending !== undefined) check(t, d.maxPending, INT, "a bound must be an int");
-  for (const { procedure, patterns, when, becomes, returns, pending } of d.arms) {
+  for (const { procedure, patterns, when, pick, becomes, returns, pending } of d.arms) {
     const symbol = t.symbol(procedure);
     const head = symbol?.kind === "procedure" ? symbol.declaration : undefined;
     const parameters = head?.parameters.length === patterns.length ? head.parameters : [];
@@ -26,6 +27,7 @@ export function inferLinearizable(t: Inference, d: ast.LinearizableDeclaration):
       refuseComparison(t, pattern, "linearizable");
     }
     if (when !== undefined) check(t, when, BOOL, "`when` needs a bool");
+    if (pick !== undefined) inferBinders(t, pick, "`pick`");
     if (becomes !== undefined) checkObject(becomes);
     for (const e of definedOnly([returns, pending]))
       checkDeclared(t, e, declared(head?.result), (is) => `\`${procedure.text}\` returns ${is}`);

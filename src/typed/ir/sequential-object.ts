@@ -1,6 +1,6 @@
 import type { Span } from "../../base/source.js";
 import type { Type } from "../../engine/types.js";
-import type { Binding, Expr, Pattern } from "./expressions.js";
+import type { Binder, Binding, Expr, Pattern } from "./expressions.js";
 
 /** The single copy that a `linearizable` claim describes. None of its expressions reads the state. */
 export interface SequentialObject {
@@ -27,6 +27,8 @@ export interface OperationArm {
   /** One for each parameter. The arm applies only to calls that match. */
   readonly patterns: readonly Pattern[];
   readonly when: Expr | undefined;
+  /** Evaluated only if `when` is true. Each choice gives one outcome, and only `becomes` and `returns` read it. */
+  readonly pick?: readonly Binder[] | undefined;
   readonly becomes: Expr | undefined;
   /** Defined exactly if `Operation.result` is. */
   readonly returns: Expr | undefined;

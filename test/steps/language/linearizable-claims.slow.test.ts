@@ -50,6 +50,16 @@ invariant I: implies(pair.a)`);
   expect(model?.sites).toMatchObject([{ claim: 1 }]);
 });
 
+test.each([
+  "read() when r < 2 pick v in 0..1 when v <= r, w in {v} becomes w returns v,",
+  "read()\n    // Any older value.\n    pick v in 0..r\n    returns v,",
+  "write(_) pick _ in 1..r,",
+])("the formatter keeps the choice in %j", (arm) => {
+  const text = withArms(`${arm}\n  write(v) when v > 0 becomes v`);
+  expect(messagesOf(text)).toEqual([]);
+  expect(format(new Source("", text))).toMatchObject({ text: expect.stringContaining(arm) });
+});
+
 describe("mistakes", () => {
   test.each([
     ["", "has no arms", ""],
@@ -58,6 +68,17 @@ describe("mistakes", () => {
     ["read(), returns r", "not clauses", ""],
     ["read() returns r becomes 1,\n  write(_)", "`becomes` is out of place", ""],
     ["read() return r", "write `returns`", ""],
+    ["write(_)\n  tick()", "between two arms", "procedure tick() { a: skip }"],
+    ["read() returns r pick v in {r}", "`pick` is out of place", ""],
+    ["read() for v in {r} returns v", "takes no `for`", ""],
+    ["read() let v = r returns v", "takes no `let`", ""],
+    ["read() pick v in {r} { returns v }", "takes no `{`", ""],
+    ["read() pick v in r returns v", "ranges over a set", ""],
+    ["read() pick v in {cell} returns v", "`cell` is a variable", ""],
+    ["read() pick v in {r} returns v pending v", "cannot read `v`", ""],
+    ["read() when v == r pick v in {r} returns v", "`v`", ""],
+    ["read() pick v in {r} returns v, read() returns 0", "W0114", ""],
+    ["read() when r == 1 returns r, read() pick v in 0..1 returns v", "W0114", ""],
     ["read() = r", "takes no `=`", ""],
     ["read returns r", "`(…)` is missing", ""],
     ["write(v: 0..1) becomes v", "types from the procedure", ""],
@@ -86,6 +107,7 @@ describe("mistakes", () => {
     ["linearizable R from r = 0", "is incomplete"],
     ["linearizable R from r: 0..1 in {0, 1}", "is incomplete"],
     ["linearizable R from r: 0..1 = cell", "E0212"],
+    ["linearizable R from r: 0..1 = any", "only one initial value"],
     [`${HEAD} pending 2`, "`max` is missing"],
     [`${HEAD} pending max -1`, "at least 0"],
   ])("%s", (head, message) => {

@@ -63,7 +63,7 @@ const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter|Statement_
 const OF_PROCEDURES = /^([Pp]rocedure|Call_empty$|Statement_(var|result|return|exit|call)$|loopExit$|labelPathPart)/;
 
 /** Likewise in ../linearizable/random/. `armWord` only looks ahead. */
-const OF_OBJECTS = /^(Linearizable(Head)?|OperationArm|Becomes|Returns|Pending(Bound)?|armWord)$/;
+const OF_OBJECTS = /^(Linearizable(Head)?|OperationArm|ArmPick|Becomes|Returns|Pending(Bound)?|armWord)$/;
 
 /** ../memory/ tests these. */
 const OF_MEMORY = /^([Mm]emory|ModelLine$|ListedLabel$|AtomicMark$|undeclaredAtomic$)/;

@@ -10,7 +10,7 @@ procedure add(k: 1..2): Outcome { a: count += k  return ok }
 `;
 const head = "linearizable Sum from total: int = 0";
 const text = `${above}${head} pending max 2 {
-  add(amount) when total < 3 becomes total + amount returns ok pending unknown
+  add(amount) when total < 3 pick part in 1..amount becomes total + part returns ok pending unknown
 }
 model m { holds Sum within pending }
 `;
@@ -26,6 +26,7 @@ test.each([
   ["add", [3, 5]],
   ["total", [4, 5, 5]],
   ["amount", [5, 5]],
+  ["part", [5, 5]],
 ])("definition, references and renaming find %s", (name, lines) => {
   const service = opened();
   const position = positionOf(text, name, 1);
@@ -41,6 +42,8 @@ test.each([
   ["pending }", "abandoned calls"],
   ["pending unknown", "at most once"],
   ["when", "the arm applies"],
+  ["pick", "any element"],
+  ["part", "part: "],
   ["becomes", "after the call"],
   ["returns", "before the call"],
   ["total", "total: int"],
@@ -61,7 +64,10 @@ test.each([
   [`${head} ‸`, "pending"],
   [`${head} {\n  ‸\n}`, "add"],
   [`${head} { add(‸) }`, "_"],
-  [`${head} { add(amount) ‸ }`, "when becomes returns"],
+  [`${head} { add(amount) ‸ }`, "when pick becomes returns"],
+  [`${head} { add(amount) pick part in ‸ }`, "total amount"],
+  [`${head} { add(amount) pick part in 1..2 ‸ }`, "when becomes returns"],
+  [`${head} { add(amount) pick part in 1..2 becomes ‸ }`, "total amount part"],
   [`${head} { add(amount) becomes ‸`, "total amount"],
   [`${head} { add(amount) becomes min(1, ‸) }`, "total amount"],
   [`${head} { add(_) returns ok }\n‸`, "model"],

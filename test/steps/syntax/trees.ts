@@ -212,6 +212,7 @@ export class Grower extends ValueGrower {
       procedure: this.name(),
       patterns: this.list(() => this.pattern(2)),
       when,
+      pick: this.perhaps(() => this.list(() => this.binder(2), 1)),
       becomes,
       returns,
       pending,

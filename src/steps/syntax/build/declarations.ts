@@ -102,11 +102,12 @@ function mappingOf(mapping: Node): Mapping {
 }
 
 function operationArmOf(arm: Node): OperationArm {
-  const [when, becomes, returns, pending] = arm.children
-    .slice(-4)
-    .map((clause) => optional(clause, (phrase) => exprOf(phrase.child(1))));
+  const [when, becomes, returns, pending] = [4, 6, 7, 8].map((at) =>
+    optional(arm.child(at), (clause) => exprOf(clause.child(1))),
+  );
+  const pick = optional(arm.child(5), (clause) => bindersOf(clause.child(1)));
   const patterns = listOf(arm.child(2)).map(patternOf);
-  return { procedure: nameOf(arm.child(0)), patterns, when, becomes, returns, pending, span: spanOf(arm) };
+  return { procedure: nameOf(arm.child(0)), patterns, when, pick, becomes, returns, pending, span: spanOf(arm) };
 }
 
 type Holds = Extract<Expectation, { kind: "holds" }>;

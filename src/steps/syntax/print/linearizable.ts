@@ -1,7 +1,7 @@
 import type { Expr, LinearizableDeclaration, OperationArm } from "../ast.js";
 import { CLAUSES } from "../visit.js";
 import type { PrintContext } from "./context.js";
-import { exprDoc, patternText, valueAfterSign } from "./expressions.js";
+import { bindersDoc, exprDoc, patternText, valueAfterSign } from "./expressions.js";
 import { bracketed } from "./lists.js";
 import { type Doc, group, line, nest } from "./pretty-printer.js";
 import { typeDoc } from "./types.js";
@@ -22,9 +22,15 @@ export function linearizableDoc(claim: LinearizableDeclaration, ctx: PrintContex
 /** Each clause has its own line if the arm is too long, or if the author wrote it on several. */
 function armDoc(arm: OperationArm, ctx: PrintContext): Doc {
   const patterns = arm.patterns.map((pattern) => patternText(pattern));
-  const clauses = CLAUSES.map((word) => clauseDoc(word, arm[word], ctx));
+  const clauses = CLAUSES.map((word) => (word === "pick" ? pickDoc(arm, ctx) : clauseDoc(word, arm[word], ctx)));
   const hasBreak = ctx.hasLineBreak(arm.span.start, arm.span.end);
   return [`${arm.procedure.text}(${patterns.join(", ")})`, group(hasBreak, ...clauses)];
+}
+
+function pickDoc({ pick = [] }: OperationArm, ctx: PrintContext): Doc {
+  const [first] = pick;
+  if (first === undefined) return "";
+  return nest(2, ...ctx.takeComments(first.span.start), line, "pick ", bindersDoc(pick, ctx));
 }
 
 function clauseDoc(words: string, value: Expr | undefined, ctx: PrintContext): Doc {

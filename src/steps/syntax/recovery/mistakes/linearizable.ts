@@ -6,7 +6,8 @@ import { CLAUSES } from "../../visit.js";
 import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
 
 const HEAD = "write `linearizable Name from r: Type = value { … }`, where r is the state of a single copy";
-const ARM = "an arm is `f(a, b) when p becomes e returns e pending e`, with optional clauses in this order";
+const ARM = "an arm is `f(a, b) when p pick x in S becomes e returns e pending e`, with optional clauses in this order";
+const CHOICE = "to let an arm choose a value, write `f() pick x in S becomes e returns x`";
 
 /** Mistakes in a `linearizable` claim, outside its expressions. */
 export function linearizableClaims(failure: ParseFailure): readonly Repair[] {
@@ -24,6 +25,11 @@ function inHead(failure: ParseFailure, start: number): readonly Repair[] {
   const { tokens, index, token, before, gap } = failure;
   if (before.text === "pending")
     return [{ diagnostic: errors.missing(gap, "`max`", "after `pending`"), edits: [insert(gap.end, " max ")] }];
+  if (before.text === "=" && token.text === "any") {
+    const hint = "start the claim and the design with the same constant, such as `none` of an optional type";
+    const diagnostic = error("E0145", token.span, "a `linearizable` claim has only one initial value", { hint });
+    return [{ diagnostic, edits: [replace(token.span, "(1)")] }];
+  }
   const end = failure.lineEnd(before.span.start);
   const brace = tokens.findLast(({ text, span }, at) => at >= index && text === "{" && span.end <= end);
   // Mistakes within the type or the value have messages of their own.
@@ -70,8 +76,10 @@ function inArms(failure: ParseFailure): readonly Repair[] {
     ];
   }
   if (CLAUSES.some((word) => word === text)) return [skipping(`\`${text}\` is out of place in this arm`, ARM)];
+  if (["for", "let", "any"].includes(text)) return [skipping(`an arm takes no \`${text}\` here`, CHOICE)];
   const meant = text === "if" ? "when" : suggest(text, CLAUSES);
-  if (meant !== undefined)
+  // `tick()` begins the next arm.
+  if (meant !== undefined && !(meant === "pick" && after.text === "("))
     return [{ diagnostic: errors.foreignSymbol(span, text, meant), edits: [replace(span, meant)] }];
   if (token.kind === "word" && ["(", "."].includes(after.text))
     return [{ diagnostic: errors.missing(gap, "`,`", "between two arms"), edits: [insert(gap.end, ",")] }];
