@@ -6,6 +6,7 @@ import { compile } from "../../../src/index.js";
 import { layOut } from "../../../src/pictures/space-time/layout.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
+import { walker } from "../../explore/diagram-lines.js";
 import { textOfRow } from "./inspect-layout.js";
 
 async function failureOf(text: string) {
@@ -38,4 +39,19 @@ action Hold { held := {1} }
 invariant Paid: forall o in held: paid[o]`);
   const layout = layOut(storyOf(figure.trace, model, figure), { width: 1200, height: 100 });
   expect(textOfRow(layout, -1)).toContain("1 in held and paid[1] is false");
+});
+
+it.each([
+  ["send true to link[a, b]", "link[a, b]"],
+  ["send true to link[b, a]", "link[b, a]"],
+  ["post(a, b)", "link[a, b]"],
+])("the step that receives after `%s` stands at the other end of the link", (send, mailbox) => {
+  const walk = walker(`spec Link  type Node = 1..2
+channel link: (Node, Node) of bool max 1
+channel back: (Node, Node) of bool max 1
+def post(p: Node, q: Node) { send true to link[p, q] }
+action Send(a in Node, b in Node) { ${send} }
+action Deliver(a in Node, b in Node) { receive m from ${mailbox}  send m to back[b, a] }
+action Hear(b in Node, a in Node) { receive _ from back[b, a] }`);
+  expect(walk("Send(1, 2)", "Deliver", "Hear").actors).toEqual(["1", "2", "1"]);
 });

@@ -9,6 +9,7 @@ import type { ResolvedSpec } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf, expressionsIn } from "../../syntax/visit.js";
 import { type DeclaredSet, keysOf, setOfExpr, setOfType, splitKey } from "./declared-sets.js";
+import { findReceivingParameters } from "./link-ends.js";
 
 /* Chooses the lanes of actions from the declarations. docs/internals/reports.md has the rules. */
 
@@ -60,10 +61,19 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
   const isData = (holder: Holder) => holder.values === "data" || keys.some((key) => setOf(key).id === setOf(holder).id);
   const isParticipant = (holder: Holder) => (owned.size > 0 ? owned.has(setOf(holder).id) : !isData(holder));
   const inVariables = variables.flatMap(({ name, parts }) => receiversIn(parts, name));
-  const actions = declarationsOf(declarations, "action").map((declaration, at) => {
+  const choices = declarationsOf(declarations, "action").map((declaration, at) => {
     const action = present(model.actions[at]);
     const all = candidatesOf(declaration, action, inVariables, spec).filter(isParticipant);
-    return { name: action.name, sources: all[0]?.part === undefined ? all.slice(0, 1) : all };
+    return { declaration, name: action.name, all };
+  });
+  const actors = new Map<ast.Declaration, string | undefined>();
+  for (const process of declarationsOf(declarations, "process")) actors.set(process, process.parameter?.name.text);
+  for (const { declaration, all } of choices) actors.set(declaration, all[0]?.name);
+  const receivers = findReceivingParameters(declarations, actors);
+  const actions = choices.map(({ declaration, name, all }) => {
+    const receiver = all.find((each) => each.part === undefined && each.name === receivers.get(declaration));
+    if (receiver !== undefined) return { name, sources: [receiver] };
+    return { name, sources: all[0]?.part === undefined ? all.slice(0, 1) : all };
   });
 
   const numbered = [...owners, ...actions.flatMap(({ sources }) => sources)].filter(isNumber);

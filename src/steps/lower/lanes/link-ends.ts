@@ -1,0 +1,73 @@
+import { cached } from "../../../base/cached.js";
+import type * as ast from "../../syntax/ast.js";
+import { declarationStatements, declarationsOf, keysOf, rootOf } from "../../syntax/visit.js";
+
+/*
+ * A link is a mailbox whose key is a pair. If all senders stand at one position of that pair, a receiving action
+ * belongs to the other: `Deliver(src, dst)` is a step of `dst`.
+ */
+
+interface LinkUse {
+  readonly kind: "send" | "receive";
+  readonly channel: string | undefined;
+  /** Undefined for a key that is no name. */
+  readonly keys: readonly (string | undefined)[];
+}
+
+/**
+ * Returns the parameter that receives, for each action whose link has known senders. `actors` has the parameter that
+ * each action and process belongs to by default.
+ */
+export function findReceivingParameters(
+  declarations: readonly ast.Declaration[],
+  actors: ReadonlyMap<ast.Declaration, string | undefined>,
+): ReadonlyMap<ast.Declaration, string> {
+  const macros = new Map(declarationsOf(declarations, "macro").map((macro) => [macro.name.text, macro]));
+  const uses = new Map<ast.Declaration, readonly LinkUse[]>();
+  const usesIn = (owner: ast.Declaration): readonly LinkUse[] =>
+    cached(uses, owner, () => declarationStatements(owner).flatMap(usesOf));
+  const usesOf = (statement: ast.Statement): readonly LinkUse[] => {
+    if (statement.kind !== "macro") return directUsesOf(statement);
+    const macro = macros.get(statement.name.text);
+    if (macro === undefined) return [];
+    const argumentFor = (key: string | undefined) =>
+      nameOf(statement.arguments[macro.parameters.findIndex(({ name }) => name.text === key)]);
+    return usesIn(macro).map((use) => ({ ...use, keys: use.keys.map(argumentFor) }));
+  };
+
+  const senders = new Map<LinkUse["channel"], Set<number>>();
+  const addSender = (owner: ast.Declaration, actor: string | undefined): void => {
+    for (const { kind, channel, keys } of usesIn(owner))
+      if (kind === "send" && actor !== undefined && keys.includes(actor) && keys[0] !== keys[1])
+        cached(senders, channel, () => new Set<number>()).add(keys.indexOf(actor));
+  };
+  const receives = new Map<ast.Declaration, LinkUse>();
+  for (const [owner, actor] of actors) {
+    const receive = usesIn(owner).find(({ kind }) => kind === "receive");
+    if (owner.kind === "action" && receive !== undefined) receives.set(owner, receive);
+    else addSender(owner, actor);
+  }
+  const receivers = new Map<ast.Declaration, string>();
+  // An action that replies is the sender of a further link, which this loop then visits.
+  for (const [link, [position = 0, other]] of senders) {
+    for (const [owner, { channel, keys }] of receives) {
+      const receiver = keys[1 - position];
+      if (channel !== link || other !== undefined || receiver === undefined) continue;
+      if (!keys.includes(actors.get(owner))) continue;
+      receivers.set(owner, receiver);
+      addSender(owner, receiver);
+    }
+  }
+  return receivers;
+}
+
+function directUsesOf(statement: ast.Statement): readonly LinkUse[] {
+  if (statement.kind !== "send" && statement.kind !== "receive") return [];
+  const keys = keysOf(statement.channel).flatMap((key) => (key.kind === "tuple" ? key.items : [key]));
+  const use = { kind: statement.kind, channel: rootOf(statement.channel)?.text, keys: keys.map(nameOf) };
+  return keys.length === 2 ? [use] : [];
+}
+
+function nameOf(expr: ast.Expr | undefined): string | undefined {
+  return expr?.kind === "name" ? expr.text : undefined;
+}
