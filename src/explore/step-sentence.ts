@@ -2,7 +2,7 @@ import { cached } from "../base/cached.js";
 import type { Trace, TraceStep } from "../engine/result.js";
 import { drawSpaceTime } from "../report/messages/space-time-diagram.js";
 import { sanitize } from "../report/printable-text.js";
-import { formatCalls, formatMergedChoices, formatMessages, formatStep, formatWaitingWrites } from "../report/step.js";
+import { formatCalls, formatChoices, formatMessages, formatStep, formatWaitingWrites } from "../report/step.js";
 import { type LazyAccounts, lazyAccountsOf } from "../report/steps/step-account.js";
 import { formatOutcome } from "../report/steps/step-phrases.js";
 
@@ -30,7 +30,5 @@ export function phrasesOf(trace: Trace, state: number): readonly string[] {
 /** Names a step among the branches of its action. Unlike its bindings, its phrases name the receivers. */
 export function formatBranch(step: TraceStep, phrases: readonly string[]): string {
   const isSending = phrases.length > 0 && step.messages.some(({ kind }) => kind === "send");
-  return isSending
-    ? `\`${formatStep(step)}\` ${phrases.join(", ")}`
-    : `\`${formatStep(step)}${formatMergedChoices(step)}\``;
+  return isSending ? `\`${formatStep(step)}\` ${phrases.join(", ")}` : `\`${formatStep(step)}${formatChoices(step)}\``;
 }

@@ -34,8 +34,9 @@ import {
   formatMessages,
   formatSentence,
   formatStep,
+  listChoices,
 } from "../report/step.js";
-import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
+import { formatArguments, formatBindings, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
@@ -178,7 +179,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const distinct = new Map<string, StepperStep>();
     for (const branch of this.#engine.branches(from)) {
       const step = this.#format(() => this.#describeStep(state, from, branch));
-      const key = JSON.stringify([step.description, step.changes, step.state?.values]);
+      const key = JSON.stringify([this.#format(() => identify(step.step)), step.changes, step.state?.values]);
       if (!distinct.has(key)) distinct.set(key, step);
     }
     return [...distinct.values()];
@@ -357,4 +358,9 @@ export function findStep(stepper: Stepper, from: StepperState, next: TraceState)
 
 function actorOfWait({ kind, name, ways, process }: Wait): Pick<Wait, "kind" | "name"> & Pick<TraceStep, "arguments"> {
   return process ? { kind: "label", ...process } : { kind, name, arguments: ways[0]?.arguments ?? [] };
+}
+
+/** Ignores repeated picks of a loop. Links and scripts number the steps, so which ones are merged has to stay. */
+function identify(step: TraceStep): readonly string[] {
+  return [formatStep(asLabelStep(step)), formatBindings(listChoices(step)), formatSentence(step)];
 }

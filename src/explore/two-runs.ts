@@ -6,7 +6,7 @@ import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { isSparseMap } from "../report/sparse-maps.js";
-import { formatMergedChoices, formatStep } from "../report/step.js";
+import { formatChoices, formatStep } from "../report/step.js";
 import { formatBrief, formatDatum } from "../report/values.js";
 import { formatFailure } from "./failure.js";
 import type { Indistinguishable, IndistinguishableOptions, ViewChange } from "./indistinguishable.js";
@@ -361,5 +361,5 @@ function sentenceCell(trace: Trace, state: number): RunCell {
 }
 
 function formatText(step: TraceStep): string {
-  return (step.says && sentenceOf(step)) || formatStep(asLabelStep(step)) + formatMergedChoices(step);
+  return (step.says && sentenceOf(step)) || formatStep(asLabelStep(step)) + formatChoices(step);
 }

@@ -4,7 +4,7 @@ import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../
 import { groupBy, hasForm } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { partsOf, type StatePart } from "./state.js";
-import { currentNotation, formatArguments, formatBindings, formatBrief, formatDatum, formatKey } from "./values.js";
+import { currentNotation, formatArguments, formatBrief, formatDatum, formatKey } from "./values.js";
 
 /** Formats a step: `Read(John)`, `P(2): Li3 → Li1` (`P(2): Li3` if it did not finish), `lose road[John]: Plan(1)`. */
 export function formatStep(step: TraceStep): string {
@@ -86,15 +86,9 @@ export function formatActor(step: TraceStep): string {
 
 /**
  * Formats the choices and bindings of a step: ` with j = 2`. A whole message is omitted, because it has a line of its
- * own.
+ * own. A binding of a loop is named once: ` with o = attack then retreat`.
  */
 export function formatChoices(step: TraceStep): string {
-  const choices = formatBindings(listChoices(step));
-  return choices === "" ? "" : ` with ${choices}`;
-}
-
-/** Like `formatChoices`, but names each binding of a loop once: ` with o = attack then retreat`. */
-export function formatMergedChoices(step: TraceStep): string {
   const bindings = [...groupBy(listChoices(step), ({ name }) => name)].map(([name, own]) => {
     const values = own.map(({ value }) => formatDatum(value));
     return `${sanitize(name)} = ${new Set(values).size === 1 ? values[0] : values.join(" then ")}`;
@@ -102,7 +96,7 @@ export function formatMergedChoices(step: TraceStep): string {
   return bindings.length === 0 ? "" : ` with ${bindings.join(", ")}`;
 }
 
-function listChoices({ bindings, messages }: TraceStep): readonly NamedValue[] {
+export function listChoices({ bindings, messages }: TraceStep): readonly NamedValue[] {
   const messageTexts = messages.map(({ message }) => formatDatum(message));
   return bindings.filter(({ value }) => typeof value !== "object" || !messageTexts.includes(formatDatum(value)));
 }

@@ -120,7 +120,7 @@ describe("a behaviour", () => {
     ]);
   });
 
-  it("shows in a line of its own what was chosen when the step's line would be long, and once what is alike", () => {
+  it("shows in a line of its own what was chosen when the step's line would be long, and each pick of a loop", () => {
     const all = set(...Array.from({ length: 30 }, (_, at) => at));
     const chosen = (name: string, value: Datum) => ({ name, value });
     const said = "everybody hears of it";
@@ -134,7 +134,7 @@ describe("a behaviour", () => {
     };
     expect(formatTraceLines(trace, { style: plain, hasBindings: true })).toEqual([
       "  0  initial state",
-      "  1  everybody hears of it — A(1) with o = 1, o = 2",
+      "  1  everybody hears of it — A(1) with o = 1 then 1 then 2",
       "       nothing changes",
       "  2  everybody hears of it — A(1)",
       `       with some = {${Array.from({ length: 30 }, (_, at) => at).join(", ")}}`,

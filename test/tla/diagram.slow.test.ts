@@ -135,10 +135,7 @@ describe("the effects of an action", () => {
       "x' = (LET s[k \\in Nat] == IF k = 0 THEN x ELSE s[k - 1] + 1 IN s[40]) /\\ UNCHANGED <<f, pc>>",
       ["x := 45 (was 5)"],
     ],
-    [
-      "x' = Sum(40) /\\ UNCHANGED <<f, pc>>",
-      ["reads f[2].n = 2", "reads f = <<[n |-> 1], [n |-> 2], [n |-> 3]>>", "x := 80"],
-    ],
+    ["x' = Sum(40) /\\ UNCHANGED <<f, pc>>", ["reads f[2].n = 2", "x := 80"]],
     ['pc[i] = "a" /\\ pc\' = [pc EXCEPT ![i] = "b", ![2] = "c"] /\\ UNCHANGED <<f, x>>', ["a → b", 'pc[2] := "c"']],
     ["x' = 1 /\\ f[x].n = 1 /\\ UNCHANGED <<f, pc>>", ["x := 1 (was 5)"]],
   ])("%s", (action, effects) => {

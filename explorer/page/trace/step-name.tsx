@@ -2,7 +2,7 @@ import type { TraceStep } from "everystep";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import { formatBriefStep } from "../../../src/report/messages/message-label.js";
 import { sanitize } from "../../../src/report/printable-text.js";
-import { formatActor, formatChoices, formatLabels, formatMergedChoices, formatStep } from "../../../src/report/step.js";
+import { formatActor, formatChoices, formatLabels, formatStep } from "../../../src/report/step.js";
 
 /** A step that was taken: the sentence of the spec first, then its name in the colour of its participant. */
 export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep; readonly hasChoices: boolean }) {
@@ -18,7 +18,7 @@ export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep
     <>
       <span class="actor">{actor}</span>
       {isBrief ? <span class="message">{rest}</span> : rest}
-      {(hasChoices || !(step.says || isBrief || isReceiving)) && formatMergedChoices(step)}
+      {(hasChoices || !(step.says || isBrief || isReceiving)) && formatChoices(step)}
     </>
   );
   if (!step.says) return name;

@@ -24,6 +24,8 @@ export interface Band {
   readonly to: number | undefined;
   /** What is new at its start: `in critical section`, `role = leader`. */
   readonly labels: readonly string[];
+  /** Those of the labels that hold since an earlier step. */
+  readonly earlierLabels?: readonly string[];
   /** True if this state makes the claim false. */
   readonly isFault: boolean;
 }
@@ -137,19 +139,24 @@ function bandsOfCause(scene: Scene, column: number, causes: readonly Cause[]): r
 }
 
 /** The band begins once all causes of its participant hold. A `show` that depends on a cause speaks for it. */
-function faultOf(scene: Scene, column: number, causes: readonly Cause[], lines: readonly number[]): Band | undefined {
-  const from = causes[0]?.since;
+function faultOf(scene: Scene, column: number, all: readonly Cause[], lines: readonly number[]): Band | undefined {
+  const from = all[0]?.since;
   if (from === undefined) return undefined;
+  // A shared value is no state of the participant, so it stands only at the step that wrote it.
+  const causes = all.filter((cause) => cause.since === from || ownerOf(scene, cause) !== undefined);
   const plain = causes.filter((cause) => isScalar(cause) || cause.shows.some((line) => lines.includes(line)));
   const changes = plain.length > 0 ? [] : (scene.changes?.[from] ?? []);
   const parts = changes.flatMap(({ text }) => text ?? []).filter(({ length }) => length <= MAX_VALUE);
   if (parts.length > 0) return { column, from, to: undefined, labels: parts.slice(0, MAX_LABELS), isFault: true };
-  const labels = (plain.length > 0 ? plain : causes).flatMap((cause) => {
+  const labelsOf = (cause: Cause): readonly string[] => {
     const own = cause.shows.filter((line) => lines.includes(line));
     const shown = shownIn(scene.trace, from, own);
     return shown.length > 0 ? shown : [formatCause(scene, cause, cause.history[from] ?? null)];
-  });
-  return { column, from, to: undefined, labels: [...new Set(labels)].slice(0, MAX_LABELS), isFault: true };
+  };
+  const labels = [...new Set((plain.length > 0 ? plain : causes).flatMap(labelsOf))].slice(0, MAX_LABELS);
+  const latest = causes.filter(({ since }) => since === from).flatMap(labelsOf);
+  const earlierLabels = labels.filter((label) => !latest.includes(label));
+  return { column, from, to: undefined, labels, earlierLabels, isFault: true };
 }
 
 /** Returns the band of the participant for which something never happens. */

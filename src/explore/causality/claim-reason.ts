@@ -10,6 +10,7 @@ import { engineOf } from "../engine-of.js";
 /* Says in a line or two why a claim is false. */
 
 const [MAX_PARTS, MAX_TEXT, MAX_VALUE] = [5, 70, 40];
+const MAX_CONDITION = 100;
 /** A string, or a name that is neither a field nor an operator of TLA+. */
 const NAME = /"[^"]*"|(?<![\p{L}\d_\\]|[^.]\.)[\p{L}_][\p{L}\d_]*(?![\p{L}\d_]| \|->)/gu;
 /** The first names that a quantifier binds. */
@@ -53,10 +54,10 @@ export function formatErrorReason(trace: Trace, model: Outline, failing: TraceSt
 /** Returns the parts that are not divided further, and the innermost condition, with values for bound names. */
 export function selectParts(why: Explanation, trace: Trace, { constants }: Outline) {
   const isBound = (word: string): boolean => why.bindings.some(({ name }) => name === word);
-  const parts = why.parts
+  const all = why.parts
     .filter(({ text }) => text.includes(".") || !(text.match(NAME) ?? []).every(isBound))
-    .map(({ text, value }) => ({ text: withValues(text, why.bindings), value }))
-    .filter(({ text, value }) => text.length <= MAX_TEXT && text !== formatDatum(value));
+    .map(({ text, value }) => ({ text: withValues(text, why.bindings), value }));
+  const parts = all.filter(({ text, value }) => text.length <= MAX_TEXT && text !== formatDatum(value));
   const hasOperands = (whole: string): boolean => parts.some(({ text }) => text !== whole && whole.includes(text));
   const test = parts.findLast(({ value }) => typeof value === "boolean");
   const isAside = (text: string): boolean =>
@@ -64,7 +65,13 @@ export function selectParts(why: Explanation, trace: Trace, { constants }: Outli
   const leaves = parts
     .filter(({ text }) => !isAside(text))
     .filter(({ text, value }) => typeof value !== "boolean" || !hasOperands(text));
-  return { leaves: [...listMemberships(why, trace), ...leaves], test };
+  const conditions = all.filter(({ value }) => typeof value === "boolean");
+  // The values of its operands do not show that a quantifier is false, or a condition that is too long for a part.
+  const unexplained = conditions
+    .filter((part) => part.value === false && part !== test && !leaves.includes(part))
+    .filter(({ text }) => text.length > MAX_TEXT || text.match(QUANTIFIED) !== null)
+    .findLast((whole) => !conditions.some(({ text }) => text !== whole.text && whole.text.includes(text)));
+  return { leaves: [...listMemberships(why, trace), ...leaves], test, unexplained };
 }
 
 /** Returns `1 in held` for `forall o in held: …`, if `held` is a variable and has the witness in the last state. */
@@ -88,7 +95,15 @@ export function formatPart(text: string, value: Datum, maxValue: number): string
 export function formatReason(why: Explanation, trace: Trace, model: Outline): string {
   const failings = listFailings(why).map((each) => formatFailing(each, trace).replace(/`([^`]*)`/g, "“$1”"));
   if (failings.length > 0) return failings.slice(0, 2).join("; ");
-  const { leaves, test } = selectParts(why, trace, model);
+  const parts = selectParts(why, trace, model);
+  const values = formatValues(why, parts);
+  if (parts.unexplained === undefined || parts.test === undefined) return values;
+  const { text } = parts.unexplained;
+  const brief = text.length > MAX_CONDITION ? `${text.slice(0, MAX_CONDITION).replace(/ \S*$/, "")} …` : text;
+  return `“${brief}” is false; ${values}`;
+}
+
+function formatValues(why: Explanation, { leaves, test }: ReturnType<typeof selectParts>): string {
   const texts = leaves.map(({ text, value }) => formatPart(text, value, MAX_VALUE));
   const shown = [...new Set(texts)].filter((_, at, { length }) => at === 0 || at > length - MAX_PARTS);
   const list = [shown.slice(0, -1).join(", "), ...shown.slice(-1)].filter((each) => each !== "").join(" and ");

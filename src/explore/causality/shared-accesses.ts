@@ -5,7 +5,14 @@ import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
 import type { ExecutedBranch } from "../../engine/step-code.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
-import { valueAt } from "../../report/steps/places.js";
+import { formatSelector } from "../../report/steps/differences.js";
+import {
+  isFromBuffer,
+  isOverlapping,
+  type Place,
+  accessesOf as recordedAccessesOf,
+  valueAt,
+} from "../../report/steps/places.js";
 import { currentNotation, formatArguments, formatDatum, formatKey } from "../../report/values.js";
 import { engineOf, valuesOf } from "../engine-of.js";
 
@@ -19,9 +26,22 @@ export interface SharedAccess {
   readonly text: string;
   /** The process, if this is its label: `P(1)`. */
   readonly process: string | undefined;
+  readonly place: Place;
+  /** True if it is unknown whether the step reads it. */
+  readonly isAssumed: boolean;
+  /** Returns those of `TraceStep.accesses` that overlap it. They can name smaller parts. */
+  recorded(): readonly RecordedAccess[];
   /** Its value in the state before the step. Few values are needed, so they are looked up on demand. */
   valueBefore(): Datum;
   valueAfter(): Datum;
+}
+
+interface RecordedAccess extends Place {
+  readonly kind: "read" | "write";
+  /** `jobs[1].owner` */
+  readonly text: string;
+  /** Before the step. */
+  readonly value: Datum | undefined;
 }
 
 /**
@@ -58,9 +78,15 @@ export function findSharedAccesses(
     }
     if (branch === undefined || step === undefined) throw new RangeError(`step ${at + 1} is none of ${model.name}`);
     state = branch.next;
-    return accessesOf(branch, step, variables).map((access) =>
-      describeAccess(access, values, next ?? values, variables),
-    );
+    const recorded = recordedAccessesOf(trace, step).filter(({ isAssumed }) => !isAssumed);
+    // A read from the own buffer does not get the value of another process.
+    const isBuffered = (access: SlotAccess): boolean => {
+      const reads = recorded.filter((each) => each.kind === "read" && isOverlapping(each, placeOf(access)));
+      return access.kind === "read" && reads.length > 0 && reads.every((read) => isFromBuffer(read, values));
+    };
+    return accessesOf(branch, step, variables)
+      .filter((access) => !isBuffered(access))
+      .map((access) => describeAccess(access, values, next ?? values, variables, recorded));
   });
 }
 
@@ -73,6 +99,11 @@ interface SlotAccess {
   readonly kind: SharedAccess["kind"];
   readonly slot: number;
   readonly key: Datum | undefined;
+  readonly isAssumed?: true;
+}
+
+function placeOf({ slot, key }: Pick<SlotAccess, "slot" | "key">): Place {
+  return { slot, keys: key === undefined ? [] : [key] };
 }
 
 function accessesOf(
@@ -93,10 +124,11 @@ function accessesOf(
 }
 
 function describeAccess(
-  { kind, slot, key }: SlotAccess,
+  { kind, slot, key, isAssumed }: SlotAccess,
   before: readonly Datum[],
   after: readonly Datum[],
   variables: readonly TraceVariable[],
+  recorded: readonly (Place & Pick<RecordedAccess, "kind">)[],
 ): SharedAccess {
   const valueIn = (values: readonly Datum[]): Datum => {
     const whole = values[slot] ?? null;
@@ -105,12 +137,20 @@ function describeAccess(
   };
   const path = formatPath(variables[slot], key);
   const isLabel = variables[slot]?.role === "pc";
+  const place = placeOf({ slot, key });
+  const textOf = ({ keys }: Place): string => path + keys.slice(place.keys.length).map(formatSelector).join("");
   return {
     kind,
     variable: sanitize(variables[slot]?.name ?? ""),
     key: key === undefined ? undefined : formatDatum(key),
     text: isLabel ? `label of ${path}` : path,
     process: isLabel ? path : undefined,
+    place,
+    isAssumed: isAssumed === true,
+    recorded: () =>
+      recorded
+        .filter((each) => isOverlapping(each, place))
+        .map((each) => ({ ...each, text: textOf(each), value: valueAt(before, each) })),
     valueBefore: () => valueIn(before),
     valueAfter: () => valueIn(after),
   };

@@ -1,4 +1,5 @@
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
+import { isOverlapping, isWithin } from "../../report/steps/places.js";
 import { formatDatum } from "../../report/values.js";
 import type { CausalArrow, CausalEvent, Causality } from "./causality.js";
 import type { SharedAccess } from "./shared-accesses.js";
@@ -75,7 +76,14 @@ function arrowOf(conflicts: readonly [Conflict, ...Conflict[]], shown: readonly 
   const { earlier, later } = conflicts[0];
   const has = (pair: AccessPair): boolean => shown.some((conflict) => conflict.pair === pair);
   const access = has("write-read") ? "write-read" : has("read-write") ? "read-write" : "write-write";
-  const values = [...new Set(shown.filter(({ pair }) => pair === access).map(formatValue))].join(", ");
+  const own = shown.filter(({ pair }) => pair === access);
+  const certain = own.filter((each) => !each.earlier.access.isAssumed && !each.later.access.isAssumed);
+  const texts =
+    certain.length > 0
+      ? certain.map((each) => formatPartsRead(each) ?? formatValue(each))
+      : own.map(({ part }) => part.text);
+  const values = [...new Set(texts)].join(", ");
+  const verb = access === "write-write" ? "overwrites" : certain.length > 0 ? "reads" : "may read";
   const end = access === "read-write" ? " before this write" : "";
   return {
     kind: "variable",
@@ -84,9 +92,23 @@ function arrowOf(conflicts: readonly [Conflict, ...Conflict[]], shown: readonly 
     fromColumn: earlier.column,
     toColumn: later.column,
     text: [...new Set(conflicts.map(({ part }) => part.text))].join(", "),
-    label: `${access === "write-write" ? "overwrites" : "reads"} ${values}${end}`,
+    label: `${verb} ${values}${end}`,
     access,
   };
+}
+
+/** Formats what the reader gets of the write, if it uses only smaller parts: `jobs[1].owner = 0`. */
+function formatPartsRead({ earlier, later, pair, part }: Conflict): string | undefined {
+  if (pair === "write-write") return undefined;
+  const [reader, writer] = pair === "read-write" ? [earlier, later] : [later, earlier];
+  const used = reader.access.recorded().filter((each) => isOverlapping(each, part.place));
+  if (used.length === 0 || used.some((each) => isWithin(part.place, each))) return undefined;
+  const writes = writer.access.recorded().filter(({ kind }) => kind === "write");
+  const text = used
+    .filter((each) => each.kind === "read" && writes.some((write) => isOverlapping(each, write)))
+    .map((read) => (read.value === undefined ? read.text : `${read.text} = ${formatDatum(read.value)}`))
+    .join(", ");
+  return text === "" || text.length > part.text.length + MAX_VALUE_LENGTH ? part.text : text;
 }
 
 /** Formats the part with the value that it has between the two uses: `turn = 1`. */

@@ -62,6 +62,6 @@ export function arrowsOf(
   return [...arrows.filter(({ kind }) => kind !== "variable"), ...races, ...others];
 }
 
-function formatRead({ place, value }: Race): string {
-  return isShort(value) ? `${place} = ${formatDatum(value)}` : place;
+function formatRead({ part, value }: Race): string {
+  return isShort(value) ? `${part} = ${formatDatum(value)}` : part;
 }

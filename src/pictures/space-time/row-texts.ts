@@ -116,8 +116,10 @@ export function hasDiamonds(story: Story, form: Form): boolean {
 function faultLabelsOf({ causality: { columns, events }, bands = [] }: Story, row: number): readonly string[] {
   return bands
     .filter(({ from, isFault }) => isFault && from === row)
-    .flatMap(({ column, labels }) =>
-      column === events[row - 1]?.column ? labels : labels.map((text) => `${columns[column]}: ${text}`),
+    .flatMap(({ column, labels, earlierLabels }) =>
+      without(labels, earlierLabels).map((text) =>
+        column === events[row - 1]?.column ? text : `${columns[column]}: ${text}`,
+      ),
     );
 }
 

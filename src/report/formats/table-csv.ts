@@ -1,5 +1,5 @@
 import { sanitize } from "../printable-text.js";
-import { formatMergedChoices, formatStep, withCalls } from "../step.js";
+import { formatChoices, formatStep, withCalls } from "../step.js";
 import { formatLoopNote, formatShown, type TraceTable } from "../trace-table.js";
 
 /** Formats a table as CSV, with whole values and states numbered from 1. The last row has the title in its note. */
@@ -11,7 +11,7 @@ export function formatCsv({ title, rows, groups }: TraceTable): string {
   const names = columns.map(({ name }) => (own.includes(name) || name === "note" ? `(${name})` : name));
   const body = rows.map(({ kind, state, step, text, note }, at) => [
     state === undefined ? "" : String(state + 1),
-    step === undefined ? text : withCalls(formatStep(step) + formatMergedChoices(step), step),
+    step === undefined ? text : withCalls(formatStep(step) + formatChoices(step), step),
     ...(hasSentences ? [step?.says ?? ""] : []),
     ...columns.map(({ values }) => (state === undefined ? "" : formatShown(values[state] ?? null))),
     [kind === "loop" ? formatLoopNote((state ?? 0) + 1) : note, at === rows.length - 1 ? title : ""]

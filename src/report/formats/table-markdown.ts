@@ -2,7 +2,7 @@ import type { History } from "../../engine/history.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import { formatHistoryLines } from "../history/text.js";
 import { padToWidth, sanitize, widthOf } from "../printable-text.js";
-import { formatMergedChoices, formatStep, withCalls } from "../step.js";
+import { formatChoices, formatStep, withCalls } from "../step.js";
 import { plain } from "../style.js";
 import { type Cell, cellOf, markerOf, type Row, type TraceTable } from "../trace-table.js";
 
@@ -50,7 +50,7 @@ function formatStepCell({ step, text, note }: Row): string {
       ? text
       : says
         ? `${says} — ${withCalls(formatStep(step), step)}`
-        : withCalls(formatStep(asLabelStep(step)) + formatMergedChoices(step), step);
+        : withCalls(formatStep(asLabelStep(step)) + formatChoices(step), step);
   return escapeMarkdown(step?.mark ? `${what} ← ${step.mark}` : what) + (note === "" ? "" : ` ← *${note}*`);
 }
 

@@ -1,6 +1,7 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
 import { shownName } from "../../engine/scopes.js";
+import type { StepAccess } from "../../engine/trace-step.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { isSparseMap } from "../sparse-maps.js";
@@ -42,6 +43,10 @@ function partAt(whole: Datum | undefined, key: Datum): Datum | undefined {
     return whole.arguments?.[whole.fields?.indexOf(key.string) ?? -1];
   const entry = entriesOf(whole).find(([each]) => isEqual(each, key));
   return entry === undefined && isSparseMap(whole) ? null : entry?.[1];
+}
+
+export function isFromBuffer(read: Place & Pick<StepAccess, "seen">, before: readonly Datum[]): boolean {
+  return read.seen !== undefined && !isEqual(read.seen, valueAt(before, read));
 }
 
 /** False for channels, and for the labels, stacks and locals of processes. */

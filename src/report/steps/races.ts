@@ -5,6 +5,7 @@ import type { SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { isEqual } from "../plain-data.js";
 import {
   accessesOf,
+  isFromBuffer,
   isOverlapping,
   isShared,
   isWithin,
@@ -13,10 +14,15 @@ import {
   valueAt,
   valuesAround,
 } from "./places.js";
+import { StepOrder } from "./step-order.js";
 
 /*
  * A write that changes a shared value races with each other participant's last read of the old value. A read counts
  * only if the part that it read changes, and only if its own step did not write that part.
+ *
+ * The two are no race if `StepOrder` puts the read before the write, and the reader does not act on the old value: it
+ * takes no further step, or its next access to the place only reads it. The order alone would not do, because it also
+ * holds between a check and an act in two separate critical sections.
  */
 
 export interface Race {
@@ -24,13 +30,21 @@ export interface Race {
   readonly state: number;
   /** The variable, or its element: `jobs[1]`. */
   readonly place: string;
-  /** The value of that place before the write. */
+  /** What exactly the step read of it: `jobs[1].owner`. */
+  readonly part: string;
+  /** The value that the step read. */
   readonly value: Datum;
+}
+
+/** A race whose read is ordered before its write. The later steps of the reader decide it. */
+interface OrderedRace extends Place {
+  readonly race: Race;
 }
 
 interface LastRead extends Place {
   readonly state: number;
   readonly actor: string | undefined;
+  readonly seen: Datum | undefined;
   /** The keys directly below the place whose values have been replaced, by `identify`. */
   readonly replaced: Set<string>;
 }
@@ -49,34 +63,59 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
   const lastReads = trace.variables.map((variable, slot): LastReads | undefined =>
     isShared(variable) && !slots.includes(slot) ? new Map() : undefined,
   );
-  return steps.map((taken, state) => {
+  const order = new StepOrder();
+  const lastSteps = new Map(steps.map((taken, state) => [taken?.actor, state]));
+  const undecided = new Map<string | undefined, Set<OrderedRace>>();
+  const harmless = new Set<Race>();
+  const all = steps.map((taken, state) => {
     const [before, after] = valuesAround(trace, state);
     if (taken === undefined || after === undefined) return [];
     const { step, actor } = taken;
     const accesses = accessesOf(trace, step);
     const writes = accesses.filter(({ kind }) => kind === "write");
+    const certain = accesses.filter(({ kind, isAssumed }) => kind === "read" && !isAssumed);
+    const fromMemory = certain.filter((read) => !isFromBuffer(read, before));
+    const clock = order.add(state, taken, fromMemory, writes);
+    for (const race of takeReadAgain(undecided.get(actor), certain, writes)) harmless.add(race);
     const isChanged = (part: Place): boolean => !isEqual(valueAt(before, part), valueAt(after, part));
     const races = new Map<string, Race>();
     for (const read of writes.flatMap((write) => takeStaleReads(lastReads[write.slot], write, isChanged))) {
       if (read.actor === actor) continue;
       const element = namePlace(trace, step, { slot: read.slot, keys: read.keys.slice(0, 1) });
       const id = `${read.actor} ${element.place}`;
-      if (read.state > (races.get(id)?.state ?? 0))
-        races.set(id, { state: read.state, place: element.place, value: valueAt(before, element) ?? null });
+      if (read.state <= (races.get(id)?.state ?? 0)) continue;
+      const value = read.seen === undefined ? valueAt(valuesAround(trace, read.state)[0], read) : read.seen;
+      const part = namePlace(trace, step, read).place;
+      const race = { state: read.state, place: element.place, part, value: value ?? null };
+      races.set(id, race);
+      if ((clock.get(read.actor) ?? 0) < read.state) continue;
+      if ((lastSteps.get(read.actor) ?? 0) < state) harmless.add(race);
+      else cached(undecided, read.actor, () => new Set<OrderedRace>()).add({ ...read, race });
     }
-    for (const read of accesses) {
-      const { slot, keys } = read;
+    for (const read of certain) {
+      const { slot, keys, seen } = read;
       const reads = lastReads[slot];
-      if (read.kind !== "read" || read.isAssumed || reads === undefined) continue;
+      if (reads === undefined) continue;
       const own = cached(reads, identify(keys[0]), () => new Map<string, LastRead>());
       const id = JSON.stringify([actor, keys]);
       const replaced = writes
         .filter((write) => isWithin(write, read))
         .map((write) => identify(write.keys[keys.length]));
       if (writes.some((write) => isWithin(read, write))) own.delete(id);
-      else own.set(id, { slot, keys, state, actor, replaced: new Set(replaced) });
+      else own.set(id, { slot, keys, state, actor, seen, replaced: new Set(replaced) });
     }
     return [...races.values()].sort((one, other) => one.state - other.state);
+  });
+  return all.map((races) => races.filter((race) => !harmless.has(race)));
+}
+
+/** Removes the races whose places a step of their reader accesses. Returns those whose places it only reads. */
+function takeReadAgain(undecided: Set<OrderedRace> | undefined, reads: readonly Place[], writes: readonly Place[]) {
+  return [...(undecided ?? [])].flatMap((ordered) => {
+    const isRead = reads.some((read) => isOverlapping(read, ordered));
+    const isWritten = writes.some((write) => isOverlapping(write, ordered));
+    if (isRead || isWritten) undecided?.delete(ordered);
+    return isRead && !isWritten ? [ordered.race] : [];
   });
 }
 

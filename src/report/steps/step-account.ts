@@ -1,6 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
-import type { CallEvent, StepAccess } from "../../engine/trace-step.js";
+import type { CallEvent } from "../../engine/trace-step.js";
 import type { Arrow, DiagramStep, SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
@@ -10,6 +10,7 @@ import { isCompound } from "../untyped-values.js";
 import { isShort } from "./differences.js";
 import {
   accessesOf,
+  isFromBuffer,
   isOverlapping,
   isWithin,
   type NamedPlace,
@@ -125,17 +126,16 @@ function readsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepR
   const accesses = accessesOf(trace, step);
   const isOverwritten = (read: Place): boolean =>
     accesses.some(({ kind, slot, keys }) => kind === "write" && slot === read.slot && isEqual(keys, read.keys));
+  // Under `memory`, the read of a local would look like a second access of the step.
+  const isAccess = (step.readSpans ?? step.buffered) !== undefined;
   return accesses.flatMap((read) => {
+    const place = namePlace(trace, step, read);
+    if (read.isAssumed || (isAccess && place.isLocal)) return [];
     const value = isOverwritten(read) ? undefined : valueAt(before, read);
     const isLabel = trace.variables[read.slot]?.role === "pc";
-    if (isFromBuffer(read, before))
-      return { ...namePlace(trace, step, read), value: read.seen ?? null, isLabel, isFromBuffer: true as const };
-    return value === undefined ? [] : { ...namePlace(trace, step, read), value, isLabel };
+    if (isFromBuffer(read, before)) return { ...place, value: read.seen ?? null, isLabel, isFromBuffer: true as const };
+    return value === undefined ? [] : { ...place, value, isLabel };
   });
-}
-
-function isFromBuffer(read: Place & Pick<StepAccess, "seen">, before: readonly Datum[]): boolean {
-  return read.seen !== undefined && !isEqual(read.seen, valueAt(before, read));
 }
 
 function changesOf(trace: Trace, step: TraceStep, before: readonly Datum[], after: readonly Datum[]): StepChange[] {

@@ -190,3 +190,28 @@ describe("the rows and arrows of a diagram", () => {
     ]);
   });
 });
+
+describe("the words of a diagram", () => {
+  const storyFor = (text: string) => failureOf(compile(`spec S ${text}`));
+
+  it("name the field that a step has read, with its value at that time", async () => {
+    const story = await storyFor(`var jobs: 1..1 -> {owner: 0..2, tries: 0..1} = [_: {owner: 0, tries: 0}]
+process W { look: when jobs[1].owner == 0  count: jobs[1].tries := 1  claim: assert jobs[1].owner == 0 }
+process T { steal: when W at claim  jobs[1].owner := 2 }  done when true`);
+    const labels = story.causality.arrows.map(({ label }) => label);
+    expect(labels).toContain("W reads jobs[1].owner = 0 before T writes");
+    expect(labels).toContain("W reads jobs[1].owner = 2 from\u00a0T");
+  });
+
+  it("put a shared value at no later step of its writer", async () => {
+    const story = await storyFor(`var x: 0..1 = 0  process P { a: x := 1  b: skip  c: skip }
+invariant I: P at c => x == 0`);
+    expect(bandsOf(story)).toEqual(["red P 2.. at c"]);
+  });
+
+  it.each([1, 12])("keep a false quantifier with %i conditions in the reason", async (count) => {
+    const { reason } = await storyFor(`var s: set of 1..2 = {}  var x: 0..1 = 0  action A { s := {1}  x := 1 }
+invariant I: (exists d in s: ${Array(count).fill("d > x").join(" and ")}) or x == 0`);
+    expect(reason).toMatch(/^“exists d in s: d > x.*” is false; .*x = 1/);
+  });
+});

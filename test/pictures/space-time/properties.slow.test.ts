@@ -6,6 +6,9 @@ import { engineOf, plainState } from "../../../src/explore/engine-of.js";
 import { createStepper } from "../../../src/index.js";
 import { type Layout, layOut, type Story } from "../../../src/pictures/space-time/layout.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
+import { accessesOf, namePlace, valueAt, valuesAround } from "../../../src/report/steps/places.js";
+import { entriesOf } from "../../../src/report/untyped-values.js";
+import { formatDatum, inLanguage } from "../../../src/report/values.js";
 import { successorsOf } from "../../support/spec.js";
 import { compileWith, TRACED_SPECS, tracesOf } from "../../support/spec-traces.js";
 import { findFlaws, squeeze, textOfRow } from "./inspect-layout.js";
@@ -70,6 +73,25 @@ function listRaces({ causality }: Story): readonly string[] {
   return causality.arrows.flatMap(({ access, from, to }) => (access === "read-write" ? `${from} → ${to}` : []));
 }
 
+/** Expects each `p = v` of a text to be within what the step of a row has recorded, with the value before the step. */
+function expectCertainReads(trace: Trace, row: number, text: string): void {
+  const step = present(trace.states[row]?.step ?? trace.loop?.back);
+  const [before] = valuesAround(trace, row);
+  // The read in `n := n + 1` is recorded as its write.
+  const certain = accessesOf(trace, step).filter(({ isAssumed }) => !isAssumed);
+  const places = certain.flatMap((access) => {
+    const parts = entriesOf(valueAt(before, access) ?? null);
+    return [access, ...parts.map(([key]) => ({ slot: access.slot, keys: [...access.keys, key], seen: undefined }))];
+  });
+  const reads = places.map((place) => {
+    const value = place.seen === undefined ? valueAt(before, place) : place.seen;
+    return `${namePlace(trace, step, place).place} = ${formatDatum(value ?? null)}`;
+  });
+  const longestFirst = reads.toSorted((one, other) => other.length - one.length);
+  const rest = longestFirst.reduce((left, read) => left.replaceAll(` ${read}`, ""), text);
+  expect(rest, `row ${row} has read ${reads.join(", ")}`).not.toContain(" = ");
+}
+
 const STRANGER = "\nchannel gossip_ of bool max 1\nprocess Stranger_ { tell: send true to gossip_ }\n";
 
 /** Takes the steps of a trace in a spec that has one more process, and then lets that send its message. */
@@ -116,6 +138,21 @@ describe.each(TRACED_SPECS)("the diagrams of %s", (file) => {
     }
   });
 
+  it("show only certain reads, with the value before the step", async () => {
+    for (const { trace, model } of await tracesOf(file)) {
+      const { facts = [], causality } = storyOf(trace, model, {});
+      expect(facts).toHaveLength(causality.events.length);
+      inLanguage(trace.language, () => {
+        for (const [event, own] of facts.entries())
+          for (const { kind, text } of own) if (kind === "read") expectCertainReads(trace, event + 1, text);
+        for (const { access, from, to, label = "" } of causality.arrows) {
+          if (access === "read-write") expectCertainReads(trace, present(from) + 1, label);
+          if (access === "write-read") expectCertainReads(trace, present(to) + 1, label);
+        }
+      });
+    }
+  });
+
   if (file.endsWith(".steps"))
     it("keep their races beside the message of an unrelated process", async () => {
       let extended: Outline | undefined;
@@ -133,7 +170,7 @@ describe.each(TRACED_SPECS)("the diagrams of %s", (file) => {
 it.each([
   ["queue-bug", "step 8 read jobs[1] before this write"],
   ["queue-bug", "jobs[1].status: succeeded → queued"],
-  ["rollout", "steps 2 and 5 read registry before this write"],
+  ["rollout", "step 5 read registry before this write"],
   ["cache", "step 2 read db before this write"],
   ["payments", "lookup → charge reads keys = {}"],
   ["pool", "calls audit()"],

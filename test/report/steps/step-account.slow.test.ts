@@ -107,6 +107,23 @@ process Writer {
     );
   });
 
+  it.each([
+    ["takes no further step", "skip", [], []],
+    ["reads it again", "when x == 1", ["R"], []],
+    ["writes it", "x := x + 1", ["R"], ["1 x 2"]],
+    ["acts without it", "y := 1", ["R"], ["1 x 2"]],
+  ])("after an ordered read depends on the reader, who %s", (_, act, more, races) => {
+    for (const [signal, wait] of [
+      ["go := true", "when go"],
+      ["send true to c", "receive _ from c"],
+    ]) {
+      const { trace } = walker(`spec S var x: 0..2 = 0  var y: 0..1 = 0  var go: bool = false  channel c of bool
+process R { look: when x == 0  ${signal}  act: ${act} }
+process W { put: ${wait}  x := 1 }`)("R", "W", ...more);
+      expect(racesOf(trace)).toEqual(races);
+    }
+  });
+
   it("is not claimed for a formula that is too large to follow", () => {
     const racesAfter = (guard: string) => {
       const body = `VARIABLE f\nInit == f = <<0, 0>>\nLook(p) == (${guard}) /\\ UNCHANGED f
@@ -171,4 +188,20 @@ it("shows a local that decides a branch, but not one that is only a key", () => 
   const { trace } = walker(`spec S var f: 1..2 -> bool = [_: false]
 process P { var top: 0..1 = 0  var k: 1..2 = 2  pop: if top < 1 { f[k] := true } }`)("P");
   expect(rowsOf(trace)).toEqual(["reads top = 0; f[2]: false → true"]);
+});
+
+it("prints no read that is only assumed", () => {
+  const body = `VARIABLES f, colour\nInit == f = <<0>> /\\ colour = 42
+Next == (\\A n \\in 1..99 : f[1] < n \\/ colour = n) /\\ UNCHANGED <<f, colour>>`;
+  const trace = walkTla(body, "Next");
+  expect(rowsOf(trace)).toEqual([""]);
+  expect(formatTraceLines(trace, { style: plain }).join()).not.toContain("reads");
+});
+
+it("lists no local beside the access of a step under `memory`", () => {
+  const text = `spec S var x: 0..1 = 0
+process P { var j: 0..1 = 1  look: when x < j }
+process Q { put: x := 1 }
+model m { memory sequential }`;
+  expect(rowsOf(walker(text, "m")("P").trace)).toEqual(["reads x = 0"]);
 });

@@ -66,7 +66,7 @@ export function effectsOf(
     if (kind === "read") {
       const isAssigned = uses.some((other, index) => other.kind === "write" && index < at && isWithin(use, other));
       if (isAssigned) return [];
-      if (role === "local" && hasInput) return [[access]];
+      if (isAssumed || (role === "local" && hasInput)) return [[access]];
       const value = uses.some((other) => other.kind === "write" && other.path === path) ? undefined : brief(before);
       return [[access, value && `reads ${place} = ${value}`]];
     }
