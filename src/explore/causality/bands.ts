@@ -131,9 +131,10 @@ function bandsOfCause(scene: Scene, column: number, causes: readonly Cause[]): r
     (each) => !isLabel(each) && !each.variable.scope && isScalar(each) && ownerOf(scene, each) === column,
   );
   if (cause === undefined) return [];
+  const format = formatterOf(scene, cause);
   return changesOf(cause).flatMap((from, at, changes) => {
     if (cause.isMembership && !cause.history[from]) return [];
-    const labels = [formatCause(scene, cause, cause.history[from] ?? null)];
+    const labels = [format(cause.history[from] ?? null)];
     return { column, from, to: changes[at + 1], labels, isFault: false };
   });
 }
@@ -151,7 +152,7 @@ function faultOf(scene: Scene, column: number, all: readonly Cause[], lines: rea
   const labelsOf = (cause: Cause): readonly string[] => {
     const own = cause.shows.filter((line) => lines.includes(line));
     const shown = shownIn(scene.trace, from, own);
-    return shown.length > 0 ? shown : [formatCause(scene, cause, cause.history[from] ?? null)];
+    return shown.length > 0 ? shown : [formatterOf(scene, cause)(cause.history[from] ?? null)];
   };
   const labels = [...new Set((plain.length > 0 ? plain : causes).flatMap(labelsOf))].slice(0, MAX_LABELS);
   const latest = causes.filter(({ since }) => since === from).flatMap(labelsOf);
@@ -214,15 +215,16 @@ function mayBeData({ findColumn, causality }: Scene, cause: Cause): boolean {
   );
 }
 
-/** `at cs`, `role = leader`. It omits the key that names the participant. */
-function formatCause(scene: Scene, cause: Cause, value: Datum): string {
+/** Formats `at cs` or `role = leader`, without the key that names the participant. Reads the whole history once. */
+function formatterOf(scene: Scene, cause: Cause): (value: Datum) => string {
   const { variable, selectors } = cause;
-  if (cause.isMembership) return `in ${sanitize(variable.name)}${selectors.join("")}`;
+  if (cause.isMembership) return () => `in ${sanitize(variable.name)}${selectors.join("")}`;
   const isOwned = ownerOf(scene, cause) !== undefined;
-  if (isLabel(cause) && isOwned) return `at ${hasForm(value, "string") ? sanitize(value.string) : formatDatum(value)}`;
+  if (isLabel(cause) && isOwned)
+    return (value) => `at ${hasForm(value, "string") ? sanitize(value.string) : formatDatum(value)}`;
   const hasOwnKey = isOwned && (variable.process === undefined || scene.findColumn(variable.process) < 0);
   const name = sanitize(variable.role === "local" ? shownName(variable).replace(/.*?\./, "") : variable.name);
   const isIndexOmitted =
     hasOwnKey && (variable.role === "local" || !mayBeData(scene, cause)) && !selectors[1]?.startsWith("[");
-  return `${name}${selectors.slice(isIndexOmitted ? 1 : 0).join("")} = ${formatBrief(value, MAX_VALUE)}`;
+  return (value) => `${name}${selectors.slice(isIndexOmitted ? 1 : 0).join("")} = ${formatBrief(value, MAX_VALUE)}`;
 }
