@@ -38,7 +38,11 @@ export class Terms {
   }
 
   /** Adds a definition. One with a `result` is recursive, and its body has to add no other. */
-  define(types: readonly Type[], write: Callable, more?: Pick<Definition, "result" | "isOfMonitor">): Callable {
+  define(
+    types: readonly Type[],
+    write: Callable,
+    more?: Pick<Definition, "result" | "isOfMonitor" | "isOutlined">,
+  ): Callable {
     const names = types.map((type) => this.name(type));
     const body = write(...names.map(({ value }) => value));
     const parameters = names.map(({ binding }) => binding);

@@ -91,10 +91,14 @@ export class Ways {
   #defineClosure(): Callable {
     const [t, calls] = [this.#t, this.#calls];
     const outcomes = t.define([calls.object.value.type, calls.call], (value, call) => calls.outcomes(value, call));
-    const write = (all: Expr, latest: Expr): Expr => {
+    const writeRound = (latest: Expr): Expr => {
       const late = this.#mayAbandon ? [this.#afterAbandonedCall(latest, outcomes)] : [];
-      const next = t.join("union", this.#afterOpenCall(latest, outcomes), ...late);
-      const closed = t.let(t.join("difference", next, all), (added) =>
+      return t.join("union", this.#afterOpenCall(latest, outcomes), ...late);
+    };
+    // Inlined, a round would make the frames of the recursion too large for the stack of a web worker.
+    const round = t.define([this.type], writeRound, { isOutlined: true });
+    const write = (all: Expr, latest: Expr): Expr => {
+      const closed = t.let(t.join("difference", round(latest), all), (added) =>
         t.if(t.isEmpty(added), all, t.recur(this.type, t.join("union", all, added), added)),
       );
       return t.if(this.areFew(all), closed, all);

@@ -110,6 +110,8 @@ export interface Definition {
    * no recursive definition calls it.
    */
   readonly isOfMonitor?: true;
+  /** Compiled code never inlines it, which keeps the stack frames of its callers small. */
+  readonly isOutlined?: true;
   readonly body: Expr;
   readonly doc: string | undefined;
   readonly span: Span;

@@ -25,8 +25,8 @@ export function mayInline(f: FunctionContext): boolean {
 
 export function evaluateCall(expr: ExprNode<"call">, f: FunctionContext): Type {
   const { code, context } = f;
-  const { isOfMonitor } = present(context.model.definitions[expr.definition]);
-  if (mayInline(f) && !isOfMonitor) return evaluate(bindArguments(expr, f), f);
+  const { isOfMonitor, isOutlined } = present(context.model.definitions[expr.definition]);
+  if (mayInline(f) && !isOfMonitor && !isOutlined) return evaluate(bindArguments(expr, f), f);
   const values = expr.arguments.map((argument) => evaluateToLocal(argument, f));
   const types = values.map(({ type }) => type);
   const key = `${isOfMonitor ? "" : `${f.frame} ${f.next}`} ${expr.definition} ${JSON.stringify(types)}`;
