@@ -251,6 +251,7 @@ function formatCut({ cut, unexplored, exact, isCutAmongInitial }: CheckResult): 
   if (cut.kind === "memory" && cut.reason !== undefined) return `cut off because ${sanitize(cut.reason)}`;
   if (isCutAmongInitial)
     return `${formatCutReason(cut)} while listing the initial states, with ${groupDigits(unexplored)} found so far`;
+  if (!exact && unexplored === 0) return formatCutReason(cut);
   const then = exact ? "after every state was found" : `with ${pluralize(unexplored, "state")} found but not explored`;
   return `${formatCutReason(cut)}, ${then}`;
 }

@@ -217,6 +217,12 @@ Symmetry reduction of RM is off, because F follows too many values at once: the 
     expect(failed).toContain(`\nFails: I. The search was ${words}, with 1 state found but not explored.\n`);
   });
 
+  it("counts no unexplored states if there are none", () => {
+    const cut: Cut = { kind: "time", seconds: 10 };
+    const text = formatCheck(result({ status: "incomplete", exact: false, cut, unexplored: 0 }), options);
+    expect(text).toContain("\nIncomplete: cut off after 10 s.\n");
+  });
+
   it("says where only what comes after the search was cut off", () => {
     const cut: Cut = { kind: "memory", limit: 2 ** 30, disk: true };
     expect(formatCheck(result({ status: "incomplete", exact: true, cut, unexplored: 0 }), options)).toContain(

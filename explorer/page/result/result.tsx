@@ -132,6 +132,11 @@ function Done({ session, spec, report }: DoneProps) {
           {remark && <span class="remark">{remark}</span>}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
+        {isTimedOut && (
+          <p class="surprise">
+            <b>Check</b> searches without a time limit.
+          </p>
+        )}
         {report.rejection && <pre class="rejection">{report.rejection}</pre>}
         {[...(surprises ?? []), ...noStart].map((line) => (
           <p key={line} class="surprise">
@@ -180,11 +185,6 @@ function Done({ session, spec, report }: DoneProps) {
             <button type="button" class="link" onClick={() => session.configure({ checksDeadlock: undefined })}>
               Check without --no-deadlock
             </button>
-          </p>
-        )}
-        {isTimedOut && (
-          <p>
-            <b>Check</b> searches without a time limit.
           </p>
         )}
         {findings.length > 0 && (
