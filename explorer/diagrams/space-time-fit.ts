@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { type Layout, layOut, type Room, type Story } from "../../src/pictures/space-time/layout.js";
+import { type Layout, layOut, layOutInWindow, type Room, type Story } from "../../src/pictures/space-time/layout.js";
 
 /** Height that stays free, against rounding. */
 const SLACK = 4;
@@ -35,14 +35,14 @@ export function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean
 
 /** Magnifies a short trace if that costs no line. */
 export function fitInto(story: Story, { width, height }: Room): Fit {
-  const fitAt = (zoom: number): Fit => ({
-    zoom,
-    layout: layOut(story, { width: width / zoom, height: height && height / zoom }),
+  const magnify = (): Fit => ({
+    zoom: MAX_ZOOM,
+    layout: layOut(story, { width: width / MAX_ZOOM, height: height && height / MAX_ZOOM }),
   });
   const isShort =
     (Math.max(story.sentences.length, 1.5 * story.causality.arrows.length) + 2) * ROOMY_ROW * MAX_ZOOM <= (height ?? 0);
-  const large = isShort && width >= MIN_MAGNIFIED * MAX_ZOOM ? fitAt(MAX_ZOOM) : undefined;
-  const plain = fitAt(1);
+  const large = isShort && width >= MIN_MAGNIFIED * MAX_ZOOM ? magnify() : undefined;
+  const plain = { zoom: 1, layout: layOutInWindow(story, { width, height }) };
   return large?.layout.form === "wide" && countLines(large) <= countLines(plain) ? large : plain;
 }
 

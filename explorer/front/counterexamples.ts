@@ -1,5 +1,5 @@
 import { check, compile } from "../../src/index.js";
-import { type Layout, layOut, type Story } from "../../src/pictures/space-time/layout.js";
+import { type Layout, layOut, type Room, type Story } from "../../src/pictures/space-time/layout.js";
 import { drawHeader, group, type Shape } from "../../src/pictures/space-time/shapes.js";
 import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import { formatShape, moved } from "../../src/pictures/svg-file.js";
@@ -15,15 +15,16 @@ const SPECS = import.meta.glob<string>("../../specs/**/*.steps", { query: "?raw"
 /** Each row has room for its sentence. The high one parts the two orders of the commander. */
 const PLAYER_ROWS = [undefined, ...[10, 22, 124, 40].map((above) => ({ above, below: 28 }))];
 const PLAYER_ROOM = { width: 410, rows: PLAYER_ROWS };
-/** A longer trace gets `CARD_ROW` for each step, and is scaled down. */
-const [CARD_ROOM, CARD_ROW] = [{ width: 380, height: 340 }, 25];
+const CARD_ROOM = { width: 380, height: 340, isTight: true };
+/** A longer trace gets the least height that it needs, and is scaled down. */
+const CARD_STEPS = 12;
 /** With these, a trace of two steps fills its card. */
 const HIGH_ROWS = [undefined, { above: 50, below: 90 }, { above: 70, below: 70 }];
 
 /** Returns the whole trace of the generals, with the layout from which player.ts draws earlier moments. */
 export async function formatPlayer(): Promise<string> {
   const story = await findCounterexample(GENERALS.failing);
-  const layout = layOut(withoutWords(story), PLAYER_ROOM);
+  const layout = layOutLanes(story, PLAYER_ROOM);
   const sentences = layout.rows.slice(1).map(({ y }, event) => {
     const top = (100 * (layout.headerHeight + y)) / (layout.headerHeight + layout.height);
     return `<li style="top: ${top.toFixed(1)}%">${escapeXml(story.sentences[event] ?? "")}</li>`;
@@ -37,9 +38,9 @@ export async function formatCard({ title, origin, fault, failing, proof, page }:
   const story = await findCounterexample(failing);
   // A card has no room for the labels of reads and writes.
   const arrows = story.causality.arrows.map((arrow) => (arrow.access ? { ...arrow, label: "" } : arrow));
-  const height = Math.max(CARD_ROOM.height, CARD_ROW * story.sentences.length);
-  const room = story.sentences.length > 2 ? { ...CARD_ROOM, height } : { ...CARD_ROOM, rows: HIGH_ROWS };
-  const layout = layOut({ ...withoutWords(story), causality: { ...story.causality, arrows } }, room);
+  const height = story.sentences.length > CARD_STEPS ? undefined : CARD_ROOM.height;
+  const room = story.sentences.length > 2 ? { ...CARD_ROOM, height } : { width: CARD_ROOM.width, rows: HIGH_ROWS };
+  const layout = layOutLanes({ ...story, causality: { ...story.causality, arrows } }, room);
   return `<li class="card">
     ${formatSvg(story, layout, [drawTrace(layout)])}
     <h3>${title}</h3><p class="origin">${origin}</p><p>${fault}</p>
@@ -56,9 +57,15 @@ async function findCounterexample(path: string): Promise<Story> {
   return storyOf(figure.trace, model, figure);
 }
 
-/** Keeps what stands on the lanes. */
-function withoutWords({ causality, sentences, bands, marks }: Story): Story {
-  return { causality, sentences: sentences.map(() => ""), bands, marks };
+/**
+ * Lays out a story without the words of its rows.
+ *
+ * @throws Error if the wide form does not fit. The narrow form has no words on its lanes.
+ */
+function layOutLanes({ causality, sentences, bands, marks, failure }: Story, room: Room): Layout {
+  const layout = layOut({ causality, sentences: sentences.map(() => ""), bands, marks }, room);
+  if (layout.form !== "wide") throw new Error(`The front page has no room for the diagram in which ${failure}.`);
+  return layout;
 }
 
 function formatSvg({ failure }: Story, layout: Layout, body: readonly Shape[]): string {

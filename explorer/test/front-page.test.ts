@@ -47,6 +47,20 @@ describe.skipIf(chromium === undefined)("the front page", () => {
     }
   });
 
+  it("has a picture on each card, with its arrows and the words of its fault", async () => {
+    const page = await opened.open("");
+    for (const [hasText, arrows, words] of [
+      ["Dijkstra’s mutex", 2, /trying.*in critical section.*in critical section/s],
+      ["The bakery", 3, /number 1.*too early.*number 1.*in critical section.*in critical section/s],
+      ["Logical clocks", 1, /clock 7.*clock 4.*time 8.*clock 8.*clock 8/s],
+      ["Byzantine generals", 4, /traitor.*attack.*retreat.*lie.*no majority/s],
+    ] as const) {
+      const picture = page.locator(".card", { hasText }).getByRole("img");
+      expect((await picture.textContent())?.replace(/\s/g, " ")).toMatch(words);
+      expect(await picture.locator(".arrow").count(), hasText).toBe(arrows);
+    }
+  });
+
   it("is small, accessible in both themes, and still for a user who prefers less motion", async () => {
     const page = await opened.open("", { reducedMotion: "reduce" });
     const bytes = await page.evaluate("performance.getEntries().reduce((sum, e) => sum + (e.decodedBodySize ?? 0), 0)");

@@ -14,7 +14,7 @@ import type { Fact } from "./layout.js";
 /** Returns the facts of a row, and the changed parts of the claim that none of them names. */
 export function factsOf({ labels = [] }: CausalEvent, account: StepAccount, claim: readonly ClaimChange[] = []) {
   // A crash matters because of the locals that it resets.
-  const phrases = account.step.isCrash ? phrasesOf(account) : rowPhrasesOf(account);
+  const phrases = account.step.isCrash ? phrasesOf(account) : rowPhrasesOf(withShortMessages(account));
   const isShown = account.sentence !== undefined && labels.length > 0;
   const facts = phrases.map(
     (phrase): Fact => ({
@@ -27,6 +27,13 @@ export function factsOf({ labels = [] }: CausalEvent, account: StepAccount, clai
   const named = [...phrases.flatMap(({ places = [] }) => places), ...account.messages.map(({ channel }) => channel)];
   const unnamed = claim.filter(({ part }) => !named.includes(part));
   return { facts, parts: unnamed.flatMap(({ text }) => text ?? []) };
+}
+
+/** Beside a sentence, a message whose label is one word needs no more: `attack` for `{order: attack}`. */
+function withShortMessages(account: StepAccount): StepAccount {
+  if (account.sentence === undefined) return account;
+  const messages = account.messages.map((each) => (/^\w+$/.test(each.label) ? { ...each, content: each.label } : each));
+  return { ...account, messages };
 }
 
 /** False for a message in a variable, because the label of its arrow does not name the variable. */

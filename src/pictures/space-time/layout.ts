@@ -8,7 +8,7 @@ import { findBreaks, type Stretch, withoutGaps } from "./lane-breaks.js";
 import { arrangeNarrow } from "./narrow-form.js";
 import type { Extent, Link, Node, Row } from "./parts.js";
 import { LOOP_WIDTH } from "./plan.js";
-import { colourOf, type RowText } from "./row-texts.js";
+import { colourOf, FACT, type RowText } from "./row-texts.js";
 import { arrangeWide } from "./wide-form.js";
 
 /*
@@ -73,6 +73,8 @@ export interface Room {
   readonly height?: number | undefined;
   /** The least extents of the rows, to align two diagrams. */
   readonly rows?: readonly (Extent | undefined)[] | undefined;
+  /** True if the rows of the wide form may be as close as the lines of a paragraph. */
+  readonly isTight?: boolean | undefined;
 }
 
 export interface PlacedLabel {
@@ -141,7 +143,11 @@ export interface Layout extends Omit<Arrangement, "headers"> {
 
 /** `widest`: the form that is tried first. */
 export function layOut(story: Story, room: Room, widest: Form = "wide"): Layout {
-  const { headers, ...arrangement } = (widest === "wide" && arrangeWide(story, room)) || arrangeNarrow(story, room);
+  return complete(story, (widest === "wide" && arrangeWide(story, room)) || arrangeNarrow(story, room));
+}
+
+/** Adds what both forms place alike. */
+function complete(story: Story, { headers, ...arrangement }: Arrangement): Layout {
   const { rows, events } = arrangement;
   const height = rows.at(-1)?.bottom ?? 0;
   const boxes = events.map(({ box }) => ({ top: box.y - box.height / 2, bottom: box.y + box.height / 2 }));
@@ -166,6 +172,22 @@ export function layOut(story: Story, room: Room, widest: Form = "wide"): Layout 
     loop: loopOf(story, rows),
     isFailure: story.failure !== undefined,
   };
+}
+
+/** A wide form that scrolls is at most so many times as high as the narrow form, and as its window. */
+const [MAX_OF_NARROW, MAX_OF_WINDOW] = [1.3, 2];
+
+/** Lays out a diagram that can scroll. A lack of height leads to the narrow form only if that is much shorter. */
+export function layOutInWindow(story: Story, room: Room): Layout {
+  const plain = layOut(story, room);
+  if (plain.form === "wide" || room.height === undefined) return plain;
+  const heightOf = ({ headerHeight, rows }: Omit<Arrangement, "headers">) => headerHeight + (rows.at(-1)?.bottom ?? 0);
+  const tight = arrangeWide(story, { ...room, isTight: true });
+  if (tight !== undefined) return complete(story, tight);
+  const limit = Math.min(MAX_OF_NARROW * heightOf(plain), MAX_OF_WINDOW * room.height);
+  if (story.sentences.length * FACT.lineHeight > limit) return plain;
+  const lowest = arrangeWide(story, { width: room.width, isTight: true });
+  return lowest !== undefined && heightOf(lowest) <= limit ? complete(story, lowest) : plain;
 }
 
 /** Returns the arrow from the last row back to that of the state to which it returns. */

@@ -9,7 +9,7 @@ import { FACT, measureRows, NUMBER_GAP, numbersOf, type RowText } from "./row-te
 const [MIN_SENTENCE, MAX_SENTENCE] = [190, 560];
 /** Spare room widens the gaps between lanes up to this size. */
 const ROOMY_GAP = 220;
-const [ROW_PADDING, CRASH_PADDING] = [1.5, 6];
+const [ROW_PADDING, TIGHT_PADDING, CRASH_PADDING] = [1.5, 0.5, 6];
 export const LOOP_WIDTH = 22;
 /** The least length of a band of the fault below its label. */
 const OVERLAP = 26;
@@ -84,13 +84,14 @@ export function stack(
   pitch: number,
   extra: readonly number[] = [],
 ): Placement {
+  const rowPadding = room.isTight ? TIGHT_PADDING : ROW_PADDING;
   const extents = texts.map(({ text }, row): Extent => {
     const nodes = [parts.events[row] ?? [], parts.tags[row] ?? []].flat();
     const node = Math.max(0, ...nodes.map(({ height }) => height));
-    const padding = parts.events[row]?.kind === "crash" ? CRASH_PADDING : ROW_PADDING;
+    const padding = parts.events[row]?.kind === "crash" ? CRASH_PADDING : rowPadding;
     const half = Math.max(FACT.lineHeight, node) / 2 + padding;
     const isFault = row === texts.length - 1 && nodes.some(({ kind }) => kind === "fault");
-    const under = Math.max(half, text.height - FACT.lineHeight / 2 + ROW_PADDING, isFault ? node / 2 + OVERLAP : 0);
+    const under = Math.max(half, text.height - FACT.lineHeight / 2 + rowPadding, isFault ? node / 2 + OVERLAP : 0);
     const own = row === 0 ? 0 : pitch;
     const spare = Math.max(0, own - half - (row === texts.length - 1 ? half : under)) / 2;
     const after = row === texts.length - 1 ? Math.min(spare, CRASH_PADDING) : spare + (extra[row + 1] ?? 0) / 2;

@@ -80,8 +80,14 @@ function labelsOf(story: Story, row: number): readonly Words[] {
   ];
 }
 
+/** A sentence with a `show` stands for the changes in both forms. Only the wide form labels arrows and red bands. */
 function factsIn({ facts }: Story, row: number, form: Form): readonly Fact[] {
-  return facts?.[row - 1]?.filter(({ hasLabel }) => form === "narrow" || !hasLabel) ?? [];
+  const all = facts?.[row - 1] ?? [];
+  // The note of a race refers to "this write".
+  const hasRace = all.some(({ kind }) => kind === "race");
+  const isReplaced = ({ kind, hasLabel, isOfClaim }: Fact): boolean =>
+    hasLabel && (form === "wide" || (kind === "change" && !isOfClaim && !hasRace));
+  return all.filter((fact) => !isReplaced(fact));
 }
 
 function wordFacts(shown: readonly Fact[], form: Form): readonly Words[] {

@@ -48,7 +48,14 @@ export function phrasesOf(account: StepAccount): readonly Phrase[] {
 
 /** Returns the phrases of a step's row. A sentence stands for locals and calls, and without `memory` for reads. */
 export function rowPhrasesOf(account: StepAccount): readonly Phrase[] {
-  return phrasesOf(account).filter((phrase) => !account.sentence || isBesideSentence(phrase, account));
+  if (!account.sentence) return phrasesOf(account);
+  const changes = account.changes.filter((change) => !addsNothing(change, account));
+  return phrasesOf({ ...account, changes }).filter((phrase) => isBesideSentence(phrase, account));
+}
+
+/** True for a write that changes nothing, if the sentence names its place. A copy or a race may be a lost update. */
+function addsNothing({ isIdle, source, place }: StepChange, { sentence, races }: StepAccount): boolean {
+  return isIdle && source === undefined && races.length === 0 && ` ${sentence} `.includes(` ${place} `);
 }
 
 function isBesideSentence({ kind }: Phrase, { step }: StepAccount): boolean {

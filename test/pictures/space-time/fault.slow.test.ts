@@ -4,12 +4,13 @@ import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { withValues } from "../../../src/explore/causality/claim-reason.js";
 import { compile } from "../../../src/index.js";
-import { layOut, type Story } from "../../../src/pictures/space-time/layout.js";
+import { layOut, layOutInWindow, type Story } from "../../../src/pictures/space-time/layout.js";
 import { layoutUntil } from "../../../src/pictures/space-time/moment.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
 import { compileTla } from "../../../src/tla/index.js";
 import { compileSpec } from "../../support/models.js";
+import { textOfRow } from "./inspect-layout.js";
 
 async function failureOf({ model }: { readonly model: Outline | undefined }): Promise<Story> {
   const figure = present(figureOf(await check(present(model), { engine: "reference" })));
@@ -140,12 +141,29 @@ describe("the rows and arrows of a diagram", () => {
   const room = { width: 880, height: 520 };
 
   it.each(["byzantine", "broken/dijkstra_no_question", "broken/bakery_no_choosing", "broken/clocks_same_time"])(
-    "of %s have the wide form in the explorer at 1280 × 720",
+    "of %s have the wide form in the explorer at 1280 × 720 and 1366 × 650, also above the next steps",
     async (name) => {
       const story = await failureOf(compileSpec(`specs/${name}.steps`));
       for (const height of [489, 513]) expect(layOut(story, { width: 716, height }).form).toBe("wide");
+      for (const height of [288, 331, 354, 443])
+        for (const width of [716, 766]) expect(layOutInWindow(story, { width, height }).form).toBe("wide");
+      const { headerHeight, height } = layOutInWindow(story, { width: 766, height: 443 });
+      expect(headerHeight + height).toBeLessThanOrEqual(443);
     },
   );
+
+  it("have the narrow form in a window that would hide most of the wide form", () => {
+    expect(layOutInWindow(bakery, { ...room, height: 200 }).form).toBe("narrow");
+  });
+
+  it("do not repeat a sentence on a phone, but keep the write of a race", async () => {
+    const dijkstra = await failureOf(compileSpec("specs/broken/dijkstra_no_question.steps"));
+    const rowOf = (story: Story, row: number): string => textOfRow(layOut(story, { width: 389 }), row);
+    expect(rowOf(dijkstra, 1)).toBe("P(2) wants to enter trying");
+    expect(rowOf(dijkstra, 3)).toBe("P(2) lowers its flag c[2]");
+    expect(rowOf(dijkstra, 6)).toContain("b[1]: true → false");
+    expect(rowOf(generals, 3)).toContain("sends retreat to Zoe");
+  });
 
   it("keep only the races in the narrow form", () => {
     const { form, arrows } = layOut(bakery, { ...room, height: 300 });

@@ -44,7 +44,7 @@ function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
     expect(squeeze(text), "the sentence").toContain(squeeze(says ?? process?.name ?? name));
     const { changed, unchanged } = compareStates(trace, event + 1);
     const labels = story.causality.events[event]?.labels ?? [];
-    const isShown = layout.form === "wide" && says !== undefined && labels.length > 0;
+    const isShown = says !== undefined && labels.length > 0;
     const visible = facts.filter((fact) => squeeze(text).includes(squeeze(fact.text)));
     const written = visible.filter(({ kind }) => kind !== "read" && kind !== "race").map((fact) => fact.text);
     for (const variable of isShown ? [] : changed)
