@@ -63,11 +63,12 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
       ...context.temporal.faults,
     ],
     findings: findingsOf(engine, search, context.temporal, context.hasNamedClaims),
-    constraints: engine.model.constraints.flatMap(({ name }, index) => {
+    constraints: engine.model.constraints.flatMap(({ name, bound }, index) => {
       const { outside: count = 0, example } = verdicts.constraints[index] ?? {};
       if (count === 0) return [];
       // The interpreter would need much memory for that state, and no report shows it.
-      return [{ name, outside: count, example: name === FEW_ORDERS ? undefined : traceOf(engine, path(example)) }];
+      const trace = name === FEW_ORDERS ? undefined : traceOf(engine, path(example));
+      return [{ name, outside: count, example: trace, ...(bound !== undefined && { bound }) }];
     }),
     engine: context.engine,
     spilled: search.spilled ?? 0,

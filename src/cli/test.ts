@@ -5,6 +5,7 @@ import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
 import { expectsOnlyProofs, listSkippedCounts, listUnmet, unreducedOptions } from "../check/expectations.js";
+import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
 import { isStepsModel } from "../languages.js";
@@ -14,9 +15,11 @@ import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, wr
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
+import { listExpectedBounds } from "../report/expected-result.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { applyStrict, joinTestRemarks, listTestRemarks, listUnaccepted } from "../report/remarks/of-tests.js";
+import { formatMemoryBoundLines } from "../report/steps/memory-bound.js";
 import {
   formatJunit,
   formatOutcome,
@@ -311,7 +314,9 @@ async function runSearch(
   if (failures.length > 0 && isAtLimit) failures.push(`memory was full. ${origin ?? "Use more --memory."}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
   const remarks = listTestRemarks(result, model.source, warnings);
-  const searched = { ...compared, failures, remarks, counts: result.counts, seconds: result.seconds, isUndecided };
+  const boundLines = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
+  const { counts } = result;
+  const searched = { ...compared, failures, remarks, boundLines, counts, seconds: result.seconds, isUndecided };
   return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
 }
 

@@ -34,7 +34,7 @@ export interface Outline {
   readonly claims: readonly ClaimOutline[];
   /** The names of the conditions that follow a complete search, whichever claims it selects. */
   readonly postconditions?: readonly string[];
-  readonly constraints: readonly { readonly name: string; readonly span: Span }[];
+  readonly constraints: readonly { readonly name: string; readonly span: Span; readonly bound?: string }[];
   /** Implications and quantifiers of claims, by site number. */
   readonly sites: readonly Site[];
   /** Missing if the language has none. */

@@ -100,6 +100,8 @@ export interface CheckResult {
     readonly name: string;
     readonly outside: Count;
     readonly example: Trace | undefined;
+    /** For the constraint `memory`: the line with its value, such as `memory tso max 6`. */
+    readonly bound?: string | undefined;
   }[];
   readonly engine: EngineUsed;
   readonly spilled: Count;

@@ -1,5 +1,4 @@
 import type { Source, Span } from "../base/source.js";
-import { MEMORY } from "../engine/memory/buffers.js";
 import type { CheckNote } from "../engine/note.js";
 import type { CheckResult, ClaimResult, Finding } from "../engine/result.js";
 import { quote } from "./explain-violation.js";
@@ -138,11 +137,10 @@ function formatCutOff(states: number): string {
 }
 
 function formatExampleLines(result: Pick<CheckResult, "constraints">, name: string): string[] {
-  const example = result.constraints.find((constraint) => constraint.name === name)?.example;
+  const { example, bound } = result.constraints.find((constraint) => constraint.name === name) ?? {};
   const last = example?.states.at(-1);
   if (example === undefined || last === undefined) return [];
   const lines = formatStateLines(example, last.values).map(({ text }) => `        ${text}`);
-  if (name === MEMORY && example.variables.some(({ isBuffer }) => isBuffer))
-    lines.push("      to search further, raise the bound: `memory tso max …` or `memory safe up to …`");
+  if (bound !== undefined) lines.push(`      to search further, raise the bound, which is \`${sanitize(bound)}\``);
   return [`      one of them, ${formatAfterSteps(example.states.length)}:`, ...lines];
 }

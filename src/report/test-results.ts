@@ -29,6 +29,8 @@ export interface TestOutcome {
   readonly unconfirmed?: readonly string[] | undefined;
   /** The claims and other parts of the model that have no verdict, although that fails no test. */
   readonly undecided?: readonly string[] | undefined;
+  /** Says that the bound of `memory` cut the search, unless the model expects that with `within`. */
+  readonly boundLines?: readonly string[] | undefined;
   /** What qualifies the claims that hold, unless it is among the failures. */
   readonly remarks?: readonly TestRemark[] | undefined;
   readonly seconds: number;
@@ -55,6 +57,7 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
   const names = (outcome.unconfirmed ?? []).map(sanitize);
   const notes = names.length === 0 ? [] : [`The proof's self-check is incomplete for ${joinWords(names)}.`];
   if (hasPassed && outcome.undecided?.length) notes.push(`Not decided: ${joinWords(outcome.undecided.map(sanitize))}.`);
+  notes.push(...(outcome.boundLines ?? []));
   notes.push(...(outcome.remarks ?? []).filter((remark) => !isOfFile(remark)).map(formatRemark));
   return [line, ...[...outcome.failures, ...notes].map(indent)].join("\n");
 }

@@ -88,7 +88,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       [
         ...formatVerdictLines(result, style, isExpected, full, warnings),
         ...formatBoundLines(result.status === "holds" ? bounds : []),
-        ...formatMemoryBoundLines(result),
+        ...(result.status === "holds" ? formatMemoryBoundLines(result) : []),
         ...(strict ? formatStrictLines(result, warnings, style) : []),
         ...formatMissingNoReturnLines(result, options),
       ],

@@ -87,6 +87,14 @@ describe("test", () => {
     expect(status).toBe(0);
   });
 
+  it("says that the bound of `memory` cut the search, unless the model expects that", { tags: "slow" }, () => {
+    const spec = `spec S  var x: 0..1 = 0  process P { a: x := 1 - x  goto a }  invariant Low: x < 2
+      model plain { memory tso }  model aware { memory tso  holds Low within memory }`;
+    const { status, stdout } = run({ "a.steps": spec }, ".");
+    expect([status, stdout.match(/The bound/g)?.length]).toEqual([0, 1]);
+    expect(stdout).toMatch(/plain .*\n +The bound `memory tso max 6` cut off/);
+  });
+
   it("says what came out instead", () => {
     const files = {
       "a.steps": light.replace("states 4", "states 5"),

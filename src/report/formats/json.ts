@@ -62,6 +62,8 @@ export interface CheckDocument
     readonly name: string;
     readonly outside: Count;
     readonly example: TraceJson | undefined;
+    /** For the constraint `memory`: the line with its value, such as `memory tso max 6`. */
+    readonly bound?: string | undefined;
   }[];
   readonly engine: EngineUsed["name"];
   readonly refused: EngineUsed["refused"];

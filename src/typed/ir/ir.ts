@@ -289,6 +289,8 @@ export interface MappedMember {
 
 export interface Constraint {
   readonly name: string;
+  /** For the constraint `memory`: the line with its value, such as `memory tso max 6`. */
+  readonly bound?: string;
   readonly doc: string | undefined;
   readonly predicate: Expr;
   readonly span: Span;

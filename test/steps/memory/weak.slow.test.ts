@@ -48,9 +48,9 @@ describe("the bound of tso", () => {
 
   test("is a constraint", async () => {
     const short = await run(DEEP, "tso max 2");
-    expect(formatReport(short)).toContain("raise the bound");
+    expect(formatReport(short)).toContain("raise the bound, which is `memory tso max 2`\n");
     const holding = await run(DEEP.replace(/property.*/, ""), "tso max 2");
-    expect(formatReport(holding)).toContain("3 waiting writes in one process exceed `max`");
+    expect(formatReport(holding)).toContain("`memory tso max 2` cut off the states with more waiting writes");
     expect(statusesOf(short)).toMatchObject({ Mutex: "holds within", Ends: "undecided" });
     expect(await statuses(DEEP, "tso max 3")).toMatchObject({ Mutex: "fails", Ends: "holds" });
   });
@@ -120,7 +120,9 @@ describe("reports", () => {
       process P(i in 0..1) { draw: n[i] := n[1 - i] + 1 }`;
     const { faults } = await run(tickets("0..2"), "safe");
     expect(faults[0]?.fault.hint).toContain("declare `0..` and bound the search with `memory safe up to …`");
-    expect(formatReport(await run(tickets("0.."), "safe up to 2"))).toContain("a number exceeds `up to`");
+    expect(formatReport(await run(tickets("0.."), "safe up to 2"))).toContain(
+      "`memory safe up to 2` cut off the states with greater numbers",
+    );
     const claim = "invariant Apart: flushed and n[0] > 0 => n[0] != n[1]";
     expect((await statuses(`${tickets("0..")}  ${claim}`, "safe up to 2")).Apart).toBe("fails");
   });

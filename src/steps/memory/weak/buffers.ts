@@ -185,8 +185,17 @@ export class Buffers implements Store {
       ...model,
       actions: [...model.actions, ...added],
       steppers: [...model.steppers, ...steppers],
-      constraints: [...model.constraints, { name: MEMORY, doc: undefined, predicate, span: t.span }],
+      constraints: [
+        ...model.constraints,
+        { name: MEMORY, bound: this.#formatBound(), doc: undefined, predicate, span: t.span },
+      ],
     };
+  }
+
+  #formatBound(): string {
+    const { level, max, upTo } = this.settings;
+    if (level === "tso") return `memory tso max ${max?.kind === "literal" ? max.value : DEFAULT_MAX}`;
+    return upTo?.kind === "literal" ? `memory safe up to ${upTo.value}` : "memory safe";
   }
 
   protected isWithinBound(queue: Expr): Expr {
