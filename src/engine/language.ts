@@ -141,7 +141,7 @@ export interface SplitVariants {
   /** The variant allows deadlock, and tests invariants only where `flushed` holds. Undefined if it is refused. */
   split(steps: readonly CoarseStep[]): SizedModel | undefined;
   /** Returns undefined if the spec would have errors. */
-  write(steps: readonly CoarseStep[], failing: string | undefined): MachineModel | undefined;
+  write(steps: readonly CoarseStep[], failing: string | undefined, hasDeadlock?: boolean): MachineModel | undefined;
 }
 
 /** A `model` declaration with `memory sequential`. The edits append its text to the spec. */

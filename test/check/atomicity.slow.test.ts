@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
 import { checkClaims, type InternalOptions } from "../../src/check/check.js";
+import { listUnmet } from "../../src/check/expectations.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
 import { type CheckResult, check, compile } from "../../src/index.js";
 import { needsCheck } from "../../src/prove/findings-stage.js";
@@ -96,9 +97,23 @@ describe("a claim that depends on an atomic step", () => {
     ["a set", counter("a: n += 1  seen := seen union {i}", "var seen: set of int = {}")],
     ["a wait after a write", counter("a: n += 1  when n > 0")],
     ["an action", counter("a: n += 1", "action A { n := n }")],
+    ["a step that a model lists", counter("a: n += 1", "model whole {}  model m { memory tso  atomic P.a }")],
+    [
+      "a step of a procedure that a model lists",
+      counter("a: bump()", "procedure bump() { add: n += 1 }  model whole {}  model m { memory tso  atomic bump.add }"),
+    ],
     ["a model with `memory`", counter("a: n += 1", "model m { memory sequential  atomic P.a }")],
   ])("is not sought for %s", (_, text) => {
     expect(splitVariants(modelOf(text), ["Total"])).toBeUndefined();
+  });
+
+  it("gets a model that passes `test` despite a later deadlock, and the line that keeps the step whole", async () => {
+    const rest = "invariant Up: n >= 0  process Q { a: skip  b: skip  c: when n == N }";
+    const text = counter("a: n += 1", rest);
+    const { advice, edits } = present(remarkIn(await check(modelOf(text)))?.repair);
+    expect(advice).toMatch(/fails Total {2}deadlock }.*one instruction, write `atomic P.a`/);
+    const model = modelOf(applyEdits(text, edits));
+    expect(listUnmet(await check(model, { continue: true }), present(model.chosen))).toEqual([]);
   });
 
   it("needs `--continue` if the model has an earlier deadlock", async () => {
@@ -113,7 +128,6 @@ describe("a claim that depends on an atomic step", () => {
     ["{ memory sequential }", "own"],
     ["{ memory sequential  fails Total in 4 steps  states 12 }", "own"],
     ["with N = 1 { memory sequential }", "machine"],
-    ["{ memory sequential  atomic P.a }", "machine"],
     ["{ memory sequential except n }", "machine"],
   ])("beside `model own %s` is shown by the model %s", async (rest, name) => {
     const result = await check(modelOf(counter("a: n += 1", `model whole {}  model own ${rest}`)));

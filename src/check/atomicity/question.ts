@@ -98,21 +98,39 @@ async function proposeModel(
   search: RaceSearch,
 ): Promise<Pick<Remark, "evidence" | "repair">> {
   let machine: MachineModel | undefined;
+  let chosen = steps;
+  /** `test` continues after the race, so a model that expects the race must also expect its deadlock. */
+  const offer = async (plain: MachineModel, flags: string): Promise<Remark["repair"]> => {
+    const isExpecting = plain.twin === undefined && Boolean(plain.model.chosen?.expectations.length);
+    const stuck = isExpecting && (await search.hasDeadlock(plain)) ? variants.write(chosen, race.claim, true) : plain;
+    return repairOf(stuck ?? plain, flags, steps);
+  };
   for (const split of steps.length < variants.steps.length ? [variants.steps, steps] : [steps]) {
+    chosen = split;
     machine = variants.write(split, race.claim);
     if (!search.mayRepeat(split === steps ? race : first)) break;
     const shown = machine && (await search.findFirst(machine, claimsOf(race)));
     if (machine === undefined || shown === undefined || shown.claim !== race.claim) continue;
     const isSameCause = shown.steps.length >= race.steps.length && causeOf(shown, steps).steps.length > 0;
-    if (isSameCause || split === steps) return { evidence: evidenceOf(shown, machine), repair: repairOf(machine, "") };
+    if (isSameCause || split === steps)
+      return { evidence: evidenceOf(shown, machine), repair: await offer(machine, "") };
   }
   const evidence = { claims: race.claims, faults: race.faults, premise: PREMISE, model: machine?.name };
-  return { evidence, repair: machine && repairOf(machine, " --continue") };
+  return { evidence, repair: machine && (await offer(machine, " --continue")) };
 }
 
-function repairOf({ name, text, edits, twin }: MachineModel, flags: string): Remark["repair"] {
-  if (twin !== undefined) return { advice: `To see the race, check with \`--model ${twin}${flags}\`.`, edits };
-  return { advice: `To see the race, add \`${text}\` and check with \`--model ${name}${flags}\`.`, edits };
+function repairOf(
+  { name, text, edits, twin }: MachineModel,
+  flags: string,
+  steps: readonly CoarseStep[],
+): Remark["repair"] {
+  const add = twin === undefined ? `add \`${text}\` and ` : "";
+  const race = `To see the race, ${add}check with \`--model ${twin ?? name}${flags}\`.`;
+  const lines = [...new Set(steps.map((step) => `\`atomic ${step.name}\``))].join(" or ");
+  return {
+    advice: `${race} Only if the real step is one instruction, write ${lines} in a model with \`memory\`.`,
+    edits,
+  };
 }
 
 function evidenceOf({ claims, faults }: Race, { name, edits }: MachineModel): RemarkEvidence {

@@ -49,6 +49,13 @@ export class RaceSearch {
     return raceIn(await this.#search(variant, claims, false), this.#latestWork);
   }
 
+  /** Returns false if the budget does not last to find one. */
+  async hasDeadlock(variant: SizedModel): Promise<boolean> {
+    if (this.#left <= 0) return false;
+    const { claims } = await this.#search(variant, [], true);
+    return claims.some(({ kind, status }) => kind === "deadlock" && status === "fails");
+  }
+
   /** Also looks behind other errors. */
   async findAny(variant: SizedModel | undefined, claims: readonly string[]): Promise<Race | undefined> {
     if (variant === undefined) return undefined;

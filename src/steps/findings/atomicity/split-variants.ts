@@ -12,6 +12,7 @@ import { labelAt } from "../../memory/refusals/steps.js";
 import type { LabelPlace, MemorySettings } from "../../memory/settings.js";
 import { type Model, withDeadlockAllowed } from "../../model.js";
 import type { ModelDeclaration } from "../../syntax/ast.js";
+import { labelListsOf } from "../../syntax/memory.js";
 import { isClaim } from "../../syntax/visit.js";
 import { statementsOf } from "../ending.js";
 import { parseWith } from "../joined-steps.js";
@@ -35,6 +36,7 @@ export function splitVariants(given: Model, holding: readonly string[]): SplitVa
     return { level: "sequential", ghosts: [], atomic, fences: [], span: model.tree.spec.name.span };
   };
   const steps = all
+    .filter((step) => !isListedAtomic(step, model))
     .filter(({ place }) => !isMeantWhole(labelAt(place, model).body, cells))
     .filter(({ place }) => refusalsOfSplitStep(place, cells).length === 0);
   if (steps.length === 0) return undefined;
@@ -45,7 +47,7 @@ export function splitVariants(given: Model, holding: readonly string[]): SplitVa
       const split = withMemory(model, settingsFor(some)).model;
       return split && withSize(withDeadlockAllowed(withFlushedClaims(split)));
     },
-    write: (some, claim) => writeModel(given, listNames(others(some), some), claim),
+    write: (some, claim, hasDeadlock = false) => writeModel(given, listNames(others(some), some), claim, hasDeadlock),
   };
 }
 
@@ -70,6 +72,14 @@ function describeStep(place: LabelPlace, model: Model): PlacedStep {
   return { name: `${process}.${copyOf?.name ?? label}`, process, label, span, place };
 }
 
+/** True if some model of the spec lists the step after `atomic`. */
+function isListedAtomic({ name, process, label, place }: PlacedStep, model: Model): boolean {
+  const names = [name, `${process}.${label}`, labelAt(place, model).copyOf?.name];
+  const lists = model.tree.spec.declarations.flatMap((each) => (each.kind === "model" ? labelListsOf(each) : []));
+  const listed = lists.flatMap(({ kind, labels }) => (kind === "atomic" ? labels : []));
+  return listed.some(({ owner, path }) => names.includes(`${owner.text}.${path?.text}`));
+}
+
 /** One name covers all copies of a procedure's label, unless one of them is split. */
 function listNames(whole: readonly CoarseStep[], split: readonly CoarseStep[]): string[] {
   const names = whole.map(({ name, process, label }) =>
@@ -88,14 +98,20 @@ function withFlushedClaims(model: Model): Model {
   return { ...model, claims };
 }
 
-function writeModel(original: Model, atomic: readonly string[], claim: string | undefined): MachineModel | undefined {
+function writeModel(
+  original: Model,
+  atomic: readonly string[],
+  claim: string | undefined,
+  hasDeadlock: boolean,
+): MachineModel | undefined {
   const { source, tree } = original;
   const name = newModelName(original);
   const constants = constantsOf(tree.chosen, original);
   const head = constants.length === 0 ? name : `${name} with ${constants.join(", ")}`;
   const lines = ["memory sequential"];
   if (atomic.length > 0) lines.push(`atomic ${atomic.join(", ")}`);
-  const linesWithClaim = claim === undefined ? lines : [...lines, `fails ${claim}`];
+  const linesWithClaim =
+    claim === undefined ? lines : [...lines, `fails ${claim}`, ...(hasDeadlock ? ["deadlock"] : [])];
   // Another claim could fail first, or be refused.
   const needed = tree.spec.declarations.filter(isClaim).length > 1 ? linesWithClaim : lines;
   const twin = findModel(original, [...constants, ...needed]) ?? findModel(original, [...constants, ...linesWithClaim]);
