@@ -135,7 +135,7 @@ it("says how to add fairness, and then how to update the model", async () => {
 
 it("has the hint of a value outside its range", async () => {
   const model = modelOf("spec S  var n: 0..1 = 0  action Up { n := n + 1 }");
-  expect(listAdvice(await run(model), model)).toEqual([{ text: expect.stringMatching(/^Hint: .*`0\.\.2`/) }]);
+  expect(listAdvice(await run(model), model)).toEqual([{ text: expect.stringMatching(/^Hint: .*wider range/) }]);
 });
 
 describe("a deadlock at a `receive`", () => {
