@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
-import type { Trace } from "../../engine/result.js";
+import type { Trace, TraceStep } from "../../engine/result.js";
 import type { SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { isEqual } from "../plain-data.js";
 import {
@@ -21,8 +21,8 @@ import { StepOrder } from "./step-order.js";
  * only if the part that it read changes, and only if its own step did not write that part.
  *
  * The two are no race if `StepOrder` puts the read before the write, and the reader does not act on the old value: it
- * takes no further step, or its next access to the place only reads it. The order alone would not do, because it also
- * holds between a check and an act in two separate critical sections.
+ * takes no further step, or reads the place again before it overwrites it. The order alone would not do, because it
+ * also holds between a check and an act in two separate critical sections.
  */
 
 export interface Race {
@@ -88,9 +88,10 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
       const part = namePlace(trace, step, read).place;
       const race = { state: read.state, place: element.place, part, value: value ?? null };
       races.set(id, race);
-      if ((clock.get(read.actor) ?? 0) < read.state) continue;
-      if ((lastSteps.get(read.actor) ?? 0) < state) harmless.add(race);
-      else cached(undecided, read.actor, () => new Set<OrderedRace>()).add({ ...read, race });
+      const isOrdered = (clock.get(read.actor) ?? 0) >= read.state;
+      const hasStopped = (lastSteps.get(read.actor) ?? 0) < state;
+      if (hasStopped && (isOrdered || isActionOfParticipant(steps[read.state]?.step))) harmless.add(race);
+      else if (isOrdered) cached(undecided, read.actor, () => new Set<OrderedRace>()).add({ ...read, race });
     }
     for (const read of certain) {
       const { slot, keys, seen } = read;
@@ -109,12 +110,20 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
   return all.map((races) => races.filter((race) => !harmless.has(race)));
 }
 
-/** Removes the races whose places a step of their reader accesses. Returns those whose places it only reads. */
+/**
+ * True for `Ack(1)`, which is over unless 1 takes another step. A process stays where its read has led it, and an
+ * action without parameters may go on under another name.
+ */
+function isActionOfParticipant(step: TraceStep | undefined): boolean {
+  return step?.kind === "action" && step.process === undefined && step.arguments.length > 0;
+}
+
+/** Removes the races whose places a step of their reader only reads or only writes. Returns the former. */
 function takeReadAgain(undecided: Set<OrderedRace> | undefined, reads: readonly Place[], writes: readonly Place[]) {
   return [...(undecided ?? [])].flatMap((ordered) => {
     const isRead = reads.some((read) => isOverlapping(read, ordered));
     const isWritten = writes.some((write) => isOverlapping(write, ordered));
-    if (isRead || isWritten) undecided?.delete(ordered);
+    if (isRead !== isWritten) undecided?.delete(ordered);
     return isRead && !isWritten ? [ordered.race] : [];
   });
 }

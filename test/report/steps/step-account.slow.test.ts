@@ -124,11 +124,12 @@ process W { put: ${wait}  x := 1 }`)("R", "W", ...more);
     }
   });
 
-  it("is not claimed for a formula that is too large to follow", () => {
+  it("is not claimed for a formula that is too large to follow, or for the last action of a participant", () => {
     const racesAfter = (guard: string) => {
       const body = `VARIABLE f\nInit == f = <<0, 0>>\nLook(p) == (${guard}) /\\ UNCHANGED f
 Set(p) == f' = [f EXCEPT ![p] = 1]\nNext == \\E p \\in 1..2 : Look(p) \\/ Set(p)`;
-      return racesOf(walkTla(body, "Look(1)", "Set(2)"));
+      expect(racesOf(walkTla(body, "Look(1)", "Set(2)"))).toEqual([]);
+      return racesOf(walkTla(body, "Look(1)", "Set(2)", "Set(1)"));
     };
     expect(["f[2] = 0", "\\A n \\in 1..99 : f[1] < n"].map(racesAfter)).toEqual([["1 f[2] 2"], []]);
   });
