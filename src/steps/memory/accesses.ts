@@ -66,7 +66,7 @@ export class Accesses {
 
   /** Leaves out nested blocks. */
   inStatement(statement: Statement): number {
-    if (statement.kind === "assert") return Math.min(this.inExpr(statement.condition), 1);
+    if (statement.kind === "assert") return Number(this.#readsOthers(statement.condition));
     if (statement.kind === "assign" && this.cells.isGhost(statement.slot)) return 0;
     let total = this.inExprs(ownExpressions(statement));
     if ("channel" in statement) total++;
@@ -123,13 +123,19 @@ export class Accesses {
     return !statement.isOfLoop && statement.binders.some(({ set }) => hasPart(set, definitions, varies));
   }
 
+  /** True if it reads a cell that others write, a ghost or a label. */
+  #readsOthers(condition: Expr): boolean {
+    const isWatched = (part: Expr) => part.kind === "at" || (part.kind === "variable" && this.cells.isGhost(part.slot));
+    return this.inExpr(condition) > 0 || hasPart(condition, this.cells.model.definitions, isWatched);
+  }
+
   #isWrite(statement: Statement): boolean {
     return statement.kind === "send" || (statement.kind === "assign" && this.cells.shared.has(statement.slot));
   }
 
   #mayWait(statement: Statement): boolean {
     if (statement.kind !== "pick") return statement.kind === "when";
-    const varies = ({ kind }: Expr) => kind === "variable" || kind === "binding";
+    const varies = ({ kind }: Expr) => kind === "variable" || kind === "binding" || kind === "constant";
     const { definitions } = this.cells.model;
     return !statement.isOfLoop && statement.binders.some(({ set }) => hasPart(set, definitions, varies));
   }

@@ -52,6 +52,26 @@ describe.each(["reference", "generated"] as const)("split steps in the %s engine
     expect(verdicts).toEqual(["deadlock fails"]);
   });
 
+  test("let others run before an assertion on a ghost", async () => {
+    const text = `spec S
+      var owner: 0..2 = 0
+      var x: 0..2 = 0
+      process P(i in 1..2) { cs: owner := i  x := i  assert owner == i }
+      model machine { memory sequential except owner }`;
+    const { faults } = await checkClaims(modelOf(text, "machine"), { engine });
+    expect(faults.map(({ fault }) => fault.kind)).toEqual(["assert"]);
+  });
+
+  test("do not take back their only write at a pick that a constant leaves empty", async () => {
+    const { verdicts } = await check(`
+      const N = 0
+      var x: 0..1 = 0
+      process P { up: x := 1  pick k in 1..N { skip } }
+      done when true
+      invariant Low: x == 0`);
+    expect(verdicts).toEqual(["Low fails"]);
+  });
+
   test("do not take back their only read at an empty pick", async () => {
     const { verdicts } = await check(`
       var ready: bool = false
