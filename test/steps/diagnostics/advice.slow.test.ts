@@ -29,6 +29,7 @@ import { projectFiles } from "../../support/files.js";
  *   `«…»`, that field has a text for each, separated by `‖`.
  *
  * - A row that begins with `1 ` has exactly one error.
+ * - A spec that begins with `spec S` has no prelude. The comment `// --warn atomicity` turns that warning on.
  *
  * The result must compile, lose the message, meet its claims and assertions, and have no error in a step.
  */
@@ -63,13 +64,14 @@ const FILES: Readonly<Record<string, string>> = {
 function specOf(row: string): string {
   const step = "\nvar ran: bool = false\nreachable Ran: ran\naction Step {\nwhen not ran\nran := true\n$1\n}";
   const text = row.replace(/(?:^| {2})> (.*)/, step).replace(/(?:^| {2})\? /, "\ninvariant I: ");
-  return `${PRELUDE}${text.replaceAll("↵", "\n")}\n`;
+  return `${row.startsWith("spec S ") ? "" : PRELUDE}${text.replaceAll("↵", "\n")}\n`;
 }
 
 /** Returns all that the user reads about a spec, and the part of it that says that something is wrong. */
 async function messagesAbout(text: string): Promise<{ all: string[]; failures: string[] }> {
   const chosen = text.includes("model one") ? { model: "one" } : {};
-  const { model, diagnostics } = compile(text, { read: (path) => FILES[path] ?? "", ...chosen });
+  const atomicity = text.includes("// --warn atomicity");
+  const { model, diagnostics } = compile(text, { read: (path) => FILES[path] ?? "", atomicity, ...chosen });
   const said = diagnostics.map(({ message, hint }) => `${message}\n${hint ?? ""}`);
   if (model === undefined) return { all: said, failures: said };
   const result = await check(model, { engine: "reference", continue: true });
@@ -80,7 +82,8 @@ async function messagesAbout(text: string): Promise<{ all: string[]; failures: s
     ),
   ];
   const unmet = model.chosen ? compareExpectations(result, model.chosen).map(({ message }) => message ?? "") : [];
-  return { all: [...said, ...failures, ...result.findings.map(formatFinding), ...unmet], failures };
+  const repairs = (result.ownRemarks ?? []).flatMap(({ repair }) => repair?.advice ?? []);
+  return { all: [...said, ...failures, ...result.findings.map(formatFinding), ...repairs, ...unmet], failures };
 }
 
 /** Returns a pattern for the texts that have these parts in this order. */
