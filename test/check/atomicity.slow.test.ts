@@ -171,3 +171,16 @@ describe("a claim that depends on an atomic step", () => {
     expect({ ...result, seconds: 0 }).toEqual({ ...first, seconds: 0 });
   });
 });
+
+it.each(["y := 1", "t := x"])("a local around `%s` does not hide the race of another step", async (access) => {
+  const model = modelOf(`spec S
+    var x: 0..2 = 0  var y: 0..1 = 0
+    process P(i in 1..2) {
+      var busy: bool = false  var t: 0..2 = 0
+      look: busy := true  ${access}  busy := false
+      add: t := x  x := t + 1
+    }
+    invariant Idle: not P(1).busy
+    invariant Counted: (forall i in 1..2: P(i) at done) => x == 2`);
+  expect(remarkIn(await check(model))?.repair?.advice).toContain("atomic P.look  fails Counted");
+});

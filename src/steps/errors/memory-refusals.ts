@@ -69,8 +69,9 @@ export function ghostAssignedTwice(span: Span, first: Span, ghost: string, step:
   );
 }
 
-export function localAroundWrite(span: Span, first: Span, local: string, step: string): Diagnostic {
-  return error("E0534", span, `${step} assigns \`${local}\` twice around one write, so no claim sees the first value`, {
+export function localAroundAccess(span: Span, first: Span, local: string, step: string): Diagnostic {
+  const message = `${step} assigns \`${local}\` twice around one read or write, so no claim sees the first value`;
+  return error("E0534", span, message, {
     notes: [{ message: "the first assignment is here", span: first }],
     hint: "put a label before this assignment",
   });

@@ -8,7 +8,7 @@ import { findSplitSteps } from "../../memory/accesses.js";
 import { Cells } from "../../memory/cells.js";
 import { withMemory } from "../../memory/memory.js";
 import { refusalsOfSplitStep } from "../../memory/refusals/refusals.js";
-import { labelAt } from "../../memory/refusals/steps.js";
+import { findLocalsAroundAccess, labelAt } from "../../memory/refusals/steps.js";
 import type { LabelPlace, MemorySettings } from "../../memory/settings.js";
 import { type Model, withDeadlockAllowed } from "../../model.js";
 import type { ModelDeclaration } from "../../syntax/ast.js";
@@ -29,13 +29,15 @@ export function splitVariants(given: Model, holding: readonly string[]): SplitVa
   const { proof, ...searched } = given;
   const model: Model = { ...searched, claims, chosen: undefined, done: undefined };
   const cells = new Cells(model);
-  const all = findSplitSteps(cells).map((place) => describeStep(place, model));
+  const refused = findStepsThatHideLocals(given);
+  const all = [...findSplitSteps(cells, refused), ...refused].map((place) => describeStep(place, model));
   const others = (split: readonly CoarseStep[]) => all.filter((each) => !split.includes(each));
   const settingsFor = (split: readonly CoarseStep[]): MemorySettings => {
     const atomic = others(split).map(({ place }) => place);
     return { level: "sequential", ghosts: [], atomic, fences: [], span: model.tree.spec.name.span };
   };
   const steps = all
+    .filter(({ place }) => !refused.includes(place))
     .filter((step) => !isListedAtomic(step, model))
     .filter(({ place }) => !isMeantWhole(labelAt(place, model).body, cells))
     .filter(({ place }) => refusalsOfSplitStep(place, cells).length === 0);
@@ -49,6 +51,15 @@ export function splitVariants(given: Model, holding: readonly string[]): SplitVa
     },
     write: (some, claim, hasDeadlock = false) => writeModel(given, listNames(others(some), some), claim, hasDeadlock),
   };
+}
+
+/** Unless these are listed as atomic, `memory` refuses the whole model. */
+function findStepsThatHideLocals(model: Model): readonly LabelPlace[] {
+  const cells = new Cells(model);
+  const steps = model.processes.flatMap(({ labels }, process) =>
+    labels.flatMap(({ span, isAtomic }, label) => (isAtomic ? [] : { process, label, span })),
+  );
+  return steps.filter((step) => findLocalsAroundAccess(step, cells).length > 0);
 }
 
 /** True for threads that share memory. The steps of a protocol or of a design are large on purpose. */

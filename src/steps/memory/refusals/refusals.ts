@@ -21,7 +21,7 @@ import { findRefusedFairness, findRefusedPredicates, refusalOfClaim } from "./cl
 import {
   findForeignReads,
   findLateWaits,
-  findLocalsAroundWrite,
+  findLocalsAroundAccess,
   findLocalsInAction,
   findRecursiveReads,
   findRepeatedGhost,
@@ -51,7 +51,7 @@ export function findRefusals(cells: Cells, settings: MemorySettings, splitSteps:
     ...model.actions.flatMap((action) => findLocalsInAction(action, cells)),
     ...splitSteps.flatMap((step) => refusalsOfSplitStep(step, cells)),
     ...ordinary.flatMap((step) => settings.ghosts.flatMap((slot) => findRepeatedGhost(step, slot, model))),
-    ...ordinary.flatMap((step) => findLocalsAroundWrite(step, cells)),
+    ...ordinary.flatMap((step) => findLocalsAroundAccess(step, cells)),
     ...findRefusedPredicates(model, settings),
     ...(settings.level === "sequential" ? [] : refusalsOfWaitingWrites(ordinary, settings, cells)),
   ];

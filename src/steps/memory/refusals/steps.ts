@@ -9,7 +9,7 @@ import {
   type Commitment,
   foreignState,
   ghostAssignedTwice,
-  localAroundWrite,
+  localAroundAccess,
   recursiveRead,
   waitAfterChoice,
   waitWithinStep,
@@ -98,8 +98,8 @@ export function findWaitsAfterChoices(step: LabelPlace, cells: Cells): readonly 
     .map(([{ kind, span }, decision]) => waitAfterChoice(span, kind, decision.span, stepNameOf(step, cells.model)));
 }
 
-/** In `busy := true  x := 1  busy := false`, both assignments join the write, so no claim sees the first. */
-export function findLocalsAroundWrite(step: LabelPlace, cells: Cells): readonly Diagnostic[] {
+/** In `busy := true  x := 1  busy := false`, both assignments join the access, so no claim sees the first. */
+export function findLocalsAroundAccess(step: LabelPlace, cells: Cells): readonly Diagnostic[] {
   const { model } = cells;
   const accesses = new Accesses(cells, step.process);
   const body = withoutCrash(labelAt(step, model).body);
@@ -108,15 +108,15 @@ export function findLocalsAroundWrite(step: LabelPlace, cells: Cells): readonly 
   const isClaimed = (slot: number): boolean => readsOf(predicates, model).has(slot);
   const inBlock = (block: Block): readonly Diagnostic[] => {
     const [at = -1, next] = block.flatMap((each, index) => (accesses.inStep([each]) > 0 ? index : []));
-    const write = block[at];
-    if (write?.kind !== "assign" || !cells.shared.has(write.slot)) return [];
-    if (afterAccess.has(write) || accesses.inStatement(write) > 1) return [];
+    const access = block[at];
+    if (access === undefined || afterAccess.has(access) || accesses.inStep([access]) > 1) return [];
     return block.slice(at + 1, next).flatMap((second) => {
       if (second.kind !== "assign" || second.implicit || !cells.isLocal(second, step.process)) return [];
       const { slot, span } = second;
-      const first = block.slice(0, at).find((each) => each.kind === "assign" && each.slot === slot);
-      if (first === undefined || !isClaimed(slot)) return [];
-      return localAroundWrite(span, first.span, present(model.variables[slot]).name, stepNameOf(step, model));
+      const isToLocal = (each: Statement): boolean => each.kind === "assign" && each.slot === slot;
+      const first = block.slice(0, at).find(isToLocal);
+      if (first === undefined || isToLocal(access) || !isClaimed(slot)) return [];
+      return localAroundAccess(span, first.span, present(model.variables[slot]).name, stepNameOf(step, model));
     });
   };
   return [body, ...statementsWith(body, () => true).flatMap(blocksOf)].flatMap(inBlock);
