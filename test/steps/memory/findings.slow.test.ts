@@ -29,7 +29,7 @@ describe.each(["reference", "generated"] as const)("the %s engine", (engine) => 
     ["process W { look: if a and not b { a := false } }", "branch never taken"],
     ["var n: 0..1 = 0  process W { count: n := 1 - n }  invariant Up: a and b", "no claim depends on"],
     [
-      "process W { var v: bool = false  s: v := true  a := true  v := false }  invariant Out: a and b and not W.v",
+      "process W { var v: bool = false  s: a := true  v := true  v := false }  invariant Out: a and b and not W.v",
       "change never visible",
     ],
     ["const On = false  process W { look: if On and a and b { more: skip } }", "order of accesses assumed"],
