@@ -54,7 +54,7 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
     return [...groupBy(actors, obstacleOf).values()].map(([actor, ...alike], turn) => {
       const rank = actor.cause === "blocked" ? turn + 0.5 : turn;
       const others = alike.map(({ step }) => formatProcess(step));
-      const text = describeActor(actor, participant, trace) + formatOthers("this also blocks", others);
+      const text = describeActor(actor, participant, trace) + formatOthers("this value also blocks", others);
       return { step: actor.step, participant, text, rank, subject: actor.waits.map(subjectOf).join() };
     });
   });

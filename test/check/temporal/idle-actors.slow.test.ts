@@ -306,7 +306,9 @@ describe("the cause of a wait is not crowded out", () => {
       fair action Tick { when now < 2  now += 1 }
       property Live: eventually now == 0`);
     expect(text).toContain("Tick, line 14: when now < 2 — now is 2");
-    expect(text).toContain("A1(1) waits: needs phase[1] == 1, but phase[1] = 0; this also blocks A2(1), A3(1) and");
+    expect(text).toContain(
+      "A1(1) waits: needs phase[1] == 1, but phase[1] = 0; this value also blocks A2(1), A3(1) and",
+    );
     expect(text).toContain("needs now < 2, but now = 2");
   });
 
