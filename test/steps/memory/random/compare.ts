@@ -3,6 +3,7 @@ import { deepStrictEqual, ok } from "node:assert";
 import { type CheckOptions, checkClaims } from "../../../../src/check/check.js";
 import { type Datum, partsOf } from "../../../../src/engine/datum.js";
 import type { TransitionSystem } from "../../../../src/engine/transition-system.js";
+import { compile } from "../../../../src/steps/compile.js";
 import { interpret } from "../../../../src/steps/engine.js";
 import type { Model } from "../../../../src/steps/model.js";
 import { modelOf, onlyInitial, successorsOf } from "../../../support/spec.js";
@@ -68,6 +69,11 @@ async function compareVerdicts({ claims, nodes }: Sample, model: Model, options:
   );
   if (has("cut")) ok(!result.claims.some(({ status }) => status === "holds"), "a claim holds despite the bound");
   return result.counts.states;
+}
+
+/** True for the only refusal that the generator does not avoid: a local is assigned twice around one access. */
+export function hidesLocal({ text }: Sample): boolean {
+  return compile(text, { model: "machine" }).diagnostics.some(({ code }) => code === "E0534");
 }
 
 /** Throws if the spec and the machine differ. With `isThorough`, the compiled engine and the reductions run too. */

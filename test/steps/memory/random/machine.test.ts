@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compare } from "./compare.js";
+import { compare, hidesLocal } from "./compare.js";
 import { graphOf, type MachineNode } from "./graph.js";
 import { Machine, present } from "./machine.js";
 import type { Level } from "./program.js";
@@ -37,9 +37,11 @@ describe.each(["sequential", "tso", "safe"] as const)(
 
     it("in both engines, and under both reductions", { tags: "slow", timeout: COUNT * 9000 }, async () => {
       const seen = new Set<string | undefined>();
+      let refused = 0;
       for (let seed = FIRST; seed < FIRST + COUNT; seed++) {
         const sample = sampleOf(level, seed);
-        await compareSeed(seed, sample, seed % 4 === 0);
+        if (hidesLocal(sample)) refused++;
+        else await compareSeed(seed, sample, seed % 4 === 0);
         for (const { event } of sample.nodes) seen.add(event);
         for (const { name, isViolated } of sample.claims) seen.add(`${name} ${isViolated ? "fails" : "holds"}`);
         const outcomes = outcomesWithoutShortcuts(sample);
@@ -47,6 +49,7 @@ describe.each(["sequential", "tso", "safe"] as const)(
         expect(outcomesOf(sample.nodes), `seed ${seed}\n${sample.text}`).toEqual(outcomes);
         seen.add("without shortcuts");
       }
+      expect(refused).toBeLessThanOrEqual(Math.ceil(COUNT / 10));
       const wanted = ["deadlock", "error", "A holds", "A fails", "Ends holds", "without shortcuts"];
       if (process.env.SEED === undefined) expect(wanted.filter((each) => !seen.has(each))).toEqual([]);
     });
