@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { InterpretedPredicates } from "../../../src/check/temporal/interpreted-predicates.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
-import type { Property } from "../../../src/engine/temporal.js";
+import type { Fairness, Property } from "../../../src/engine/temporal.js";
 import { Exploration } from "../../../src/liveness/explore.js";
 import type { PredicateTable } from "../../../src/liveness/product.js";
 import type { GrowingGraph } from "../../../src/liveness/state-graph.js";
@@ -33,15 +33,18 @@ function asking({ claims }: Model): readonly number[] {
   return claims.flatMap(({ kind }, index) => (kind === "property" || kind === "always possible" ? [index] : []));
 }
 
-function summary(graph: GrowingGraph<State>, groups: readonly { readonly name: string }[]) {
+function summary(graph: GrowingGraph<State>, fairness: Fairness) {
+  // With conditional fairness, the engines find and number the actors in different orders.
+  const actors = [...new Set(Array.from(graph.actors))];
   return {
     states: graph.states,
     initial: [...graph.initial],
     offsets: Array.from(graph.offsets),
     targets: Array.from(graph.targets),
-    actors: Array.from(graph.actors),
+    actors: Array.from(graph.actors, (actor) => actors.indexOf(actor)),
+    groupsOfActors: actors.map((actor) => fairness.groupsOf(actor)),
     open: Array.from({ length: graph.states }, (_, state) => graph.isOpen(state)),
-    groups: groups.map(({ name }) => name),
+    groups: fairness.groups.map(({ name }) => name),
   };
 }
 
@@ -116,7 +119,7 @@ function agree(model: Model, compared: Compared): boolean {
   const graphs = graphsOf(model);
   if (graphs === undefined) return false;
   const { claims, behaviours, theirs, delivered, explored } = graphs;
-  expectEqual(summary(delivered.graph, behaviours.fairness.groups), summary(explored, theirs.fairness.groups));
+  expectEqual(summary(delivered.graph, behaviours.fairness), summary(explored, theirs.fairness));
   const interpreted = new InterpretedPredicates(theirs, explored);
   for (const claim of claims) {
     const { states } = explored;
