@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import { type CheckOptions, check, checkClaims } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { type Disk, DiskError } from "../../../src/search/storage/disk.js";
@@ -36,7 +36,7 @@ test.each(kinds)("%i random %s keep their results", { timeout: 360_000 * TIMES }
     if (model === undefined) continue;
     const claims = model.claims.filter(({ kind }) => /invariant|reachable/.test(kind)).map(({ name }) => name);
     const options = { continue: seed % 4 > 0, maxStates: 300, claims };
-    const expected = await check(model, options);
+    const expected = await checkClaims(model, options);
     if (expected.engine?.name !== "generated") continue;
     let asked = 0;
     const disk = new Shelf();
