@@ -87,7 +87,7 @@ describe("test", () => {
     expect(status).toBe(0);
   });
 
-  it("says that the bound of `memory` cut the search, unless the model expects that", { tags: "slow" }, () => {
+  it("says that the bound of `memory` cut the search, unless the model expects that", () => {
     const spec = `spec S  var x: 0..1 = 0  process P { a: x := 1 - x  goto a }  invariant Low: x < 2
       model plain { memory tso }  model aware { memory tso  holds Low within memory }`;
     const { status, stdout } = run({ "a.steps": spec }, ".");
