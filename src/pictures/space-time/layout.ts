@@ -174,7 +174,7 @@ function complete(story: Story, { headers, ...arrangement }: Arrangement): Layou
   };
 }
 
-/** A wide form that scrolls is at most so many times as high as the narrow form, and as its window. */
+/** A wide form that scrolls is at most this many times as high as the narrow form, and as its window. */
 const [MAX_OF_NARROW, MAX_OF_WINDOW] = [1.3, 2];
 
 /** Lays out a diagram that can scroll. A lack of height leads to the narrow form only if that is much shorter. */

@@ -123,10 +123,27 @@ export class Accesses {
     return !statement.isOfLoop && statement.binders.some(({ set }) => hasPart(set, definitions, varies));
   }
 
-  /** True if it reads a cell that others write, a ghost or a label. */
+  /** True if it reads a cell that others write, a ghost, a label or another process's local. */
   #readsOthers(condition: Expr): boolean {
     const isWatched = (part: Expr) => part.kind === "at" || (part.kind === "variable" && this.cells.isGhost(part.slot));
-    return this.inExpr(condition) > 0 || hasPart(condition, this.cells.model.definitions, isWatched);
+    if (this.inExpr(condition) > 0 || this.#readsPeer(condition)) return true;
+    return hasPart(condition, this.cells.model.definitions, isWatched);
+  }
+
+  #readsPeer(expr: Expr): boolean {
+    const { variables, definitions } = this.cells.model;
+    const isLocal = (slot: number): boolean => variables[slot]?.role.kind === "local";
+    const place = placeOf(expr);
+    if (place !== undefined) {
+      const isOfPeer = isLocal(place.slot) && !this.cells.isLocal(place, this.process);
+      return isOfPeer || keysOf(place).some((key) => this.#readsPeer(key));
+    }
+    const readsLocal = (part: Expr): boolean => part.kind === "variable" && isLocal(part.slot);
+    let reads = expr.kind === "call" && hasPart({ ...expr, arguments: [] }, definitions, readsLocal);
+    eachChild(expr, (child) => {
+      reads ||= this.#readsPeer(child);
+    });
+    return reads;
   }
 
   #isWrite(statement: Statement): boolean {

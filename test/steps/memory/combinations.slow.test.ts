@@ -62,6 +62,16 @@ describe.each(["reference", "generated"] as const)("split steps in the %s engine
     expect(faults.map(({ fault }) => fault.kind)).toEqual(["assert"]);
   });
 
+  test("let others run before an assertion on their local", async () => {
+    const text = `spec S
+      var go: bool = false
+      process P { up: go := true  assert not Q.seen }
+      process Q { var seen: bool = false  look: seen := go }
+      model machine { memory sequential }`;
+    const { faults } = await checkClaims(modelOf(text, "machine"), { engine });
+    expect(faults.map(({ fault }) => fault.kind)).toEqual(["assert"]);
+  });
+
   test("do not take back their only write at a pick that a constant leaves empty", async () => {
     const { verdicts } = await check(`
       const N = 0

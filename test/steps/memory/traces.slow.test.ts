@@ -85,7 +85,7 @@ describe("the parts of a split step", () => {
     expect(texts).toEqual(["a: y := 1", "a: f[2]", "a: x := 1 + f[2]"]);
   });
 
-  it("are told apart if only one has passed the process's own cell", () => {
+  it("differ if only one has passed the process's own cell", () => {
     const { stepper, state } = walk(
       specWith(`var n: 1..2 -> 0..3 = [_: 0]
         process P(i in 1..2) { a: x := 1  n[i] := max({n[j] for j in 1..2}) }`),
