@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { AccessWalk, firstKeyOf, isRunningProcess } from "../../typed/ir/analysis/accesses.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
 import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
@@ -123,26 +124,25 @@ export class Accesses {
     return !statement.isOfLoop && statement.binders.some(({ set }) => hasPart(set, definitions, varies));
   }
 
-  /** True if it reads a cell that others write, a ghost, a label or another process's local. */
+  /** True if it reads a cell that others write, a ghost, or another process's label or local. */
   #readsOthers(condition: Expr): boolean {
-    const isWatched = (part: Expr) => part.kind === "at" || (part.kind === "variable" && this.cells.isGhost(part.slot));
-    if (this.inExpr(condition) > 0 || this.#readsPeer(condition)) return true;
-    return hasPart(condition, this.cells.model.definitions, isWatched);
-  }
-
-  #readsPeer(expr: Expr): boolean {
-    const { variables, definitions } = this.cells.model;
-    const isLocal = (slot: number): boolean => variables[slot]?.role.kind === "local";
-    const place = placeOf(expr);
-    if (place !== undefined) {
-      const isOfPeer = isLocal(place.slot) && !this.cells.isLocal(place, this.process);
-      return isOfPeer || keysOf(place).some((key) => this.#readsPeer(key));
-    }
-    const readsLocal = (part: Expr): boolean => part.kind === "variable" && isLocal(part.slot);
-    let reads = expr.kind === "call" && hasPart({ ...expr, arguments: [] }, definitions, readsLocal);
-    eachChild(expr, (child) => {
-      reads ||= this.#readsPeer(child);
-    });
+    const { cells, process } = this;
+    const { parameter } = present(cells.model.processes[process]);
+    let reads = this.inExpr(condition) > 0;
+    const walk = new AccessWalk<boolean>(
+      cells.model,
+      {
+        factOf: isRunningProcess,
+        access(access, own) {
+          const { role, scope } = present(cells.model.variables[access.slot]);
+          const isOfSelf = !parameter || isRunningProcess(firstKeyOf(access), own);
+          const isOfPeer = "process" in role && scope?.kind !== "temporary" && !(role.process === process && isOfSelf);
+          reads ||= isOfPeer || cells.isGhost(access.slot);
+        },
+      },
+      new Map(parameter ? [[parameter.number, true]] : []),
+    );
+    walk.visitExpr(condition);
     return reads;
   }
 
