@@ -21,7 +21,7 @@ const sample = [
   { folder: "viaduck/tla", module: "Viaduck", constants: { MaxOps: 3, Keys: "{1, 2, 3}" }, states: 217_495 },
 ].map((model) => ({ ...model, isInMean: true }));
 
-/** These were chosen because Everystep was slow on them. */
+/** These were chosen because Everystep was slow on them. The last two have their configurations in models/. */
 const hard = [
   { folder: "emilia-protocol/formal", module: "ep_consequence_attempt", states: 93_724 },
   { folder: "bookkeeper-tlaplus", module: "BookKeeperProtocol", maxStates: 226_600, states: 226_600 },
@@ -40,6 +40,14 @@ const hard = [
     module: "Test1",
     maxStates: 505_584,
     states: 505_584,
+  },
+  { folder: "amazon-snapshot-spec", module: "Snapshots", config: undefined, states: 29_629 },
+  {
+    name: "HeardOf",
+    folder: "TLAplus_HeardOf/HeardOf/main.toolbox/FullModel_4P_4V",
+    module: "UniformVoting",
+    config: undefined,
+    states: 1437,
   },
 ];
 

@@ -41,7 +41,6 @@ const models = [
     without: "PROPERTIES",
     states: 4550,
   },
-  { name: "Snapshots", folder: "amazon-snapshot-spec", module: "Snapshots", states: 29_629 },
 ];
 
 export const heldOut = {

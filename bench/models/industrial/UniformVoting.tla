@@ -1,0 +1,3 @@
+---- MODULE UniformVoting ----
+EXTENDS main, TLC
+====
