@@ -41,6 +41,15 @@ const models = [
     without: "PROPERTIES",
     states: 4550,
   },
+  {
+    name: "MultiShardTxn",
+    folder: "vldb25-dist-txns",
+    module: "MCMultiShardTxn",
+    config: "models/MCMultiShardTxn.cfg",
+    without: "SYMMETRY",
+    maxStates: 30_000,
+    states: 30_000,
+  },
 ];
 
 export const heldOut = {

@@ -1,6 +1,6 @@
 // Industrial TLA+ models, as paths into clones of their repositories. README.md names the commits.
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inCopyOf } from "./tlc.mjs";
 
@@ -9,7 +9,7 @@ const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url))
 /**
  * @typedef {object} Source
  * @property {string} module one of the clone, or of models/industrial
- * @property {string} [folder] of the modules, starting with the name of the clone
+ * @property {string} [folder] of the modules, starting with the name of the clone, or absolute
  * @property {string} [config] the configuration, from that folder; by default ours, with the name of the module
  * @property {Record<string, number | string>} [constants] replace those of the configuration, or are added
  * @property {string} [constraint] is added to the configuration
@@ -121,7 +121,9 @@ export const limits = [
 
 /** Returns the first file or folder of these models that the folder of the clones lacks. */
 export function missingSource(clones, models) {
-  const paths = models.flatMap(({ folder, config = "" }) => (folder === undefined ? [] : join(clones, folder, config)));
+  const paths = models.flatMap(({ folder, config = "" }) =>
+    folder === undefined ? [] : resolve(clones, folder, config),
+  );
   return paths.find((path) => !existsSync(path));
 }
 
@@ -137,10 +139,10 @@ export function inFolderOf(source, clones, use) {
       writeFileSync(join(copy, `${module}.steps`), steps());
       return use(copy);
     }
-    const files = folder === undefined ? [] : readdirSync(join(clones, folder));
-    for (const file of files) if (file.endsWith(".tla")) copyFileSync(join(clones, folder, file), join(copy, file));
+    const files = folder === undefined ? [] : readdirSync(resolve(clones, folder));
+    for (const file of files) if (file.endsWith(".tla")) copyFileSync(resolve(clones, folder, file), join(copy, file));
     const target = join(copy, `${module}.cfg`);
-    const text = readFileSync(config === undefined ? target : join(clones, folder, config), "utf8");
+    const text = readFileSync(config === undefined ? target : resolve(clones, folder, config), "utf8");
     writeFileSync(target, patched(text, source));
     return use(copy);
   });

@@ -2,6 +2,7 @@
 import { applications } from "./applications.mjs";
 import { cores } from "./cores.mjs";
 import { meanLine, speedup } from "./examples.mjs";
+import { heavy } from "./heavy.mjs";
 import { heldOut } from "./held-out.mjs";
 import { inFolderOf, limits, searches } from "./industrial-models.mjs";
 import { checkModule } from "./ours.mjs";
@@ -19,6 +20,7 @@ const groups = {
   search: { models: searches, contenders: searchRuns, tables: searchTables },
   application: applications,
   "held-out": heldOut,
+  heavy,
   memory: { models: limits, contenders: limitRuns, tables: limitTables },
   simulation: simulations,
   cores,

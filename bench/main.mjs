@@ -31,6 +31,8 @@ npm run bench -- --tlc tla2tools.jar --examples FOLDER --community MODULES
 npm run bench -- --industrial FOLDER --tlc CLASSPATH
                                            instead: industrial models, from the clones in FOLDER (bench/README.md);
                                            also without TLC, and with --only search, memory or cores
+npm run bench -- --industrial . --only heavy
+                                           instead: TLA+ modules that compute much in each state; needs no clone
 npm run bench -- --against CLONE           in turns with another built clone of Everystep; may be repeated
 npm run bench -- --off NAME,NAME           in turns with a run without these shortcuts; may be repeated;
                                            both also with --examples or --industrial, in place of --tlc

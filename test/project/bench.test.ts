@@ -186,6 +186,17 @@ describe("the benchmark", () => {
     expect(readFileSync(join(folder, "Raft.cfg"), "utf8")).toBe(config);
   });
 
+  it("finds the heavy modules without a clone", async () => {
+    const { heavy } = await import(new URL("../../bench/heavy.mjs", import.meta.url).href);
+    const { inFolderOf, missingSource } = await import(
+      new URL("../../bench/industrial-models.mjs", import.meta.url).href
+    );
+    expect(missingSource("nowhere", heavy.models)).toBeUndefined();
+    const check = (cwd: string) => run(process.execPath, [builtCommand(), "check", "Strings.tla"], { cwd });
+    const { stdout } = await inFolderOf({ ...heavy.models[0], constants: { N: 3 } }, "nowhere", check);
+    expect(stdout).toMatch(/^3 states/m);
+  });
+
   it("stops if two runs differ on a model without known counts", async () => {
     const finding = (states: number) => ({ name: "a", run: async () => ({ counts: { states }, seconds: 1 }) });
     await expect(inTurns({}, [finding(1), finding(2)], 1, () => {})).rejects.toThrow("2 states, and there are 1");

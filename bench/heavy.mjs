@@ -1,0 +1,30 @@
+// Modules with few states and heavy computation in each. They measure the evaluator if it can reuse little.
+import { fileURLToPath } from "node:url";
+import { applications } from "./applications.mjs";
+import { pairsTable } from "./examples.mjs";
+
+const folder = fileURLToPath(new URL("models/heavy", import.meta.url));
+
+/** Enabling has to run long enough for an attempt at lowering. */
+const lengths = { Strings: 1500, Sorting: 1200, Closure: 600, Nested: 1300, Rounds: 70, Enabling: 2000 };
+
+const chains = Object.entries(lengths).map(([module, states]) => ({
+  name: module,
+  module,
+  config: "Chain.cfg",
+  constants: { N: states },
+  states,
+}));
+
+const journals = ["Ordered", "Joined", "Pick"].map((name) => ({
+  name: `Journal ${name}`,
+  module: "Journal",
+  config: `${name}.cfg`,
+  states: 2 ** 9 - 1,
+}));
+
+export const heavy = {
+  models: [...chains, ...journals].map((model) => ({ ...model, folder, name: `${model.name} heavy`, group: "heavy" })),
+  contenders: applications.contenders,
+  tables: (results) => [pairsTable(results)],
+};
