@@ -1,4 +1,4 @@
-import type { Value } from "../values/index.js";
+import { UNSET, type Value } from "../values/index.js";
 import type { Probe } from "./probes.js";
 
 /** Holds the value of a bound name. */
@@ -56,6 +56,9 @@ export class ValueSite extends Site {
   tableCredit = 0;
   /** Its probe, if it has no inputs. */
   only: Probe | undefined = undefined;
+  /** Its last value without an instance, or `UNSET`, and the values of its inputs and variables at that time. */
+  last: Value = UNSET;
+  readonly lastKey: Value[] = [];
 
   constructor(
     /** Distinct for each site, and not 0. */

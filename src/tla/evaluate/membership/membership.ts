@@ -5,6 +5,7 @@ import { patternOf } from "../binders.js";
 import { lazy, truth, value } from "../compile.js";
 import { type Cell, type Code, type Context, located, type Test } from "../context.js";
 import { reportingLookUps } from "../environment.js";
+import { atEachUse } from "../names.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
 import { Trait } from "../summary.js";
@@ -51,9 +52,10 @@ export function withParts(
 }
 
 /** @param operands receives the sets that have to be evaluated before a test */
-function byParts(given: Term, context: Context, isNamed: boolean, operands: Operand[]): Member | undefined {
-  const term = withParts(given, context, isNamed);
+function byParts(given: Term, outer: Context, isNamed: boolean, operands: Operand[]): Member | undefined {
+  const term = withParts(given, outer, isNamed);
   if (term === undefined) return undefined;
+  const context = term === given ? outer : atEachUse(given, outer);
   const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given, operands);
   if (is(term, "filter") && term.expr.binder.set !== undefined) {
     const isInBase = of(term.expr.binder.set);
