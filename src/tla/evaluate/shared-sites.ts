@@ -102,6 +102,8 @@ export class SharedSites {
     if (binding.kind === "value") return `value${binding.value}`;
     if (binding.kind === "term") return this.#ofArgument(binding.term);
     if (!this.#cells.includes(binding.cell)) this.#cells.push(binding.cell);
-    return `cell${this.#cells.indexOf(binding.cell)}`;
+    // Code that demands an argument belongs to one call.
+    const owner = binding.argument === undefined ? "" : ` of ${this.#numberOf(binding)}`;
+    return `cell${this.#cells.indexOf(binding.cell)}${owner}`;
   }
 }

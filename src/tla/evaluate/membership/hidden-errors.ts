@@ -10,7 +10,7 @@ import { formulaOf } from "../functions.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
 import { COSTLY, Level } from "../summary.js";
-import { bindingOf, resolve, unfold } from "../unfold.js";
+import { bindingOf, formOf, resolve, unfold } from "../unfold.js";
 import { mayBeUnlisted, operatorOf } from "./origins.js";
 
 /*
@@ -43,7 +43,7 @@ interface Element extends Pattern {
 }
 
 function hasOnlyIntegers(given: Term, context: Context): boolean {
-  const term = resolve(given, context);
+  const term = formOf(given, context);
   if (!is(term, "binary")) return ["..", "Nat", "Int"].includes(operatorOf(term.expr));
   return (
     ["difference", "intersection"].includes(term.expr.operator) && hasOnlyIntegers(part(term, term.expr.left), context)
@@ -55,7 +55,7 @@ function isCheap(term: Term, context: Context): boolean {
   const { analysis } = context.run;
   if (analysis.facts(term).size < COSTLY) return true;
   if (!is(term, "apply") || !isCheap(part(term, term.expr.key), context)) return false;
-  const f = resolve(part(term, term.expr.function), context);
+  const f = formOf(part(term, term.expr.function), context);
   return is(f, "function") && analysis.isFixed(f) && hasListedKeys(f, context);
 }
 
@@ -108,7 +108,7 @@ function isDefinedByTrial(term: Term, kind: Kind | undefined, { set, cell }: Ele
 
 /** True if a term has a value for each element. If a kind is given, the value has it. */
 function isDefined(given: Term, kind: Kind | undefined, element: Element, context: Context): boolean {
-  const term = resolve(given, context);
+  const term = formOf(given, context);
   return isDefinedByForm(term, kind, element, context) || isDefinedByTrial(term, kind, element, context);
 }
 
@@ -134,7 +134,7 @@ function isDefinedByForm(term: Term, kind: Kind | undefined, element: Element, c
 
 function isSafeDivision(term: Term, context: Context): boolean {
   const [, right] = is(term, "native") && ["%", "\\div"].includes(term.expr.name) ? term.expr.args : [];
-  const divisor = right && resolve(part(term, right), context).expr;
+  const divisor = right && formOf(part(term, right), context).expr;
   return divisor?.kind === "integer" && divisor.value > 0;
 }
 
@@ -148,7 +148,7 @@ function mayFail(filter: TermOf<"filter">, outer: Context): boolean {
 
 /** Returns the terms that `f[k]` can stand for, if f is written out. */
 function entriesOf(term: TermOf<"apply">, context: Context): readonly Term[] {
-  const f = resolve(part(term, term.expr.function), context);
+  const f = formOf(part(term, term.expr.function), context);
   if (is(f, "function")) {
     const { scope } = patternsOf(f.expr.binders, f, context).at(-1) ?? f;
     return [{ expr: f.expr.body, scope }];
@@ -160,7 +160,7 @@ function entriesOf(term: TermOf<"apply">, context: Context): readonly Term[] {
 
 /** True if TLC has the set as a list or an interval, and it is no huge constant. */
 function isListed(given: Term, context: Context): boolean {
-  const term = resolve(given, context);
+  const term = formOf(given, context);
   const { expr } = term;
   const listed = (each: Expr | undefined): boolean => each === undefined || isListed(part(term, each), context);
   switch (expr.kind) {
@@ -174,7 +174,7 @@ function isListed(given: Term, context: Context): boolean {
     case "case":
       return armsOf(expr).every(listed);
     case "unary": {
-      const operand = resolve(part(term, expr.operand), context);
+      const operand = formOf(part(term, expr.operand), context);
       if (expr.operator === "unionAll") return hasOnlyLists(operand, context);
       if (expr.operator === "prime") return isListed(operand, context);
       if (expr.operator !== "domain" || !is(operand, "function")) return !isLazy(term, context);
@@ -196,7 +196,7 @@ function isListed(given: Term, context: Context): boolean {
 
 /** True if TLC has a set of sets as a list of lists. */
 function hasOnlyLists(given: Term, context: Context): boolean {
-  const term = resolve(given, context);
+  const term = formOf(given, context);
   const isList = (set: Term): boolean => !isLazy(set, context) && isListed(set, context);
   if (is(term, "set")) return term.expr.items.every((item) => isList(part(term, item)));
   if (!is(term, "image")) return isList(term);
@@ -211,7 +211,7 @@ export function mayHideError(filter: TermOf<"filter">, context: Context): boolea
 
 /** True if a set is described by a filter that TLC does not list, and whose condition may fail. */
 function mayTestFail(given: Term, context: Context): boolean {
-  const term = resolve(given, context);
+  const term = formOf(given, context);
   const { expr } = term;
   const mayPartFail = (set: Expr | undefined) => set !== undefined && mayTestFail(part(term, set), context);
   if (is(term, "filter"))

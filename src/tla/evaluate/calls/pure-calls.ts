@@ -1,0 +1,129 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import type { Definition, Expr, Parameter } from "../../core.js";
+import { Site } from "../../memo/index.js";
+import { FALSE, isStorable, TRUE, UNSET, type Value } from "../../values/index.js";
+import type { Compile } from "../compile.js";
+import { type Cell, type Code, type Context, deferred, Frame, type Runtime } from "../context.js";
+import { reachedFrom } from "../reach.js";
+import { is, part, type Term, type TermOf } from "../scope.js";
+import { insideSite, maySite } from "../sites.js";
+import { isPlain, Level } from "../summary.js";
+import { definitionOf } from "../unfold.js";
+import { isComputed, loopsOf, mayPass, wholeValue } from "./arguments.js";
+
+/*
+ * A site is keyed by all that its arguments are computed from, so it misses where different sources give equal
+ * arguments. A costly operator that reads no variable therefore has a second tree, by the values of its arguments.
+ *
+ * Arguments stay lazy. Their cells start empty, and a read of an empty one ends the run of the body. The tree keeps that
+ * demand as it keeps a result. The caller then evaluates the argument, and asks again.
+ */
+
+/** A body with fewer loops and nodes loses more by its misses than it gains by its hits. */
+const MIN_LOOPS = 2;
+const MIN_SIZE = 64;
+const MISS_COST = 1;
+
+const worthKeeping = new WeakMap<Definition, boolean>();
+
+function isCostlyAndPure(definition: Definition, { analysis }: Runtime): boolean {
+  const { size, free } = analysis.of(definition.body);
+  if ([...free.keys()].some(({ kind }) => kind === "variable")) return false;
+  const reached = [...reachedFrom([definition.body])];
+  const loops = reached.reduce((sum, expr) => sum + loopsOf(expr, analysis), 0);
+  return loops >= MIN_LOOPS || (loops > 0 && size >= MIN_SIZE);
+}
+
+interface Passed {
+  readonly kind: "cell";
+  readonly cell: Cell;
+  readonly argument: Term;
+}
+
+/** Returns the call with a new name for each argument that may pass by value. */
+function withCells(term: TermOf<"call">, context: Context, frame: Frame): { call: Term; passed: Passed[] } {
+  const names = new Map<Parameter, Passed>();
+  const args = term.expr.args.map((expr): Expr => {
+    const argument = part(term, expr);
+    if (!mayPass(argument, context)) return expr;
+    const target: Parameter = { kind: "parameter", name: "argument", arity: 0, span: expr.span };
+    names.set(target, { kind: "cell", cell: frame.add(), argument });
+    return { kind: "call", target, args: [], span: expr.span };
+  });
+  return { call: { expr: { ...term.expr, args }, scope: term.scope.with(names) }, passed: [...names.values()] };
+}
+
+export function isPureCall(term: Term, context: Context): boolean {
+  if (!is(term, "call") || term.expr.args.length === 0 || context.memo?.keysCalls !== true) return false;
+  const { run } = context;
+  const definition = definitionOf(term);
+  if (definition === undefined || definition.body.kind === "native") return false;
+  if (!cached(worthKeeping, definition, () => isCostlyAndPure(definition, run))) return false;
+  if (!maySite(term, context) || !isPlain(run.analysis.facts(term).traits)) return false;
+  const { call, passed } = withCells(term, context, new Frame());
+  const mayGain = passed.some(({ argument }) => isComputed(argument, context));
+  return mayGain && run.analysis.facts(call).level === Level.constant;
+}
+
+/** A negative even number is no value. */
+const demandFor = (index: number): number => -2 * (index + 1);
+const indexOf = (demand: number): number => -demand / 2 - 1;
+const isDemand = (result: number): boolean => result < 0 && (result & 1) === 0;
+
+/** The code returns a value, a demand, or `UNSET` for a value that is not built. That could read an argument later. */
+function untilDemand(body: Code, passed: readonly Passed[], { heap, watch }: Runtime): () => number {
+  return () => {
+    const [events, cause] = [watch?.events, watch?.cause];
+    try {
+      const result = body();
+      return isStorable(heap, result) ? result : UNSET;
+    } catch (thrown) {
+      const index = passed.findIndex(({ cell }) => cell === thrown);
+      if (index < 0) throw thrown;
+      // A fold that is cut off counts an event. The next run counts the real ones.
+      if (watch !== undefined) Object.assign(watch, { events, cause });
+      return demandFor(index);
+    }
+  };
+}
+
+/** Compiles the code of the site of a call for which `isPureCall` is true. `compile` passes arguments by name. */
+export function pureCall(term: Term, context: Context, compile: Compile<Value>): Code {
+  const { run, frame } = context;
+  const { memo } = present(context.memo);
+  const { call, passed } = withCells(term as TermOf<"call">, context, frame);
+  const inputs = new Set(passed.map(({ cell }) => cell));
+  run.analysis.addFree(call, new Set(), inputs);
+  const site = memo.register(new Site([...inputs], MISS_COST));
+  const body = untilDemand(compile(call, insideSite(context, frame)), passed, run);
+  const codes = passed.map(({ argument }) => deferred(() => wholeValue(argument, context)));
+  const byName = deferred(() => compile(term, context));
+  const byValue = (): Value => {
+    for (const { cell } of passed) cell.value = UNSET;
+    while (memo.arePlain(site.inputs)) {
+      const isKnown = memo.find(site, false);
+      const result = isKnown ? memo.leaf : memo.record(site, body, Number, false);
+      if (result === UNSET) break;
+      if (!isDemand(result)) {
+        if (isKnown) site.hit();
+        return result;
+      }
+      const found = present(codes[indexOf(result)])();
+      if (found === UNSET) break;
+      present(passed[indexOf(result)]).cell.value = found;
+    }
+    site.miss();
+    return byName();
+  };
+  // The two ways read different parts of the state, so the tree of the call first asks for the way.
+  const isResting = Int32Array.of(FALSE);
+  const way = present(memo.variablesOf(isResting)[0]);
+  return () => {
+    if (memo.isOn) memo.note(way);
+    if (site.resting > 0) site.resting -= 1;
+    const result = isResting[0] === TRUE ? byName() : byValue();
+    isResting[0] = site.resting > 0 ? TRUE : FALSE;
+    return result;
+  };
+}
