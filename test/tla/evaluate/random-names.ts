@@ -63,7 +63,7 @@ const DERIVED = {
     $seq \in Seq(Nat)
     bag \in [ids -> Nat]
     $set \ {2} # {}`),
-  record: [String.raw`[s |-> Tail($seq), t |-> ids]`, String.raw`[s |-> log, t |-> $set \ {2}]`],
+  record: ["[s |-> Tail($seq), t |-> ids]", String.raw`[s |-> log, t |-> $set \ {2}]`],
   text: [String.raw`$text \o "b"`, "ToString($seq)"],
 };
 
