@@ -1,4 +1,5 @@
 import { present } from "../../../src/base/present.js";
+import type { Warning } from "../../../src/base/warning.js";
 import { catchFault, type Fault } from "../../../src/engine/transition-system.js";
 import type { Spec } from "../../../src/tla/core.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
@@ -14,8 +15,8 @@ export interface CountedSearch {
   readonly outcomes: readonly (string | boolean | Fault)[];
   readonly faults: readonly Fault[];
   readonly states: number;
-  /** The text at each warning. */
-  readonly warnings: readonly string[];
+  /** In the order of the text, as in a report. */
+  readonly warnings: readonly Warning[];
   /** True if an evaluation may have broken the symmetry. */
   readonly hasEvents: boolean;
   /** The words that were written to any heap, and the single words that were read. */
@@ -66,7 +67,7 @@ export function countedSearch(spec: Spec, memoises: boolean): CountedSearch {
       ...counts,
       outcomes,
       faults: outcomes.filter((each) => typeof each === "object"),
-      warnings: [...machine.effects.warnings.values()].map(({ span }) => spec.source.slice(span)),
+      warnings: [...machine.effects.warnings.values()].sort((one, other) => one.span.start - other.span.start),
       hasEvents: Boolean(machine.watch?.events),
     };
   } finally {

@@ -38,6 +38,7 @@ export const LAZY_ARGUMENTS = {
     Len(a[1]) ; [j \in 0..1 |-> Changed(j * (1 + (N(x) % 2)))] ; 2, 2, 2
     Len([<<1>> EXCEPT ![2] = a]) ; Changed(N(x)) ; 1, 1, 1, warning at 2
     Len(SelectSeq(<<>>, LAMBDA j : j = a)) ; Changed(N(x)) ; 0, 0, 0
+    Len(Changed(7 + k)) + Len(a) ; Changed(N(x)) ; 4, 4, 4, warning at key
     LET b == a IN k ; Changed(N(x)) ; 0, 1, 2
     IF a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1, warning at x' = N(x) + 1
     IF k < 3 \/ a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1`),

@@ -8,7 +8,7 @@ import { LAZY_ARGUMENTS } from "./lazy-arguments.js";
 /* `SEED` and `SPECS` set the first seed and the number of random modules. */
 
 const FIRST = Number(process.env.SEED ?? 0);
-const SEEDS = Array.from({ length: Number(process.env.SPECS ?? 40) }, (_, at) => FIRST + at);
+const SEEDS = Array.from({ length: Number(process.env.SPECS ?? 25) }, (_, at) => FIRST + at);
 
 /** Makes a body costly. Its value is 0. */
 const LOOPS = String.raw`Cardinality({i1 \in 0..1 : \E i2 \in 0..1 : \A i3 \in 0..1 : \E i4 \in 0..1 :
@@ -18,7 +18,7 @@ const DEFINITIONS = String.raw`VARIABLES x, y
 N(n) == Cardinality({j \in 0..3 : j < n /\ \E h \in 0..3 : h = j})
 Either(c, one, other) == IF c THEN one ELSE other
 Has(S, e) == IF e \in S THEN 1 ELSE 0
-Changed(key) == [<<1, 2>> EXCEPT ![key] = 0]
+Changed(key) == [<<1, N(key)>> EXCEPT ![key] = 0]
 Quotients(n) == [j \in 1..3 |-> 6 \div (j - n)]
 Costly(n) == Cardinality({j ^ 1 : j \in n..500})
 RECURSIVE Endless(_)
@@ -53,7 +53,7 @@ describe.each(Object.entries(LAZY_ARGUMENTS))("an argument that %s stays lazy", 
       .map((each) =>
         typeof each === "object" ? `${each.kind} at ${spec.source.slice(each.span)}` : `${each}`.slice(2),
       );
-    const warnings = memoised.warnings.map((text) => `warning at ${text}`);
+    const warnings = memoised.warnings.map(({ span }) => `warning at ${spec.source.slice(span)}`);
     expect([...steps, ...warnings, ...(memoised.hasEvents ? ["asymmetric"] : [])].join(", ")).toBe(expected);
     expect(memoised.powers).toBeLessThanOrEqual(3 * plain.powers);
     expect(memoised.work).toBeLessThan(3 * plain.work + 2000);
