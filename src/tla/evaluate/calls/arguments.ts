@@ -111,7 +111,11 @@ function builtUnasked(term: Term, context: Context): Code {
       if (thrown instanceof Cell) return UNSET;
       throw thrown;
     } finally {
-      if (watch !== undefined) Object.assign(watch, { events, cause });
+      if (watch !== undefined && watch.events !== events) {
+        Object.assign(watch, { events, cause });
+        // The reads so far would repeat the event.
+        context.memo?.memo.spoil();
+      }
     }
   };
 }

@@ -16,8 +16,8 @@ import { isComputed, loopsOf, mayPass, wholeValue } from "./arguments.js";
  * A site is keyed by all that its arguments are computed from, so it misses where different sources give equal
  * arguments. A costly operator that reads no variable therefore has a second tree, by the values of its arguments.
  *
- * Arguments stay lazy. Their cells start empty, and a read of an empty one ends the run of the body. The tree keeps that
- * demand as it keeps a result. The caller then evaluates the argument, and asks again.
+ * Arguments stay lazy. Their cells start empty, and a read of an empty one ends the run of the body. The tree keeps
+ * that demand as it keeps a result. The caller then evaluates the argument, and asks again.
  */
 
 /** A body with fewer loops and nodes loses more by its misses than it gains by its hits. */
@@ -101,8 +101,9 @@ export function pureCall(term: Term, context: Context, compile: Compile<Value>):
   const byName = deferred(() => compile(term, context));
   const byValue = (): Value => {
     for (const { cell } of passed) cell.value = UNSET;
-    while (memo.arePlain(site.inputs)) {
+    for (;;) {
       const isKnown = memo.find(site, false);
+      if (!isKnown && !memo.arePlain(site.inputs)) break;
       const result = isKnown ? memo.leaf : memo.record(site, body, Number, false);
       if (result === UNSET) break;
       if (!isDemand(result)) {
