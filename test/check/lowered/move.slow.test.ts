@@ -7,6 +7,8 @@ import { formatJson } from "../../../src/report/formats/json.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { tla } from "../../../src/tla/language.js";
+import { TlaLowering } from "../../../src/tla/lower/lowering.js";
+import { Sample } from "../../../src/tla/lower/shapes/sample.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { ReadyThreads } from "../../support/threads.js";
@@ -32,6 +34,7 @@ const GRID = `CONSTANT N VARIABLES x, y, z
 const OPEN = "CHECK_DEADLOCK FALSE";
 const grid = (config = OPEN, size = 9, body = GRID) => modelOf(body, `CONSTANT N = ${size} ${config}`);
 
+const AMPLE = { searched: 1000, expansions: Infinity, unrolling: Infinity };
 const defaults = { ...loweringBudget };
 const lowering = present(tla.lowering);
 
@@ -101,7 +104,7 @@ describe("a search", () => {
         Init == s \\in {{}, 1..${size}}
         Next == s' = {a \\in s : \\E b, c \\in s : a = b + c}`;
       const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: defaults.nodes, isOver });
-      begun.learn([], 1000);
+      begun.learn([], AMPLE);
       begun.lower();
     };
     expect(attempt(60)).toThrow("so large");
@@ -115,7 +118,7 @@ describe("a search", () => {
         Init == s \\in {{}, 1..${size}} /\\ t = 1..300 /\\ 0 \\in {${Array(padding).fill(0)}}
         Next == s' = {a \\in s : \\E b, c \\in s : a = b + c} /\\ UNCHANGED t`;
       const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: defaults.nodes, isOver: () => false });
-      begun.learn([], 1000);
+      begun.learn([], AMPLE);
       begun.lower(scale);
     };
     expect(attempt(14, 600, 1)).toThrow("so large");
@@ -157,6 +160,47 @@ describe("a search", () => {
     });
     const { cut, counts, engine } = await check(grid(), { signal: controller.signal });
     expect([cut?.kind, engine.isLowered, counts.states > 125]).toEqual(["interrupted", undefined, true]);
+  });
+});
+
+describe("a search that is long after little work", () => {
+  /** Checks levels of one width. Returns why the search was not lowered. */
+  async function checkRows(width: number, depth: number, action = "TRUE", invariant = "TRUE") {
+    Object.assign(loweringBudget, { work: 100, wait: Infinity, time: Infinity, trial: Infinity });
+    const body = `VARIABLES x, y
+      Init == x \\in 1..${width} /\\ y = 1
+      Next == y < ${depth} /\\ (${action}) /\\ y' = y + 1 /\\ x' = x
+      Inv == y > 0 /\\ (${invariant})`;
+    let reason: string | undefined;
+    const options: CheckOptions = { onProfile: ({ notLowered }) => (reason = notLowered) };
+    const { counts } = await check(modelOf(body, `${OPEN} INVARIANT Inv`), options);
+    expect(counts.states).toBe(width * depth);
+    return reason;
+  }
+
+  test("makes no attempt if the guard would evaluate every step", async () => {
+    const lower = vi.spyOn(TlaLowering.prototype, "lower");
+    expect(await checkRows(1, 2000)).toContain("too narrow");
+    expect(lower).not.toHaveBeenCalled();
+    expect(await checkRows(1, 10, "\\E a \\in 1..2000 : x' = IF a > y THEN x ELSE 1")).toBeUndefined();
+  });
+
+  test("samples a small share of its states", async () => {
+    const expand = vi.spyOn(Sample.prototype, "expand");
+    expect(await checkRows(5, 300)).toBeUndefined();
+    expect(expand.mock.calls.length).toBeLessThan(60);
+  });
+
+  test.each([
+    ["an action", "\\A a, b \\in 1..45 : x + a + b > 0", "TRUE"],
+    ["a claim", "TRUE", "\\A a, b \\in 1..80 : x + a + b > 0"],
+  ])("postpones the attempt if %s is costly to unroll", async (_, action, invariant) => {
+    const lower = vi.spyOn(TlaLowering.prototype, "lower");
+    expect(await checkRows(10, 70, action, invariant)).toContain("for a search of this length");
+    expect(lower.mock.calls).toEqual([[1]]);
+    lower.mockClear();
+    expect(await checkRows(10, 100, action, invariant)).toBeUndefined();
+    expect(lower.mock.calls).toEqual([[1], [1]]);
   });
 });
 

@@ -34,7 +34,7 @@ export class UnrolledSpec {
     readonly machine: Machine,
     readonly shapes: readonly Shape[],
     depth: number,
-    poll: () => void,
+    poll: (work: number) => void,
     maxWork?: number,
   ) {
     const { heap, evaluator, spec, options } = machine;
