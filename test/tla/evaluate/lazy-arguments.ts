@@ -24,6 +24,8 @@ export const LAZY_ARGUMENTS = {
     IF a THEN 1 ELSE 0 ; <<"s", 1, 2>>[N(x) + 1] = 1 ; type at <<"s", 1, 2>>[N(x) + 1] = 1, 1, 0
     a[1] ; <<N(x), 6 \div x>> ; division at 6 \div x, 1, 2`),
   "makes the body fail": rows(String.raw`
+    Has(a, "s") ; {j \in 0..2 : j > x + 5} ; type at e \in S, type at e \in S, type at e \in S
+    Has(a, "s") ; (0..x) \ {0, 1, 2} ; type at e \in S, type at e \in S, type at e \in S
     6 \div a ; N(x) ; division at 6 \div a, 6, 3
     a[k] ; [j \in 1..2 |-> j + N(x)] ; key at a[k], 2, 4
     a.b ; IF N(x) = 0 THEN [c |-> 1] ELSE [b |-> x] ; key at a.b, 1, 2
@@ -39,6 +41,7 @@ export const LAZY_ARGUMENTS = {
     Len([<<1>> EXCEPT ![2] = a]) ; Changed(N(x)) ; 1, 1, 1, warning at 2
     Len(SelectSeq(<<>>, LAMBDA j : j = a)) ; Changed(N(x)) ; 0, 0, 0
     Len(Changed(7 + k)) + Len(a) ; Changed(N(x)) ; 4, 4, 4, warning at key
+    Cardinality(a) ; {j \in 0..2 : j > x /\ [<<1, 2>> EXCEPT ![j] = 0] # <<>>} ; 2, 1, 0
     LET b == a IN k ; Changed(N(x)) ; 0, 1, 2
     IF a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1, warning at x' = N(x) + 1
     IF k < 3 \/ a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1`),

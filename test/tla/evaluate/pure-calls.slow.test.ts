@@ -90,6 +90,29 @@ test.each(["RandomElement(0..99)", "100 * RandomElement(0..99) + a"])("%s draws 
   expect(searchBoth(callOf(body, argument)).memoised.outcomes).toEqual(writtenOut.outcomes);
 });
 
+test("an unused entry is not evaluated through an infinite function", () => {
+  const { memoised } = searchBoth(String.raw`Op(a, k) == Len(a[1]) + ${LOOPS}
+Init == x = 0 /\ y = 0
+Next == \E g \in {[n \in Nat |-> [<<x>> EXCEPT ![n] = 0]]} : x' = x /\ y' = Op([j \in 1..2 |-> g[j]], x)`);
+  expect(memoised).toMatchObject({ states: 2, warnings: [] });
+});
+
+test("the work does not double with each nested call that goes back to names", () => {
+  const workAt = (depth: number): number =>
+    searchBoth(callOf("a", `${"Op(".repeat(depth)}1 \\div N(x)${", x)".repeat(depth)}`)).memoised.work;
+  expect(workAt(12)).toBeLessThan(10 * workAt(6));
+});
+
+test.each([String.raw`(0..3) \ {N(x % 2)}`, String.raw`{j \in 0..3 : j # N(x % 2)}`, "0..N(x % 2)"])(
+  "a costly operator runs once for each value of %s",
+  (argument) => {
+    const { memoised } = searchBoth(String.raw`Op(a) == LET k == Has(a, 1) IN k ^ 1 + ${LOOPS}
+Init == x \in 0..19 /\ y = -1
+Next == y = -1 /\ x' = x /\ y' = Op(${argument})`);
+    expect(memoised).toMatchObject({ states: 40, powers: 2 });
+  },
+);
+
 /** `$N` is a number, `$F` a function, `$S` a set, `#` a new name. The last ones can fail, warn or be infinite. */
 const FORMS = {
   N: String.raw`N($N) ; $N + $N ; IF $N > 1 THEN $N ELSE $N ; Either($N = 1, $N, $N) ; $F[1] ; $F[1 + ($N % 2)] ;

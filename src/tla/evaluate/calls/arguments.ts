@@ -1,25 +1,28 @@
+import { present } from "../../../base/present.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { cardinality, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";
+import { cardinality, force, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";
 import { INTERVAL, SET, TAG } from "../../values/nodes.js";
+import { keyPattern } from "../binders.js";
 import { childrenOf, setsOf, traverse } from "../children.js";
 import { lazy, value } from "../compile.js";
-import { Cell, type Code, type Context, deferred, guarded } from "../context.js";
+import { Cell, type Code, type Context, Frame } from "../context.js";
 import type { Analysis } from "../facts.js";
 import { formulaOf } from "../functions.js";
 import { withParts } from "../membership/membership.js";
 import { operatorOf } from "../membership/origins.js";
-import { is, part, type Term } from "../scope.js";
+import { is, part, type Term, type TermOf } from "../scope.js";
 import { bindingOf, isRecursiveCall, resolve } from "../unfold.js";
 
 /*
  * The values of arguments, for pure-calls.ts. Passed by name, most are evaluated in full at their first use. But a
- * function constructor is evaluated key by key, and some sets only test elements. These are built only if that is
- * cheap and leaves no trace.
+ * function constructor is evaluated key by key. It is built only if that is cheap and leaves no trace.
  */
 
 /** The most keys or elements that are built although the operator may not use them. */
 const MAX_UNASKED = 64;
+/** Bounds the nodes of an argument that are looked at. */
+const MAX_VISITED = 256;
 
 const CONTAINERS: ReadonlySet<Expr["kind"]> = new Set(["apply", "tuple", "record"]);
 /** These sets can be far larger than their operands. */
@@ -35,11 +38,12 @@ export function loopsOf(expr: Expr, analysis: Analysis): number {
 }
 
 /** False for constants, variables and bound names, and for their parts and tuples. Sites are keyed by these anyway. */
-export function isComputed(given: Term, context: Context): boolean {
-  if (context.run.analysis.isFixed(given)) return false;
+export function isComputed(given: Term, context: Context, budget = { left: MAX_VISITED }): boolean {
+  if (budget.left-- <= 0 || context.run.analysis.isFixed(given)) return false;
   const term = resolve(given, context);
   if (is(term, "call")) return isRecursiveCall(term, context.run);
-  return !CONTAINERS.has(term.expr.kind) || childrenOf(term.expr).some((each) => isComputed(part(term, each), context));
+  if (!CONTAINERS.has(term.expr.kind)) return true;
+  return childrenOf(term.expr).some((each) => isComputed(part(term, each), context, budget));
 }
 
 export function mayPass(argument: Term, context: Context): boolean {
@@ -51,42 +55,27 @@ export function mayPass(argument: Term, context: Context): boolean {
 }
 
 /**
- * Returns the intervals in the body of a constructor or a filter, if it has at most one loop and cannot warn. They are
- * constants. If they are small, the time of the body is linear in the values that it reads.
+ * Returns the intervals in the body of a constructor, if it has at most one loop and cannot warn. They are constants.
+ * If they are small, the time of the body is linear in the values that it reads.
  */
-function intervalsOfCheapBody(whole: Term, { run }: Context): Term[] | undefined {
-  const { analysis } = run;
-  const ranges = childrenOf(whole.expr).slice(0, -1);
+function intervalsOfCheapBody(formula: TermOf<"function">, context: Context): Term[] | undefined {
+  const { run } = context;
+  const { scope } = keyPattern(formula, { ...context, frame: new Frame() });
   const intervals: Term[] = [];
+  let visited = 0;
   let loops = 0;
   let isCheap = true;
-  traverse(whole, run, (term, mayEnter) => {
+  traverse({ expr: formula.expr.body, scope }, run, (term) => {
     const { expr } = term;
-    if (term === whole || (term.scope.outer === whole.scope && ranges.includes(expr))) return term === whole;
-    loops += isRecursiveCall(term, run) ? Number.POSITIVE_INFINITY : loopsOf(expr, analysis);
+    loops += isRecursiveCall(term, run) ? Number.POSITIVE_INFINITY : loopsOf(expr, run.analysis);
+    // Each can double a length.
+    if (operatorOf(expr) === "\\o") loops += 1;
     if (operatorOf(expr) === "..") intervals.push(term);
     const isBasic = expr.kind === "native" ? BASIC_MODULES.has(expr.module) : expr.kind !== "except";
-    isCheap &&= mayEnter && isBasic && loops <= 1;
+    isCheap &&= ++visited <= MAX_VISITED && isBasic && loops <= 1;
     return isCheap;
   });
-  return isCheap && intervals.every((each) => analysis.isFixed(each)) ? intervals : undefined;
-}
-
-/**
- * Returns lists of sets. If the product of each list is small, so is the work of building the term. Undefined if no
- * sets bound that work.
- */
-function boundsOf(term: Term, context: Context): Term[][] | undefined {
-  const whole = formulaOf(term, context) ?? withParts(term, context, true);
-  if (whole === undefined) return [[term]];
-  const { expr } = whole;
-  if (operatorOf(expr) === "functionSet") return undefined;
-  const sets = expr.kind === "binary" ? childrenOf(expr) : setsOf("binder" in expr ? [expr.binder] : expr.binders);
-  const operands = sets.map((set) => part(whole, set));
-  const ofOperands = expr.kind === "function" ? [[operands]] : operands.map((each) => boundsOf(each, context));
-  const intervals = expr.kind === "binary" ? [] : intervalsOfCheapBody(whole, context);
-  const all = [...ofOperands, intervals?.map((each) => [each])];
-  return all.every((each) => each !== undefined) ? all.flat() : undefined;
+  return isCheap && intervals.every((each) => run.analysis.isFixed(each)) ? intervals : undefined;
 }
 
 function listedSize(heap: Heap, set: Value): number {
@@ -94,18 +83,24 @@ function listedSize(heap: Heap, set: Value): number {
   return tag === SET || tag === INTERVAL ? cardinality(heap, set) : Number.POSITIVE_INFINITY;
 }
 
-/** The code returns `UNSET` if the term is large, may break symmetry, or needs an argument of an outer call. */
-function builtUnasked(term: Term, context: Context): Code {
-  const { heap, watch } = context.run;
-  const bounds = boundsOf(term, context)?.map((sets) => sets.map((set) => lazy(set, context)));
-  if (bounds === undefined) return () => UNSET;
-  const isSmall = (sets: readonly Code[]): boolean =>
-    sets.reduce((size, set) => size * listedSize(heap, set()), 1) <= MAX_UNASKED;
-  const code = value(term, context);
+/** The code returns `UNSET` if the function is large, may break symmetry, or needs an argument of an outer call. */
+function builtUnasked(argument: Term, formula: TermOf<"function">, context: Context): Code {
+  const { heap, watch, analysis } = context.run;
+  const { memo } = present(context.memo);
+  const ranges = setsOf(formula.expr.binders).map((set) => lazy(part(formula, set), context));
+  const intervals = present(intervalsOfCheapBody(formula, context)).map((each) => lazy(each, context));
+  // An infinite function in a bound name hides its body.
+  const cells = new Set<Cell>();
+  analysis.addFree(argument, new Set(), cells);
+  const inputs = [...cells];
+  const isSmall = (): boolean =>
+    ranges.reduce((size, set) => size * listedSize(heap, set()), 1) <= MAX_UNASKED &&
+    intervals.every((set) => listedSize(heap, set()) <= MAX_UNASKED);
+  const code = value(argument, context);
   return () => {
     const [events, cause] = [watch?.events, watch?.cause];
     try {
-      const found = bounds.every(isSmall) ? code() : UNSET;
+      const found = memo.arePlain(inputs) && isSmall() ? code() : UNSET;
       return watch?.events === events ? found : UNSET;
     } catch (thrown) {
       if (thrown instanceof Cell) return UNSET;
@@ -114,7 +109,7 @@ function builtUnasked(term: Term, context: Context): Code {
       if (watch !== undefined && watch.events !== events) {
         Object.assign(watch, { events, cause });
         // The reads so far would repeat the event.
-        context.memo?.memo.spoil();
+        memo.spoil();
       }
     }
   };
@@ -122,14 +117,14 @@ function builtUnasked(term: Term, context: Context): Code {
 
 /** Compiles an argument that the operator is about to use. The code returns `UNSET` if it has to pass by name. */
 export function wholeValue(argument: Term, context: Context): Code {
-  const { run } = context;
-  const isUsedInPart = (formulaOf(argument, context) ?? withParts(argument, context, true)) !== undefined;
-  const described = isUsedInPart ? undefined : lazy(argument, context);
-  const built = deferred(() => guarded(run, argument.expr.span, builtUnasked(argument, context)));
+  const { heap } = context.run;
+  const formula = formulaOf(argument, context);
+  const code = formula === undefined ? lazy(argument, context) : builtUnasked(argument, formula, context);
   return () => {
     try {
-      const found = described?.();
-      return found !== undefined && isExplicit(run.heap, found) ? found : built();
+      const found = code();
+      if (found === UNSET || isExplicit(heap, found)) return found;
+      return listedSize(heap, found) <= MAX_UNASKED ? force(heap, found) : UNSET;
     } catch (error) {
       // The failing part may be unused, or the operator may catch the error.
       if (error instanceof EvaluationFault) return UNSET;
@@ -143,5 +138,19 @@ export function demanding(cell: Cell): Code {
   return () => {
     if (cell.value === UNSET) throw cell;
     return cell.value;
+  };
+}
+
+/**
+ * If a set is an argument that `\in` tests part by part, returns code that throws its binding. The call then passes it
+ * by name: the whole set could be huge, and would not have the same errors.
+ */
+export function demandingName(set: Term, context: Context): (() => never) | undefined {
+  const term = resolve(set, context);
+  const binding = is(term, "call") ? bindingOf(term) : undefined;
+  const argument = binding?.kind === "cell" ? binding.argument : undefined;
+  if (argument === undefined || withParts(argument, context, true) === undefined) return undefined;
+  return () => {
+    throw binding;
   };
 }

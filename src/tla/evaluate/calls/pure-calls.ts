@@ -6,10 +6,11 @@ import { FALSE, isStorable, TRUE, UNSET, type Value } from "../../values/index.j
 import type { Compile } from "../compile.js";
 import { type Cell, type Code, type Context, deferred, Frame, type Runtime } from "../context.js";
 import { reachedFrom } from "../reach.js";
-import { is, part, type Term, type TermOf } from "../scope.js";
+import { type Binding, is, part, type Term, type TermOf } from "../scope.js";
+import { isLazy } from "../sets.js";
 import { insideSite, maySite } from "../sites.js";
 import { isPlain, Level } from "../summary.js";
-import { definitionOf } from "../unfold.js";
+import { definitionOf, resolve } from "../unfold.js";
 import { isComputed, loopsOf, mayPass, wholeValue } from "./arguments.js";
 
 /*
@@ -24,6 +25,9 @@ import { isComputed, loopsOf, mayPass, wholeValue } from "./arguments.js";
 const MIN_LOOPS = 2;
 const MIN_SIZE = 64;
 const MISS_COST = 1;
+const MAX_SPLITS = 4;
+/** A call has code for names and for values. Without a limit, each nested call would double the code. */
+export const KEYED_LEVELS = 3;
 
 const worthKeeping = new WeakMap<Definition, boolean>();
 
@@ -43,19 +47,41 @@ interface Passed {
 
 /** Returns the call with a new name for each argument that may pass by value. */
 function withCells(term: TermOf<"call">, context: Context, frame: Frame): { call: Term; passed: Passed[] } {
-  const names = new Map<Parameter, Passed>();
-  const args = term.expr.args.map((expr): Expr => {
-    const argument = part(term, expr);
-    if (!mayPass(argument, context)) return expr;
+  const passed: Passed[] = [];
+  let splits = 0;
+  const bindingFor = (argument: Term): Binding | undefined => {
+    if (!mayPass(argument, context)) return undefined;
+    const set = resolve(argument, context);
+    // A set like `(1..N) \ S` may never be built, so its operands pass instead.
+    if (is(set, "binary") && isLazy(set, context) && ++splits <= MAX_SPLITS) {
+      const { exprs, scope } = renamed(set, [set.expr.left, set.expr.right], bindingFor);
+      return {
+        kind: "term",
+        term: { expr: { ...set.expr, left: present(exprs[0]), right: present(exprs[1]) }, scope },
+      };
+    }
+    passed.push({ kind: "cell", cell: frame.add(), argument });
+    return passed.at(-1);
+  };
+  const { exprs, scope } = renamed(term, term.expr.args, bindingFor);
+  return { call: { expr: { ...term.expr, args: exprs }, scope }, passed };
+}
+
+/** Replaces each part of a term that gets a binding with a new name. */
+function renamed(term: Term, parts: readonly Expr[], bindingFor: (part: Term) => Binding | undefined) {
+  const names = new Map<Parameter, Binding>();
+  const exprs = parts.map((expr): Expr => {
+    const binding = bindingFor(part(term, expr));
+    if (binding === undefined) return expr;
     const target: Parameter = { kind: "parameter", name: "argument", arity: 0, span: expr.span };
-    names.set(target, { kind: "cell", cell: frame.add(), argument });
+    names.set(target, binding);
     return { kind: "call", target, args: [], span: expr.span };
   });
-  return { call: { expr: { ...term.expr, args }, scope: term.scope.with(names) }, passed: [...names.values()] };
+  return { exprs, scope: term.scope.with(names) };
 }
 
 export function isPureCall(term: Term, context: Context): boolean {
-  if (!is(term, "call") || term.expr.args.length === 0 || context.memo?.keysCalls !== true) return false;
+  if (!is(term, "call") || term.expr.args.length === 0 || !context.memo?.keyedLevels) return false;
   const { run } = context;
   const definition = definitionOf(term);
   if (definition === undefined || definition.body.kind === "native") return false;
@@ -71,7 +97,7 @@ const demandFor = (index: number): number => -2 * (index + 1);
 const indexOf = (demand: number): number => -demand / 2 - 1;
 const isDemand = (result: number): boolean => result < 0 && (result & 1) === 0;
 
-/** The code returns a value, a demand, or `UNSET` for a value that is not built. That could read an argument later. */
+/** The code returns a value, a demand, or `UNSET` to pass by name. An unbuilt value could read a cell later. */
 function untilDemand(body: Code, passed: readonly Passed[], { heap, watch }: Runtime): () => number {
   return () => {
     const [events, cause] = [watch?.events, watch?.cause];
@@ -79,11 +105,11 @@ function untilDemand(body: Code, passed: readonly Passed[], { heap, watch }: Run
       const result = body();
       return isStorable(heap, result) ? result : UNSET;
     } catch (thrown) {
-      const index = passed.findIndex(({ cell }) => cell === thrown);
+      const index = passed.findIndex((each) => each === thrown || each.cell === thrown);
       if (index < 0) throw thrown;
       // A fold that is cut off counts an event. The next run counts the real ones.
       if (watch !== undefined) Object.assign(watch, { events, cause });
-      return demandFor(index);
+      return passed[index] === thrown ? UNSET : demandFor(index);
     }
   };
 }
@@ -91,13 +117,15 @@ function untilDemand(body: Code, passed: readonly Passed[], { heap, watch }: Run
 /** Compiles the code of the site of a call for which `isPureCall` is true. `compile` passes arguments by name. */
 export function pureCall(term: Term, context: Context, compile: Compile<Value>): Code {
   const { run, frame } = context;
-  const { memo } = present(context.memo);
+  const memoising = present(context.memo);
+  const { memo } = memoising;
+  const inner = { ...context, memo: { ...memoising, keyedLevels: memoising.keyedLevels - 1 } };
   const { call, passed } = withCells(term as TermOf<"call">, context, frame);
   const inputs = new Set(passed.map(({ cell }) => cell));
   run.analysis.addFree(call, new Set(), inputs);
   const site = memo.register(new Site([...inputs], MISS_COST));
-  const body = untilDemand(compile(call, insideSite(context, frame)), passed, run);
-  const codes = passed.map(({ argument }) => deferred(() => wholeValue(argument, context)));
+  const body = untilDemand(compile(call, insideSite(inner, frame)), passed, run);
+  const codes = passed.map(({ argument }) => deferred(() => wholeValue(argument, inner)));
   const byName = deferred(() => compile(term, context));
   const byValue = (): Value => {
     for (const { cell } of passed) cell.value = UNSET;

@@ -2,6 +2,7 @@ import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
 import { contains, forEachBriefly, isSubset, UNSET, type Value } from "../../values/index.js";
 import { patternOf } from "../binders.js";
+import { demandingName } from "../calls/arguments.js";
 import { lazy, truth, value } from "../compile.js";
 import { type Cell, type Code, type Context, located, type Test } from "../context.js";
 import { reportingLookUps } from "../environment.js";
@@ -54,7 +55,11 @@ export function withParts(
 /** @param operands receives the sets that have to be evaluated before a test */
 function byParts(given: Term, outer: Context, isNamed: boolean, operands: Operand[]): Member | undefined {
   const term = withParts(given, outer, isNamed);
-  if (term === undefined) return undefined;
+  if (term === undefined) {
+    const demand = demandingName(given, outer);
+    if (demand !== undefined) operands.push({ code: demand, cell: outer.frame.add() });
+    return demand;
+  }
   const context = term === given ? outer : atEachUse(given, outer);
   const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given, operands);
   if (is(term, "filter") && term.expr.binder.set !== undefined) {
