@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type CheckOptions, check } from "../../src/check/check.js";
+import { checkWithCaveats } from "../../src/check/caveats.js";
+import { type CheckOptions, check, checkClaims } from "../../src/check/check.js";
+import type { CheckResult } from "../../src/engine/result.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
 import { checkOnLocalCluster } from "../support/local-cluster.js";
@@ -129,5 +131,47 @@ describe("a deadlock of busy waits", () => {
     expect(await remarksOn(lock(SWAP, "skip"), { maxStates: 5 })).toMatchObject([{ code: "busy wait" }]);
     const right = `${lock(SET, "held := false")}\n${LARGE}`;
     expect(await remarksOn(right)).toMatchObject([{ code: "busy wait undecided", level: "note" }]);
+  });
+});
+
+describe("the work of the search for busy waits", () => {
+  const relay = (first: string): string => `channel link: 1..12 of bool max 1, fifo
+process P(i in 1..12) {
+  a: ${first}
+  b: send true to link[i]
+  c: receive m from link[i]
+  if not m { goto b }
+}`;
+  const TWO_WAYS = "either { goto b } or { skip }\n detour: skip";
+
+  async function laterSearchesOf(text: string, options?: CheckOptions) {
+    const model = modelOf(`spec S\n${text}`);
+    const searches: (CheckResult & { readonly maxStates: number | undefined })[] = [];
+    const checkLater: typeof checkClaims = async (variant, given) => {
+      const found = await checkClaims(variant, given);
+      searches.push({ ...found, maxStates: given?.maxStates });
+      return found;
+    };
+    const result = await checkWithCaveats(model, { ...options }, (first) => checkClaims(model, first), checkLater);
+    return { result, searches };
+  }
+
+  it("is bounded if `--reduce` has made a large model tiny", async () => {
+    const { result, searches } = await laterSearchesOf(relay(TWO_WAYS), { reduce: true });
+    expect(result.counts.states).toBeLessThan(200);
+    expect(searches).toMatchObject([{ engine: { name: "generated" }, counts: { states: 100_000 } }]);
+    expect(result.ownRemarks).toMatchObject([{ code: "busy wait undecided" }]);
+  });
+
+  it("is none if each step has led to a new state", async () => {
+    const { result, searches } = await laterSearchesOf(relay("skip"), { reduce: true });
+    expect(searches).toEqual([]);
+    expect(result.ownRemarks ?? []).toEqual([]);
+  });
+
+  it("has the budget of the engine that does it", async () => {
+    const { searches } = await laterSearchesOf(flags(SPIN));
+    expect(searches[0]?.engine.name).toBe("reference");
+    expect(searches[0]?.maxStates).toBeLessThan(6000);
   });
 });

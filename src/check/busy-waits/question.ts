@@ -3,10 +3,10 @@ import type { BusyWaitVariant } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, Counts } from "../../engine/result.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
 import { isGranted } from "../outcome/grant-holds.js";
-import type { CheckVariant, Question } from "../variant-search.js";
+import type { CheckVariant, Question, VariantOptions } from "../variant-search.js";
 import { describeBusyWait } from "./describe.js";
 import { standstills } from "./standstills.js";
 import { walkToBusyWait } from "./walks.js";
@@ -44,12 +44,17 @@ export function listBusyWaitQuestions(first: CheckResult, model: Outline): Quest
   ];
 }
 
-function isAsked({ claims, faults, exact, cut }: CheckResult): boolean {
+function isAsked({ claims, faults, exact, cut, counts }: CheckResult): boolean {
   const deadlock = claims.find(({ kind }) => kind === "deadlock");
   if (deadlock === undefined || faults.length > 0) return false;
   return exact
-    ? isGranted(deadlock) && cut === undefined
+    ? isGranted(deadlock) && cut === undefined && mayHaveCycle(counts)
     : deadlock.status === "undecided" && cut?.kind === "max-states";
+}
+
+/** False if each step has led to a new state. If a model has a cycle, each reduction keeps one. */
+function mayHaveCycle({ states, initial, steps }: Counts): boolean {
+  return steps !== states - initial;
 }
 
 /** Returns undefined if it is not known whether there is one. */
@@ -58,24 +63,32 @@ async function findBusyWait(
   first: CheckResult,
   check: CheckVariant,
 ): Promise<Remark[] | undefined> {
-  const isSmall = first.exact && first.counts.states <= (hasWaitLoop ? MAX_STATES : MAX_STATES_WITHOUT_WAIT_LOOP);
+  const maxStates = hasWaitLoop ? MAX_STATES : MAX_STATES_WITHOUT_WAIT_LOOP;
+  const isSmall = first.exact && first.counts.states <= maxStates;
   const isSuspect = first.exact && standstills.get(first.counts) === true;
-  const claim = isSmall || isSuspect ? await decide(model, first, check) : undefined;
+  const options = optionsFor(first, isSuspect ? undefined : maxStates);
+  const claim = isSmall || isSuspect ? await decide(model, options, check) : undefined;
   if (claim !== undefined && claim.status !== "fails") return [];
   const engine = engineFactoryOf(model)(model, []);
   const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
   return trace && [describeBusyWait(engine, trace)];
 }
 
+/** The variant has about the states of the model, but `--reduce` may have left out any number of those. */
+function optionsFor({ counts, reduction }: CheckResult, maxUnreduced: number | undefined): VariantOptions {
+  // The budget of steps suffices. Only a long search needs threads.
+  if (counts.states > MAX_STATES) return { engine: undefined, maxStates: undefined };
+  if (reduction)
+    return { engine: undefined, workers: 1, ...(maxUnreduced !== undefined && { maxStates: maxUnreduced }) };
+  return { engine: counts.states > MAX_INTERPRETED_STATES ? undefined : "reference", workers: 1 };
+}
+
 /** Checks the claim of the variant. As in any deadlock, a crash is no way out. */
-async function decide(model: Outline, first: CheckResult, check: CheckVariant): Promise<ClaimResult | undefined> {
+async function decide(model: Outline, options: VariantOptions, check: CheckVariant): Promise<ClaimResult | undefined> {
   const { name } = present(model.claims[0]);
   const hasCrashes = model.processes?.some(({ mayCrash }) => mayCrash);
   const variant = hasCrashes ? languageOf(model).crashVariant?.(model, "possible only by crash") : undefined;
-  const engine = first.counts.states > MAX_INTERPRETED_STATES ? undefined : "reference";
-  // The variant has about the states of the model, so its budget of steps suffices. A short search needs no threads.
-  const size = first.counts.states > MAX_STATES ? { maxStates: undefined } : { workers: 1 };
-  const found = await check(variant?.model ?? model, [name], { engine, reduce: false, log: undefined, ...size });
+  const found = await check(variant?.model ?? model, [name], { ...options, reduce: false, log: undefined });
   const claim = found.claims.find((each) => each.name === name);
   if (claim?.status === "fails") return variant?.restate?.(claim) ?? claim;
   return found.exact && found.cut === undefined && found.faults.length === 0 ? claim : undefined;

@@ -1,7 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Counts, Trace } from "../../engine/result.js";
-import type { TemporalSemantics } from "../../engine/temporal.js";
 import type { TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../../search/path.js";
 import { NOWHERE, VisitedSet } from "../../search/visited-set.js";
@@ -17,6 +16,8 @@ const SPARE_BRANCHES = 1000;
 const DEPTHS = 4;
 const MAX_INITIAL_STATES = 64;
 const MAX_STALLED_STATES = 2000;
+/** No walk starts after the earlier ones have examined this many states at their ends. */
+const MAX_EXAMINED_STATES = 2 * MAX_STALLED_STATES;
 
 /** Returns a trace to a state from which the only claim of a `BusyWaitVariant` stays false. */
 export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): Trace | undefined {
@@ -37,7 +38,12 @@ export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): 
     left -= 1 + all.length;
     return all.filter(({ state }) => !system.equals(state, from));
   };
-  while (left > 0 && initial.length > 0) {
+  let examined = 0;
+  const isStalled = (state: S): boolean => {
+    examined += 1;
+    return isInside(system, state) && semantics.holdsIn(0, state) === false;
+  };
+  while (left > 0 && examined < MAX_EXAMINED_STATES && initial.length > 0) {
     let last = draw(initial);
     const path = [last];
     while (left > 0 && path.length <= DEPTHS * depth) {
@@ -50,7 +56,7 @@ export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): 
       if (earlier < 0) path.push(last);
       else path.length = earlier + 1;
     }
-    if (staysStalled(system, semantics, last.state)) return traceOf(engine, path);
+    if (staysStalled(system, isStalled, last.state)) return traceOf(engine, path);
   }
   return undefined;
 }
@@ -61,12 +67,12 @@ function isInside<S>(system: TransitionSystem<S>, state: S): boolean {
 }
 
 /** True only if all states that can follow without a crash are stalled, and have steps but no errors. */
-function staysStalled<S>(system: TransitionSystem<S>, semantics: TemporalSemantics<S>, first: S): boolean {
+function staysStalled<S>(system: TransitionSystem<S>, isStalled: (state: S) => boolean, first: S): boolean {
   const visited = new VisitedSet(system);
   visited.add(first, NOWHERE, 0);
   for (let number = 0; number < visited.size; number++) {
     const state = visited.state(number);
-    if (!isInside(system, state) || semantics.holdsIn(0, state) !== false) return false;
+    if (!isStalled(state)) return false;
     let isKnown = false;
     system.successors(state, {
       omitsCrashes: true,
