@@ -42,6 +42,8 @@ export const LAZY_ARGUMENTS = {
     Len(SelectSeq(<<>>, LAMBDA j : j = a)) ; Changed(N(x)) ; 0, 0, 0
     Len(Changed(7 + k)) + Len(a) ; Changed(N(x)) ; 4, 4, 4, warning at key
     Cardinality(a) ; {j \in 0..2 : j > x /\ [<<1, 2>> EXCEPT ![j] = 0] # <<>>} ; 2, 1, 0
+    Len(a[1]) ; [j \in 0..1 |-> [<<x>> EXCEPT ![j] = 0]] ; 1, 1, 1
+    Len(a[0]) ; [j \in 0..1 |-> [<<x>> EXCEPT ![j] = 0]] ; 1, 1, 1, warning at j
     LET b == a IN k ; Changed(N(x)) ; 0, 1, 2
     IF a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1, warning at x' = N(x) + 1
     IF k < 3 \/ a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1`),

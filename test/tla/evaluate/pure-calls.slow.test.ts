@@ -152,6 +152,7 @@ test.each([
   ["a part of a call", "Boxes(link)[1]"],
   ["a part of a name", "boxes[1]"],
   ["a function constructor", String.raw`[q \in 1..2 |-> IF q \in link[1] THEN x + q ELSE 0]`],
+  ["a constructor with EXCEPT", String.raw`[q \in 1..2 |-> [Box(link[1]) EXCEPT ![1] = @][q]]`],
   ["a call of a function constructor", "Box(link[1])"],
 ])("a costly operator runs about once for each value of %s", (_, argument) => {
   const { plain, memoised } = searchBoth(String.raw`Box(from) == [q \in 1..2 |-> IF q \in from THEN x + q ELSE 0]

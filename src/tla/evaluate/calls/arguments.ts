@@ -6,7 +6,7 @@ import { INTERVAL, SET, TAG } from "../../values/nodes.js";
 import { keyPattern } from "../binders.js";
 import { childrenOf, setsOf, traverse } from "../children.js";
 import { lazy, value } from "../compile.js";
-import { Cell, type Code, type Context, Frame } from "../context.js";
+import { Cell, type Code, type Context, deferred, Frame } from "../context.js";
 import type { Analysis } from "../facts.js";
 import { formulaOf } from "../functions.js";
 import { withParts } from "../membership/membership.js";
@@ -23,6 +23,9 @@ import { bindingOf, isRecursiveCall, resolve } from "../unfold.js";
 const MAX_UNASKED = 64;
 /** Bounds the nodes of an argument that are looked at. */
 const MAX_VISITED = 256;
+
+/** Is thrown instead of a warning, so that no site keeps a result without its warning. */
+export const UNASKED_WARNING = Symbol("unasked warning");
 
 const CONTAINERS: ReadonlySet<Expr["kind"]> = new Set(["apply", "tuple", "record"]);
 /** These sets can be far larger than their operands. */
@@ -55,7 +58,7 @@ export function mayPass(argument: Term, context: Context): boolean {
 }
 
 /**
- * Returns the intervals in the body of a constructor, if it has at most one loop and cannot warn. They are constants.
+ * Returns the intervals in the body of a constructor, if it has at most one loop. They are constants.
  * If they are small, the time of the body is linear in the values that it reads.
  */
 function intervalsOfCheapBody(formula: TermOf<"function">, context: Context): Term[] | undefined {
@@ -71,7 +74,7 @@ function intervalsOfCheapBody(formula: TermOf<"function">, context: Context): Te
     // Each can double a length.
     if (operatorOf(expr) === "\\o") loops += 1;
     if (operatorOf(expr) === "..") intervals.push(term);
-    const isBasic = expr.kind === "native" ? BASIC_MODULES.has(expr.module) : expr.kind !== "except";
+    const isBasic = expr.kind !== "native" || BASIC_MODULES.has(expr.module);
     isCheap &&= ++visited <= MAX_VISITED && isBasic && loops <= 1;
     return isCheap;
   });
@@ -83,12 +86,13 @@ function listedSize(heap: Heap, set: Value): number {
   return tag === SET || tag === INTERVAL ? cardinality(heap, set) : Number.POSITIVE_INFINITY;
 }
 
-/** The code returns `UNSET` if the function is large, may break symmetry, or needs an argument of an outer call. */
+/** The code returns `UNSET` if the function is large, warns, may break symmetry, or demands an outer argument. */
 function builtUnasked(argument: Term, formula: TermOf<"function">, context: Context): Code {
-  const { heap, watch, analysis } = context.run;
+  const { run } = context;
+  const { heap, watch, analysis } = run;
   const { memo } = present(context.memo);
   const ranges = setsOf(formula.expr.binders).map((set) => lazy(part(formula, set), context));
-  const intervals = present(intervalsOfCheapBody(formula, context)).map((each) => lazy(each, context));
+  const intervals = present(intervalsOfCheapBody(formula, context)).map((each) => deferred(() => lazy(each, context)));
   // An infinite function in a bound name hides its body.
   const cells = new Set<Cell>();
   analysis.addFree(argument, new Set(), cells);
@@ -96,16 +100,18 @@ function builtUnasked(argument: Term, formula: TermOf<"function">, context: Cont
   const isSmall = (): boolean =>
     ranges.reduce((size, set) => size * listedSize(heap, set()), 1) <= MAX_UNASKED &&
     intervals.every((set) => listedSize(heap, set()) <= MAX_UNASKED);
-  const code = value(argument, context);
+  const code = deferred(() => value(argument, context));
   return () => {
     const [events, cause] = [watch?.events, watch?.cause];
+    run.unasked += 1;
     try {
       const found = memo.arePlain(inputs) && isSmall() ? code() : UNSET;
       return watch?.events === events ? found : UNSET;
     } catch (thrown) {
-      if (thrown instanceof Cell) return UNSET;
+      if (thrown instanceof Cell || thrown === UNASKED_WARNING) return UNSET;
       throw thrown;
     } finally {
+      run.unasked -= 1;
       if (watch !== undefined && watch.events !== events) {
         Object.assign(watch, { events, cause });
         // The reads so far would repeat the event.
