@@ -44,6 +44,7 @@ export const LAZY_ARGUMENTS = {
     Cardinality(a) ; {j \in 0..2 : j > x /\ [<<1, 2>> EXCEPT ![j] = 0] # <<>>} ; 2, 1, 0
     Len(a[1]) ; [j \in 0..1 |-> [<<x>> EXCEPT ![j] = 0]] ; 1, 1, 1
     Len(a[0]) ; [j \in 0..1 |-> [<<x>> EXCEPT ![j] = 0]] ; 1, 1, 1, warning at j
+    Len(a[0]) ; [j \in 0..1 |-> [<<7>> EXCEPT ![1 + j * x] = 0]] ; 1, 1, 1
     LET b == a IN k ; Changed(N(x)) ; 0, 1, 2
     IF a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1, warning at x' = N(x) + 1
     IF k < 3 \/ a THEN 1 ELSE 0 ; ENABLED <<x' = N(x) + 1>>_<<x, y>> ; 1, 1, 1`),
@@ -90,6 +91,7 @@ export const LAZY_ARGUMENTS = {
     Has(P, a) ; CHOOSE p \in P : N(x) >= 0 ; 1, 1, 1, asymmetric
     IF k < 3 THEN 0 ELSE Has(P, a) ; CHOOSE p \in P : N(x) >= 0 ; 0, 0, 0
     a[1] ; [j \in 1..2 |-> IF j = 1 THEN x ELSE CHOOSE p \in P : x >= 0] ; 0, 1, 2
+    a[1] ; [j \in 1..2 |-> IF j = 1 \/ x = 0 THEN x ELSE CHOOSE p \in P : x >= 0] ; 0, 1, 2
     Has(P, CHOOSE p \in a : TRUE) ; {p \in P : N(x) >= 0} ; 1, 1, 1, asymmetric`),
   "is primed": rows(String.raw`
     a' - a ; N(x) ; 1, 1, 1

@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { cardinality, force, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";
+import { cardinality, FALSE, force, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";
 import { INTERVAL, SET, TAG } from "../../values/nodes.js";
 import { keyPattern } from "../binders.js";
 import { childrenOf, setsOf, traverse } from "../children.js";
@@ -12,6 +12,7 @@ import { formulaOf } from "../functions.js";
 import { withParts } from "../membership/membership.js";
 import { operatorOf } from "../membership/origins.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
+import { maySite, valueSite } from "../sites.js";
 import { bindingOf, isRecursiveCall, resolve } from "../unfold.js";
 
 /*
@@ -54,7 +55,7 @@ export function mayPass(argument: Term, context: Context): boolean {
   const term = resolve(argument, context);
   if (is(term, "call") && bindingOf(term)?.kind === "cell") return false;
   const formula = formulaOf(argument, context);
-  return formula === undefined || intervalsOfCheapBody(formula, context) !== undefined;
+  return formula === undefined || (maySite(argument, context) && intervalsOfCheapBody(formula, context) !== undefined);
 }
 
 /**
@@ -86,7 +87,7 @@ function listedSize(heap: Heap, set: Value): number {
   return tag === SET || tag === INTERVAL ? cardinality(heap, set) : Number.POSITIVE_INFINITY;
 }
 
-/** The code returns `UNSET` if the function is large, warns, may break symmetry, or demands an outer argument. */
+/** The code returns `FALSE` if the function is large, warns, may break symmetry, or demands an outer argument. */
 function builtUnasked(argument: Term, formula: TermOf<"function">, context: Context): Code {
   const { run } = context;
   const { heap, watch, analysis } = run;
@@ -105,19 +106,25 @@ function builtUnasked(argument: Term, formula: TermOf<"function">, context: Cont
     const [events, cause] = [watch?.events, watch?.cause];
     run.unasked += 1;
     try {
-      const found = memo.arePlain(inputs) && isSmall() ? code() : UNSET;
-      return watch?.events === events ? found : UNSET;
+      const found = memo.arePlain(inputs) && isSmall() ? code() : FALSE;
+      return watch?.events === events ? found : FALSE;
     } catch (thrown) {
-      if (thrown instanceof Cell || thrown === UNASKED_WARNING) return UNSET;
+      if (thrown instanceof Cell || thrown === UNASKED_WARNING) return FALSE;
       throw thrown;
     } finally {
       run.unasked -= 1;
-      if (watch !== undefined && watch.events !== events) {
-        Object.assign(watch, { events, cause });
-        // The reads so far would repeat the event.
-        memo.spoil();
-      }
+      if (watch !== undefined) Object.assign(watch, { events, cause });
     }
+  };
+}
+
+/** Makes `builtUnasked` one read. Otherwise a tree would evaluate its entries in other states, with their warnings. */
+function asOneRead(argument: Term, formula: TermOf<"function">, context: Context): Code {
+  const { memo } = present(context.memo);
+  const site = valueSite(argument, context, (_, own) => builtUnasked(argument, formula, own), undefined, true);
+  return () => {
+    const found = memo.valueOf(site);
+    return found === FALSE ? UNSET : found;
   };
 }
 
@@ -125,7 +132,7 @@ function builtUnasked(argument: Term, formula: TermOf<"function">, context: Cont
 export function wholeValue(argument: Term, context: Context): Code {
   const { heap } = context.run;
   const formula = formulaOf(argument, context);
-  const code = formula === undefined ? lazy(argument, context) : builtUnasked(argument, formula, context);
+  const code = formula === undefined ? lazy(argument, context) : asOneRead(argument, formula, context);
   return () => {
     try {
       const found = code();
