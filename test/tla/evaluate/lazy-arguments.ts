@@ -57,6 +57,9 @@ export const LAZY_ARGUMENTS = {
     Has(a, {1}) ; Either(N(x) = 0, {}, SUBSET (x..16)) ; 0, 1, 0
     Has(a.s, {1}) ; [s |-> SUBSET (N(x)..40)] ;
       limit at SUBSET (N(x)..40), limit at SUBSET (N(x)..40), limit at SUBSET (N(x)..40)
+    Len(ToString(a)) ; 0..(1 + N(x)) ; 4, 4, 4
+    Len(ToString(a)) ; IF x < 3 THEN 0..(1 + N(x)) ELSE {} ; 4, 4, 4
+    Len(ToString(DOMAIN a)) ; [j \in 0..1 |-> x] ; 6, 6, 6
     Has(a, 1) ; N(x)..100000 ; 1, 1, 0
     Has(a, <<1, 1>>) ; [1..2 -> N(x)..300] ; 1, 1, 0
     IF k < 3 THEN 0 ELSE Has(a, <<>>) ; [Nat -> {N(x)}] ; 0, 0, 0

@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { cardinality, FALSE, force, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";
+import { cardinality, FALSE, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";
 import { INTERVAL, SET, TAG } from "../../values/nodes.js";
 import { keyPattern } from "../binders.js";
 import { childrenOf, setsOf, traverse } from "../children.js";
@@ -136,8 +136,7 @@ export function wholeValue(argument: Term, context: Context): Code {
   return () => {
     try {
       const found = code();
-      if (found === UNSET || isExplicit(heap, found)) return found;
-      return listedSize(heap, found) <= MAX_UNASKED ? force(heap, found) : UNSET;
+      return isExplicit(heap, found) ? found : UNSET;
     } catch (error) {
       // The failing part may be unused, or the operator may catch the error.
       if (error instanceof EvaluationFault) return UNSET;

@@ -3,6 +3,7 @@ import { present } from "../../../base/present.js";
 import type { Definition, Expr, Parameter } from "../../core.js";
 import { Site } from "../../memo/index.js";
 import { FALSE, isStorable, TRUE, UNSET, type Value } from "../../values/index.js";
+import { childrenOf } from "../children.js";
 import type { Compile } from "../compile.js";
 import { type Cell, type Code, type Context, deferred, Frame, type Runtime } from "../context.js";
 import { reachedFrom } from "../reach.js";
@@ -52,13 +53,12 @@ function withCells(term: TermOf<"call">, context: Context, frame: Frame): { call
   const bindingFor = (argument: Term): Binding | undefined => {
     if (!mayPass(argument, context)) return undefined;
     const set = resolve(argument, context);
-    // A set like `(1..N) \ S` may never be built, so its operands pass instead.
-    if (is(set, "binary") && isLazy(set, context) && ++splits <= MAX_SPLITS) {
-      const { exprs, scope } = renamed(set, [set.expr.left, set.expr.right], bindingFor);
-      return {
-        kind: "term",
-        term: { expr: { ...set.expr, left: present(exprs[0]), right: present(exprs[1]) }, scope },
-      };
+    const { expr } = set;
+    // A set like `(1..n) \ S` may never be built, so its operands pass instead.
+    if ((expr.kind === "binary" || expr.kind === "native") && isLazy(set, context) && ++splits <= MAX_SPLITS) {
+      const { exprs, scope } = renamed(set, childrenOf(expr), bindingFor);
+      const operands = expr.kind === "native" ? { args: exprs } : { left: present(exprs[0]), right: present(exprs[1]) };
+      return { kind: "term", term: { expr: { ...expr, ...operands }, scope } };
     }
     passed.push({ kind: "cell", cell: frame.add(), argument });
     return passed.at(-1);
