@@ -22,6 +22,8 @@ export interface ResultContext {
   /** Indices into `Outline.claims`. */
   readonly selected: readonly number[];
   readonly hasNamedClaims: boolean;
+  /** See `InternalOptions`. */
+  readonly isVariant: boolean;
   readonly temporal: TemporalOutcomes;
   readonly cut: Cut | undefined;
   readonly seconds: number;
@@ -66,8 +68,8 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     constraints: engine.model.constraints.flatMap(({ name, bound }, index) => {
       const { outside: count = 0, example } = verdicts.constraints[index] ?? {};
       if (count === 0) return [];
-      // The interpreter would need much memory for that state, and no report shows it.
-      const trace = name === FEW_ORDERS ? undefined : traceOf(engine, path(example));
+      // No report shows these. The interpreter would need much memory for a state with many orders.
+      const trace = context.isVariant || name === FEW_ORDERS ? undefined : traceOf(engine, path(example));
       return [{ name, outside: count, example: trace, ...(bound !== undefined && { bound }) }];
     }),
     engine: context.engine,

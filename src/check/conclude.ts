@@ -62,6 +62,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const result = buildResult(engine, searchResult, {
     selected: check.selected,
     hasNamedClaims: options.claims !== undefined,
+    isVariant: options.isVariant === true,
     temporal: check.outcomes,
     cut: check.cut,
     engine: engineUsed,
@@ -82,8 +83,8 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const omissions = concluded.status === "fails" ? [] : (languageOf(model).omissions?.(original) ?? []);
   // A search that found no new state may have read only a part of its checkpoint.
   const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
-  const growth =
-    hasAdvanced || result.cut?.kind === "max-states" ? growingVariables(engine, searchResult, concluded) : [];
+  const mayShowGrowth = !options.isVariant && (hasAdvanced || result.cut?.kind === "max-states");
+  const growth = mayShowGrowth ? growingVariables(engine, searchResult, concluded) : [];
   return withNotes(check.withForcedBranches(concluded), [...omissions, ...growth, ...check.slowdowns.notes]);
 }
 
