@@ -169,6 +169,15 @@ process P(i in 1..12) {
     expect(result.ownRemarks ?? []).toEqual([]);
   });
 
+  it("is none without a wait loop, unless the search has seen a standstill", async () => {
+    const gate = (test: string): string => `var isOpen: bool = false
+${LARGE}
+process P { a: when isOpen\n b: isOpen := not isOpen\n goto a }
+action Open { isOpen := ${test} }`;
+    expect((await laterSearchesOf(gate("true").replace(LARGE, ""))).searches).toEqual([]);
+    expect(await remarksOn(gate("unused != 19999"))).toMatchObject([{ code: "busy wait" }]);
+  });
+
   it("has the budget of the engine that does it", async () => {
     const { searches } = await laterSearchesOf(flags(SPIN));
     expect(searches[0]?.engine.name).toBe("reference");

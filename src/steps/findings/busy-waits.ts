@@ -40,7 +40,8 @@ export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const predicate = isNotStalled(model, shared, waits, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
   const variant: Model = { ...model, claims: [claim], fairness: [] };
-  const needsStandstill = !memory && processes.every((process) => idlesOnlyInPlace(process, shared, model));
+  // Without a wait loop, a state is stalled only if no step changes anything.
+  const needsStandstill = !memory && (!hasWaitLoop || processes.every((each) => idlesOnlyInPlace(each, shared, model)));
   return { model: variant, hasWaitLoop, needsStandstill };
 }
 
