@@ -13,7 +13,7 @@ const random = ["test/steps/{random,metamorphic}/*.slow.test.ts"];
 /** The slow files that run the solver. */
 const prover = ["test/prove/**/*.slow.test.ts"];
 
-/** Files that replace an export of a module. Only modules that Vite has loaded allow that. */
+/** Files that replace an export of a module: see test/support/replaceable.ts. */
 const mocks = ["test/**/*.mocks.test.ts"];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */
@@ -111,7 +111,15 @@ export default defineConfig({
         plugins: [builtModules],
         test: { ...withLargeStack, name: "random", include: random },
       },
-      { test: { ...withLargeStack, name: "mocks", include: mocks } },
+      {
+        plugins: [builtModules],
+        test: {
+          ...withLargeStack,
+          name: "mocks",
+          setupFiles: ["test/support/register-hooks.ts", ...ofSource.setupFiles],
+          include: mocks,
+        },
+      },
       {
         plugins: [builtModules],
         test: { ...shared, name: "package", include: built, exclude: [...cluster, ...corpus] },

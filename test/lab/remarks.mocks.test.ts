@@ -8,8 +8,9 @@ import { type GradeOptions, gradeAnswer } from "../../src/lab/grade.js";
 import { REMARKS_SKIPPED } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { inventRemark, inventRemarks } from "../support/invented-remarks.js";
+import { replaceableIn } from "../support/replaceable.js";
 
-const { checkWithCaveats } = caveats;
+const { checkWithCaveats } = replaceableIn(caveats);
 afterEach(() => void vi.restoreAllMocks());
 
 const client = (label: string, next: string) =>
@@ -34,7 +35,7 @@ async function notesOn(lab: string, answer: string, options?: GradeOptions) {
 
 /** Changes the whole check of an answer with the label `mine`. */
 function amendAnswer(amend: (result: CheckResult) => CheckResult): void {
-  vi.spyOn(caveats, "checkWithCaveats").mockImplementation(async (model, ...rest) => {
+  vi.spyOn(replaceableIn(caveats), "checkWithCaveats").mockImplementation(async (model, ...rest) => {
     const result = await checkWithCaveats(model, ...rest);
     return model.source.text.includes("mine") ? amend(result) : result;
   });

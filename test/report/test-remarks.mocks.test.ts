@@ -9,6 +9,7 @@ import { check } from "../../src/index.js";
 import * as versions from "../../src/node/prove-versions.js";
 import { folderWith } from "../cli/specs.js";
 import { inventRemark, STRICT_STATUSES } from "../support/invented-remarks.js";
+import { replaceableIn } from "../support/replaceable.js";
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -19,10 +20,10 @@ async function run(files: Files, strict: boolean, added: readonly Remark[] = [])
   const folder = folderWith(files);
   const junit = join(folder, "out.xml");
   let text = "";
-  vi.spyOn(terminal, "writeOut").mockImplementation((part) => {
+  vi.spyOn(replaceableIn(terminal), "writeOut").mockImplementation((part) => {
     text += part;
   });
-  vi.spyOn(supervised, "checkSupervised").mockImplementation(async (model, options) =>
+  vi.spyOn(replaceableIn(supervised), "checkSupervised").mockImplementation(async (model, options) =>
     withRemarks(await check(model, options), added),
   );
   const unset = { time: undefined, shard: undefined, root: undefined };
@@ -67,7 +68,7 @@ async function expectRemark(files: Files, message: string, isShown: boolean, sta
 function stubProof(more: Partial<versions.ProvedVersion["result"]>): void {
   const claims = [{ name: "Low", kind: "invariant", status: "proved" }];
   const result = { claims, errors: { status: "proved" }, ...more };
-  vi.spyOn(versions, "proveVersions").mockImplementation(
+  vi.spyOn(replaceableIn(versions), "proveVersions").mockImplementation(
     async ({ model }) => ({ result, source: model?.source }) as unknown as versions.ProvedVersion,
   );
 }

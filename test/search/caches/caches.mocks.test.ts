@@ -1,10 +1,11 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { check } from "../../../src/index.js";
 import * as masks from "../../../src/typed/compiler/steps/footprint-masks.js";
+import { replaceableIn } from "../../support/replaceable.js";
 import { sameResults } from "../../support/same-results.js";
 import { modelOf } from "../../support/spec.js";
 
-const { cacheableMembers, predicateMask } = masks;
+const { cacheableMembers, predicateMask } = replaceableIn(masks);
 const spies: { mockRestore(): void }[] = [];
 afterEach(() => {
   for (const spy of spies.splice(0)) spy.mockRestore();
@@ -34,7 +35,7 @@ test.each([
   ["claims about states", spec(2, "invariant I: own[1] + own[2] < 4\nreachable R: P(1) at c and P(2) at c")],
   ["properties", spec(2, "property Yes: P(1) at b ~> P(1) at c\nproperty No: P(2) at b ~> P(2) at c")],
 ])("cached steps and predicates give the results of the interpreter: %s", async (_, text) => {
-  const spy = vi.spyOn(masks, "cacheableMembers");
+  const spy = vi.spyOn(replaceableIn(masks), "cacheableMembers");
   spies.push(spy);
   await sameResults(modelOf(text), { continue: true });
   expect(spy.mock.results.at(-1)?.value.length).toBeGreaterThan(2);
@@ -48,14 +49,16 @@ test("steps come from the cache: with too small a footprint, the counts are wron
       ...member,
       labels: member.labels.map((label) => (member.label.width === 0 ? { ...label, mask: 0n } : label)),
     }));
-  spies.push(vi.spyOn(masks, "cacheableMembers").mockImplementation(tooSmall));
+  spies.push(vi.spyOn(replaceableIn(masks), "cacheableMembers").mockImplementation(tooSmall));
   expect((await check(model, { continue: true })).counts).not.toEqual(right.counts);
 });
 
 test("truths come from the cache: with too small a footprint, a violation is missed", async () => {
   const model = modelOf(spec(2, "invariant I: own[1] + own[2] < 4"));
   expect((await check(model)).status).toBe("fails");
-  spies.push(vi.spyOn(masks, "predicateMask").mockImplementation((...given) => predicateMask(...given) && 0n));
+  spies.push(
+    vi.spyOn(replaceableIn(masks), "predicateMask").mockImplementation((...given) => predicateMask(...given) && 0n),
+  );
   expect((await check(model)).status).toBe("holds");
 });
 

@@ -1,4 +1,4 @@
-import { afterAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { monitoredModel } from "../../../src/check/monitor/monitored.js";
@@ -10,19 +10,23 @@ import { compileModel } from "../../../src/typed/compiler/compile.js";
 import type { Layout } from "../../../src/typed/compiler/layout/state-layout.js";
 import * as stateLayout from "../../../src/typed/compiler/layout/state-layout.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import type { Program } from "../../../src/typed/program/program.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
+import { replaceableIn } from "../../support/replaceable.js";
 import { Shelf } from "../../support/shelf.js";
 import { modelOf } from "../../support/spec.js";
 
 /* A checkpoint written with another layout of states resumes with the current one, and ends with the same result. */
 
 const layouts = { other: false };
-const { isScratch, layoutOf } = stateLayout;
-const spy = vi.spyOn(stateLayout, "layoutOf");
-spy.mockImplementation((program) => (layouts.other ? spread(layoutOf(program)) : layoutOf(program)));
-afterAll(() => spy.mockRestore());
+const { isScratch } = stateLayout;
+const { layoutOf } = replaceableIn(stateLayout);
+// A spy would keep each program, which slows all garbage collections.
+Object.assign(replaceableIn(stateLayout), {
+  layoutOf: (program: Program) => (layouts.other ? spread(layoutOf(program)) : layoutOf(program)),
+});
 
 /** Puts each variable into a word of its own, in reverse order after an empty word, and more into chunks. */
 function spread(layout: Layout): Layout {

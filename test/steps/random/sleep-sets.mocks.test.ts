@@ -1,9 +1,10 @@
-import { afterAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { Model as SpecModel } from "../../../src/steps/model.js";
 import type { Step } from "../../../src/typed/compiler/steps/independence.js";
 import * as independence from "../../../src/typed/compiler/steps/independence.js";
 import type { Model } from "../../../src/typed/ir/ir.js";
 import { seeded } from "../../support/mutations.js";
+import { replaceableIn } from "../../support/replaceable.js";
 import { modelOf } from "../../support/spec.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { byCompiled, byReference, difference, type Outcome, unusual, usual } from "./compare.js";
@@ -20,16 +21,17 @@ interface Analysis {
   readonly isInsideConstraints: (step: Step, model: Model) => boolean;
 }
 
-const { stepsOf, isIndependent, isInsideConstraints, use } = independence;
+const { use } = independence;
+const { stepsOf, isIndependent, isInsideConstraints } = replaceableIn(independence);
 const current = { broken: {} as Partial<Analysis> };
 const analysis = (): Analysis => ({ stepsOf, isIndependent, isInsideConstraints, ...current.broken });
 
-vi.spyOn(independence, "stepsOf").mockImplementation((model) => analysis().stepsOf(model));
-vi.spyOn(independence, "isIndependent").mockImplementation((one, other) => analysis().isIndependent(one, other));
-vi.spyOn(independence, "isInsideConstraints").mockImplementation((step, model) =>
-  analysis().isInsideConstraints(step, model),
-);
-afterAll(() => void vi.clearAllMocks().restoreAllMocks());
+// Spies would keep the arguments of each call.
+Object.assign(replaceableIn(independence), {
+  stepsOf: (model) => analysis().stepsOf(model),
+  isIndependent: (one, other) => analysis().isIndependent(one, other),
+  isInsideConstraints: (step, model) => analysis().isInsideConstraints(step, model),
+} satisfies Analysis);
 
 const SEED = Number(process.env.SEED ?? 20_261_122);
 const SPECS = Number(process.env.SPECS ?? 100);

@@ -1,0 +1,3 @@
+import { register } from "node:module";
+
+register("./replaceable-hooks.mjs", import.meta.url);
