@@ -31,12 +31,25 @@ const cluster = ["test/cli/cluster/**/*.test.ts"];
 /** All specs of the repository in both engines, with the batches that a user has. */
 const corpus = ["test/project/corpus.test.ts"];
 
-/** Starts the files that take minutes first, so that no core is idle at the end. */
+/** Files that take minutes start first, so that no core is idle at the end. */
+const LONG = /\/(corpus|package|commands|stored|cluster\/(failures|operation)|(engines|mutants|fuzz)\.slow)\./;
+
+/** These load a second copy of the checker, which Node never frees. Among the long files, their process ends soon. */
+const WITH_COPY = /\/(language\/lists|cache-switches)\.slow\./;
+
+/** These cause many full garbage collections. They lead their project, while the heap of its processes is small. */
+const COLLECTING = /\/test\/(search\/|tla\/packed\/|typed\/compiler\/|check\/progress\.)/;
+
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification) =>
-      /\/(corpus|package|commands|stored|cluster\/(failures|operation)|(engines|mutants|fuzz)\.slow)\./.test(moduleId);
-    return (await super.sort(files)).sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
+    const rank = ({ moduleId }: TestSpecification, ...first: RegExp[]) =>
+      first.some((pattern) => pattern.test(moduleId)) ? 0 : 1;
+    return (await super.sort(files)).sort(
+      (a, b) =>
+        rank(a, LONG, WITH_COPY) - rank(b, LONG, WITH_COPY) ||
+        a.project.name.localeCompare(b.project.name) ||
+        rank(a, COLLECTING) - rank(b, COLLECTING),
+    );
   }
 }
 
