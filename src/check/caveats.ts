@@ -1,3 +1,4 @@
+import { isStackOverflow } from "../base/limits.js";
 import { withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import { RACE_SEARCH, withRemarks } from "../engine/remark.js";
@@ -9,6 +10,7 @@ import type { InternalOptions } from "./check.js";
 import { listCrashQuestions } from "./crash-caveats.js";
 import { type Clock, startClock } from "./progress.js";
 import { SearchLog } from "./search-log.js";
+import { withSmallStack } from "./unfinished.js";
 import { listChangeQuestions } from "./vacuity/unseen-changes.js";
 import { type Amendment, answerAll, type Check, type Question } from "./variant-search.js";
 import { listWaitQuestions } from "./waits/late-waits.js";
@@ -37,14 +39,24 @@ export async function withCaveats(
   const isAtLimit = result.cut !== undefined && result.counts.states > 0 && !options.signal?.aborted;
   if (options.induct !== undefined || !(result.exact || isAtLimit)) return result;
   const questions = [
-    ...listCallQuestions(result, model),
-    ...listWaitQuestions(model, listAskedClaims(result), result.exact),
-    ...listCrashQuestions(result, model),
-    ...listChangeQuestions(result, model, options),
-    ...listBusyWaitQuestions(result, model),
-    ...listAtomicityQuestions(result, model),
-  ];
+    () => listCallQuestions(result, model),
+    () => listWaitQuestions(model, listAskedClaims(result), result.exact),
+    () => listCrashQuestions(result, model),
+    () => listChangeQuestions(result, model, options),
+    () => listBusyWaitQuestions(result, model),
+    () => listAtomicityQuestions(result, model),
+  ].flatMap(listWithinStack);
   return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
+}
+
+/** A variant can need more stack than the search of its model, whose verdict must not get lost. */
+function listWithinStack(list: () => Question[]): Question[] {
+  try {
+    return list();
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    return [{ name: "stack", leaveOpen: () => withSmallStack, answer: async () => withSmallStack }];
+  }
 }
 
 function listAskedClaims(first: CheckResult): string[] {

@@ -1,5 +1,5 @@
 import { NO_PLACE } from "../engine/note.js";
-import { remarkOn, withRemarks } from "../engine/remark.js";
+import { remarkOn, remarkOnStack, withRemarks } from "../engine/remark.js";
 import type { CheckResult, Cut } from "../engine/result.js";
 import type { CheckOptions } from "./check.js";
 
@@ -36,6 +36,12 @@ export function isCutByCaller(cut: Cut | undefined, { maxStates, maxDepth, memor
 
 export function listUnrefuted({ claims }: CheckResult): string[] {
   return claims.filter(({ status }) => status !== "fails" && status !== "not selected").map(({ name }) => name);
+}
+
+export function withSmallStack(result: CheckResult): CheckResult {
+  const remark = remarkOnStack(listUnrefuted(result));
+  const isKnown = result.ownRemarks?.some(({ code }) => code === remark.code);
+  return withRemarks(result, isKnown || remark.claims.length === 0 ? [] : [remark]);
 }
 
 /** @param search a noun phrase */
