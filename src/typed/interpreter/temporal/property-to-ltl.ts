@@ -278,9 +278,10 @@ class PropertyTranslator {
     const formulas = this.#formulas;
     const value = literal.kind === "literal" ? literal.value : literal.variant;
     const byValue = cached(this.#equalities, meaningOf(subject, this.#frame), () => new Map<unknown, Formula>());
-    return cached(byValue, value, () =>
-      [...byValue.values()].reduce((formula, other) => formulas.and(formula, formulas.not(other)), isEqual),
-    );
+    const own = cached(byValue, value, () => isEqual);
+    // With the exclusions of the earlier atoms too, each literal would double the formula.
+    const earlier = [...byValue.values()].slice(0, [...byValue.keys()].indexOf(value));
+    return earlier.reduce((formula, other) => formulas.and(formula, formulas.not(other)), own);
   }
 
   #translateAntecedent({ kind, left }: ExprNode<"implies" | "leadsTo">): Formula {
