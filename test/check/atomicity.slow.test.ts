@@ -184,3 +184,10 @@ it.each(["y := 1", "t := x"])("a local around `%s` does not hide the race of ano
     invariant Counted: (forall i in 1..2: P(i) at done) => x == 2`);
   expect(remarkIn(await check(model))?.repair?.advice).toContain("atomic P.look  fails Counted");
 });
+
+it("a huge step stays whole, and does not hide the race of another step", async () => {
+  const chain = Array.from({ length: 200 }, (_, at) => `if x == ${at + 1} { x := 0 }`).join(" else ");
+  const model = modelOf(counter(`look: ${chain}  add: n += 1`, "var x: int = 0"));
+  expect(splitVariants(model, ["Total"])?.steps.map(({ name }) => name)).toEqual(["P.add"]);
+  expect(remarkIn(await check(model))?.repair?.advice).toContain("memory sequential  atomic P.look");
+});

@@ -1,6 +1,6 @@
 import { present } from "../../../base/present.js";
 import type { CoarseStep, MachineModel, SizedModel, SplitVariants } from "../../../engine/language.js";
-import type { Claim, Expr } from "../../../typed/ir/ir.js";
+import type { Block, Claim, Expr } from "../../../typed/ir/ir.js";
 import { hasPart, ownExpressions } from "../../../typed/ir/visit.js";
 import { compileTree } from "../../compile.js";
 import { insertion } from "../../errors/fixes.js";
@@ -22,6 +22,9 @@ interface PlacedStep extends CoarseStep {
   readonly place: LabelPlace;
 }
 
+/** In expressions. To split a step and to search its parts takes time that is quadratic in its size. */
+const MAX_STEP_SIZE = 500;
+
 export function splitVariants(given: Model, holding: readonly string[]): SplitVariants | undefined {
   if (given.memory !== undefined || given.tree.skipsFinerSteps || !isProgram(given)) return undefined;
   const claims = given.claims.filter((each) => holding.includes(each.name) && isPlainInvariant(each, given));
@@ -38,6 +41,7 @@ export function splitVariants(given: Model, holding: readonly string[]): SplitVa
   };
   const steps = all
     .filter(({ place }) => !refused.includes(place))
+    .filter(({ place }) => sizeOf(labelAt(place, model).body, model) <= MAX_STEP_SIZE)
     .filter((step) => !isListedAtomic(step, model))
     .filter(({ place }) => !isMeantWhole(labelAt(place, model).body, cells))
     .filter(({ place }) => refusalsOfSplitStep(place, cells).length === 0);
@@ -151,14 +155,18 @@ function findModel(original: Model, parts: readonly string[]): string | undefine
 }
 
 function withSize(model: Model): SizedModel {
-  const statements = model.processes.flatMap(({ labels }) => labels).flatMap(({ body }) => statementsOf(body));
+  const steps = model.processes.flatMap(({ labels }) => labels);
+  return { model, size: steps.reduce((sum, { body }) => sum + sizeOf(body, model), 0) };
+}
+
+function sizeOf(step: Block, model: Model): number {
   let size = 0;
-  for (const expr of statements.flatMap((each) => ownExpressions(each)))
+  for (const expr of statementsOf(step).flatMap((each) => ownExpressions(each)))
     hasPart(expr, model.definitions, () => {
       size++;
       return false;
     });
-  return { model, size };
+  return size;
 }
 
 function newModelName({ tree }: Model): string {
