@@ -78,7 +78,6 @@ const ofSource = {
   setupFiles: [
     ...(process.env.EVERYSTEP_COVERAGE ? ["test/support/coverage.ts"] : []),
     "test/support/small-batches.ts",
-    "test/support/whole-steps.ts",
     "test/support/notation.ts",
     "test/support/release-modules.ts",
   ],
@@ -142,7 +141,6 @@ export default defineConfig({
         test: {
           ...shared,
           name: "corpus",
-          setupFiles: ["test/support/whole-steps.ts"],
           execArgv: forSmallSpecs,
           include: corpus,
         },

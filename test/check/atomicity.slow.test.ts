@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
 import { checkClaims, type InternalOptions } from "../../src/check/check.js";
@@ -9,12 +9,8 @@ import { type CheckResult, check, compile } from "../../src/index.js";
 import { needsCheck } from "../../src/prove/findings-stage.js";
 import { Problem } from "../../src/prove/problem.js";
 import { splitVariants } from "../../src/steps/findings/atomicity/split-variants.js";
-import { steps } from "../../src/steps/language.js";
 import { withoutFinerSteps } from "../support/finer-steps.js";
 import { modelOf } from "../support/spec.js";
-
-beforeEach(() => void vi.spyOn(steps, "splitVariants").mockImplementation(splitVariants));
-afterEach(() => void vi.restoreAllMocks());
 
 const counter = (body: string, rest = "") => `spec Counter
 import "sync.steps"
