@@ -4,17 +4,22 @@ import { expect, test } from "vitest";
 import { builtCommand, everystep, preloading, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
+/** The first argument selects a function, and the second is the exit status. */
+const PARTS = `const parts = { first() { return "in the first part"; }, second() { return "in the second part"; } };
+  parts[process.argv[2]]?.();
+  process.exitCode = Number(process.argv[3] ?? 0);`;
+
 /** Runs the real script of the thread on a small `command.cjs`. The uptime would depend on the machine. */
 function setUp() {
   const cwd = temporaryFolder();
   cpSync(join(dirname(builtCommand()), "command-thread.js"), join(cwd, "thread.cjs"));
   const start = `const { Worker } = require("node:worker_threads");
-    new Worker("./thread.cjs", { env: {}, workerData: { isTerminal: {} } })
+    new Worker("./thread.cjs", { env: {}, argv: process.argv.slice(2), workerData: { isTerminal: {} } })
       .on("message", ({ text }) => process.stdout.write(text));`;
   const write = (word: string) =>
-    writeFileSync(join(cwd, "command.cjs"), `process.uptime = () => 0; process.stdout.write("${word}");`);
-  const expectOutput = (stdout: string) =>
-    expect(run(process.execPath, [], { cwd, input: start })).toEqual({ status: 0, stdout, stderr: "" });
+    writeFileSync(join(cwd, "command.cjs"), `process.uptime = () => 0; process.stdout.write("${word}");${PARTS}`);
+  const expectOutput = (stdout: string, ...args: string[]) =>
+    expect(run(process.execPath, ["-", ...args], { cwd, input: start })).toEqual({ status: 0, stdout, stderr: "" });
   write("early");
   expectOutput("early");
   const [name = expect.unreachable()] = readdirSync(cwd).filter((each) => each.endsWith(".cache"));
@@ -22,7 +27,8 @@ function setUp() {
 }
 
 test.each<[string, (bytes: Buffer) => Buffer]>([
-  ["zeros", (bytes) => bytes.fill(0, 64, 256)],
+  ["zeros", (bytes) => bytes.fill(0, 320, 512)],
+  ["another table of runs", (bytes) => bytes.fill(1, 0, 8)],
   ["another letter", (bytes) => bytes.fill("w", bytes.indexOf("early"), bytes.indexOf("early") + 1)],
   ["a missing end", (bytes) => bytes.subarray(0, -8)],
   ["two bytes", (bytes) => bytes.subarray(0, 2)],
@@ -36,6 +42,28 @@ test.each<[string, (bytes: Buffer) => Buffer]>([
   const { ino } = statSync(cache);
   expectOutput("early");
   expect(statSync(cache).ino).toBe(ino);
+});
+
+test("a run with other arguments adds its functions, once", () => {
+  const { expectOutput, cache } = setUp();
+  const stored = () => ["first", "second"].filter((part) => readFileSync(cache).includes(`in the ${part} part`));
+  expect(stored()).toEqual([]);
+  expectOutput("early", "first");
+  expect(stored()).toEqual(["first"]);
+  expectOutput("early", "second");
+  expect(stored()).toEqual(["first", "second"]);
+  const { mtimeMs } = statSync(cache);
+  expectOutput("early", "first");
+  expect(statSync(cache).mtimeMs).toBe(mtimeMs);
+});
+
+test("many wrong calls stop adding functions, and leave room for a check", () => {
+  const { expectOutput, cache } = setUp();
+  for (let call = 0; call < 16; call++) expectOutput("early", `wrong${call}`, "2");
+  expectOutput("early", "first", "2");
+  expect(readFileSync(cache).includes("in the first part")).toBe(false);
+  expectOutput("early", "first", "0");
+  expect(readFileSync(cache).includes("in the first part")).toBe(true);
 });
 
 test("bytecode is not used for another script of the same length", () => {
