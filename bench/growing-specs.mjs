@@ -31,6 +31,16 @@ invariant I: x < 3 + N
 ${lines(size, (at) => `model m${at} with N = ${1 + (at % 5)} { holds I }`)}
 `,
   },
+  "one long step": {
+    command: "check",
+    size: 200,
+    status: 0,
+    spec: (size) => `${ring(3)}var y: 0..7 = 0
+def M {\n${lines(100, () => "y := (y * y) mod 8")}\n}
+action Long {\n${lines(size, () => "M")}\n}
+invariant I: x < 4
+`,
+  },
   "many claims": {
     command: "check",
     size: 2000,
@@ -65,6 +75,7 @@ export const lists = {
   processes: (size) => counter() + lines(size, (at) => `process P${at} { L: when x == ${at}  x := 3 }`),
   labels: (size) => `${counter()}process P {\n${lines(size, (at) => `L${at}: skip`)}\n}`,
   statements: (size) => counter(lines(size, () => "x := x + 0")),
+  "assignments under `if`": (size) => counter(lines(size, () => "if x < 3 { x := x + 0 }")),
   "`else if`s": elseIfs,
   "branches of one `either`": (size) => counter(`either { skip } ${lines(size, (at) => `or { x := ${at % 3} }`)}`),
   "cases of one `match`": (size) => `${counter()}type T = ${lines(size, (at) => `V${at} |`)} None

@@ -9,6 +9,7 @@ import type { CallCaveat, CheckResult, ClaimResult, FaultResult, Finding } from 
 import { languageOf } from "../languages.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { type CheckVariant, undecidedIn } from "./variant-search.js";
+import { type FailsWith, withoutNeedlessLabels } from "./waits/needed-labels.js";
 
 /*
  * A claim can hold only because the code after a call, or before a procedure's first label, has no step of its own. So
@@ -50,20 +51,19 @@ export function unanswered(question: CallQuestion, reason: string): CallAnswer {
   return answerOf(question, openTrial(question.claims, reason));
 }
 
-/** The repair has no label that its failures do not need. */
+/** The repair leaves out the labels that its failures do not need. */
 export async function findCallCaveat(question: CallQuestion, check: CheckVariant): Promise<CallAnswer> {
-  const attempt = (labels: readonly JoinedCode[], claims: readonly string[]): Promise<Trial> =>
-    tryLabels({ model: question.model, claims }, { labels, edits: editsOf(labels) }, check);
-  const first = await attempt(question.joined, question.claims);
+  const { model, joined } = question;
+  const first = await tryLabels(question, { labels: joined, edits: editsOf(joined) }, check);
+  const { broken } = first;
   let trial = first;
-  let needed = question.joined;
-  for (const code of first.broken.length === 0 ? [] : question.joined) {
-    const joined = needed.filter((each) => each !== code);
-    const without = joined.length > 0 && (await attempt(joined, first.broken));
-    if (!without || without.broken.length < first.broken.length) continue;
-    trial = { ...first, claims: without.claims, faults: without.faults };
-    needed = joined;
-  }
+  const failsWith: FailsWith<JoinedCode> = async (labels, checkFewer) => {
+    const found = await tryLabels({ model, claims: broken }, { labels, edits: editsOf(labels) }, checkFewer);
+    if (found.broken.length < broken.length) return false;
+    trial = { ...first, claims: found.claims, faults: found.faults };
+    return true;
+  };
+  const needed = broken.length === 0 ? joined : await withoutNeedlessLabels(joined, Infinity, check, failsWith);
   const notes = first.outdated.map((name) => noteOnOutdated(name, question));
   const ownRemarks = first.suspected.map((claim) => remarkOnSuspected(claim, question));
   return { ...answerOf({ ...question, joined: needed }, trial), notes, ownRemarks };

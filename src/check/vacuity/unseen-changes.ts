@@ -6,9 +6,16 @@ import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { InternalOptions } from "../check.js";
 import { isCutByCaller, STOPPED, withUnfinished } from "../unfinished.js";
-import type { Amendment, Question } from "../variant-search.js";
+import type { Amendment, CheckVariant, Question } from "../variant-search.js";
 
 const UNCHANGED: Amendment = (result) => result;
+
+/** No spec can give a claim this name. */
+const KEPT = "keeps its value";
+
+/** From this many variables on, one search with this budget of states clears most of them. */
+const MIN_SCREENED = 3;
+const SCREENED_STATES = { generated: 10_000, reference: 200 };
 
 /** Returns the changes that bear on some of the claims. Assertions are checked whatever the claims are. */
 export function listUndoneChanges(model: Outline, names: readonly string[]): UndoneChange[] {
@@ -20,15 +27,25 @@ export function listUndoneChanges(model: Outline, names: readonly string[]): Und
 export function listChangeQuestions(first: CheckResult, model: Outline, options: InternalOptions): Question[] {
   if (first.faults.length > 0) return [];
   const names = first.claims.flatMap(({ name, status }) => (["fails", "not selected"].includes(status) ? [] : name));
-  return listUndoneChanges(model, names).map((change): Question => {
+  const changes = listUndoneChanges(model, names);
+  const visible = new Set<UndoneChange>();
+  const screening: Question = {
+    name: "changes",
+    leaveOpen: () => UNCHANGED,
+    async answer(check) {
+      for (const change of await findVisible(changes, first, model, check)) visible.add(change);
+      return UNCHANGED;
+    },
+  };
+  const questions = changes.map((change): Question => {
     const search = `the search for a change of \`${change.variable}\``;
     const unfinished: Amendment = (result) => (first.exact ? withUnfinished(result, search, change.claims) : result);
     return {
       name: `changes of ${change.variable}`,
       leaveOpen: (reason) => (reason === STOPPED ? unfinished : UNCHANGED),
       async answer(check) {
-        const variant = change.betweenSteps();
-        const between = await check(variant.model, [variant.claim], { continue: false });
+        if (visible.has(change)) return UNCHANGED;
+        const between = await check(change.betweenSteps(KEPT, model), [KEPT], { continue: false });
         if (between.status === "fails") return UNCHANGED;
         const within = await check(change.withinSteps(), [], { continue: false });
         const pair = change.pairs.find((each) => each.first.start === within.faults[0]?.fault.span.start);
@@ -38,6 +55,22 @@ export function listChangeQuestions(first: CheckResult, model: Outline, options:
       },
     };
   });
+  return first.exact && changes.length >= MIN_SCREENED ? [screening, ...questions] : questions;
+}
+
+/** Returns the changes that a whole step shows in one short search. The others may show later. */
+async function findVisible(
+  changes: readonly UndoneChange[],
+  { engine }: CheckResult,
+  model: Outline,
+  check: CheckVariant,
+): Promise<UndoneChange[]> {
+  const claimOf = (change: UndoneChange): string => `${changes.indexOf(change)} ${KEPT}`;
+  const variant = changes.reduce((base, change) => change.betweenSteps(claimOf(change), base), model);
+  const options = { maxStates: SCREENED_STATES[engine.name], workers: 1, log: undefined };
+  const { claims } = await check(variant, changes.map(claimOf), options);
+  const failed = claims.filter(({ status }) => status === "fails").map(({ name }) => name);
+  return changes.filter((change) => failed.includes(claimOf(change)));
 }
 
 function remarkOnChange(

@@ -5,6 +5,7 @@ import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
 import { NEEDS_CHANGES, type Trial, tryLabels } from "../call-caveat.js";
 import type { Amendment, CheckVariant, Question } from "../variant-search.js";
+import { withoutNeedlessLabels } from "./needed-labels.js";
 
 /*
  * A step that cannot pass its wait has no effect, whereas a program has done all that precedes the wait. So the claims
@@ -58,9 +59,9 @@ export function remarksOnUndecidedWaits(
 
 async function examineWaits(model: Outline, claims: readonly string[], check: CheckVariant): Promise<Remark[]> {
   const repairOf = (waits: readonly LateWait[]) => languageOf(model).repairWaits?.(model, waits);
-  const attempt = async (waits: readonly LateWait[], names: readonly string[]): Promise<Attempt | undefined> => {
+  const attempt = async (waits: readonly LateWait[], names: readonly string[], search = check) => {
     const repair = waits.length === 0 ? undefined : repairOf(waits);
-    return repair && { ...withStarvation(await tryLabels({ model, claims: names }, repair, check)), waits, repair };
+    return repair && { ...withStarvation(await tryLabels({ model, claims: names }, repair, search)), waits, repair };
   };
   const all = listLateWaits(model);
   const isRepairable = (wait: LateWait): boolean => repairOf([wait]) !== undefined;
@@ -73,14 +74,12 @@ async function examineWaits(model: Outline, claims: readonly string[], check: Ch
     const reason = undecided?.reason ?? "that search was cut off";
     return [...open, ...remarksOnUndecidedWaits(first.waits, undecided?.claims ?? [], reason), ...notesOn(first)];
   }
-  let least = first;
-  for (const wait of first.waits) {
-    const others = least.waits.filter((each) => each !== wait);
-    const without = await attempt(others, broken);
-    if (without?.broken.length === broken.length) least = without;
-  }
   // The first label that is needed is the cause. Without the others, the spec could deadlock at their waits.
-  return [doubtOn(first, present(least.waits[0])), ...open];
+  const [cause] = await withoutNeedlessLabels(first.waits, 1, check, async (waits, checkFewer) => {
+    const found = await attempt(waits, broken, checkFewer);
+    return found?.broken.length === broken.length;
+  });
+  return [doubtOn(first, present(cause)), ...open];
 }
 
 /** A process that waits for ever never reaches its next label, so no wider `at` excuses a loop. */

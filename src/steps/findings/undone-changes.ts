@@ -22,8 +22,16 @@ interface Pair {
   readonly place: Place;
 }
 
-/** No spec can give a claim this name. */
-const KEPT = "keeps its value";
+/** The statements of a step, outer ones first, and their indices. */
+interface Order {
+  readonly all: readonly Statement[];
+  readonly positions: ReadonlyMap<Statement, number>;
+}
+
+const orders = new WeakMap<Block, Order>();
+
+/** An assignment with this many pairs gets no more after a branching. Otherwise n `if`s in a row would have n² pairs. */
+const MAX_PAIRS = 16;
 
 /** See `Language.undoneChanges`. */
 export function findUndoneChanges(model: Model): UndoneChange[] {
@@ -31,7 +39,7 @@ export function findUndoneChanges(model: Model): UndoneChange[] {
   const byPlace = new Map<string, Pair[]>();
   for (const pair of steps.flatMap((step) => pairsIn(step, model)))
     cached(byPlace, `${pair.place.slot}${pair.place.path.join("")}`, (): Pair[] => []).push(pair);
-  return [...byPlace.values()].flatMap((pairs) => {
+  return [...byPlace.values()].flatMap((pairs): UndoneChange | [] => {
     const { place } = present(pairs[0]);
     const { name, scope } = present(model.variables[place.slot]);
     if (scope !== undefined) return [];
@@ -49,7 +57,7 @@ export function findUndoneChanges(model: Model): UndoneChange[] {
         second: second.span,
         isInAction: model.actions.some(({ body }) => body === step),
       })),
-      betweenSteps: () => ({ model: withKeptClaim(place.expr, isChangedElsewhere ? others : [], model), claim: KEPT }),
+      betweenSteps: (claim, base) => withKeptClaim(claim, place.expr, isChangedElsewhere ? others : [], base as Model),
       withinSteps: () => withKeptAssertions(pairs, model),
     };
   });
@@ -57,19 +65,22 @@ export function findUndoneChanges(model: Model): UndoneChange[] {
 
 function pairsIn(step: Block, model: Model): Pair[] {
   const pairs: Pair[] = [];
+  const counts = new Map<Assignment, number>();
+  const countOf = (first: Assignment): number => counts.get(first) ?? 0;
   /** Returns the assignments that can be the last of their places after the block. */
   const visit = (block: Block, before: readonly Assignment[]): readonly Assignment[] => {
     let latest = before;
     for (const statement of block) {
       if (statement.kind === "goto") return [];
       const inner = blocksOf(statement).map((each) => visit(each, latest));
-      if (inner.length > 0) latest = [...new Set(inner.flat())];
+      if (inner.length > 0) latest = [...new Set(inner.flat())].filter((each) => countOf(each) < MAX_PAIRS);
       if (statement.kind !== "assign" || statement.implicit !== undefined) continue;
       const written = placeOf(statement, model);
       const earlier = latest.filter(
         (each) => each.slot === written.slot && isOverlapping(placeOf(each, model), written),
       );
       pairs.push(...earlier.map((first) => ({ first, second: statement, step, place: placeOf(first, model) })));
+      for (const first of earlier) counts.set(first, countOf(first) + 1);
       latest = [...latest.filter((each) => !earlier.includes(each)), statement];
     }
     return latest;
@@ -100,10 +111,10 @@ function isReadBy(expr: Expr, places: readonly Place[], model: Model): boolean {
 /** Returns the claims that test the place. An assertion on a local sees all that can happen to it. */
 function listReaders(place: Place, pairs: readonly Pair[], steps: readonly Block[], model: Model): string[] {
   const isShared = model.variables[place.slot]?.role.kind === "variable";
-  const dependent = isShared ? pairs.flatMap((pair) => listUsesOfCount(pair, model)) : [];
-  const places = [place, ...dependent.flatMap((each) => (each.kind === "assign" ? placeOf(each, model) : []))];
+  const dependent = new Set(isShared ? listLongestCounts(pairs).flatMap((pair) => listUsesOfCount(pair, model)) : []);
+  const places = [place, ...[...dependent].flatMap((each) => (each.kind === "assign" ? placeOf(each, model) : []))];
   const isTest = (each: Statement): boolean =>
-    each.kind === "assert" && (dependent.includes(each) || isReadBy(each.condition, places, model));
+    each.kind === "assert" && (dependent.has(each) || isReadBy(each.condition, places, model));
   const claims = model.claims.filter(
     ({ kind, predicate }) => kind !== "reachable" && predicate !== undefined && isReadBy(predicate, places, model),
   );
@@ -111,15 +122,29 @@ function listReaders(place: Place, pairs: readonly Pair[], steps: readonly Block
   return [...claims.map(({ name }) => name), ...(isAsserted ? ["deadlock"] : [])];
 }
 
+/** Returns the arithmetic pairs, except those that lie within the next pair of their `first`. */
+function listLongestCounts(pairs: readonly Pair[]): Pair[] {
+  const isArithmetic = ({ value }: Assignment): boolean => unchecked(value).kind === "arithmetic";
+  const counts = pairs.filter(({ first, second }) => isArithmetic(first) && isArithmetic(second));
+  const byStep = new Map<Block, Map<Assignment, Pair>>();
+  for (const pair of counts) cached(byStep, pair.step, () => new Map()).set(pair.first, pair);
+  return [...byStep.values()].flatMap((longest) => [...longest.values()]);
+}
+
 /** Returns the statements that depend on a counter while it is raised, as in `if n > 1 { clash := true }`. */
 function listUsesOfCount({ first, second, step, place }: Pair, model: Model): readonly Statement[] {
-  if (![first, second].every(({ value }) => unchecked(value).kind === "arithmetic")) return [];
+  const { all, positions } = cached(orders, step, orderOf);
+  const between = all.slice(present(positions.get(first)) + 1, positions.get(second));
+  const readers = between.filter((each) => ownExpressions(each).some((expr) => isReadBy(expr, [place], model)));
+  const named = readers.find(({ kind }) => kind === "let");
+  return [...statementsIn(readers), ...(named ? between.slice(between.indexOf(named)) : [])];
+}
+
+function orderOf(step: Block): Order {
   const all = statementsIn(step);
-  const between = all.slice(all.indexOf(first) + 1, all.indexOf(second));
-  return between.flatMap((each, at) => {
-    if (!ownExpressions(each).some((expr) => isReadBy(expr, [place], model))) return [];
-    return each.kind === "let" ? between.slice(at) : statementsIn([each]);
-  });
+  const positions = new Map<Statement, number>();
+  for (const [at, each] of all.entries()) if (!positions.has(each)) positions.set(each, at);
+  return { all, positions };
 }
 
 function equalityOf(left: Expr, right: Expr): Expr {
@@ -143,22 +168,23 @@ function listStepsExcept(exempt: readonly Block[], { actions, processes }: Model
 }
 
 /** Claims that only the exempt steps change the operand. */
-function withKeptClaim(operand: Expr, exempt: readonly Block[], model: Model): Model {
+function withKeptClaim(name: string, operand: Expr, exempt: readonly Block[], model: Model): Model {
   const { type, span } = operand;
   const isKept = equalityOf({ kind: "prime", operand, type, span }, operand);
   const node = { type: isKept.type, span };
   const taken = listStepsExcept(exempt, model).map((step): Expr => ({ kind: "taken", ...node, step }));
   const isExempt: Expr = { kind: "not", ...node, operand: joined("or", taken, span) };
   const predicate = exempt.length === 0 ? isKept : joined("or", [isKept, isExempt], span);
-  const claim = { kind: "step invariant", name: KEPT, doc: undefined, predicate, span } as const;
+  const claim = { kind: "step invariant", name, doc: undefined, predicate, span } as const;
   return withDeadlockAllowed({ ...model, claims: [...model.claims, claim] });
 }
 
 function withKeptAssertions(pairs: readonly Pair[], model: Model): Model {
   let { bindings } = model;
+  const byFirst = new Map<Statement, Pair>(pairs.map((pair) => [pair.first, pair]));
   const probe = (block: Block): Block =>
     block.flatMap((statement): Block => {
-      const pair = pairs.find(({ first }) => first === statement);
+      const pair = byFirst.get(statement);
       if (pair === undefined) return [withParts(statement, (expr) => expr, probe)];
       const { span } = pair.first;
       const value = pair.place.expr;

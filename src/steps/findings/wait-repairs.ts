@@ -33,9 +33,10 @@ export function lateWaitsOf(
 
 export function repairWaits(model: Model, waits: readonly LateWait[]): WaitRepair | undefined {
   const labelling = editsOf(waits);
-  const storing = listStoringFixes(labelling, model);
+  const labelled = compileWith(labelling, model);
+  const storing = labelled ? [] : listStoringFixes(labelling, model);
   const edits = composeEdits(labelling, editsOf(storing));
-  if (compileWith(edits, model) === undefined) return undefined;
+  if ((labelled ?? compileWith(edits, model)) === undefined) return undefined;
   const changes = waits.map(({ span, advice }) => `${placeOf(span.start, model.source)}: ${advice}.`);
   const sentences = [
     `To let others see the write during the wait, change the spec ${changes.join(" Also ")}`,
