@@ -26,13 +26,7 @@ process.exitCode = status ?? 1;
 function runTests() {
   rmSync(join(root, "coverage"), { recursive: true, force: true });
   mkdirSync(records, { recursive: true });
-  const command = [
-    "node_modules/vitest/vitest.mjs",
-    "run",
-    "--project=unit",
-    "--tags-filter=not slow",
-    ...process.argv.slice(2),
-  ];
+  const command = ["node_modules/vitest/vitest.mjs", "run", "--mode=quick", ...process.argv.slice(2)];
   const env = { ...process.env, EVERYSTEP_COVERAGE: records };
   return spawnSync(process.execPath, command, { cwd: root, env, stdio: "inherit" }).status;
 }

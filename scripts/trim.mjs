@@ -1,4 +1,4 @@
-// Removes from the built package what its users do not need. test/project/package.test.ts limits its size.
+// Removes from the built package what its users do not need. test/project/package.gate.test.ts limits its size.
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { minifySync } from "rolldown/utils";

@@ -2,25 +2,27 @@ name: CI
 
 on:
   push:
-    branches: [main]
+    branches: [main, "release/**"]
+    tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   linux:
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [source, proofs, command, pages]
+    env:
+      # A pull request or a push to main gets the gate. The schedule, a release and a start by hand get everything.
+      FULL: ${{ github.event_name != 'pull_request' && (github.event_name != 'push' || github.ref != 'refs/heads/main') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
         with:
@@ -30,13 +32,12 @@ jobs:
           node-version: 20
           cache: npm
       - name: Install the solver and the queue
-        if: matrix.part == 'proofs' || matrix.part == 'command'
         run: sudo apt-get update -q && sudo apt-get install -yq --no-install-recommends z3 redis-server
       - name: Install micromamba, with which .ci/run gets SeaweedFS
-        if: matrix.part == 'command'
+        if: env.FULL == 'true'
         uses: mamba-org/setup-micromamba@v3
       # The runner's image has a browser.
-      - run: .ci/run ${{ matrix.part }}
+      - run: .ci/run ${{ env.FULL == 'true' && 'full' || '' }}
 
   quick:
     strategy:

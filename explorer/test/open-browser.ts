@@ -38,7 +38,7 @@ const shared = test
   .extend("site", { scope: "worker" }, async ({ executable }, { onCleanup }) => {
     const browser = await launch(executable, FOR_SHORT_VISITS, ONE_PROCESS_PER_PROFILE, ...FEWER_PROCESSES);
     const served = await serve("/", { mayCache: true });
-    // As `everystep explore` serves it. Unpacking takes each tab most of a second, and solver.test.ts covers that.
+    // As `everystep explore` serves it. Unpacking takes each tab most of a second, and solver.slow.test.ts covers that.
     for (const [name, read] of z3Files()) served.replaced.set(name, read());
     onCleanup(() => browser.close().finally(served.close));
     return { browser, served };

@@ -1,4 +1,4 @@
-// Draws the SVG pictures of the given pages, or of all, with the built command. test/project/commands.test.ts notices
+// Draws the SVG pictures of the given pages, or of all, with the built command. test/project/commands.gate.test.ts notices
 // a stale one.
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,13 +1,10 @@
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check, type InternalOptions } from "../../src/check/check.js";
 import { SearchRate } from "../../src/cli/progress.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { compile, formatReport, type Progress } from "../../src/index.js";
-import { setDefaultSizes } from "../../src/search/packed/worker/memory-map.js";
 import { useCountingClock } from "../support/clock.js";
-
-beforeEach(() => setDefaultSizes(undefined));
 
 const modelOf = (text: string): Outline => present(compile(text).model);
 

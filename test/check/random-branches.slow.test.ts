@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import { moduleOf, notesOf } from "../support/branch-notes.js";
 import { type Random, seeded } from "../support/mutations.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
 /* A step assigns x and then y through random forks, and a last guard reads both. The test runs the trees itself. */
+
+useSmallBatches();
 
 type Tree = number | { readonly kind: "if" | "either"; readonly arms: readonly [Arm, Arm] };
 

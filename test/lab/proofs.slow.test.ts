@@ -9,6 +9,9 @@ import { readLab } from "../../src/lab/read-lab.js";
 import { plain } from "../../src/report/style.js";
 import { testSolver } from "../prove/support.js";
 import { textOf } from "../support/models.js";
+import { useSmallBatches } from "../support/small-batches.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const labOf = (text: string) => present(readLab(text).lab);

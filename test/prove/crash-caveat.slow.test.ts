@@ -6,7 +6,10 @@ import { proofTable } from "../../src/prove/table/proof-table.js";
 import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
 import { findEndingProcesses } from "../../src/steps/crashes/exits.js";
 import { lastLabelRepair } from "../../src/steps/crashes/repairs.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 

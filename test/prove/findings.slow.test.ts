@@ -8,8 +8,11 @@ import type { ProofProgress, ProofResult } from "../../src/prove/result.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { plain } from "../../src/report/style.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { moduleOf } from "./finite/support.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const limits = { seconds: AMPLE_SECONDS, spareSeconds: 0.1 };

@@ -8,7 +8,10 @@ import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { plain } from "../../src/report/style.js";
 import { compileTla } from "../../src/tla/compile.js";
 import type { TlaModel } from "../../src/tla/engine/model.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 

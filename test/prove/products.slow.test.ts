@@ -1,10 +1,13 @@
 import { expect, it } from "vitest";
 import { prove } from "../../src/prove/prove.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { moduleOf } from "./finite/support.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 /* A search at a large size overflows in these products, which a proof takes for those of mathematics. */
+
+useSmallBatches();
 
 const solver = await testSolver();
 const seconds = AMPLE_SECONDS;

@@ -8,7 +8,10 @@ import { doublings, literals } from "../../src/prove/sizes/queue.js";
 import { shrink } from "../../src/prove/sizes/shrink.js";
 import { SizeSpace } from "../../src/prove/sizes/space.js";
 import { textOf } from "../support/models.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, ample, testSolver } from "./support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const BYTES = textOf("bench/models/sizes/bytes.steps");

@@ -5,12 +5,15 @@ import { prove } from "../../src/prove/prove.js";
 import { describeVerdict, NO_ERRORS } from "../../src/prove/report/verdicts.js";
 import type { Solver } from "../../src/prove/solver/session.js";
 import { compileSpec, specsIn, textOf } from "../support/models.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 /*
  * Proofs without hints. To add one, put its spec into unbounded/. `vitest -u` rewrites the verdicts, lemmas and counts
  * of queries in stored/, but it cannot accept a lost proof.
  */
+
+useSmallBatches();
 
 const z3 = await testSolver();
 const mutex: ProofOptions = { claims: ["MutualExclusion"], every: "N" };

@@ -12,7 +12,10 @@ import type { ProofTable, TableOptions } from "../../src/prove/table/result.js";
 import { State } from "../../src/typed/interpreter/semantics/frame.js";
 import { valuesOf } from "../../src/typed/values/domain.js";
 import type { Value } from "../../src/typed/values/value.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS as seconds, testSolver } from "./support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const inputOf = (body: string) => ({ text: `spec S\n${body}\n` });

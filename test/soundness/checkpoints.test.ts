@@ -8,6 +8,9 @@ import { type CompileOptions, compile } from "../../src/steps/compile.js";
 import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
 import { restored, type Saved } from "../support/checkpoints.js";
+import { useSmallBatches } from "../support/small-batches.js";
+
+useSmallBatches();
 
 const modelOf = (text: string, options?: CompileOptions): Model => present(compile(text, options).model);
 

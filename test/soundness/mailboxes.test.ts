@@ -2,8 +2,11 @@ import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { type CheckOptions, type CheckResult, check, formatReport } from "../../src/index.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 import { randomRing } from "./random-mailboxes.js";
+
+useSmallBatches();
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -139,12 +142,12 @@ function benchmark(name: string, size: number): string {
   return readFileSync(`bench/models/${name}.steps`, "utf8").replace(/const N = \d+/, `const N = ${size}`);
 }
 
-test("a pipeline has one order of its 2 + 4 + … + 2N steps", { tags: "slow" }, async () => {
+test("a pipeline has one order of its 2 + 4 + … + 2N steps", async () => {
   const { status, counts, reduction } = await check(modelOf(benchmark("pipeline", 20)), { reduce: true });
   expect([status, counts.states, reduction?.channels]).toEqual(["holds", 421, ["pipe"]]);
 });
 
-test("the longer trace is shown if the search for a shorter one does not finish", { tags: "slow" }, async () => {
+test("the longer trace is shown if the search for a shorter one does not finish", async () => {
   const model = modelOf(benchmark("ring", 8).replace("leaders <= 1", "leaders == 0"));
   const { status, claims, reduction } = await check(model, { reduce: true, maxStates: 200 });
   expect([status, reduction?.mayHaveLongTraces]).toEqual(["fails", true]);
@@ -172,10 +175,7 @@ test("a search that is cut off suggests the rule, unless that is switched off", 
 
 const SPECS = Number(process.env.SPECS ?? 20);
 
-test("random rings keep their verdicts, findings and lengths of traces", {
-  tags: "slow",
-  timeout: 3_600_000,
-}, async () => {
+test("random rings keep their verdicts, findings and lengths of traces", { timeout: 3_600_000 }, async () => {
   let smaller = 0;
   for (let seed = 1; seed <= SPECS; seed++) {
     const text = randomRing(seed);

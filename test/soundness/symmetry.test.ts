@@ -6,12 +6,15 @@ import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
 import type { Expr } from "../../src/typed/ir/ir.js";
 import { isEquivariant } from "../../src/typed/symmetry/expression-order.js";
+import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
 /*
  * In these specs `me` is any member. So if the order of members shows, both outcomes are reachable, and a search of one
  * representative would miss one. Each test also asks the static rule alone, without a search.
  */
+
+useSmallBatches();
 
 const engines = ["reference", "generated"] as const;
 
@@ -33,7 +36,7 @@ async function expectFailures(model: Model, ...claims: string[]): Promise<void> 
   }
 }
 
-describe("a `for` over symmetric values", { tags: "slow" }, () => {
+describe("a `for` over symmetric values", () => {
   const loopOf = (declarations: string, loop: string, outcome = "true"): Model =>
     specOf(`var you: A in A \\ {me}
       var m: (A, A) -> 0..3 = [a in A, b in A: 0]
@@ -139,7 +142,7 @@ describe("a generic `fold` over symmetric values", () => {
     ],
   ])("prevents the reduction with %s", (_, text) => expectFailures(specOf(text), "Yes", "No"));
 
-  describe.each(["==", "!="])("compared by %s", { tags: "slow" }, (is) => {
+  describe.each(["==", "!="])("compared by %s", (is) => {
     const step = `var x: bool = false  action Go(a in A) { when a ${is} me  x := true }`;
     it.each([
       ["`done when`", `done when choose(A) ${is} me  invariant I: true`, "deadlock"],
@@ -171,7 +174,7 @@ describe("a generic `fold` over symmetric values", () => {
     "(fold t = 0 for x in S: if x == y then t + 1 else t) > 0",
     "(fold t = {} for x in S: t union {x}) == S",
     "(the x in S: x == y) == y",
-  ])("keeps the reduction for %s", { tags: "slow" }, (body) => {
+  ])("keeps the reduction for %s", (body) => {
     expect(symmetryOf(specOf(`def d(S, y) = ${body}  invariant I: d(A, me)`)).obstacle).toBeUndefined();
   });
 });
@@ -197,7 +200,7 @@ it.each(["head(c)", "c[1]", "front(c)", "head(c ++ [])"])("does not reduce if %s
   return expectFailures(specOf(text), "Yes", "No");
 });
 
-describe.each(["==", "!="])("an error that a member %s `me` hides", { tags: "slow" }, (is) => {
+describe.each(["==", "!="])("an error that a member %s `me` hides", (is) => {
   async function expectError(text: string): Promise<void> {
     const model = specOf(`var k: 0..3 = 3  done when true  ${text}`);
     expect(symmetryOf(model).eager).toBeDefined();

@@ -7,8 +7,8 @@ import { ORBITS, ORDERED_VIEWS, waitsModel } from "../tla/packed/ordered-views.j
 
 const AS_TLC = { symmetry: "trusted", hasFlatKeys: true } as const;
 
-describe.each(Object.entries(ORDERED_VIEWS))("a view that lists symmetric values %s", (how, view) => {
-  test("loses no orbit", { tags: ["by position", "by a fold"].includes(how) ? [] : "slow" }, async () => {
+describe.each(Object.entries(ORDERED_VIEWS))("a view that lists symmetric values %s", (_, view) => {
+  test("loses no orbit", async () => {
     const expected = { status: "fails", counts: { states: ORBITS } };
     expect(await checkBoth(waitsModel(view), { continue: true })).toMatchObject(expected);
     expect(await check(waitsModel(view, AS_TLC), { continue: true })).toMatchObject(expected);

@@ -2,8 +2,11 @@ import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { compileSpec, modelsOf, specsIn } from "../support/models.js";
 import { checkLocally, expectSameOnCluster } from "../support/same-on-cluster.js";
+import { useSmallBatches } from "../support/small-batches.js";
 
 /* Models of specs/ on a cluster, against the local check. A large one is searched up to a depth. `ALL=1` takes all. */
+
+useSmallBatches();
 
 const SOME = /\/(treiber|two_phase_commit|etcd_membership|vector_clocks_no_merge|request_queue_overtaking)\.steps$/;
 const MAX_STATES = Number(process.env.MAX_STATES ?? 2000);

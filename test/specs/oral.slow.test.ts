@@ -1,12 +1,15 @@
 import { expect, it } from "vitest";
 import { check, compile } from "../../src/index.js";
 import { textOf } from "../support/models.js";
+import { useSmallBatches } from "../support/small-batches.js";
 
 /*
  * The decisions that loyal lieutenants can come to, in two specs of oral messages: one keeps every letter and lets them arrive in
  * any order, the other walks the recursion depth first and forgets. A vector is what they obey, in the order of their names,
  * after what the commander wants: `attack: attack retreat`. Each possible one is asked for with a `reachable` of its own.
  */
+
+useSmallBatches();
 
 const names = ["Romanos", "Zoe", "Michael", "John", "Maniakes", "Harald"];
 const orders = ["attack", "retreat"];

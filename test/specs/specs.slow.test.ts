@@ -11,7 +11,7 @@ describe.each(files)("%s", (file) => {
   });
 });
 
-/** `everystep test specs`, a part of `npm run test:all`, checks the models of specs/. */
+/** test/project/corpus.slow.test.ts checks the models of specs/. */
 const models = modelsOf(specsIn("examples"));
 
 it.each(models)("$file: model $name comes out as it says", async ({ file, name }) => {

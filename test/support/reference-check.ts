@@ -7,7 +7,7 @@ import { interpret } from "../../src/steps/engine.js";
 
 /**
  * Goes from the text of a spec to its verdicts and traces. It visits every state, without any reduction, and loads
- * nothing of the compiler (test/project/imports.test.ts). Inductive and linearizable claims need more than this.
+ * nothing of the compiler (test/project/imports.gate.test.ts). Inductive and linearizable claims need more than this.
  */
 export async function checkByReference(text: string, options: CompileOptions) {
   const { model, diagnostics } = compile(text, options);

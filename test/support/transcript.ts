@@ -48,7 +48,7 @@ function exchangesOf({ rest, start, lines }: Fence): Exchange[] {
   });
 }
 
-/** Commands that a document may show and no test runs here: they take too long, or run this very test. `.ci/run` does most of them. */
+/** Commands that a document may show and no test runs here: they take too long, or run this very test. `.ci/run full` does most of them. */
 const notRun: readonly string[] = [
   "npm ci",
   "npm install",

@@ -3,8 +3,11 @@ import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { type CheckResult, check, compile } from "../../src/index.js";
 import { compileTla } from "../../src/tla/index.js";
+import { useSmallBatches } from "../support/small-batches.js";
 
 /* Each module in bench/peers is the twin of a `.steps` spec. The two front ends share no evaluator. */
+
+useSmallBatches();
 
 const root = new URL("../../", import.meta.url);
 const read = (path: string | URL): string => readFileSync(new URL(path, root), "utf8");

@@ -30,7 +30,7 @@ interface Order {
 
 const orders = new WeakMap<Block, Order>();
 
-/** An assignment with this many pairs gets no more after a branching. Otherwise n `if`s in a row would have n² pairs. */
+/** An assignment with this many pairs gets no more after a branching. Otherwise, n `if`s would have n² pairs. */
 const MAX_PAIRS = 16;
 
 /** See `Language.undoneChanges`. */

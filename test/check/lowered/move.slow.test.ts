@@ -11,9 +11,12 @@ import { TlaLowering } from "../../../src/tla/lower/lowering.js";
 import { Sample } from "../../../src/tla/lower/shapes/sample.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { checkForced, checkSwitched } from "./both.js";
+
+useSmallBatches();
 
 const GRID = `CONSTANT N VARIABLES x, y, z
   Init == x = 0 /\\ y = 0 /\\ z = 0

@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../tla/packed/modules.js";
 import { checkForced } from "./both.js";
 
 /* Each module sets its trap 4,000 steps deep, beyond the sample from which shapes are inferred. */
+
+useSmallBatches();
 
 const late = (value: string) => `IF x = 4000 THEN ${value} ELSE y`;
 

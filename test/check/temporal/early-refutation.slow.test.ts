@@ -12,7 +12,10 @@ import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { useCountingClock } from "../../support/clock.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { textOf } from "../../support/models.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
+
+useSmallBatches();
 
 const LARGE = `spec Large
 const N = 9

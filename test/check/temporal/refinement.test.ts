@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
 import type { CheckOptions, ClaimResult } from "../../../src/index.js";
 import { refined as refinedBy } from "../../support/refinement.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const mutex = `spec Mutex
 const N = 1
@@ -81,7 +84,7 @@ describe("refinement", () => {
     });
   });
 
-  test("tells what is seen beside each state", { tags: "slow" }, async () => {
+  test("tells what is seen beside each state", async () => {
     const { trace } = await refined(lock("", right).replace("when lock == none\n", "skip\n"));
     expect(trace?.states.at(-1)?.shows.map(({ name }) => name)).toEqual([
       "Mutex.inside",
@@ -147,7 +150,7 @@ refines Clock from "clock.steps" with { hr = h }`;
     await expect(refined(spec(ours, 'refines T from "t.steps"'), abstract)).rejects.toThrow(`E0617 ${message}`);
   });
 
-  test("names the type whose text shows the difference", { tags: "slow" }, async () => {
+  test("names the type whose text shows the difference", async () => {
     const spec = (of: string, more: string) =>
       `spec S\ntype Pair = (Colour, bool)\ntype Colour = ${of}\nvar p: Pair = (red, true)\naction A { p := (red, true) }\n${more}`;
     const ours = spec("red | green", 'refines T from "t.steps"');
@@ -169,7 +172,7 @@ refines Clock from "clock.steps" with { hr = h }`;
     expect(claim).toMatchObject({ status: "undecided", reason: "its evaluation ended in an error" });
   });
 
-  test("takes namesakes where nothing is said", { tags: "slow" }, async () => {
+  test("takes namesakes where nothing is said", async () => {
     const same = `spec Fine
 const N = 2
 type Proc = 1..N
@@ -207,7 +210,7 @@ describe("step refines", () => {
   const stepwise = (spec: string) => spec.replace("\nrefines", "\nstep refines");
   const broken = stepwise(lock("", right).replace("when lock == none\n", "skip\n"));
 
-  test("checks initial states and steps, and no fairness", { tags: "slow" }, async () => {
+  test("checks initial states and steps, and no fairness", async () => {
     const spec = lock("", right);
     expect((await refined(spec, fairly)).status).toBe("fails");
     expect(await refined(stepwise(spec), fairly)).toMatchObject({ kind: "step refines", status: "holds" });
@@ -280,7 +283,7 @@ refines Bell from "bell.steps" with { rung = count }`;
     ["fair", "strongly fair", "holds"],
     ["", "fair", "fails"],
     ["strongly fair", "strongly fair", "holds"],
-  ])("ours %j, theirs %j: %s", { tags: "slow" }, async (ours, theirs, outcome) => {
+  ])("ours %j, theirs %j: %s", async (ours, theirs, outcome) => {
     expect((await refined(clapper(ours), bell(theirs))).status).toBe(outcome);
   });
 });

@@ -10,7 +10,10 @@ import { searchBriefly } from "../../../src/prove/refute/refute.js";
 import { formatProofJson } from "../../../src/prove/report/json.js";
 import { formatProof } from "../../../src/prove/report/text.js";
 import { plain } from "../../../src/report/style.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 

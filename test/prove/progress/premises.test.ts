@@ -163,12 +163,12 @@ describe("a second try with deeper instances", () => {
     invariant First: rank[1] <= 32
     invariant Lower: forall a in 1..N: rank[a] > 0 => exists b in 1..N: rank[b] < rank[a]`;
 
-  it("proves a premise about one state", { tags: "slow" }, () => {
+  it("proves a premise about one state", () => {
     const text = `${CHAIN}  action Go(i in 1..N) { when rank[i] <= 0 }`;
     expect(attempt(text, ["deadlock.end"])).toEqual({ failures: {}, deep: ["unsat"] });
   });
 
-  it("proves a premise about steps", { tags: "slow" }, () => {
+  it("proves a premise about steps", () => {
     const text = `${CHAIN}  var won: bool = false
       action Reset { when forall k in 1..N: rank[k] > 0  left := 1 }
       property Wins: eventually won  progress Wins { decreases: left }`;

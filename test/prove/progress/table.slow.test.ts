@@ -5,7 +5,10 @@ import { groupCalls } from "../../../src/prove/table/group-calls.js";
 import { hint } from "../../../src/prove/table/hint.js";
 import { proofTable } from "../../../src/prove/table/proof-table.js";
 import type { ProofTable, TableOptions } from "../../../src/prove/table/result.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS as seconds, testSolver } from "../support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const tableOf = (text: string, options?: TableOptions) => proofTable({ text }, solver, { seconds, ...options });

@@ -7,9 +7,12 @@ import { merged } from "../../../src/prove/tla/every-choice.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { compileInput, TranslatedProof } from "../../../src/prove/tla/translated-proof.js";
 import { withSamples } from "../../../src/tla/propose-config.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 import { CHOICES, NUMBERS, ONLY_FOR_TLC } from "./choices-and-numbers.js";
 import { type Small, smallInput } from "./traps.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const WORK_SECONDS = 20;

@@ -6,7 +6,10 @@ import { Guard } from "../../../src/prove/tla/guard/guard.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { compileInput } from "../../../src/prove/tla/translated-proof.js";
 import { plain } from "../../../src/report/style.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 

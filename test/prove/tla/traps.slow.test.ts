@@ -2,8 +2,11 @@ import { expect, test } from "vitest";
 import { ProofRefused } from "../../../src/prove/problem.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { compileInput } from "../../../src/prove/tla/translated-proof.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 import { type Small, smallInput, TRAPS, ZERO } from "./traps.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const WORK_SECONDS = 20;

@@ -11,12 +11,15 @@ import { randomPiece } from "../../steps/random/spec.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { seeded } from "../../support/mutations.js";
 import { Shelf } from "../../support/shelf.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { symmetricSpec } from "../../support/symmetric.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { RANDOM_CONFIG, randomUpdates } from "../../tla/packed/random-updates.js";
 import { checkArchived, POST, POST_CONFIG, WORDS } from "./archived.js";
 
 /* A search that drops its values, against one that keeps them. `TIMES` multiplies the numbers of random specs. */
+
+useSmallBatches();
 
 const TIMES = Number(process.env.TIMES ?? 1);
 const sizes = { wave: 16, records: 512 };

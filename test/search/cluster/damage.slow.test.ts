@@ -6,9 +6,12 @@ import { type Store, StoreError } from "../../../src/search/cluster/store.js";
 import { checkOnLocalCluster, MemoryStore } from "../../support/local-cluster.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameResult, type Local } from "../../support/same-on-cluster.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 
 /* Whatever happens to the store, a check has the right result, or is incomplete and names the cause. */
+
+useSmallBatches();
 
 const SEED = Number(process.env.SEED ?? 20_261_226);
 const TIMES = Number(process.env.TIMES ?? 1);

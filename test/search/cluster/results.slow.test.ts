@@ -9,8 +9,11 @@ import { compile } from "../../../src/steps/compile.js";
 import { compileTla } from "../../../src/tla/index.js";
 import { checkOnLocalCluster, MemoryStore } from "../../support/local-cluster.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { LAMPS, statuses, modelOf as tlaModelOf } from "../../tla/packed/modules.js";
+
+useSmallBatches();
 
 const steps = (text: string): (() => Outline) => {
   const model = modelOf(`spec S\n${text}`);

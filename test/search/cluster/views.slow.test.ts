@@ -3,7 +3,10 @@ import { present } from "../../../src/base/present.js";
 import { type ClusterSetup, checkOnLocalCluster } from "../../support/local-cluster.js";
 import { seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { LAMPS, modelOf, statuses } from "../../tla/packed/modules.js";
+
+useSmallBatches();
 
 const setups = (mischief: number): ClusterSetup[] => [
   { partitions: 1, limits: { visitedBytes: 0, workBytes: 1 << 10 } },

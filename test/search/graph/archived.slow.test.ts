@@ -15,9 +15,12 @@ import { compile } from "../../../src/steps/compile.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { randomTemporalModel } from "../../tla/temporal/random-temporal.js";
 import { checkArchived, POST } from "../archive/archived.js";
+
+useSmallBatches();
 
 function reset(): void {
   vi.restoreAllMocks();

@@ -18,11 +18,14 @@ import { randomPiece } from "../../steps/random/spec.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
 import { seeded } from "../../support/mutations.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 
 /*
  * The compiled engine and the reference interpreter build the same graph for temporal claims: the same numbers, steps,
  * actors and groups in the same order, and the same values of predicates.
  */
+
+useSmallBatches();
 
 /** Larger graphs are left to the tests of whole results. */
 const MOST = 5000;

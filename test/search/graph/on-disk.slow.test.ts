@@ -4,6 +4,9 @@ import { StateJoin } from "../../../src/search/graph/state-join.js";
 import { GraphMemory } from "../../../src/search/storage/graph-memory.js";
 import { PAGE_BYTES } from "../../../src/search/storage/page-pool.js";
 import { Shelf } from "../../support/shelf.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const wheel = `spec Wheel
 var turn: 0..39 = 0

@@ -3,9 +3,12 @@ import { type SimulateOptions, simulate } from "../../../src/check/simulate.js";
 import type { Model } from "../../../src/steps/model.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 
 /* The compiled engine and the reference interpreter produce the same random behaviours. */
+
+useSmallBatches();
 
 async function same(model: Model, options: SimulateOptions) {
   const generated = await simulate(model, { ...options, engine: "generated" });

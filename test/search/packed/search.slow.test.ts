@@ -6,6 +6,9 @@ import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";
 import type { Branch } from "../../support/graph.js";
 import { counters, packed, SHORT, searched } from "../../support/packed.js";
 import { Shelf } from "../../support/shelf.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const SEED = Number(process.env.SEED ?? 20_261_122);
 

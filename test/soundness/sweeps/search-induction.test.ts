@@ -4,11 +4,14 @@ import { CompiledInduction } from "../../../src/search/induction/compiled-induct
 import { interpret } from "../../../src/steps/engine.js";
 import { compileInduction } from "../../../src/typed/compiler/induction.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { range } from "./search-oracle.js";
 import { inlineThreads } from "./search-runs.js";
 
 /* An inductive step visits each type-correct state once, in order, however it is paused and divided. */
+
+useSmallBatches();
 
 const STATES = range(30).map((code) => [Math.floor(code / 10), (code >> 1) % 5, code % 2]);
 const satisfies = (code: number): boolean => code % 7 !== 3;

@@ -4,12 +4,15 @@ import { GraphBuilder } from "../../../src/search/graph/build-graph.js";
 import { StepPredicateTable } from "../../../src/search/graph/step-predicates.js";
 import { GraphMemory } from "../../../src/search/storage/graph-memory.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { layered, MEDIUM, SMALL, withAllEvents, withoutPredicates, withView } from "./search-graphs.js";
 import { type Graph, isInside, type OracleSearch, range, type Truth } from "./search-oracle.js";
 import { expectSame, PackedRun, type RunOptions, teamOf } from "./search-runs.js";
 import { compiledOf, statePredicatesOf, stepPredicatesOf } from "./search-tables.js";
 
 /* The state graph of a packed search has exactly the steps, actors and truths that the oracle has. */
+
+useSmallBatches();
 
 interface Case {
   readonly graph: Graph;

@@ -10,7 +10,10 @@ import { graph, refusal, run } from "../../support/meaning.js";
 import { expectOutcome, specOf } from "../../support/outcome.js";
 import { refinementVerdict } from "../../support/refinement.js";
 import { sameResults } from "../../support/same-results.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
+
+useSmallBatches();
 
 const holds = (declarations: string): Promise<void> => expectOutcome(declarations, "holds");
 

@@ -17,7 +17,7 @@ const messagesOf = (text: string, atomicity = false) =>
   compile(specOf(text), { atomicity }).diagnostics.map(({ code, message }) => `${code} ${message}`);
 
 describe("a `var` parameter", () => {
-  it("assigns a local, as the hint for a value parameter says", { tags: "slow" }, async () => {
+  it("assigns a local, as the hint for a value parameter says", async () => {
     const text = (mark: string) => `spec Load
 def Read(${mark}into) { pick v in 0..1 { into := v } }
 process P { var r: 0..1 = 0  load: Read(r) }
@@ -57,7 +57,7 @@ ${state}\nprocess P { go: ${body} }\ninvariant I: P at done => ${isError || clai
     return expectOutcome(text, isError ? claim : "holds");
   });
 
-  it("gives the states of the spec without macros, also with symmetry", { tags: "slow" }, async () => {
+  it("gives the states of the spec without macros, also with symmetry", async () => {
     const text = (swap: string, clear: string) => `spec Lock\n${MACROS}type Proc = symmetric 3
 var lock: bool = false\nvar seen: Proc -> bool = [p in Proc: false]
 process P(i in Proc) {
@@ -84,7 +84,7 @@ invariant Mutex: size({p in Proc: P(p) at cs}) <= 1`;
     ["Up(s)", "E0301"],
     ["for p in Node { Up(s[1]) }", "E0314"],
     ["for p in Node { Swap(m[p], s[1]) }", "E0314"],
-  ])("refuses %s", { tags: "slow" }, (body, message) => {
+  ])("refuses %s", (body, message) => {
     const before = `${MACROS}const N = 1\ntype Node = symmetric 2\nchannel c of bool\nvar s: seq of int = []
 var m: Node -> int = [n2 in Node: 0]\nprocess Q { var y: int = 0  q: skip }`;
     expect(refusal(specOf(`${before}\naction A { ${body} }`))).toEqual([expect.stringContaining(message)]);
@@ -99,7 +99,7 @@ var m: Node -> int = [n2 in Node: 0]\nprocess Q { var y: int = 0  q: skip }`;
     expect(messagesOf(text)).toEqual([expect.stringMatching(/^W0101 .*`y`/)]);
   });
 
-  it("shows its argument to the check of atomicity", { tags: "slow" }, () => {
+  it("shows its argument to the check of atomicity", () => {
     const warningsOf = (body: string) =>
       messagesOf(
         `${MACROS}def At(var f: 1..2 -> int, k) { Up(f[k]) }\nvar m: 1..2 -> int = [j in 1..2: 0]
@@ -119,7 +119,7 @@ process P(i in 1..2) { var r: int = 0  go: ${body}  last: when r + m[1] > 0 }`,
     ["def Step(var a, b) { Add(a) }\ndef Add(var c) { c := 1 }", "right"],
     ["def Step(var a, var b) { a := 1  b := 0 }", "invalid"],
     ["def Step(var a, b) { Add(y) }\ndef Add(var c) { c := 1 }", "invalid"],
-  ])("gives an answer only what the lab passes: %s", { tags: "slow" }, async (answer, status) => {
+  ])("gives an answer only what the lab passes: %s", async (answer, status) => {
     const { lab } = readLab(`spec Lab\nvar x: 0..1 = 0\nvar y: 0..1 = 1
 // @answer uses x\ndef Step(var a, b) { a := b }
 action A { Step(x, y) }\nreachable Set: x == 1\nmodel lab { holds Set }`);

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { decidedClaims, isReduced } from "./compare.js";
 import { RELATIONS, type Relation } from "./relations.js";
 import { type Checker, describeTrial, drawInputs, runTrial, shrink, type Trial } from "./trial.js";
@@ -9,6 +10,8 @@ import { type Checker, describeTrial, drawInputs, runTrial, shrink, type Trial }
  * Metamorphic tests: the verdicts of a random spec survive changes of its text that keep its meaning. They find bugs in
  * the code that both engines share. scripts/fuzz.mjs sets the variables.
  */
+
+useSmallBatches();
 
 const { SEED, SPECS, MINUTES, RELATION, PACKAGE } = process.env;
 const isDefaultRun = (SEED ?? SPECS ?? MINUTES) === undefined;

@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/index.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 
 /* `on crash` reads the values at the crash, however the lowering keeps them. */
+
+useSmallBatches();
 
 const CALLERS = [
   "write(1)  write(2)  write(3)",

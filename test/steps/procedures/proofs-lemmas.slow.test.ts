@@ -6,6 +6,9 @@ import { groupCalls } from "../../../src/prove/table/group-calls.js";
 import { proofTable } from "../../../src/prove/table/proof-table.js";
 import { abbreviate, abbreviationsOf } from "../../../src/prove/vocabulary/names.js";
 import { AMPLE_SECONDS, testSolver } from "../../prove/support.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const solver = await testSolver();
 const options = { every: "N", seconds: AMPLE_SECONDS };

@@ -4,8 +4,11 @@ import { check, simulate } from "../../../src/index.js";
 import { graph, refusal, run } from "../../support/meaning.js";
 import { textOf } from "../../support/models.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { sampleOf } from "./random/compare.js";
+
+useSmallBatches();
 
 describe("a spec has the states, steps and verdicts of its expansion by hand", () => {
   const summaryOf = async (file: string, model: string) => {

@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { check, compile } from "../../../src/index.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const LIBRARY = `spec Library
 const Start = 1

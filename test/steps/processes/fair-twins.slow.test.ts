@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
 import { type CheckOptions, check } from "../../../src/index.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 import { PROPERTIES, TwinGrower } from "./fair-twins.js";
+
+useSmallBatches();
 
 const seeds = Array.from({ length: Number(process.env.SPECS ?? 8) }, (_, at) => 7919 * (at + 1));
 const claims = ["Leaves", "Returns", "Some", "Each", "Moves"];

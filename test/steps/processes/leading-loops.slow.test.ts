@@ -3,9 +3,12 @@ import { Source } from "../../../src/base/source.js";
 import { type CheckOptions, check, compile, createLanguageService, format } from "../../../src/index.js";
 import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { problemsIn } from "../../support/problems.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 
 /* A body that begins with `while true` has the states and verdicts of its twin with `goto`. */
+
+useSmallBatches();
 
 const UP = "n := (n + 1) mod 3";
 const TWINS = [

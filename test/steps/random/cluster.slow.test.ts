@@ -5,6 +5,7 @@ import { compile } from "../../../src/steps/compile.js";
 import { compileTla } from "../../../src/tla/index.js";
 import { seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { symmetricSpec, twoKeyLoopSpec } from "../../support/symmetric.js";
 import { symmetricTemporalSpec } from "../../support/symmetric-temporal.js";
 import { modelOf as tlaModelOf } from "../../tla/packed/modules.js";
@@ -15,6 +16,8 @@ import { crowd } from "./crowd.js";
 import { randomPiece } from "./spec.js";
 
 /* Random specs on a cluster with mischief, against the local check. `TIMES` multiplies their numbers. */
+
+useSmallBatches();
 
 const SEED = Number(process.env.SEED ?? 20_261_226);
 const TIMES = Number(process.env.TIMES ?? 1);

@@ -3,10 +3,13 @@ import { check } from "../../../src/index.js";
 import { withoutFinerSteps } from "../../support/finer-steps.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 
 /* `on crash` against two forms without it: a branch at each label, and an action beside one for the other steps. */
+
+useSmallBatches();
 
 const LABELS = ["a", "b", "c"];
 const STATEMENTS = [

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 import { compile } from "../../../src/steps/compile.js";
 import { seeded } from "../../support/mutations.js";
 import { ReadyThreads } from "../../support/threads.js";
@@ -25,8 +24,6 @@ const title = MINUTES === undefined ? `${SPECS} random specs` : `random specs fo
 test(`${title} (seed ${SEED}) come out the same from both engines`, {
   timeout: 1_200_000 + 90_000 * (MINUTES ?? 0),
 }, async () => {
-  // Some specs are searched with batches of the default size: see test/support/small-batches.ts.
-  setDefaultSizes(undefined);
   const report = await run({
     seed: SEED,
     mayContinue: MINUTES === undefined ? (specs) => specs < SPECS : forMinutes(MINUTES),
@@ -68,7 +65,7 @@ const OF_OBJECTS = /^(Linearizable(Head)?|OperationArm|ArmPick|Becomes|Returns|P
 /** ../memory/ tests these. */
 const OF_MEMORY = /^([Mm]emory|ModelLine$|ListedLabel$|AtomicMark$|undeclaredAtomic$)/;
 
-/** ../syntax/short-forms.slow.test.ts tests these forms. */
+/** ../syntax/short-forms.gate.test.ts tests these forms. */
 const SHORT_FORMS = /^(Tail_notAt|Postfix_suffix|(Says|Other)?Reason|ReasonCondition)$/;
 
 test("random specs use every rule of the grammar", () => {

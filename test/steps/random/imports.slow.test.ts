@@ -5,10 +5,13 @@ import { exportsOf } from "../../../src/steps/modules/exports.js";
 import { resolveNames } from "../../../src/steps/names/resolve-names.js";
 import type * as ast from "../../../src/steps/syntax/ast.js";
 import { seeded } from "../../support/mutations.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { byCompiled, byReference, difference, type Outcome, usual } from "./compare.js";
 import { randomPiece } from "./spec.js";
 
 /* A random spec imports its constants, types and stateless definitions from a copy of itself. Nothing may change. */
+
+useSmallBatches();
 
 const SPECS = Number(process.env.SPECS ?? 16);
 

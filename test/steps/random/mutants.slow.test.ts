@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { textOf } from "../../support/models.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { hunt } from "./hunt.js";
 import { MUTANTS } from "./mutants.js";
 
@@ -7,6 +8,8 @@ import { MUTANTS } from "./mutants.js";
  * Checks that the comparison of the engines can fail: for each model with one construct broken, one of the first random
  * specs must reveal a difference. revealing.json says which one to try first, and `vitest -u` updates it.
  */
+
+useSmallBatches();
 
 const SEED = Number(process.env.SEED ?? 20_261_122);
 const SPECS = 200;

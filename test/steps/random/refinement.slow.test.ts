@@ -2,6 +2,9 @@ import { expect, test } from "vitest";
 import type { CheckOptions } from "../../../src/index.js";
 import { Random } from "../../../src/search/walk/random-walk.js";
 import { refined } from "../../support/refinement.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 /** Steps p → q between 0..3. */
 type Edges = readonly (readonly [from: number, to: number])[];

@@ -1,12 +1,15 @@
 import { expect, test } from "vitest";
 import { agree } from "../../support/compiled.js";
 import { seeded } from "../../support/mutations.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 
 /*
  * Random loops over sequences, with ranges without an upper bound and patterns as parameters. Each comes with its value
  * in JavaScript, because a mistake in lowering would be the same in both engines.
  */
+
+useSmallBatches();
 
 type Names = Readonly<Record<string, number>>;
 type Piece<T> = readonly [text: string, value: (names: Names) => T];

@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
 import { compile } from "../../../src/index.js";
 import { seeded } from "../../support/mutations.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { checkBothWays } from "./compare.js";
 import { ABSTRACT, randomLocals } from "./random-locals.js";
+
+useSmallBatches();
 
 const SPECS = 40;
 

@@ -66,7 +66,7 @@ describe("one level past the limit: refused after little work", () => {
   const deeper = limits.nesting.value + 1;
 
   test.each(NESTED.filter(([open]) => open !== "not "))("%s%s%s", (open, inner, close) => {
-    // The limit itself needs the stack of the command: see test/cli/limits.test.ts.
+    // The limit itself needs the stack of the command: see test/cli/limits.slow.test.ts.
     // This depth fits the usual stack even before V8 optimises the parser.
     expect(parsed(define(open, inner, close, 150)).codes).toEqual([]);
     const { codes, work } = parsed(define(open, inner, close, deeper));

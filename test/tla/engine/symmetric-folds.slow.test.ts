@@ -5,7 +5,10 @@ import type { Outline } from "../../../src/engine/outline.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { checkBoth, modelOf } from "../packed/modules.js";
+
+useSmallBatches();
 
 /** Three counters. The small sets are tested by their subsets, and `Pairs` by its orders. */
 function counters(definitions: string, initial = "{0}") {

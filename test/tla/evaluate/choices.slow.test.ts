@@ -3,6 +3,9 @@ import { present } from "../../../src/base/present.js";
 import { check, simulate } from "../../../src/index.js";
 import { compileTla, rewriteModule } from "../../../src/tla/index.js";
 import { checkForced } from "../../check/lowered/both.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const moduleOf = (body: string) => `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n${body}\n====`;
 const config = { name: "M.cfg", text: "SPECIFICATION Spec" };

@@ -2,7 +2,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/index.js";
 import { compileTla } from "../../../src/tla/index.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { actionCases, moduleOf } from "./actions.js";
+
+useSmallBatches();
 
 const STEPS = "INIT Init NEXT Next CHECK_DEADLOCK FALSE";
 
@@ -22,7 +25,7 @@ test("expressions have the values that TLC gives them", () => {
 });
 
 describe.each(actionCases)("$name", ({ body, distinct, generated }) => {
-  test("with TLC's counts", { tags: "slow" }, async () => {
+  test("with TLC's counts", async () => {
     const { counts, faults } = await run(body, STEPS, true);
     expect(faults).toEqual([]);
     expect([counts.states, counts.initial + counts.steps]).toEqual([distinct, generated]);
@@ -91,7 +94,7 @@ test.each([
     "argument for this name has an error",
   ],
   ["x' = 2147483647 + x + 1 /\\ y' = y", "overflow", "32-bit"],
-])("%s is an error", { tags: "slow" }, async (next, kind, message) => {
+])("%s is an error", async (next, kind, message) => {
   const { faults, status } = await run(`Init == x = 0 /\\ y = 0\nNext == ${next}`);
   expect(status).toBe("fails");
   expect(faults[0]?.fault).toMatchObject({ kind, message: expect.stringContaining(message) });

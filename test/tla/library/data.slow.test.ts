@@ -24,6 +24,9 @@ import { reserveWithin } from "../../../src/node/data-memory.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
 import { compileTlaInput } from "../../../src/node/tla-files.js";
 import { compileTla } from "../../../src/tla/compile.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 let folder = "";
 const at = (name: string): string => join(folder, "spec", name);

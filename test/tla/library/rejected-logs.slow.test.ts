@@ -5,6 +5,9 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const r = String.raw;
 const records = (...totals: number[]) => totals.map((total) => JSON.stringify({ op: "add", total }));

@@ -1,8 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { checkForced } from "../../check/lowered/both.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../packed/modules.js";
 import { compareLowered } from "../random/compare-lowered.js";
+
+useSmallBatches();
 
 const START = "VARIABLES x, y Init == x = 0 /\\ y = {}";
 const GROW = "\\E n \\in 0..2 : x' = n /\\ y' = y \\cup {x}";

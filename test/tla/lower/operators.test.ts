@@ -184,7 +184,7 @@ describe.each(CASES)("%s and %s", (first, second, all) => {
     expect(differences(machine, name, [first, second])).toEqual({ wrong: [], needless: [] });
   });
 
-  test.each(named)("%s, for values of any kind", { tags: "slow" }, (_, name) => {
+  test.each(named)("%s, for values of any kind", (_, name) => {
     expect(differences(machine, name, ["anything", "anything"]).wrong).toEqual([]);
   });
 });

@@ -1,7 +1,10 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf } from "../packed/modules.js";
+
+useSmallBatches();
 
 afterEach(() => vi.unstubAllEnvs());
 

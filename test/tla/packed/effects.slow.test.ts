@@ -6,8 +6,11 @@ import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { comparable, modelOf } from "./modules.js";
+
+useSmallBatches();
 
 interface Parts {
   readonly before?: string;

@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "./modules.js";
 
 /*
  * The evaluator keeps results of constant formulas. Each `Is` tells the values apart, but that has no effect until its
  * result is known from earlier states.
  */
+
+useSmallBatches();
 
 const WITH = "S == {s \\in SUBSET P : Z \\in s}";
 

@@ -1,28 +1,6 @@
-import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/check/check.js";
-import { SpillFiles } from "../../../src/node/spill-files.js";
-import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
-import { checkForced } from "../../check/lowered/both.js";
-import { restored, type Saved } from "../../support/checkpoints.js";
-import { ReadyThreads } from "../../support/threads.js";
-import { checkBoth, comparable, modelOf } from "./modules.js";
-
-/** Paths of several lengths lead to a state, and the same `y` occurs in all levels. */
-function bounded(bound: string, config = "", processes = "a, b") {
-  const body = `CONSTANT P VARIABLES c, y
-    Init == c = [p \\in P |-> 0] /\\ y \\in {0, 1}
-    Next == \\/ \\E p \\in P, d \\in {1, 2} : c' = [c EXCEPT ![p] = @ + d] /\\ y' = y
-            \\/ y' = 1 - y /\\ c' = c
-    Level == TLCGet("level")
-    Below(n) == Level < n
-    Bound == ${bound}
-    Low == \\A p \\in P : c[p] < 9
-    Rises == y' >= y
-    Seen == <<{c[p] : p \\in P}, y>>
-    Perms == Permutations(P)
-    Live == <>(y = 2)`;
-  return modelOf(body, `CONSTANT P = {${processes}} CONSTRAINT Bound ${config}`);
-}
+import { test } from "vitest";
+import { bounded } from "./level-modules.js";
+import { checkBoth } from "./modules.js";
 
 test.each(["Level < 3", "Level <= 3", "3 > Level", "3 >= Level"])(
   "%s ends at the same level in both engines",
@@ -30,58 +8,3 @@ test.each(["Level < 3", "Level <= 3", "3 > Level", "3 >= Level"])(
     await checkBoth(bounded(bound));
   },
 );
-
-describe.each(["", "VIEW Seen", "SYMMETRY Perms ACTION_CONSTRAINT Rises", "INVARIANT Low"])(
-  "with `%s`",
-  { tags: "slow" },
-  (config) => {
-    test.each([
-      "Level < 1",
-      "Level <= 1",
-      'TLCGet("level") < 6',
-      "12 >= Level",
-      "Below(4 + 3 * y)",
-      "Below(3) \\/ (y = 0 /\\ 11 > Level)",
-      "Below(4) \\/ Level < 1 \\div y",
-    ])("%s is compiled, with the result of the interpreter", async (bound) => {
-      await checkBoth(bounded(bound, config));
-    });
-  },
-);
-
-test.each([
-  ["Level # 4", ""],
-  ['Level < "4"', ""],
-  ["Level < 4", "PROPERTY Live"],
-])("the interpreter searches with %s %s", { tags: "slow" }, async (bound, config) => {
-  expect((await check(bounded(bound, config))).engine.name).toBe("reference");
-});
-
-test("a bound is not lowered", { tags: "slow" }, async () => {
-  expect((await checkForced(() => bounded("Level < 5"))).engine).toEqual({ name: "generated" });
-});
-
-describe.each(["", "archive"])("with EVERYSTEP_FORCE=%s", { tags: "slow" }, (forced) => {
-  test.each(["", "VIEW Seen"])("two workers and a resumed search know the level %s", async (config) => {
-    const model = bounded("Below(8 + y)", config, "a, b, d, e");
-    const expected = comparable(await check(model, { engine: "reference" }));
-    const [threads, disk] = [new ReadyThreads(), new SpillFiles(undefined)];
-    vi.stubEnv("EVERYSTEP_FORCE", forced);
-    onTestFinished(async () => {
-      vi.unstubAllEnvs();
-      await threads.end();
-      disk.close();
-    });
-    const saved: Saved[] = [];
-    const keep = ({ head, pieces }: Snapshot): void => {
-      const bytes = Buffer.concat(Array.from(pieces(), (piece) => Buffer.from(piece)));
-      saved.push({ head: structuredClone(head), bytes });
-    };
-    await check(model, { disk, signal: AbortSignal.abort(), keeper: { due: () => false, keep } });
-    expect(saved).toHaveLength(1);
-    const keeper = { due: () => saved.length < 3, keep };
-    expect(comparable(await check(model, { disk, threads, workers: 2, keeper }))).toEqual(expected);
-    if (config === "") expect(threads.started).toBeGreaterThan(0);
-    for (const each of saved) expect(comparable(await check(model, { disk, from: restored(each) }))).toEqual(expected);
-  });
-});

@@ -7,6 +7,9 @@ import { checksum } from "../../../src/tla/pluscal/checksum.js";
 import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
 import { everystep } from "../../support/command.js";
 import { temporaryFolder } from "../../support/files.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
 
 const RAW = `---- MODULE A ----
 EXTENDS Naturals, Sequences, TLC

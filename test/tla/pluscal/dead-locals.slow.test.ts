@@ -6,7 +6,10 @@ import type { CheckResult } from "../../../src/engine/result.js";
 import { adviseOnSize } from "../../../src/report/advice/large-search.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { checkForced } from "../../check/lowered/both.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { randomAlgorithm } from "./random-algorithms.js";
+
+useSmallBatches();
 
 function compile(text: string, config: string) {
   return compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: config } });

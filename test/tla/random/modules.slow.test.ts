@@ -2,11 +2,14 @@ import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { compileTla } from "../../../src/tla/compile.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import type { RandomModel } from "../temporal/random-temporal.js";
 import { randomTwins } from "./modules.js";
 import { FORMS } from "./terms.js";
 
 /* scripts/compare-with-tlc.mjs runs TLC on any seeds. */
+
+useSmallBatches();
 
 /** The later seeds add forms, and combinations of forms, that are rare. */
 const SEEDS = [...Array(24).keys(), 33, 34, 44, 48, 54, 59, 62, 65, 67];

@@ -5,8 +5,11 @@ import type { Outline } from "../../../src/engine/outline.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { Actors } from "../../../src/tla/temporal/actors.js";
 import { Atoms } from "../../../src/tla/temporal/atoms.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf, statuses } from "../packed/modules.js";
 import { randomTemporalModel } from "./random-temporal.js";
+
+useSmallBatches();
 
 const SEEDS = Number(process.env.TEMPORAL_SEEDS ?? 10);
 

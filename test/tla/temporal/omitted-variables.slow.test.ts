@@ -3,7 +3,10 @@ import { check } from "../../../src/check/check.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { checkSwitched } from "../../check/lowered/both.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../packed/modules.js";
+
+useSmallBatches();
 
 const INNER = String.raw`---- MODULE Inner ----
 VARIABLES a, b

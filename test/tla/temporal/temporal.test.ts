@@ -131,7 +131,7 @@ test.each(["reference", "generated"] as const)("%s: a step that the view hides c
   expect([claim.status, counts.states, claim.trace?.loop?.back?.name]).toEqual(["fails", 3, "Flip"]);
 });
 
-test("a lasso is explained in the module's words", { tags: "slow" }, async () => {
+test("a lasso is explained in the module's words", async () => {
   const fair = "\\A n \\in {0} : WF_vars(Set(n)) /\\ WF_y(Flip)";
   const { claim } = await checked("\\A i \\in 0..1 : Reaches(i)", { fair });
   expect(claim.why?.bindings.map(({ name, value }) => `${name} = ${value}`)).toEqual(["i = 1", "n = 1"]);
@@ -156,11 +156,11 @@ test.each([
   ["<>\\EE z : [](z = x)", "E1103"],
   ["<>([](x = 0) -+-> [](y = 0))", "E1103"],
   ["Visits(4)", "E1103"],
-])("%s is refused with %s", { tags: "slow" }, (property, code) => {
+])("%s is refused with %s", (property, code) => {
   expect(compile(property).diagnostics.map((each) => each.code)).toEqual([code]);
 });
 
-test("TLC's exit statuses follow from the form of a property", { tags: "slow" }, () => {
+test("TLC's exit statuses follow from the form of a property", () => {
   const machineOf = (property: string, given?: Given) => (compile(property, given).model as TlaModel).machine;
   const tautologies = ["<>(x = 1) => TRUE", "\\A n \\in {} : <>(x = n)", "FALSE => <>(x = 1)"];
   const others = ["<>TRUE", "<>(x = 1) \\/ ~<>(x = 1)", "[](x >= 0)"];

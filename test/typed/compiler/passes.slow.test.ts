@@ -5,8 +5,11 @@ import { interpret } from "../../../src/steps/engine.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { run } from "../../steps/random/run.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { ReadyThreads } from "../../support/threads.js";
+
+useSmallBatches();
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -10,12 +10,15 @@ import { useCountingClock } from "../../support/clock.js";
 import { temporaryFolder } from "../../support/files.js";
 import { seeded } from "../../support/mutations.js";
 import { partialSpec } from "../../support/partial.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 
 /*
  * Errors that may depend on the order of symmetric values: a search of orbits that finds none is right, and one that does is
  * followed by a search of all states.
  */
+
+useSmallBatches();
 
 const engines = ["reference", "generated"] as const;
 const all = { continue: true };

@@ -13,6 +13,7 @@ import { type StateSymmetry, stateSymmetryOf } from "../../../src/typed/symmetry
 import { byCompiled, byReference, difference, unusual } from "../../steps/random/compare.js";
 import { seeded } from "../../support/mutations.js";
 import { haveSameRepresentatives, orbitOf } from "../../support/orbits.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { MANY_PERMUTATIONS, symmetricSpec, twoKeyLoopSpec } from "../../support/symmetric.js";
 
@@ -20,6 +21,8 @@ import { MANY_PERMUTATIONS, symmetricSpec, twoKeyLoopSpec } from "../../support/
  * Random specs with symmetric types, searched with and without reduction: each orbit is visited, and visited once; both engines
  * come to the same; and what is reported of claims is what a search of all states reports.
  */
+
+useSmallBatches();
 
 const SEED = Number(process.env.SEED ?? 20_261_122);
 const SPECS = Number(process.env.SPECS ?? 24);

@@ -8,8 +8,11 @@ import type { Model } from "../../../src/steps/model.js";
 import { difference } from "../../steps/random/compare.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { seeded } from "../../support/mutations.js";
+import { useSmallBatches } from "../../support/small-batches.js";
 import { MANY_PERMUTATIONS } from "../../support/symmetric.js";
 import { symmetricTemporalSpec } from "../../support/symmetric-temporal.js";
+
+useSmallBatches();
 
 const SEED = Number(process.env.SEED ?? 1996);
 const SPECS = Number(process.env.SPECS ?? 8);

@@ -3,10 +3,13 @@ import { pathToFileURL } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import * as library from "../../../../src/index.js";
 import { compileTla } from "../../../../src/tla/index.js";
+import { useSmallBatches } from "../../../support/small-batches.js";
 import { type Checker, compare, draw, type Outcome } from "./compare.js";
 import { type Sample, THEMES, themeOf } from "./generator.js";
 import { printModule } from "./print.js";
 import { times } from "./random-expressions.js";
+
+useSmallBatches();
 
 /* `SEED` is the first seed, and `SPECS` their number. `PACKAGE` is the folder of another built package to test. */
 const { SEED = "0", SPECS = "225", PACKAGE } = process.env;

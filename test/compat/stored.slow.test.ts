@@ -1,0 +1,188 @@
+import { copyFileSync, cpSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { everystep, needs } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+import { folders, here, LATEST, read, testStoredFiles } from "./stored.js";
+
+needs("library", "declarations", "validators", "page");
+
+it("`step` opens a walk that a5797dd saved", () => {
+  const options = { cwd: join(here, "a5797dd/specs"), input: "print 4710 + len(box[left])\n" };
+  expect(everystep(["step", "post.steps", "--from", "../runs/walk.run"], options).stdout).toContain("4711");
+});
+
+describe("a run of 9f7f34f", () => {
+  const cwd = join(here, "9f7f34f/specs");
+
+  it.each([
+    ["import_const", "4700 + V.N", 4705],
+    ["sparse_const", "4700 + Most", 4703],
+    ["tla_const", "4700 + Sales", 4703],
+  ])("%s is compiled again with its files and constants", (name, column, value) => {
+    const args = ["trace", join(cwd, `../runs/${name}.run`), "--format", "csv", "--column", column];
+    expect(everystep(args, { cwd: here }).stdout).toContain(`,${value},`);
+  });
+
+  it.each([
+    ["walk", ["ballot.steps", "--const", "V.N=4"], "4709 + size(domain(cast))"],
+    ["tla_walk", ["Depot.tla", "--library", "modules"], "4710 + Len(pile)"],
+  ])("%s opens in `step`", (name, args, expression) => {
+    const input = `print ${expression}\n`;
+    expect(everystep(["step", ...args, "--from", `../runs/${name}.run`], { cwd, input }).stdout).toContain("4711");
+  });
+});
+
+describe("the release 5454a6d7", () => {
+  const cwd = join(here, "5454a6d7/specs");
+  const trace = (name: string, ...options: string[]) =>
+    everystep(["trace", join(cwd, `../runs/${name}.run`), ...options]);
+
+  it.each([
+    ["stale_algorithm", "4700 + n", 4703],
+    ["stale_file", "4700 + n", 4702],
+    ["data", "4700 + Budget + Price[Log[2].item] + Len(Tips)", 4722],
+  ])("has a run %s that is compiled again with its translation and its data", (name, column, value) => {
+    expect(trace(name, "--format", "csv", "--column", column).stdout).toContain(`,${value},`);
+  });
+
+  it.each([
+    ["pluscal", "svg"],
+    ["pluscal_lasso", "html"],
+    ["narration_reduced", "svg"],
+  ])("has a run %s that is shown as %s", (name, format) => {
+    const { status, stdout } = trace(name, "--format", format);
+    expect([status, stdout.includes(`</${format}>`)]).toEqual([0, true]);
+  });
+
+  it("has a run of PlusCal that opens in `step`", () => {
+    const options = { cwd, input: "print 4709 + Len(log)\n" };
+    expect(everystep(["step", "Kiosk.tla", "--from", "../runs/pluscal.run"], options).stdout).toContain("4711");
+  });
+
+  it("has options of `prove` that still work", () => {
+    const file = join(temporaryFolder(), "a.smt2");
+    const args = "prove tokens.steps --claim Grows --root . --full --no-lanes --progress --time 10m --smt".split(" ");
+    expect(everystep([...args, file], { cwd }).status).toBe(0);
+    expect(readFileSync(file, "utf8")).toContain("(check-sat");
+  });
+});
+
+describe("the release 121a01e9", () => {
+  const cwd = join(here, "121a01e9/specs");
+  const trace = (name: string, ...options: string[]) =>
+    everystep(["trace", join(cwd, `../runs/${name}.run`), ...options]);
+
+  it.each([
+    ["rejected", "4700 + last + Len(Log)", 4709],
+    ["no_config", "4700 + tolls", 4702],
+    ["both_versions", "4700 + x + y", 4706],
+    ["crash", "4700 + pages", 4702],
+  ])("has a run %s that is compiled again with its data, configuration and version", (name, column, value) => {
+    expect(trace(name, "--format", "csv", "--column", column).stdout).toContain(`,${value}`);
+  });
+
+  it.each([
+    ["crash", "svg", "timeout"],
+    ["crash", "mermaid", "crash"],
+    ["rejected", "html", "<html"],
+  ])("has a run %s that is shown as %s", (name, format, word) => {
+    const { status, stdout } = trace(name, "--format", format);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run with a crash that opens in `step`", () => {
+    const options = { cwd, input: "print 4708 + pages + crashes\n" };
+    expect(everystep(["step", "printer.steps", "--from", "../runs/crash.run"], options).stdout).toContain("4711");
+  });
+
+  it("has a kind of note that stays", () => {
+    const args = ["check", "Bridge.tla", "--claim", "Alone", "--const", "Car={a}", "--format", "json"];
+    const note = { name: "Cheap", kind: "predicate not checked", entry: "INVARIANT Cheap" };
+    expect(JSON.parse(everystep(args, { cwd }).stdout).notes).toContainEqual(expect.objectContaining(note));
+  });
+
+  it("has `pcal -noold`", () => {
+    const copy = temporaryFolder();
+    copyFileSync(join(cwd, "Dial.tla"), join(copy, "Dial.tla"));
+    expect(everystep(["pcal", "-noold", "-nocfg", "Dial.tla"], { cwd: copy }).status).toBe(0);
+    expect(readFileSync(join(copy, "Dial.tla"), "utf8")).toContain("x' = (x + 1)");
+    expect(readdirSync(copy)).toEqual(["Dial.tla"]);
+  });
+});
+
+describe("the release c896862c", () => {
+  const cwd = join(here, "c896862c/specs");
+  const trace = (name: string, ...options: string[]) =>
+    everystep(["trace", join(cwd, `../runs/${name}.run`), ...options]);
+
+  it.each([
+    ["calls", "4700 + Clerk(1).take.seen", 4702],
+    ["says", "4700 + room", 4701],
+  ])("has a run %s whose states fit the labels and locals of today", (name, column, value) => {
+    expect(trace(name, "--format", "csv", "--column", column).stdout).toContain(`,${value}`);
+  });
+
+  it.each([
+    ["calls", "svg", "take"],
+    ["calls", "html", "<html"],
+    ["says", "text", "dish 3 needs <more> room"],
+  ])("has a run %s that is shown as %s", (name, format, word) => {
+    const { status, stdout } = trace(name, "--format", format);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run with calls that opens in `step`", () => {
+    const options = { cwd, input: "print 4708 + sold + shelf\n" };
+    expect(everystep(["step", "kiosk.steps", "--from", "../runs/calls.run"], options).stdout).toContain("4711");
+  });
+});
+
+describe("the release cb69f6fd", () => {
+  const cwd = join(here, "cb69f6fd/specs");
+
+  it.each([
+    ["history", ["svg"], "look(): 0"],
+    ["pending", ["text"], "fetch(): 2"],
+    ["assumes", ["svg"], "Pay"],
+    ["every_order", ["csv", "--column", "4700 + sum(holder[k] for k in Key)"], ",4703"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run with a history that opens in `step`", () => {
+    const options = { cwd, input: "print 4707 + calls + original\n" };
+    expect(everystep(["step", "board.steps", "--from", "../runs/history.run"], options).stdout).toContain("4711");
+  });
+
+  it("has paths with the same values of `either`", () => {
+    const folder = join(temporaryFolder(), "paths");
+    expect(everystep(["paths", "hatch.steps", "--out", folder], { cwd }).status).toBe(0);
+    const states = readdirSync(folder).flatMap((name) => read(join(folder, name)).states);
+    const picks = states.map((state) => JSON.stringify([state["mbt::actionTaken"], state["mbt::nondetPicks"]?.either]));
+    expect([...new Set(picks)].sort()).toEqual(read(join(cwd, "../paths.json")));
+  });
+});
+
+it.each([
+  ["121a01e9", "return"],
+  ["c896862c", "atomic"],
+])("the release %s has specs with names such as `%s`, which pass after `fmt`", (release) => {
+  const copy = temporaryFolder();
+  cpSync(join(here, release, "specs/words"), copy, { recursive: true });
+  expect(everystep(["fmt", "."], { cwd: copy }).status).toBe(0);
+  expect(everystep(["test", ".", "--workers", "1"], { cwd: copy }).status).toBe(0);
+});
+
+describe.each(folders.filter((name) => name !== LATEST))("what is stored in %s", testStoredFiles);
+
+it("a checkpoint of c39dd7a with wrong representatives says that the search starts again, and ends with the right count", () => {
+  const saved = join(temporaryFolder(), "mailbox.saved");
+  copyFileSync(join(here, "mailbox.saved"), saved);
+  const { stdout, stderr } = everystep(["check", "mailbox.steps", "--resume", saved, "--format", "json"], {
+    cwd: here,
+  });
+  expect(JSON.parse(stdout)).toMatchObject({ status: "holds", counts: { states: 118244 } });
+  expect(stderr).toContain("The search starts again from the initial states: everystep 0.1.0");
+});

@@ -1,0 +1,123 @@
+import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, extname, join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { everystep, root } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+import { casesOf, missingFacts, withoutFound } from "./facts.js";
+import { traceInProcess } from "./trace-in-process.js";
+
+/* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
+
+/** The gate opens the files of this release. */
+export const LATEST = "197e6e62";
+
+export const here = join(root, "test/compat");
+export const folders = readdirSync(here, { withFileTypes: true })
+  .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
+  .filter((name) => name !== "cluster" && name !== "crashes");
+export const releases = folders.filter((name) => !["tla", "archive", "later-search"].includes(name));
+
+/** The files of a release with this ending, without it. */
+export function stored(folder: string, ending: string): string[] {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder).flatMap((name) => (extname(name) === ending ? [basename(name, ending)] : []));
+}
+
+export const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
+
+/** A spec of 5454a6d7 reads this variable. A saved run has to open without it. */
+const env = { COMPAT_BUDGET: "15" };
+
+/** By checkpoint, the warnings that its release also had about the spec. */
+const warnings: Readonly<Record<string, RegExp>> = {
+  second_version: /^warning W0201:.*\n1 warning\n$/s,
+  values_at_crash: /^(warning W0113:.*){2}\n2 warnings\n$/s,
+};
+
+export function testStoredFiles(name: string): void {
+  const folder = join(here, name);
+  const specs = join(folder, "specs");
+
+  describe.each(stored(join(folder, "runs"), ".run"))("the run %s", (name) => {
+    const path = join(folder, "runs", name);
+    // Only the first test starts the built command, because a start takes far longer than a report.
+    const trace = (...options: string[]) => traceInProcess(`${path}.run`, options);
+
+    it("has all its facts", () => {
+      const { status, stdout, stderr } = everystep(["trace", `${path}.run`, "--format", "json"]);
+      expect([status, stderr]).toEqual([0, ""]);
+      expect(missingFacts(read(`${path}.json`), JSON.parse(stdout))).toEqual([]);
+    });
+
+    it.each([[[]], [["--full"]]])("is shown as text %j", async (options) => {
+      const { status, stdout, stderr } = await trace(...options);
+      expect([status, stderr]).toEqual([0, ""]);
+      expect(stdout).toContain(read(`${path}.json`).spec);
+    });
+
+    it("is drawn if it has a trace", async () => {
+      const [itf, mermaid] = [await trace("--format", "itf"), await trace("--format", "mermaid")];
+      if (existsSync(`${path}.itf`)) {
+        expect([itf.status, itf.stderr, mermaid.status, mermaid.stderr]).toEqual([0, "", 0, ""]);
+        expect(JSON.parse(itf.stdout).states).toHaveLength(read(`${path}.itf`).states.length);
+        expect(mermaid.stdout).toMatch(/^(sequenceDiagram|stateDiagram|flowchart)/m);
+      } else {
+        expect([itf.stderr, mermaid.stderr]).toEqual([
+          expect.stringContaining("E0723"),
+          expect.stringContaining("E0723"),
+        ]);
+      }
+    });
+  });
+
+  it.each(stored(join(folder, "checkpoints"), ".saved"))("the checkpoint %s is resumed to the same end", (name) => {
+    const expected = read(join(folder, "checkpoints", `${name}.json`));
+    const [file, end] = "args" in expected ? [expected.args[0], expected.end] : [expected.file, expected];
+    const saved = join(temporaryFolder(), `${name}.saved`); // a resumed search is saved there again
+    copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
+    const args = ["check", file, ...(expected.again ?? []), "--resume", saved, "--format", "json"];
+    const { stdout, stderr } = everystep(args, { cwd: specs, env });
+    expect(stderr).toMatch(warnings[name] ?? /^$/);
+    expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
+  });
+
+  it.each(stored(join(folder, "json"), ".json"))("the document %s says what a check says today", (name) => {
+    const { stdout, stderr } = everystep(["check", `${name}.steps`, "--continue", "--format", "json"], { cwd: specs });
+    expect(stderr).toBe("");
+    expect(missingFacts(read(join(folder, "json", `${name}.json`)), JSON.parse(stdout))).toEqual([]);
+  });
+
+  it.each(stored(join(folder, "commands"), ".json"))("the command %s has the same status and facts", (name) => {
+    const { args, ...then } = read(join(folder, "commands", `${name}.json`));
+    const limit = args[0] === "prove" && !args.includes("--time") ? ["--time", "30m"] : [];
+    const { status, stdout } = everystep([...args, ...limit, "--format", "json"], { cwd: specs, env });
+    const mayFindOthers = args[0] === "prove" || ["simulate_shortened", "check_walks"].includes(name);
+    const factsOf = (all: unknown) => (mayFindOthers ? withoutFound(all) : all);
+    expect(missingFacts(factsOf(then), factsOf({ status, output: JSON.parse(stdout) }))).toEqual([]);
+  });
+
+  it.each(stored(join(folder, "tests"), ".json"))("the call %s of `test` has the same status and cases", (name) => {
+    const { args, ...then } = read(join(folder, "tests", `${name}.json`));
+    const report = join(temporaryFolder(), "junit.xml");
+    const { status } = everystep(["test", ...args, "--workers", "1", "--junit", report], { cwd: specs });
+    expect({ status, cases: casesOf(readFileSync(report, "utf8")) }).toEqual(then);
+  });
+
+  it.each(stored(join(folder, "pcal"), ".json"))("the call %s of `pcal` writes the same files", (name) => {
+    const { args, ...then } = read(join(folder, "pcal", `${name}.json`));
+    const [cwd, module] = [temporaryFolder(), `${basename(args.at(-1), ".tla")}.tla`];
+    copyFileSync(join(specs, module), join(cwd, module));
+    const { status } = everystep(["pcal", ...args], { cwd });
+    const names = readdirSync(cwd).sort();
+    const lines = Object.fromEntries(names.map((file) => [file, readFileSync(join(cwd, file), "utf8").split("\n")]));
+    expect({ status, names, lines }).toMatchObject(then);
+  });
+
+  it.each(stored(join(folder, "graphs"), ".json"))("the graph %s is the same today", (name) => {
+    const graph = read(join(folder, "graphs", `${name}.json`));
+    const by = graph.by.flatMap((each: string) => ["--by", each]);
+    const { status, stdout } = everystep(["graph", graph.file, ...by, "--format", "json"], { cwd: specs });
+    expect(status).toBe(0);
+    expect(missingFacts(graph, JSON.parse(stdout))).toEqual([]);
+  });
+}

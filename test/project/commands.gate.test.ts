@@ -1,0 +1,79 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { applyDiff } from "../../scripts/manual/blocks.mjs";
+import { builtCommand, root, run } from "../support/command.js";
+import { readDocument, shows, withOutputs } from "../support/transcript.js";
+import { documents, FIRST_PAGES, play, testCommandsOf } from "./documents.js";
+
+testCommandsOf(documents.filter((name) => FIRST_PAGES.test(name)));
+
+it("the README has a command for each of the four algorithms, and its claims hold", () => {
+  const cells = readFileSync(join(root, "README.md"), "utf8").matchAll(/\| `npx everystep (.*)` \|/g);
+  const ends = [...cells].map(([, words = ""]) => run("node", [builtCommand(), ...words.split(" ")], { cwd: root }));
+  expect(ends).toMatchObject(Array(4).fill({ status: 0, stdout: expect.stringContaining("\nHolds: ") }));
+});
+
+describe("a diff", () => {
+  it("replaces whole lines, and appends a hunk without old lines", () => {
+    expect(applyDiff("ab\nb\nc\n", ["-b", "+$&", " c", "…", "+d"])).toBe("ab\n$&\nc\nd\n");
+  });
+
+  it("is refused unless its place is unique", () => {
+    expect(() => applyDiff("a\nb\na\n", ["-a"])).toThrow("occur 2 times");
+    expect(() => applyDiff("ab\n", ["-a"])).toThrow("occur 0 times");
+  });
+});
+
+describe("a transcript", () => {
+  const fence = (info: string, ...lines: string[]) => ["text", `\`\`\`${info}`, ...lines, "```", ""].join("\n");
+
+  it("is read as commands and their outputs", () => {
+    const { blocks, files } = readDocument(
+      `${fence("steps a.steps", "spec A")}${fence("console", "$ a", "b", "$ c", "d", "e")}`,
+    );
+    expect(files).toEqual([{ name: "a.steps", text: "spec A\n" }]);
+    expect(blocks).toEqual([
+      [
+        { command: "a", output: ["b"], start: 7, end: 8 },
+        { command: "c", output: ["d", "e"], start: 9, end: 11 },
+      ],
+    ]);
+  });
+
+  it("is refused when it asserts nothing", () => {
+    expect(() => readDocument(fence("console", "$ a"))).toThrow("line 3: `a` has no output here");
+    expect(() => readDocument(fence("console", "$ npm ci", "done"))).toThrow("line 3: no test runs `npm ci`");
+    expect(() => readDocument(fence("console", "a"))).toThrow("line 3: a console block begins with");
+    expect(() => readDocument("```console\n$ a\nb")).toThrow("line 1: this block does not end");
+    expect(readDocument(fence("console quiet", "$ a")).blocks).toHaveLength(1);
+  });
+
+  it("may leave lines out, and times differ", () => {
+    expect(shows(["a", "…", "d"], ["a", "b", "c", "d"])).toBe(true);
+    expect(shows(["a", "…", "d"], ["a", "d"])).toBe(false);
+    expect(shows(["…"], ["a"])).toBe(true);
+    expect(shows(["a"], ["a", "b"])).toBe(false);
+    expect(shows(["5 states."], ["5 states, in 12 ms."])).toBe(true);
+    expect(shows(["5 states in 12 ms."], ["5 states in 1.25 s."])).toBe(true);
+    expect(shows(["5 states in 12 ms."], ["6 states in 12 ms."])).toBe(false);
+  });
+
+  it("is corrected in its place", () => {
+    const text = fence("console", "$ a", "b", "$ c", "d");
+    const [first, second] = readDocument(text).blocks[0] ?? [];
+    if (first === undefined || second === undefined) throw new Error("two commands were written");
+    expect(
+      withOutputs(text, [
+        [first, ["x", "y"]],
+        [second, ["z"]],
+      ]),
+    ).toBe(fence("console", "$ a", "x", "y", "$ c", "z"));
+  });
+
+  it("is what the commands print", () => {
+    const block =
+      readDocument(fence("console", "$ echo a; false", "a", "$ echo $?", "1", "$ npx else", "?")).blocks[0] ?? [];
+    expect(play(block, root).map(([, output]) => output)).toEqual([["a"], ["1"], ["npx else is not run here"]]);
+  });
+});

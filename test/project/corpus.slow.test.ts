@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
+import { listUnmet, unreducedOptions } from "../../src/check/expectations.js";
+import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
+import { applyStrict, listTestRemarks, listUnaccepted } from "../../src/report/remarks/of-tests.js";
+import type { Model } from "../../src/steps/model.js";
+import { projectFiles } from "../support/files.js";
+import { compileSpec, textOf } from "../support/models.js";
+
+/*
+ * Runs every model of every spec in the repository through both engines. Verdicts, counts, behaviours, findings and
+ * errors must be equal, both with all states visited and with a stop at the first violation. A model of specs/ must
+ * also meet its expectations.
+ */
+
+/**
+ * Models that take the reference interpreter several seconds or more. They expect the counts of other programs, or have
+ * smaller variants. large-specs.slow.test.ts has their files, and specs/proofs/.
+ */
+const slow = textOf("test/project/large-models.txt").trim().split("\n");
+
+const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
+
+const cases = files.flatMap((file) => {
+  const { models } = compileSpec(file);
+  return (models.length === 0 ? [undefined] : models).map((model) => ({ file, model }));
+});
+
+/** Returns a result with a fixed time and engine. Throws if the engine does not support the model. */
+async function resultOf(model: Model, options: CheckOptions): Promise<CheckResult> {
+  const result = await check(model, options);
+  expect(result.engine.name).toBe(options.engine);
+  return { ...result, seconds: 0, engine: { name: "reference", refused: undefined } };
+}
+
+/** Does what `everystep test --strict` does after its search. */
+async function expectAsWritten(model: Model, whole: CheckResult): Promise<void> {
+  const chosen = present(model.chosen);
+  expect(chosen.proofs, "CI runs only the proofs of specs/proofs/").toBeUndefined();
+  const options = unreducedOptions(whole, chosen);
+  const unreduced = options && (await check(model, { continue: true, ...options }));
+  expect(listUnmet(whole, chosen, unreduced)).toEqual([]);
+  const remarks = listUnaccepted(listTestRemarks(whole, model.source), model.source.slice(chosen.span));
+  expect(applyStrict(remarks).failures).toEqual([]);
+}
+
+test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))(
+  "$file $model: both engines agree",
+  async ({ file, model: name }) => {
+    const model = present(compileSpec(file, name).model);
+    const whole = await resultOf(model, { engine: "generated", continue: true, memory: 2 ** 28 });
+    if (name !== undefined && /^specs\/(?!proofs\/)/.test(file)) await expectAsWritten(model, whole);
+    const first = await resultOf(model, { engine: "generated", continue: false, memory: 2 ** 28 });
+    const reference = await resultOf(model, { engine: "reference", continue: true });
+    expect(whole).toEqual(reference);
+    // Without a violation, both results of the reference interpreter are the same.
+    const hasViolation = reference.status === "fails";
+    expect(first).toEqual(hasViolation ? await resultOf(model, { engine: "reference", continue: false }) : reference);
+  },
+);
+
+test("the specs have many models", () => {
+  expect(cases.length).toBeGreaterThan(150);
+});

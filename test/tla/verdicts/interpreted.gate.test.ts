@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { check } from "../../../src/check/check.js";
+import { compileTla } from "../../../src/tla/compile.js";
+import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
+import { EFFECTS } from "./effect-cases.js";
+
+/* verdicts.gate.test.ts has the same cases for the compiled engine. */
+
+const findModule = (name: string) =>
+  MODULES[name] === undefined ? undefined : { name: `${name}.tla`, text: moduleText(name, MODULES[name]) };
+
+test.each([...INSTANCES, ...EFFECTS, ...INFINITE_VALUES, ...ACCEPTED])("$name: $verdict", async (given) => {
+  const config = { name: "M.cfg", text: given.config };
+  const { model, diagnostics } = compileTla(rootText(given), { name: "M.tla", config, findModule });
+  if (model === undefined) return expect(diagnostics.map(({ code }) => code)).toEqual([given.verdict]);
+  const { faults, status, claims, counts } = await check(model, { engine: "reference" });
+  const found = faults[0]?.fault.kind ?? (status === "incomplete" ? claims.at(-1)?.status : status);
+  expect([found, counts.states]).toEqual([given.verdict, given.states ?? counts.states]);
+});
