@@ -30,13 +30,12 @@ async function checkAndCount(model: Model, onVariant = () => {}) {
 }
 
 it("the variants of a small lock visit few states, and reserve little memory", async () => {
-  const wasm = Reflect.get(globalThis, "WebAssembly");
-  const { Memory } = wasm;
-  const memories: { buffer: ArrayBuffer }[] = [];
-  const spy = vi.spyOn(wasm, "Memory");
+  const { Memory } = WebAssembly;
+  const memories: WebAssembly.Memory[] = [];
+  const spy = vi.spyOn(WebAssembly, "Memory");
   onTestFinished(() => spy.mockRestore());
   let isVariant = false;
-  function create(limits: unknown) {
+  function create(limits: WebAssembly.MemoryDescriptor) {
     const memory = new Memory(limits);
     if (isVariant) memories.push(memory);
     return memory;

@@ -9,6 +9,7 @@ import { oneOf, seeded } from "../support/mutations.js";
 
 const random = seeded(60);
 const NUMBERS = [-2, -1, 0, 1, 2, 3, 4, 5, 6, 7];
+const [N, p, q] = [t.intVariable("N"), t.intVariable("p"), t.intVariable("q")];
 const R = t.functionSymbol("R", ["Int", "Int"], "Bool");
 const inRange = (x: t.Term) =>
   t.and(oneOf(random, [t.le(1, x), t.lt(0, x), t.le(p, x)]), random(2) ? t.le(x, N) : t.lt(x, q));
