@@ -98,6 +98,27 @@ it("one search clears the variables whose changes are visible, and no other", as
   expect(named("changes")).toHaveLength(3);
 });
 
+it("that search clears no variable by being cut off", async () => {
+  const { named, messages } = await checkAndCount(
+    modelOf(`spec Counters
+      ${lines(3, (at) => `var v${at}: 0..2 = 0  invariant I${at}: v${at} < 2`)}
+      var a: 0..119 = 0  action A { a := (a + 1) mod 120 }
+      var b: 0..119 = 0  action B { b := (b + 1) mod 120 }
+      action Undo { ${lines(3, (at) => `v${at} += 1  v${at} -= 1`)} }`),
+  );
+  expect(named("changes")[0]?.states).toBe(10_000);
+  expect(messages("change never visible")).toHaveLength(3);
+});
+
+it.each(["n -= 1  goto cs", "n := 0", "n += 0"])("forty `if`s with `%s` hide no use of a counter", async (body) => {
+  const { messages } = await checkAndCount(
+    modelOf(`spec S  var n: int = 0  var never: bool = false  var clash: bool = false
+      process P(i in 1..2) { cs: n += 1  ${lines(40, () => `if never { ${body} }`)}  if n > 1 { clash := true }  n -= 1 }
+      invariant Mutex: not clash`),
+  );
+  expect(messages("change never visible")).toHaveLength(1);
+});
+
 it("the pairs of assignments grow with a step, and not with its square", () => {
   const pairsOf = (count: number) => {
     const body = lines(count, () => "if n < 3 { n := n * 1 }");

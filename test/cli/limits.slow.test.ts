@@ -6,7 +6,7 @@ import { folderWith } from "./specs.js";
 
 /*
  * Both sides of each limit of the language: a check that ends with its verdict, and one more of what is counted. Tests of
- * the other limits are in files.slow.test.ts (sizes of files), memory.slow.test.ts (threads) and search/packed/search.test.ts
+ * the other limits are in files.slow.test.ts (sizes of files), memory.slow.test.ts (threads) and search/packed/search.slow.test.ts
  * (states).
  */
 

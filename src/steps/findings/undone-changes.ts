@@ -30,15 +30,12 @@ interface Order {
 
 const orders = new WeakMap<Block, Order>();
 
-/** An assignment with this many pairs gets no more after a branching. Otherwise, n `if`s would have n² pairs. */
-const MAX_PAIRS = 16;
-
 /** See `Language.undoneChanges`. */
 export function findUndoneChanges(model: Model): UndoneChange[] {
   const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
   const byPlace = new Map<string, Pair[]>();
   for (const pair of steps.flatMap((step) => pairsIn(step, model)))
-    cached(byPlace, `${pair.place.slot}${pair.place.path.join("")}`, (): Pair[] => []).push(pair);
+    cached(byPlace, keyOf(pair.place), (): Pair[] => []).push(pair);
   return [...byPlace.values()].flatMap((pairs): UndoneChange | [] => {
     const { place } = present(pairs[0]);
     const { name, scope } = present(model.variables[place.slot]);
@@ -65,28 +62,53 @@ export function findUndoneChanges(model: Model): UndoneChange[] {
 
 function pairsIn(step: Block, model: Model): Pair[] {
   const pairs: Pair[] = [];
-  const counts = new Map<Assignment, number>();
-  const countOf = (first: Assignment): number => counts.get(first) ?? 0;
+  const paired = new Set<Assignment>();
   /** Returns the assignments that can be the last of their places after the block. */
   const visit = (block: Block, before: readonly Assignment[]): readonly Assignment[] => {
     let latest = before;
     for (const statement of block) {
       if (statement.kind === "goto") return [];
       const inner = blocksOf(statement).map((each) => visit(each, latest));
-      if (inner.length > 0) latest = [...new Set(inner.flat())].filter((each) => countOf(each) < MAX_PAIRS);
+      if (inner.length > 0) latest = withoutCovered([...new Set(inner.flat())], paired, step, model);
       if (statement.kind !== "assign" || statement.implicit !== undefined) continue;
       const written = placeOf(statement, model);
       const earlier = latest.filter(
         (each) => each.slot === written.slot && isOverlapping(placeOf(each, model), written),
       );
       pairs.push(...earlier.map((first) => ({ first, second: statement, step, place: placeOf(first, model) })));
-      for (const first of earlier) counts.set(first, countOf(first) + 1);
+      for (const first of earlier) paired.add(first);
       latest = [...latest.filter((each) => !earlier.includes(each)), statement];
     }
     return latest;
   };
   visit(step, []);
   return pairs;
+}
+
+/**
+ * Assignments to one place get the same further partners, and the pairs of the earliest span those of the others. So
+ * one pair suffices for each of the others. Otherwise, n `if`s in a row would have n² pairs.
+ */
+function withoutCovered(
+  latest: Assignment[],
+  paired: ReadonlySet<Assignment>,
+  step: Block,
+  model: Model,
+): Assignment[] {
+  if (!latest.some((each) => paired.has(each))) return latest;
+  const { positions } = cached(orders, step, orderOf);
+  const backwards = latest.toSorted((one, other) => present(positions.get(other)) - present(positions.get(one)));
+  const kindOf = (each: Assignment): string => `${keyOf(placeOf(each, model))} ${isArithmetic(each)}`;
+  const earliest = new Map(backwards.map((each) => [kindOf(each), each]));
+  return latest.filter((each) => !paired.has(each) || earliest.get(kindOf(each)) === each);
+}
+
+function keyOf({ slot, path }: Place): string {
+  return `${slot}${path.join("")}`;
+}
+
+function isArithmetic({ value }: Assignment): boolean {
+  return unchecked(value).kind === "arithmetic";
 }
 
 /** True for `n += 1  n -= 1`, but not for a transfer between two entries. */
@@ -124,7 +146,6 @@ function listReaders(place: Place, pairs: readonly Pair[], steps: readonly Block
 
 /** Returns the arithmetic pairs, except those that lie within the next pair of their `first`. */
 function listLongestCounts(pairs: readonly Pair[]): Pair[] {
-  const isArithmetic = ({ value }: Assignment): boolean => unchecked(value).kind === "arithmetic";
   const counts = pairs.filter(({ first, second }) => isArithmetic(first) && isArithmetic(second));
   const byStep = new Map<Block, Map<Assignment, Pair>>();
   for (const pair of counts) cached(byStep, pair.step, () => new Map()).set(pair.first, pair);

@@ -102,6 +102,12 @@ describe("a wait after a write", () => {
     expect(await run(text)).toMatchObject({ status: "holds", remarks: [] });
   });
 
+  it("is examined beside one at which no label can stand", async () => {
+    const rest = "var n: 0..4 = 0  process Other(i in 0..1) { a: for j in 0..1, k in {0} { when n < 4  n += 1 } }";
+    const { remarks } = await run(flags(`${RAISE}  ${WAIT}`, rest));
+    expect(remarks.map(({ code }) => code)).toEqual(["wait after write", "wait after write undecided"]);
+  });
+
   it("is a caveat if no label can stand there", async () => {
     const { remarks } = await run(semaphores(1, "for j in 0..1, k in {0} { P(s[j + k]) }  b: V(s[0])  V(s[1])"));
     expect(remarks).toMatchObject([{ code: "wait after write undecided", level: "caveat" }]);

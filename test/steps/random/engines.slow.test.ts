@@ -40,7 +40,7 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
 });
 
 /** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts has. */
-// imports.test.ts splits random specs into two files. No search reads a `narration`, a `compare` or a `proved`.
+// imports.slow.test.ts splits random specs into two files. No search reads a `narration`, a `compare` or a `proved`.
 const NOT_DRAWN =
   /^(Import|Narrat|Compar|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
 
