@@ -17,7 +17,7 @@ export interface PlusCalUsed {
   readonly translation: TranslationState;
   /** What the claims, counts and traces of a result are about. */
   readonly checked: "algorithm" | "file";
-  /** The error that the algorithm has without the edits of its translation. */
+  /** The error that the algorithm has without the edits of its translation, or why that is not read. */
   readonly error?: string | undefined;
   /** Present if both had to hold. */
   readonly verdicts?: { readonly algorithm: Verdict; readonly file: Verdict } | undefined;

@@ -24,7 +24,8 @@ function formatBothVerdicts(used: readonly PlusCalUsed[]): string[] {
 }
 
 function formatUncheckedAlgorithm({ file, translation, error }: PlusCalUsed): string {
-  if (translation === "missing") return `The algorithm in ${sanitize(file)} was not checked.`;
+  if (translation === "missing")
+    return `The algorithm in ${sanitize(file)} was not checked${error === undefined ? "" : `: ${sanitize(error)}`}.`;
   const differs = translation === "not compared" ? "may differ" : "differs";
   const reason = error === undefined ? "" : ` The algorithm cannot be checked: ${sanitize(error)}.`;
   return `Checked the translation in ${sanitize(file)}, which ${differs} from the algorithm.${reason}`;

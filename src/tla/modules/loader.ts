@@ -5,7 +5,13 @@ import type { Span } from "../../base/source.js";
 import { MAX_FILES } from "../../base/sources/import-graph.js";
 import type { Definition, Expr, Instance, SpecInput } from "../core.js";
 import { isStandardModule, libraryModule } from "../library/index.js";
-import { type Chosen, chooseTranslation, misspeltKeyword } from "../pluscal/algorithm.js";
+import {
+  type Chosen,
+  chooseTranslation,
+  misspeltKeyword,
+  UNREAD,
+  withUnreadTranslation,
+} from "../pluscal/algorithm.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";
 import { type Context, contextOf } from "./context.js";
@@ -198,27 +204,37 @@ export class Loader {
     const checked = chosen.copy === undefined ? "file" : "algorithm";
     if (chosen.state !== "current") this.pluscal.push({ file: name, translation: chosen.state, checked });
     this.files.addOrigins(chosen.origins);
-    for (const diagnostic of chosen.diagnostics) this.problems.add(diagnostic);
     return chosen;
   }
 
-  /** A translation in a comment, or behind the end of the module, is as good as none. */
-  #noteUnreadTranslation(file: string, { start, end }: Span, modules: readonly ast.Module[]): void {
-    if (modules.some(({ units }) => units.some(({ span }) => span.start < end && start < span.end))) return;
+  /** A translation in a comment, or outside the module, is as good as none. Returns the warnings. */
+  #noteUnreadTranslation(file: string, chosen: Chosen, modules: readonly ast.Module[]): readonly Diagnostic[] {
+    const { place, diagnostics } = chosen;
+    if (place === undefined) return diagnostics;
+    const { start, end } = place;
+    if (modules.some(({ units }) => units.some(({ span }) => span.start < end && start < span.end))) return diagnostics;
     this.algorithms.delete(file);
     if (this.pluscal.at(-1)?.file === file) this.pluscal.pop();
-    this.pluscal.push({ file, translation: "missing", checked: "file" });
+    this.pluscal.push({ file, translation: "missing", checked: "file", error: UNREAD });
+    return withUnreadTranslation(diagnostics, place, this.finder.pluscal);
   }
 
   #parse(file: TextFile, fileStart: number, expected: string | undefined, isBuiltIn: boolean): Parsed | undefined {
     const algorithm = this.finder.isPlusCalIgnored ? undefined : this.#chooseTranslation(file, fileStart);
-    if (algorithm?.diagnostics.some(isError)) return undefined;
+    if (algorithm?.diagnostics.some(isError)) {
+      this.problems.addAll(algorithm.diagnostics);
+      return undefined;
+    }
     const text = algorithm?.copy ?? file.text;
     const start = algorithm?.copy === undefined ? fileStart : this.files.add({ name: file.name, text }, false);
     const { modules, unparsed, interned, internedByModule, diagnostics } = parseModules(text, start);
+    const isParsed = !diagnostics.some(isError);
+    if (algorithm !== undefined)
+      this.problems.addAll(
+        isParsed ? this.#noteUnreadTranslation(file.name, algorithm, modules) : algorithm.diagnostics,
+      );
     for (const diagnostic of diagnostics) this.problems.add(diagnostic);
-    if (diagnostics.some(isError)) return undefined;
-    if (algorithm?.place !== undefined) this.#noteUnreadTranslation(file.name, algorithm.place, modules);
+    if (!isParsed) return undefined;
     const all = modules.map((syntax, index): Parsed => {
       const untranslated = index === 0 ? algorithm?.untranslated : undefined;
       return { syntax, interned: internedByModule[index] ?? interned, untranslated, isBuiltIn };

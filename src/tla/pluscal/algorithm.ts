@@ -255,6 +255,21 @@ export function definedByHand(keyword: Span): Diagnostic {
   return warning("W0201", keyword, "this algorithm is not checked: the module has definitions of its own", { hint });
 }
 
+export const UNREAD = "the place of its translation is outside the module, or in a comment";
+
+/** Corrects the warnings about an algorithm whose translation at `place` is no part of the module. */
+export function withUnreadTranslation(
+  warnings: readonly Diagnostic[],
+  place: Span,
+  choice: PlusCalChoice | undefined,
+): readonly Diagnostic[] {
+  const stale = warnings.find(({ code }) => code === "W0201");
+  if (stale === undefined && choice !== "algorithm") return warnings;
+  const hint = "put `\\* BEGIN TRANSLATION` and `\\* END TRANSLATION` between the lines `MODULE` and `====`";
+  const unread = warning("W0201", stale?.span ?? place, `this algorithm is not checked: ${UNREAD}`, { hint });
+  return [unread, ...warnings.filter((each) => each !== stale)];
+}
+
 /** A claim about `pc[p] = "cs"` says nothing about a process whose label has become `cs_`. */
 export function renamedNames({ renamings }: Translation): Diagnostic[] {
   const [first, ...notes] = renamings.slice(0, MAX_RENAMINGS).map(({ subject, name, span }) => {
