@@ -2,7 +2,10 @@ import { excerptOf, type Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
 
-/** Reports the first conjunct without a temporal operator of each property, except the omitted ones. */
+/**
+ * Reports the first conjunct without a temporal operator of each property, except the omitted ones. Also reports a
+ * property that the specification assumes.
+ */
 export function findBareConjuncts(model: Outline, omitted: readonly { readonly name: string }[]): Remark[] {
   const language = languageOf(model);
   const invariant = language.name === "tla" ? "an `INVARIANT`" : "an `invariant`";
@@ -10,6 +13,10 @@ export function findBareConjuncts(model: Outline, omitted: readonly { readonly n
   for (const { name } of omitted) names.delete(name);
   return [...names].flatMap((name) => {
     const parts = language.partsOfProperty?.(model.reduction?.original ?? model, name) ?? [];
+    if (parts[0]?.isAssumed) {
+      const message = `${name} is assumed: it only repeats the fairness of the specification, so it cannot fail`;
+      return remarkOn("property assumed", { claims: [name], span: parts[0].span, message });
+    }
     // `Init /\ [][Next]_v` is a specification, whose first conjunct is meant for the initial state.
     const isSpecification =
       parts.some(({ about }) => about === "all steps") && parts.some(({ mayGiveValues }) => mayGiveValues);

@@ -3,6 +3,7 @@ import type { Expr } from "../../core.js";
 import type { Context } from "../../evaluate/context.js";
 import { childrenOf, type Evaluator, part, type Term } from "../../evaluate/index.js";
 import { resolve } from "../../evaluate/unfold.js";
+import type { Value } from "../../values/index.js";
 
 /** Numbers terms. Two with the same number have the same value in every state and on every step. */
 export class Meanings {
@@ -10,7 +11,11 @@ export class Meanings {
   readonly #numbers = new Map<unknown, number>();
   readonly #ofArguments = new Map<Term, number>();
 
-  constructor(evaluator: Evaluator) {
+  /** @param valueOfTerm returns the value of a term whose text is not to matter */
+  constructor(
+    evaluator: Evaluator,
+    private readonly valueOfTerm?: (term: Term) => Value | undefined,
+  ) {
     this.context = evaluator.plainContext();
   }
 
@@ -19,12 +24,15 @@ export class Meanings {
   }
 
   of(term: Term): number {
-    return this.#ofText(this.resolve(term));
+    return this.ofText(this.resolve(term));
   }
 
-  #ofText(term: Term): number {
+  /** Unfolds no definition. */
+  ofText(term: Term): number {
+    const value = this.valueOfTerm?.(term);
+    if (value !== undefined) return this.#number(`value ${value}`);
     const { expr, scope } = term;
-    const operands = childrenOf(expr).map((child) => this.#ofText(part(term, child)));
+    const operands = childrenOf(expr).map((child) => this.ofText(part(term, child)));
     if (expr.kind !== "call") return this.#number(`${expr.kind} ${operands} ${this.#detailsOf(term)}`);
     const { target } = expr;
     const binding = target.kind === "parameter" || target.kind === "definition" ? scope.find(target) : undefined;
@@ -32,7 +40,7 @@ export class Meanings {
       // The term itself binds the name.
       if (binding === undefined) return this.#number(`name ${operands} ${target.name}`);
       if (binding.kind === "term" && operands.length === 0)
-        return cached(this.#ofArguments, binding.term, () => this.#ofText(binding.term));
+        return cached(this.#ofArguments, binding.term, () => this.ofText(binding.term));
     }
     return this.#number(`call ${operands} ${this.#number(binding ?? target)} ${this.#number(scope.module)}`);
   }

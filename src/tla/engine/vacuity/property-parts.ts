@@ -3,20 +3,24 @@ import type { Expr } from "../../core.js";
 import { Level } from "../../evaluate/index.js";
 import type { Machine } from "../machine.js";
 import { unfolded } from "../terms.js";
+import { isAssumed } from "./assumed.js";
 
 const ABOUT = { initial: "first state", always: "behaviour", step: "all steps", liveness: "behaviour" } as const;
 
 /** See `Language.partsOfProperty`. */
-export function partsOfProperty({ claims, evaluator }: Machine, name: string): readonly PropertyPart[] {
+export function partsOfProperty(machine: Machine, name: string): readonly PropertyPart[] {
+  const { claims, evaluator } = machine;
   const levelOf = (expr: Expr): number => evaluator.level(evaluator.term(expr));
   const parts = claims.filter((claim) => claim.name === name && claim.section === "PROPERTY");
   // W0304 has reported such a property.
   if (evaluator.spec.properties.some((each) => each.name === name && levelOf(each.expr) <= Level.state)) return [];
+  const isRepetition = isAssumed(machine, name);
   return parts.flatMap(({ part, conjuncts }) =>
     conjuncts
       .filter(({ term }) => evaluator.level(term) !== Level.constant)
       .map(({ term }) => ({
         about: ABOUT[part],
+        isAssumed: isRepetition,
         span: term.expr.span,
         mayGiveValues: part === "initial" && mayGiveValues(unfolded(evaluator, term).expr),
       })),
