@@ -6,6 +6,8 @@ import type { Trace, Wait } from "./result.js";
 export interface Ending {
   /** The waits of those processes and actions that are in the middle of their work. */
   readonly stuck: readonly Wait[];
+  /** What the spec claims to reach eventually, if it is true, and only empty mailboxes block those that are stuck. */
+  readonly goal?: string | undefined;
   /** True if a process has no endless loop, so that its end shows the work to be complete. */
   readonly hasClient?: boolean;
   /** The `done when` of the spec. It is a requirement that the state violates, so there is no allowance. */

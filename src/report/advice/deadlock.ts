@@ -33,10 +33,13 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
 
 function adviseOnEnding(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
   const ending = findEnding(trace, waits, model);
-  const { stuck, hasClient, allowance, violated } = ending;
+  const { stuck, goal, hasClient, allowance, violated } = ending;
   const mishap = describeMishap(trace);
   if (stuck.length > 0) {
-    const allow = violated === undefined ? ` ${IF_STUCK_IS_RIGHT}, allow that with a \`done when\`.` : "";
+    const declaration = goal === undefined ? "a `done when`" : quote(`done when ${goal}`);
+    const instead = violated === undefined ? "" : ", in place of the present one";
+    const mayAllow = violated === undefined || goal !== undefined;
+    const allow = mayAllow ? ` ${IF_STUCK_IS_RIGHT}, allow that with ${declaration}${instead}.` : "";
     return [{ text: describeWaits(stuck) + mishap }, { text: proposeCure(stuck, waits) + allow }];
   }
   if (violated !== undefined) {
