@@ -1,8 +1,9 @@
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
-import type { CheckResult, ClaimResult, Trace } from "../engine/result.js";
+import type { CheckResult, ClaimResult } from "../engine/result.js";
 import type { CheckOptions } from "./check.js";
 import { isGranted } from "./outcome/grant-holds.js";
+import { isFromLasso, lengthOf } from "./outcome/trace.js";
 import { DISABLED, isAboutSteps } from "./symmetry-reduction.js";
 
 /** The outcome of an expectation. Some expectations apply to every model and are not written. */
@@ -59,7 +60,7 @@ function isOfOtherReduction(expected: Expectation, result: CheckResult, { isRedu
   const { reduction } = result;
   const isOther = reduction === undefined ? isReduced : !isReduced && reduction.unreduced === undefined;
   if (!isOther) return false;
-  if (expected.kind === "fails") return claimNamed(expected.claim, result)?.trace?.loop !== undefined;
+  if (expected.kind === "fails") return isFromLasso(claimNamed(expected.claim, result)?.trace);
   return "count" in expected;
 }
 
@@ -93,9 +94,7 @@ function mayBeUnreduced(expected: Expectation, result: CheckResult): boolean {
   const { symmetry, exact, counts } = result;
   if (symmetry === undefined || symmetry.unreduced !== undefined || !exact) return false;
   if (expected.kind === "fails")
-    return (
-      claimNamed(expected.claim, result)?.trace?.loop !== undefined && findMismatch(expected, result) !== undefined
-    );
+    return isFromLasso(claimNamed(expected.claim, result)?.trace) && findMismatch(expected, result) !== undefined;
   if (expected.kind !== "states" && expected.kind !== "steps") return false;
   return counts[expected.kind] < expected.count && expected.count <= counts[expected.kind] * symmetry.permutations;
 }
@@ -146,7 +145,7 @@ function findMismatch(expected: Expectation, result: CheckResult): string | unde
 /** Finds a claim of the spec. Its name may be `deadlock`. Of the parts of one formula, it returns the worst. */
 function claimNamed(name: string, { claims }: CheckResult): ClaimResult | undefined {
   const parts = claims.filter((claim) => claim.kind !== "deadlock" && claim.name === name);
-  const stepsOf = ({ trace }: ClaimResult): number => (trace === undefined ? 0 : lengthOf(trace));
+  const stepsOf = ({ trace }: ClaimResult): number => (trace === undefined ? 0 : (trace.lassoSteps ?? lengthOf(trace)));
   const [failed] = parts.filter(({ status }) => status === "fails").sort((a, b) => stepsOf(a) - stepsOf(b));
   return failed ?? parts.find((part) => !isGranted(part)) ?? parts.find(({ status }) => status !== "holds") ?? parts[0];
 }
@@ -167,7 +166,7 @@ function checkFails(steps: number | undefined, claim: ClaimResult | undefined): 
   if (claim?.status !== "fails") return describeOutcome(claim);
   if (steps === undefined) return undefined;
   if (claim.trace === undefined) return "no state satisfies it, so leave out the number of steps";
-  return lengthOf(claim.trace) === steps ? undefined : describeOutcome(claim);
+  return lengthOf(claim.trace) === steps || claim.trace.lassoSteps === steps ? undefined : describeOutcome(claim);
 }
 
 function checkCount(
@@ -202,11 +201,6 @@ function describeOutcome(claim: ClaimResult | undefined): string {
     case "not selected":
       return "it was not checked";
   }
-}
-
-/** Returns the number of steps of a trace. A loop counts once. */
-function lengthOf({ states, loop }: Trace): number {
-  return states.length - (loop?.back === undefined ? 1 : 0);
 }
 
 function stepsText(count: number): string {

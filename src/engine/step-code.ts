@@ -53,6 +53,8 @@ export interface ExecutedBranch<S> extends Branch<S> {
 
 /** A branch up to the point at which it is blocked. */
 export interface BlockedBranch {
+  /** True if it ends at an empty set, whose elements would lead to instances of this action. */
+  readonly leadsTo?: (action: string) => boolean;
   readonly step: TraceStep;
   /** Identifies the condition, and the label of its step. */
   readonly point: string;

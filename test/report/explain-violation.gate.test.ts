@@ -31,7 +31,7 @@ const of = async (spec: string, engine: "reference" | "generated"): Promise<read
   const lines = formatClaimBlock(claim, { style: plain, full: false, lanes: false });
   const at = lines.findIndex((line) => line.startsWith("Why: "));
   const end = lines.findIndex((line) => line.startsWith("Fair: "));
-  return lines.slice(at + 2, end).map((line) => line.trim());
+  return lines.slice(at + 2, end < 0 ? undefined : end).map((line) => line.trim());
 };
 
 test.each<readonly [property: string, ...lines: string[]]>([
@@ -204,7 +204,7 @@ test.each<readonly [property: string, ...lines: string[]]>([
 });
 
 test("an event in the next iteration of the loop is reported as such", async () => {
-  const spec = lift("always not (up and eventually (not up and eventually up))").replace(
+  const spec = lift("(always not (up and eventually (not up and eventually up))) or eventually x == 5").replace(
     "action Flip",
     "fair action Flip",
   );
@@ -213,6 +213,7 @@ test("an event in the next iteration of the loop is reported as such", async () 
       "in state 0 `up` is true",
       "in state 1 `not up` is true",
       "in state 0 `up` is true, in the next iteration of the loop",
+      "`x == 5` never becomes true",
     ]);
   }
 });

@@ -168,7 +168,7 @@ Fair: no enabled action or process is declared \`fair\`, so a behaviour may stop
     ["always eventually on", "from state 2 on, `on` is never true again"],
     ["eventually (on and blown)", "`on and blown` never becomes true"],
   ])("says what %s misses", async (property, sentence) => {
-    expect(await printedFor(lamp(property))).toContain(`\n     ${sentence}\nFair: `);
+    expect(await printedFor(lamp(property))).toContain(`\n     ${sentence}`);
   });
 
   it("keeps its loop in JSON, ITF and Mermaid", async () => {

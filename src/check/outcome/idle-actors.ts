@@ -161,10 +161,20 @@ function describeWaits<S>(engine: Engine<S>, { start, states }: Cycle<S>, listed
   const waiting = listed.filter(({ actor, cause, state }) => cause === "branch" || !actor.enabled.has(state));
   for (const at of new Set(waiting.map(({ state }) => state))) {
     const here = new Map(waiting.filter(({ state }) => state === at).map((each) => [actorKeyOf(each.step), each]));
+    const absent = [...here.values()].filter(({ actor, cause }) => cause === "interrupted" && !actor.blocked.has(at));
     (engine.code ?? engine.actions)?.eachBlocked(present(states[at - start]), (branch) => {
       const candidate = here.get(actorKeyOf(branch.step));
       if (candidate !== undefined) add(candidate, branch);
+      for (const each of absent) if (isCutByReplacement(each.step, branch)) add(each, branch);
     });
   }
   return waits;
+}
+
+/** True if an instance `A(n)` is missing because the S of `\E n \in S : A(n)` is empty, and made of a replaced set. */
+function isCutByReplacement(instance: TraceStep, { step, leadsTo, describe }: BlockedBranch): boolean {
+  if (!leadsTo?.(instance.name)) return false;
+  const valuesOf = (each: TraceStep): string[] =>
+    [...each.arguments, ...each.bindings.map(({ value }) => value)].map((value) => JSON.stringify(value));
+  return valuesOf(step).every((value) => valuesOf(instance).includes(value)) && describe().replaced !== undefined;
 }

@@ -135,3 +135,12 @@ export function describeActor(
   if (kind === "lose") return list === "" ? `lose ${name}` : `lose ${name}[${list}]`;
   return list === "" ? name : `${name}(${list})`;
 }
+
+/** Returns the number of steps of a trace. A loop counts once. */
+export function lengthOf({ states, loop }: Trace): number {
+  return states.length - (loop?.back === undefined ? 1 : 0);
+}
+
+export function isFromLasso(trace: Trace | undefined): boolean {
+  return trace?.loop !== undefined || trace?.lassoSteps !== undefined;
+}

@@ -59,8 +59,9 @@ export function* confirmViolation<S>(
   graph: StateGraph<S>,
   property: Property<S>,
   violated: Formula,
+  assumed = property.assumptions?.conjuncts ?? [],
 ): TimeSliced<void> {
-  const { formulas, assumptions } = property;
+  const { formulas } = property;
   const confirm = (expected: Kleene, formula: Formula, along: Lasso, what: string): void => {
     const atoms = new PlainAtoms(property, graph);
     const [truth] = truthsAlong(along, formula, formulas, atoms);
@@ -70,7 +71,7 @@ export function* confirmViolation<S>(
   confirm(FALSE, formulas.withStutterValue(violated, true), lasso, "the violation of a property");
   // Weak and strong fairness depend only on the loop.
   const loop = { states: lasso.states.slice(lasso.start), steps: lasso.steps.slice(lasso.start), start: 0 };
-  for (const { formula, name } of assumptions?.conjuncts ?? []) {
+  for (const { formula, name } of assumed) {
     yield;
     if (name === undefined) confirm(TRUE, formula, lasso, "that a lasso satisfies the specification");
     else confirm(TRUE, formula, loop, `that a loop is fair to ${name}`);

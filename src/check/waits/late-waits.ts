@@ -4,6 +4,7 @@ import type { Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
 import { NEEDS_CHANGES, type Trial, tryLabels } from "../call-caveat.js";
+import { isFromLasso } from "../outcome/trace.js";
 import type { Amendment, CheckVariant, Question } from "../variant-search.js";
 import { withoutNeedlessLabels } from "./needed-labels.js";
 
@@ -84,7 +85,7 @@ async function examineWaits(model: Outline, claims: readonly string[], check: Ch
 
 /** A process that waits for ever never reaches its next label, so no wider `at` excuses a loop. */
 function withStarvation(trial: Trial): Trial {
-  const starved = trial.suspected.filter(({ trace }) => trace?.loop !== undefined);
+  const starved = trial.suspected.filter(({ trace }) => isFromLasso(trace));
   const broken = [...trial.broken, ...starved.map(({ name }) => name)];
   return { ...trial, claims: [...trial.claims, ...starved], broken };
 }

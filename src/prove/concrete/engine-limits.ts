@@ -11,13 +11,18 @@ import type { Runner } from "./runner.js";
  *
  * @param hasNoErrors true if a complete search has taken all steps of the spec without an error
  */
-export function restsOnLimit(name: string, { states, loop }: Trace, runner: Runner, hasNoErrors = false): boolean {
+export function restsOnLimit(
+  name: string,
+  { states, loop, lassoSteps }: Trace,
+  runner: Runner,
+  hasNoErrors = false,
+): boolean {
   const { model, engine } = runner;
   const claim = model.claims.findIndex((each) => each.name === name);
   const { kind, predicate } = present(model.claims[claim]);
   const [last, before] = [-1, -2].flatMap((at) => states.at(at) ?? []).map(({ values }) => engine.stateOf(values));
-  // The check has taken the steps out of all states of a trace, except the last one of a trace without a loop.
-  if (last === undefined || loop !== undefined) return false;
+  // The check has taken the steps out of all states of a trace, except the last one of a trace that is from no lasso.
+  if (last === undefined || loop !== undefined || lassoSteps !== undefined) return false;
   const mayHideError = (part: Expr): boolean => {
     if (part.kind === "enabled" && part.outcome !== undefined) return true;
     return !hasNoErrors && (part.kind === "enabled" || part.kind === "taken");

@@ -9,6 +9,7 @@ import { adviseOnCrashes, caveatsOf, offerRepair } from "./crashes.js";
 import { adviseOnLateWaits, adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import { adviseOnFairness } from "./fairness.js";
 import { adviseOnSize } from "./large-search.js";
+import { withReplacedSet } from "./replaced-sets.js";
 import type { Suggestion } from "./suggestion.js";
 
 /* What to change in a spec after a check. The terminal prints each part in its place, and the page shows them all. */
@@ -53,7 +54,8 @@ function adviseOnRemark({ code, repair, evidence }: Remark, source: Source): rea
 export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOptions): readonly Suggestion[] {
   const { kind, status, trace, waits = [] } = claim;
   if (status !== "fails" || trace === undefined) return [];
-  if (kind === "deadlock" && trace.language === "tla") return adviseOnTlaDeadlock(trace, waits, source);
+  if (kind === "deadlock" && trace.language === "tla")
+    return withReplacedSet(waits, adviseOnTlaDeadlock(trace, waits, source));
   if (kind === "deadlock") return outline ? adviseOnStepsDeadlock(trace, waits, outline) : [];
   if (trace.loop === undefined) {
     const sentences = outline && languageOf(outline).adviceOnViolation?.(outline, claim.name, trace);

@@ -2,6 +2,7 @@ import type { Loop, Trace } from "../../engine/result.js";
 import { lacksOnlyFairness, listUnfair, processesOf, unfairBranchesOf } from "../loop-fairness.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
+import { withReplacedSet } from "./replaced-sets.js";
 import type { Suggestion } from "./suggestion.js";
 
 /* Names the fairness that would exclude a lasso. That removes behaviours, so each sentence says what it assumes. */
@@ -13,7 +14,14 @@ export function adviseOnFairness(trace: Trace, loop: Loop): readonly Suggestion[
   const cause = lacksOnlyFairness(loop)
     ? "Without fairness, no step has to happen."
     : "This may be a bug of the design.";
-  return sentences.length === 0 ? [] : [{ text: `${cause} ${sentences.join(" ")}` }];
+  const advice = sentences.length === 0 ? [] : [{ text: `${cause} ${sentences.join(" ")}` }];
+  const { idle = [] } = loop;
+  const bounded = idle.flatMap(({ waits }) => waits.filter(({ replaced }) => replaced));
+  if (bounded.length === 0 || lacksOnlyFairness(loop)) return advice;
+  // The actor for which the property is false comes first.
+  const [first] = idle;
+  const isExplained = first?.cause === "blocked" || first?.waits.some(({ replaced }) => replaced);
+  return withReplacedSet(bounded, isExplained ? [] : advice);
 }
 
 function adviseOnSteps(trace: Trace, loop: Loop): string[] {

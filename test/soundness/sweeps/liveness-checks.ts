@@ -91,5 +91,6 @@ export function confirmedStatus(
   if (status !== "fails" || trace === undefined) return status;
   const states = trace.states.map(({ values }) => stateOf(values));
   const verdict = verdictAlong({ states, start: trace.loop?.start ?? states.length }, system, claim);
+  if (verdict === "prefix" && trace.lassoSteps !== undefined) return "lasso";
   return verdict === "holds" ? `no counterexample: ${states}` : verdict;
 }

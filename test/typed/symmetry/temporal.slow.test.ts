@@ -27,7 +27,11 @@ function modelOf(text: string, abstract = "", name?: string): Model {
 function verdictOf({ status, claims, counts, faults, findings }: CheckResult) {
   return {
     status,
-    claims: claims.map((claim) => [claim.name, claim.status, claim.trace?.loop ? "lasso" : claim.trace?.states.length]),
+    claims: claims.map((claim) => [
+      claim.name,
+      claim.status,
+      claim.trace?.loop || claim.trace?.lassoSteps !== undefined ? "lasso" : claim.trace?.states.length,
+    ]),
     depth: counts.depth,
     faults: faults.length,
     findings: findings.flatMap((each) => ("claim" in each && each.claim === "Step" ? [] : each.kind)),

@@ -3,7 +3,7 @@ import { lineAt } from "../../../base/sources/locate.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
 import type { BlockedBranch, ExecutedBranch } from "../../../engine/step-code.js";
 import type { Fault } from "../../../engine/transition-system.js";
-import { Level, type Term } from "../../evaluate/index.js";
+import { Level, reachedFrom, type Term } from "../../evaluate/index.js";
 import { executedFrom } from "../../pluscal/labels.js";
 import { type NamedAction, wholeSpan } from "../actions.js";
 import type { Machine } from "../machine.js";
@@ -15,6 +15,7 @@ import { contradictedVariable, explainFault } from "./mistakes.js";
 import { datumOf, namedValues, Parts, parametersOf } from "./parts.js";
 import { decidingParts } from "./predicate.js";
 import { Processes } from "./processes.js";
+import { ReplacedSets } from "./replaced-sets.js";
 import { effectsOf } from "./step-effects.js";
 import { oneLine } from "./text.js";
 import { Node, type Trail, Walk, type WalkVisitor } from "./walk.js";
@@ -32,6 +33,7 @@ export class StepDescriber {
   readonly #machine: Machine;
   readonly #nodes = new Map<number, Node>();
   readonly #intoStatements: WalkVisitor = { end: () => true, enters: (expr) => this.processes.isCompound(expr) };
+  #replacedSets: ReplacedSets | undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -77,7 +79,10 @@ export class StepDescriber {
         return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
       };
       const depth = trail.evaluations.filter(({ term }) => evaluator.level(term) >= Level.state).length;
-      visit({ step, point: `${step.name} ${guard.expr.span.start}`, depth, describe });
+      const leadsTo = (action: string): boolean =>
+        emptySet !== undefined &&
+        [...reachedFrom([guard.expr])].some((expr) => expr.kind === "call" && expr.target.name === action);
+      visit({ step, point: `${step.name} ${guard.expr.span.start}`, depth, describe, leadsTo });
       return true;
     };
     evaluator.wideSets.beginEnumeration();
@@ -267,7 +272,10 @@ export class StepDescriber {
       ofSet.addWithin(emptySet);
     }
     const parts = emptySet === undefined ? decidingParts(evaluator, guard) : ofSet.list;
-    waits.set(key, { ...wait, ways: [...wait.ways, { arguments: step.arguments, bindings: step.bindings, parts }] });
+    const ways = [...wait.ways, { arguments: step.arguments, bindings: step.bindings, parts }];
+    this.#replacedSets ??= new ReplacedSets(evaluator);
+    const replaced = this.#replacedSets.behind(emptySet ?? guard, trail);
+    waits.set(key, { ...wait, ways, ...(replaced && { replaced }) });
   }
 
   #nodeOf(instance: number): Node {
