@@ -1,3 +1,4 @@
+import { isOverlap } from "../../engine/memory/buffers.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult, Status, Trace } from "../../engine/result.js";
 import type { SearchResult } from "./search-result.js";
@@ -29,6 +30,8 @@ export interface Coverage {
   readonly hasInitialState: boolean;
   /** True if every reachable state was expanded, or for induction every type-correct one. */
   readonly isComplete: boolean;
+  /** True if two writes of a safe register overlap. A machine continues from there, but the search does not. */
+  readonly hasOverlap?: boolean;
   /** The constraints outside of which no state was expanded. */
   readonly assumed: readonly string[];
   /** The reductions that left out states. */
@@ -51,6 +54,7 @@ function findGap(evidence: Evidence): string | undefined {
   const { of, assumed } = evidence;
   const constraints = assumed.join(" and ");
   if (!evidence.isComplete) return `not every ${of === "induction" ? "type-correct " : ""}state was visited`;
+  if (evidence.hasOverlap) return "the search does not continue after two overlapping writes";
   if (!evidence.hasAllInitialStates) return "not every initial state was visited";
   if (!evidence.hasInitialState) return `there is no initial state${constraints && ` inside ${constraints}`}`;
   const unverified = evidence.reductions.find(({ isVerified }) => !isVerified);
@@ -69,6 +73,7 @@ export function coverageOf<S>(model: Outline, search: SearchResult<S>): Coverage
     hasAllInitialStates: counters.hasAllInitialStates,
     hasInitialState: counters.states > 0 || model.hasOnlyAssumptions === true,
     isComplete: counters.end === "exhausted" && counters.unexplored === 0,
+    hasOverlap: search.verdicts.faults.some(({ fault }) => isOverlap(fault)),
     assumed: cuttingConstraints(model, search),
     reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified }],
   };

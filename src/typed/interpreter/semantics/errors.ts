@@ -139,10 +139,10 @@ export function keyOutsideType(key: Value, expr: Expr, keys: Type, frame: Frame)
 }
 
 export function assertionFailed(
-  { condition, says, span, message }: StatementNode<"assert">,
+  { condition, says, span, message, hint }: StatementNode<"assert">,
   frame: Frame,
 ): EvaluationFault {
-  if (message !== undefined) return fault("assert", message, span, [], frame);
+  if (message !== undefined) return withHint(fault("assert", message, span, [], frame), hint);
   const failure = `the assertion \`${frame.text(condition.span)}\` is false`;
   const sentence = says && withinWork(PART_WORK, () => formatTemplate(says, frame));
   return fault("assert", sentence ? `${failure}: ${sentence}` : failure, span, [condition], frame);
