@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import { type Binder, type Block, componentsOf, type Expr, type Statement, type Type } from "../../typed/ir/ir.js";
 import { POSITION } from "./log.js";
 import type { Replay } from "./replay.js";
+import { asLost, slotsSightedIn } from "./sightings.js";
 import type { Temporary } from "./temporaries.js";
 import { blockOf } from "./terms.js";
 
@@ -42,7 +43,7 @@ export function writeLoop(loop: Loop, replay: Replay, out: Statement[]): Expr {
   const progress = temporaries.take(start.type);
   const result = temporaries.take(initial.type);
   const base = t.bind(replay.position.get(), out);
-  out.push(...replay.once([], [start, initial]));
+  const entry = out.length;
   const logged = replay.recall([start.type, initial.type], out);
   out.push(progress.put(present(logged[0])), result.put(present(logged[1])));
   const iterate = (element: Expr): Block =>
@@ -52,7 +53,9 @@ export function writeLoop(loop: Loop, replay: Replay, out: Statement[]): Expr {
       if (isDecided) body.push(t.branch(isDecided(result.get()), [progress.put(end)]));
       body.push(...replay.collapse(base, [progress.get(), result.get()]));
     });
-  out.push(...(isAscending ? ascending(set, progress, iterate, replay) : inEveryOrder(progress, iterate, replay)));
+  const iterations = isAscending ? ascending(set, progress, iterate, replay) : inEveryOrder(progress, iterate, replay);
+  out.splice(entry, 0, ...replay.once([], [start, initial], asLost(slotsSightedIn(iterations))));
+  out.push(...iterations);
   return t.bind(result.get(), out);
 }
 

@@ -1,9 +1,11 @@
 import { present } from "../../base/present.js";
 import type { Access, Block, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
 import { eachChild, hasPart, withChildren } from "../../typed/ir/visit.js";
+import { readsOf } from "../reduce/live-locals.js";
 import { type Accesses, repeatedPartsOf } from "./accesses.js";
 import { type Cells, keysOf, type Place, placeOf } from "./cells.js";
 import type { Replay } from "./replay.js";
+import { addSighting, asLost } from "./sightings.js";
 import { type Reader, splitLoop } from "./split-loops.js";
 import type { ProcessStore } from "./store.js";
 import { storedTypeOf } from "./temporaries.js";
@@ -92,13 +94,18 @@ export class ExpressionSplitter implements Reader {
   #split(expr: Expr, out: Statement[]): Expr {
     const { t } = this;
     if (expr.kind === "element" && this.#held.has(expr.target)) return this.#operands(expr, out);
-    if (!this.#cells.readsCell(expr)) return this.replay.remember([], t.check(expr, storedTypeOf(expr, t)), out);
+    if (!this.#cells.readsCell(expr)) {
+      const ghosts = [...readsOf([expr], t.model)].filter((slot) => this.#cells.isGhost(slot));
+      return this.replay.remember([], t.check(expr, storedTypeOf(expr, t)), out, asLost(ghosts));
+    }
     const written = placeOf(expr);
     if (written !== undefined) {
       const place = this.located(written, out);
       const cell = withSpansOf(expr, t.place(place));
       if (!this.#cells.isCell(place.slot)) return this.value(cell, out);
-      return this.#cells.hasParts(place) ? this.value(this.#byParts(cell), out) : this.#read(place, cell, out);
+      const value = this.#cells.hasParts(place) ? this.value(this.#byParts(cell), out) : this.#read(place, cell, out);
+      if (this.#cells.shared.has(place.slot)) addSighting({ kind: "read", ...place, value }, out);
+      return value;
     }
     if ("binder" in expr || "binders" in expr) {
       const isRepeated = !repeatedPartsOf(expr).every((part) => this.isStable(part));

@@ -27,6 +27,7 @@ import { bindMember, describeCalls } from "./call-events.js";
 import { type DescribedCode, withClearedLocals } from "./cleared-locals.js";
 import { describeEffects, describeKnown } from "./effects.js";
 import { withLane } from "./lane.js";
+import { OwnView } from "./own-view.js";
 import { valuesForSentence } from "./sentence-values.js";
 import { partOf } from "./step-parts.js";
 
@@ -54,15 +55,19 @@ export function describeStep(
     // The innermost text applies. A crash does not do what its label says.
     const own: Narration = frame.isCrash ? { says: undefined, by: step.by } : step;
     const narrations = [{ ...own, start: 0 }, ...named];
-    const frameFrom = (start: number): Frame => frame.withValues(valuesForSentence(frame, source.label, start));
     const codeFrom = (start: number): DescribedCode => ({
       body: step.body,
       branches: events.slice(0, start).flatMap((event) => ("branch" in event ? event.branch : [])),
     });
+    const formatFrom = (start: number, template: Template): string | undefined => {
+      const view = model.memory && running && new OwnView(frame, running);
+      const seen = view ? frame.withValues(view.values) : frame;
+      const end = frame.withValues(valuesForSentence(seen, source.label, start));
+      return formatSays(template, binders, values, running, end, codeFrom(start), view);
+    };
     const format = (word: keyof Narration) =>
       narrations.reduceRight<string | undefined>(
-        (text, { [word]: template, start }) =>
-          text ?? (template && formatSays(template, binders, values, running, frameFrom(start), codeFrom(start))),
+        (text, { [word]: template, start }) => text ?? (template && formatFrom(start, template)),
         undefined,
       );
     const [mark, actor] = [isFinished ? format("marks") : undefined, format("by")];
@@ -145,6 +150,7 @@ function formatSays(
   running: RunningProcess | undefined,
   frame: Frame,
   code: DescribedCode,
+  view: OwnView | undefined,
 ): string | undefined {
   const after = frame.withoutBindings();
   const patterns = binders.flatMap((binder) => binder.patterns);
@@ -155,9 +161,13 @@ function formatSays(
   const named = (frame.trail ?? []).filter((event) => event.kind === "name");
   for (const { binding, value } of named) after.bind(binding, value);
   eachTemplateExpr(template, (part) => bindNamesakes(part, named, after));
-  const said = withinTextWork(template, () => ({
-    text: formatTemplate(template, withClearedLocals(template, after, frame, code)),
-  }));
+  const said = withinTextWork(template, () => {
+    const cleared = withClearedLocals(template, after, frame, code);
+    if (view === undefined) return { text: formatTemplate(template, cleared) };
+    const recording = cleared.startTrail();
+    const text = formatTemplate(template, recording);
+    return { text: recording.accesses?.all().every((read) => view.isCertain(read)) ? text : undefined };
+  });
   return said === undefined ? `(${TOO_COSTLY})` : said.text;
 }
 

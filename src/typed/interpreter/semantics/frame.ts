@@ -2,7 +2,16 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { NamedValue } from "../../../engine/result.js";
-import type { Binding, CallEvent, Executed, Expr, MilestoneKind, NamedBranch, StatementNode } from "../../ir/ir.js";
+import type {
+  Binding,
+  CallEvent,
+  Executed,
+  Expr,
+  MilestoneKind,
+  NamedBranch,
+  Sighting,
+  StatementNode,
+} from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
@@ -76,6 +85,9 @@ export interface Milestone {
   readonly accesses: number;
 }
 
+/** A sighting, with the frame in which its expressions have their values. */
+export type PassedSighting = Sighting & { readonly frame: Frame };
+
 /** The accesses and the executed code on the branches through a step. They share the part before their choice. */
 class AccessLog {
   /** After a place is evaluated, this is its read. */
@@ -85,6 +97,7 @@ class AccessLog {
   readonly #executed: Executed[] = [];
   #witnesses: Witness[] = [];
   readonly #milestones: Milestone[] = [];
+  readonly #sightings: PassedSighting[] = [];
 
   constructor(readonly shared: AccessLog | undefined = undefined) {}
 
@@ -138,6 +151,14 @@ class AccessLog {
       accesses += log.#own.length;
     }
     return all;
+  }
+
+  addSighting(sighting: PassedSighting): void {
+    this.#sightings.push(sighting);
+  }
+
+  sightings(): readonly PassedSighting[] {
+    return this.#chain().flatMap((log) => log.#sightings);
   }
 
   addWitness(slot: number, value: Value): void {

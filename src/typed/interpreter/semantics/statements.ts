@@ -98,7 +98,8 @@ function comparisonsOf(block: Block, at: number): readonly Expr[] {
 }
 
 /** Records what a `let` stands for that the text does not have. */
-function recordAdded({ event, pattern, milestone, isRecalled }: StatementNode<"let">, frame: Frame): Frame {
+function recordAdded({ event, pattern, milestone, isRecalled, sightings }: StatementNode<"let">, frame: Frame): Frame {
+  for (const each of sightings ?? []) frame.accesses?.addSighting({ ...each, frame: frame.withoutTrail().copy() });
   if (milestone !== undefined) frame.accesses?.addMilestone(milestone, frame.trail?.length ?? 0);
   if (isRecalled && pattern.kind === "binding") {
     const { binding } = pattern;
