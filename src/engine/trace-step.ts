@@ -78,6 +78,8 @@ export interface BufferedWrite {
   /** `flag[0]` */
   readonly place: string;
   readonly value: Datum;
+  /** Present under `memory safe`, where reports say that a write begins and ends. */
+  readonly isSafe?: true | undefined;
 }
 
 /** A read of a value from before the step, or a write. The states have the values. */

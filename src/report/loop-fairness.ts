@@ -1,4 +1,5 @@
 import { asLabelStep } from "../engine/label-step.js";
+import { isFlicker } from "../engine/memory/buffers.js";
 import type { AlgorithmProcess, AvoidedBranch, IdleActor, Loop, LoopFairness, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
@@ -41,7 +42,8 @@ interface FairnessReasons {
 
 /** Speaks of processes and actions. A fair group gets a sentence only if none of them accounts for it. */
 export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS): FairnessReasons {
-  const { fairness, back, start, idle = [] } = loop;
+  const { fairness, back, start } = loop;
+  const idle = (loop.idle ?? []).filter(({ step }) => !isFlicker(step));
   const explained = new Set(idle.flatMap(({ groups = [] }) => groups));
   const unblocked = idle.filter(({ cause }) => cause !== "blocked");
   const alike = groupBy(unblocked, (each) => describeCause(each, loop));
@@ -52,7 +54,7 @@ export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS):
   const blocked = lacksOnlyFairness(loop) ? [] : idle.filter(({ cause }) => cause === "blocked");
   const where = back === undefined ? `in state ${start}` : "throughout the loop";
   const values = back === undefined ? "" : `, with the values of state ${start}`;
-  const steps = [...trace.states.slice(start + 1).map(({ step }) => step), back];
+  const steps = [...trace.states.slice(start + 1).map(({ step }) => step), back].filter((step) => !isFlicker(step));
   const moving = steps.flatMap((step) => (step && step.kind !== "lose" ? formatProcess(asLabelStep(step)) : []));
   // A huge loop lacks `idle`, and so does one from an earlier release.
   const unfair = loop.idle || fairness.length === 0 ? [] : listUnfair(trace, loop);

@@ -40,8 +40,8 @@ const MAX_WAITING_VALUE = 60;
 
 export function formatWaitingWrites({ buffered = [] }: TraceStep): string[] {
   const issued = buffered.filter(({ phase }) => phase === "waits" || phase === "dropped");
-  return issued.map(({ phase, place, value }) => {
-    const effect = phase === "waits" ? "waits" : "changes nothing";
+  return issued.map(({ phase, place, value, isSafe }) => {
+    const effect = phase === "dropped" ? "changes nothing" : isSafe ? "begins" : "waits";
     return `${sanitize(place)} := ${formatBrief(value, MAX_WAITING_VALUE)} ${effect}`;
   });
 }

@@ -21,6 +21,11 @@ export function isOfMemory(step: TraceStep | undefined): boolean {
   return step?.buffered?.some(({ phase }) => phase === "arrives" || phase === "flickers") === true;
 }
 
+/** No spec can give such a step fairness. */
+export function isFlicker(step: TraceStep | undefined): boolean {
+  return step?.buffered?.[0]?.phase === "flickers";
+}
+
 /** Returns the writes in the queue of one process, the oldest first. */
 export function waitingWritesIn(queue: Datum): BufferedWrite[] {
   const writes = typeof queue === "object" && queue !== null && "seq" in queue ? queue.seq : [];

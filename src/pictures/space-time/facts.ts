@@ -20,7 +20,7 @@ export function factsOf({ labels = [] }: CausalEvent, account: StepAccount, clai
     (phrase): Fact => ({
       kind: phrase.kind,
       text: phrase.text,
-      hasLabel: phrase.kind === "change" ? isShown : isOnArrow(phrase),
+      hasLabel: phrase.kind === "change" ? isShown : isOnArrow(phrase, account),
       isOfClaim: claim.some(({ part }) => phrase.places?.includes(part)),
     }),
   );
@@ -37,8 +37,9 @@ function withShortMessages(account: StepAccount): StepAccount {
 }
 
 /** False for a message in a variable, because the label of its arrow does not name the variable. */
-function isOnArrow({ kind, isInVariable }: Phrase): boolean {
-  return ["send", "receive", "lose", "race"].includes(kind) && !isInVariable;
+function isOnArrow({ kind, isInVariable }: Phrase, { races }: StepAccount): boolean {
+  if (kind === "race") return races.length > 0;
+  return ["send", "receive", "lose"].includes(kind) && !isInVariable;
 }
 
 /** Returns the arrows of messages, of races, and of the other uses of variables that order the steps. */

@@ -1,10 +1,9 @@
-import { isOfMemory, waitingWritesIn } from "../../engine/memory/buffers.js";
+import { isOfMemory } from "../../engine/memory/buffers.js";
 import type { Trace } from "../../engine/result.js";
 import type { BufferedWrite } from "../../engine/trace-step.js";
 import type { ColumnFinder } from "../../explore/causality/participant-labels.js";
-import { formatLane } from "../../report/messages/step-lane.js";
 import { sanitize } from "../../report/printable-text.js";
-import { partsOf } from "../../report/state.js";
+import { queuesAtStart } from "../../report/steps/missed-writes.js";
 import type { StepAccount } from "../../report/steps/step-account.js";
 import { formatBrief } from "../../report/values.js";
 import type { DrawnArrow, Story } from "./layout.js";
@@ -85,15 +84,9 @@ function listJourneys({ causality: { events } }: Story, scene: Scene): readonly 
   return journeys;
 }
 
-/** A part of a longer trace can begin while writes wait. */
 function listEarlierWrites({ trace, findColumn }: Scene): Journey[] {
-  return trace.variables.flatMap((variable, slot) => {
-    if (!variable.isBuffer) return [];
-    return partsOf(variable, trace.states[0]?.values[slot] ?? null, trace).flatMap(({ key, value }) => {
-      const column = findColumn(formatLane({ name: variable.process, value: key }));
-      return column < 0
-        ? []
-        : waitingWritesIn(value).map((write) => ({ write, column, from: undefined, to: undefined }));
-    });
+  return [...queuesAtStart(trace)].flatMap(([process, writes]) => {
+    const column = findColumn(process);
+    return column < 0 ? [] : writes.map((write) => ({ write, column, from: undefined, to: undefined }));
   });
 }

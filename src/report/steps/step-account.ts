@@ -8,6 +8,7 @@ import { listChanges, type StateChange } from "../state-changes.js";
 import { findKeptCopies } from "../step.js";
 import { isCompound } from "../untyped-values.js";
 import { isShort } from "./differences.js";
+import { findMissedWrites, type MissedWrite } from "./missed-writes.js";
 import {
   accessesOf,
   isFromBuffer,
@@ -34,6 +35,7 @@ export interface StepAccount {
   readonly messages: readonly StepMessage[];
   readonly calls: readonly CallEvent[];
   readonly races: readonly Race[];
+  readonly missed?: readonly MissedWrite[] | undefined;
   /** The reads and assignments in the engine's words. No state has the values that a failing step has assigned. */
   readonly effects: readonly StepEffect[];
   readonly isFailing: boolean;
@@ -86,10 +88,13 @@ export type LazyAccounts = (state: number) => StepAccount | undefined;
 
 /** Like `accountsOf`, for a view that shows few steps of a long trace. */
 export function lazyAccountsOf(trace: Trace, diagram: SpaceTimeDiagram): LazyAccounts {
-  const races = findRaces(trace, diagram);
+  const missed = findMissedWrites(trace, diagram);
+  // Beside a missed write, the races of the writes that arrive would point to the wrong fence.
+  const races = missed.some((writes) => writes.length > 0) ? [] : findRaces(trace, diagram);
   return (state) => {
     const taken = diagram.steps[state];
-    return taken && { ...accountOf(trace, state, taken, diagram.slots), races: races[state] ?? [] };
+    const notes = { races: races[state] ?? [], missed: missed[state] };
+    return taken && { ...accountOf(trace, state, taken, diagram.slots), ...notes };
   };
 }
 

@@ -66,10 +66,18 @@ function isBesideSentence({ kind }: Phrase, { step }: StepAccount): boolean {
 /** Returns the texts that tell a step from its alternatives. They name no other step, and include the locals. */
 export function formatOutcome(account: StepAccount): string[] {
   const messages = account.messages.map((message) => ({ ...message, sent: undefined }));
-  return phrasesOf({ ...account, messages, races: [] })
+  return phrasesOf({ ...account, messages, races: [], missed: [] })
     .filter(({ kind }) => !account.sentence || kind !== "read" || account.step.readSpans !== undefined)
     .map(({ text }) => text)
     .concat(formatKnown(account.step));
+}
+
+/** Leaves out what the step knows from its own write. */
+export function formatKnownBefore({ step, changes }: StepAccount): string[] {
+  if (step.known === undefined) return [];
+  const writes = [...changes.map(({ place, after = null }) => ({ place, value: after })), ...(step.buffered ?? [])];
+  const written = writes.map(({ place, value }) => `${place} = ${formatBrief(value, MAX_VALUE)}`);
+  return formatKnown({ ...step, known: step.known.filter((text) => !written.includes(text)) });
 }
 
 /** Returns `CausalEvent.effects`: the calls, reads and assignments of a step without a sentence. */
@@ -80,8 +88,12 @@ export function formatEffects(account: StepAccount): string[] {
   return [...formatCalls(account.step), ...joinReads(effects), ...formatWaitingWrites(account.step), ...others];
 }
 
-/** Returns no text, or one: `steps 2 and 5 read registry before this write`. */
-export function formatRaces({ races, omitted }: StepAccount, quote = (place: string) => place): string[] {
+/** Returns a text for each missed write, or one for all races: `steps 2 and 5 read registry before this write`. */
+export function formatRaces({ races, missed = [], omitted }: StepAccount, quote = (place: string) => place): string[] {
+  const misses = missed.map(({ place, value, state }) => {
+    const write = quote(`${sanitize(place)} := ${formatBrief(value, MAX_VALUE)}`);
+    return `misses ${write}${state === undefined ? "" : ` of step ${state + omitted}`}, which still waits`;
+  });
   const places = [...groupBy(races, ({ place }) => place)].map(([place, own]) => {
     const numbers = own.map(({ state }) => String(state + omitted));
     return { place: quote(place), readers: `${own.length === 1 ? "step" : "steps"} ${joinWords(abridge(numbers))}` };
@@ -89,7 +101,7 @@ export function formatRaces({ races, omitted }: StepAccount, quote = (place: str
   const clauses = [...groupBy(places, ({ readers }) => readers)].map(
     ([readers, own]) => `${readers} read ${joinWords(abridge(own.map(({ place }) => place)))}`,
   );
-  return clauses.length === 0 ? [] : [`${clauses.join(", and ")} before this write`];
+  return clauses.length === 0 ? misses : [`${clauses.join(", and ")} before this write`];
 }
 
 function abridge(texts: readonly string[]): readonly string[] {

@@ -10,6 +10,10 @@ function writesOf({ accesses }: Frame): readonly Assignment[] {
   return (accesses?.uses() ?? []).filter((use) => use.kind === "write");
 }
 
+function levelOf({ program }: Frame): Pick<BufferedWrite, "isSafe"> {
+  return program.model.actions.some(({ ofBuffer }) => ofBuffer?.phase === "flickers") ? { isSafe: true } : {};
+}
+
 /** Lists the writes that a step of a process has put into its buffer, or dropped. */
 export function describeWaitingWrites(frame: Frame): Pick<TraceStep, "buffered"> {
   const { variables } = frame.program.model;
@@ -21,7 +25,7 @@ export function describeWaitingWrites(frame: Frame): Pick<TraceStep, "buffered">
     if (dropped === undefined) buffered.push(...queue.slice(-1));
     else buffered.splice(-1, 1, { ...dropped, phase: "dropped" });
   }
-  return buffered.length > 0 ? { buffered } : {};
+  return buffered.length > 0 ? { buffered: buffered.map((write) => ({ ...write, ...levelOf(frame) })) } : {};
 }
 
 /** Completes the step of an action that moves a waiting write, or lets its cell flicker. */
@@ -39,7 +43,8 @@ export function asBufferStep(
   const place = present(variables[write.slot]).name + path.join("");
   const value = toDatum(write.value);
   const text = datumText(value);
-  const says =
-    phase === "arrives" ? `${place} := ${text} reaches memory` : `${place} flickers to ${text} during a write`;
-  return { ...step, lane, bindings: [], says, buffered: [{ phase, place, value }] };
+  const level = levelOf(frame);
+  const arrival = `${place} := ${text} ${level.isSafe ? "ends" : "reaches memory"}`;
+  const says = phase === "arrives" ? arrival : `${place} flickers to ${text} during a write`;
+  return { ...step, lane, bindings: [], says, buffered: [{ phase, place, value, ...level }] };
 }
