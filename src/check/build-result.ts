@@ -81,8 +81,11 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   // A premise may be true in an initial state that the search has not listed.
   const late = result.exact || depth > 1 ? (context.temporal.remarks ?? []) : [];
   const assumed = languageOf(engine.model).assumptions?.(engine.model, listStanding(result, engine.model)) ?? [];
+  const caveats = claims.flatMap(({ name, status, trace }) =>
+    status === "fails" && trace ? (languageOf(engine.model).remarksOnViolation?.(engine.model, name, trace) ?? []) : [],
+  );
   const omitted = judged.claims.filter(({ status }) => status === "fails" || status === "not selected");
-  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, omitted), ...late, ...assumed]);
+  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, omitted), ...late, ...assumed, ...caveats]);
   return withNotes(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { waitingWritesIn } from "../../engine/memory/buffers.js";
-import type { Trace, TraceStep } from "../../engine/result.js";
+import type { Trace } from "../../engine/result.js";
 import type { BufferedWrite } from "../../engine/trace-step.js";
 import type { SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { formatLane } from "../messages/step-lane.js";
@@ -9,40 +9,61 @@ import { partsOf } from "../state.js";
 import { accessesOf, isFromBuffer, namePlace, valueAt, valuesAround } from "./places.js";
 
 /*
- * Under `memory tso`, a read misses a write of another value that waits in another process. A write does not count if
- * it arrives before the next read of its own process, because a fence would then change nothing.
+ * Under `memory tso`, a read *passes* the waiting writes of its own process, which a fence would prevent. That matters
+ * if another process *misses* such a write, or writes the same cell first. Both reads then get a note. If a trace has
+ * no such write, the notes are about the missed writes that never arrive.
  */
 
-export interface MissedWrite extends BufferedWrite {
+interface WaitingWrite extends BufferedWrite {
   /** The step that wrote, as an index into `SpaceTimeDiagram.steps`. Absent if it precedes this part of a trace. */
   readonly state?: number;
 }
 
-/** Returns the writes that each step misses, indexed like `diagram.steps`. */
+export interface MissedWrite {
+  readonly write: WaitingWrite;
+  readonly isOwn: boolean;
+}
+
+/** Returns the notes of each step, indexed like `diagram.steps`. */
 export function findMissedWrites(trace: Trace, { steps }: SpaceTimeDiagram): readonly (readonly MissedWrite[])[] {
   if (!steps.some((taken) => taken?.step.buffered?.some(({ isSafe }) => !isSafe))) return [];
   const queues = queuesAtStart(trace);
-  const overtaken = new Set([...queues.values()].flat());
-  const all = steps.map((taken, state) => {
+  const passed = new Set<WaitingWrite>();
+  const contested = new Set<WaitingWrite>();
+  const all = steps.map((taken, state): MissedWrite[] => {
     if (taken === undefined) return [];
     const { step } = taken;
     const process = formatLane(step.lane ?? { name: step.name, value: step.arguments[0] });
-    const own = cached(queues, process, (): MissedWrite[] => []);
-    if (step.readSpans !== undefined) for (const write of own) overtaken.add(write);
+    const own = cached(queues, process, (): WaitingWrite[] => []);
+    const others = [...queues.values()].filter((queue) => queue !== own);
+    const [before] = valuesAround(trace, state);
+    const cells = accessesOf(trace, step)
+      .filter((access) => !isFromBuffer(access, before))
+      .map((access) => ({ ...access, ...namePlace(trace, step, access), value: valueAt(before, access) }));
+    const reads = cells.filter(({ kind, isLocal }) => kind === "read" && !isLocal && step.kind === "label");
+    const isMissed = (write: WaitingWrite): boolean =>
+      reads.some(({ place, value }) => overlaps(place, write) && !isEqual(value, write.value));
+    const isPreceded = (write: WaitingWrite): boolean =>
+      cells.some(({ kind, place }) => kind === "write" && overlaps(place, write));
+
+    const missed = others.flatMap((queue) => queue.find(isMissed) ?? []);
+    const passes = own.filter((write) => !passed.has(write) && reads.some(({ place }) => !overlaps(place, write)));
+    for (const write of passes) passed.add(write);
+    for (const write of [...missed, ...others.flat().filter(isPreceded)]) contested.add(write);
     for (const write of step.buffered ?? []) {
       if (write.phase === "waits") own.push({ ...write, state });
       if (write.phase === "arrives") own.shift();
     }
-    const others = [...queues.values()].filter((queue) => queue !== own);
-    return others.flatMap((queue) => queue.find((write) => isMissedBy(step, state, write, trace)) ?? []);
+    return [...missed, ...passes].map((write) => ({ write, isOwn: passes.includes(write) }));
   });
-  const late = new Set([...overtaken, ...[...queues.values()].flat()]);
-  return all.map((missed) => missed.filter((write) => late.has(write)));
+  const unfenced = [...contested].filter((write) => passed.has(write));
+  const noted = new Set(unfenced.length > 0 ? unfenced : [...queues.values()].flat());
+  return all.map((notes) => notes.filter(({ write }) => noted.has(write) && contested.has(write)));
 }
 
 /** A part of a longer trace can begin while writes wait. Returns them by the name of their process. */
-export function queuesAtStart(trace: Trace): Map<string, MissedWrite[]> {
-  const queues = new Map<string, MissedWrite[]>();
+export function queuesAtStart(trace: Trace): Map<string, WaitingWrite[]> {
+  const queues = new Map<string, WaitingWrite[]>();
   for (const [slot, variable] of trace.variables.entries()) {
     if (!variable.isBuffer) continue;
     for (const { key, value } of partsOf(variable, trace.states[0]?.values[slot] ?? null, trace))
@@ -51,14 +72,8 @@ export function queuesAtStart(trace: Trace): Map<string, MissedWrite[]> {
   return queues;
 }
 
-function isMissedBy(step: TraceStep, state: number, write: MissedWrite, trace: Trace): boolean {
-  const [before] = valuesAround(trace, state);
-  return accessesOf(trace, step).some((read) => {
-    if (step.readSpans === undefined || read.kind !== "read" || isFromBuffer(read, before)) return false;
-    const { place } = namePlace(trace, step, read);
-    if (place === write.place) return !isEqual(valueAt(before, read), write.value);
-    return isPartOf(place, write.place) || isPartOf(write.place, place);
-  });
+function overlaps(place: string, write: BufferedWrite): boolean {
+  return place === write.place || isPartOf(place, write.place) || isPartOf(write.place, place);
 }
 
 function isPartOf(inner: string, outer: string): boolean {

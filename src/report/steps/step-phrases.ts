@@ -90,9 +90,10 @@ export function formatEffects(account: StepAccount): string[] {
 
 /** Returns a text for each missed write, or one for all races: `steps 2 and 5 read registry before this write`. */
 export function formatRaces({ races, missed = [], omitted }: StepAccount, quote = (place: string) => place): string[] {
-  const misses = missed.map(({ place, value, state }) => {
+  const misses = missed.map(({ write: { place, value, state }, isOwn }) => {
     const write = quote(`${sanitize(place)} := ${formatBrief(value, MAX_VALUE)}`);
-    return `misses ${write}${state === undefined ? "" : ` of step ${state + omitted}`}, which still waits`;
+    const origin = state === undefined ? "" : ` of step ${state + omitted}`;
+    return `${isOwn ? "passes its own" : "misses the"} waiting write ${write}${origin}`;
   });
   const places = [...groupBy(races, ({ place }) => place)].map(([place, own]) => {
     const numbers = own.map(({ state }) => String(state + omitted));

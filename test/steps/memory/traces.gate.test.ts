@@ -96,6 +96,100 @@ describe("the parts of a split step", () => {
   });
 });
 
+describe("a sentence", () => {
+  const sentenceAfter = (text: string, code: string, level: string, steps: string) => {
+    const spec = specWith(`process P { var v: 0..3 = 0  a says ${text}: ${code} }`, `memory ${level}`);
+    const last = present(walk(spec, ...[...steps].map((each) => (each === "P" ? "P:" : "Other:"))).steps.at(-1));
+    expect(last.step.isUnfinished).toBeUndefined();
+    return last.step.says;
+  };
+
+  it.each([
+    ['"{x}"', "x := 2", "tso", "P", "2"],
+    ['"{x}"', "x := 2", "safe", "P", "2"],
+    ['"{x} {y}"', "x := 2  y := x", "tso", "PPP", "2 2"],
+    ['"{x}"', "y := x", "sequential", "POP", "0"],
+    ['"{x} {y}"', "y := x", "safe  atomic x", "POP", "0 0"],
+    ['"zero" if x == 0 else "one"', "y := x", "sequential", "POP", "zero"],
+    ['"{x}"', "x := 2  y := 2", "sequential", "POP", "2"],
+    ['"{x}"', "x += 2", "sequential", "POP", "2"],
+    ['"{f[1]}"', "for j in 1..2 { v += f[j] }", "sequential", "POOOP", "0"],
+    ['"{f[1]}"', "let all = f  v := all[1]", "sequential", "POOOP", "0"],
+    ['"{f[1]}"', "f := [_: 2]", "sequential", "POOOP", "2"],
+    ['"{f[2]}"', "f[2] := 2 + max({f[j] for j in 1..2})", "sequential", "PPP", "2"],
+    ['"{o.a}"', "o := {a: 1}  v := o.a  y := 0", "sequential", "PPOOOOP", "1"],
+  ])("%s has the values of `%s` under %s", (text, code, level, steps, expected) => {
+    expect(sentenceAfter(text, code, level, steps)).toBe(expected);
+  });
+
+  it.each([
+    ['"{f[1]}"', "when forall j in 1..2: f[j] == 0", "sequential", "POOOP"],
+    ['"{x}"', "v := x + x", "sequential", "POP"],
+    ['"{x}"', "x := 2  v := x", "sequential", "POP"],
+    ['"{x}"', "if x == 0 { f[1] := y }", "sequential except x", "POP"],
+  ])("%s is omitted if it could be false of `%s`", (text, code, level, steps) => {
+    expect(sentenceAfter(text, code, level, steps)).toBeUndefined();
+  });
+
+  it("keeps the process's own cell beside a quantifier", () => {
+    const spec = specWith(`var n: 1..3 -> 0..3 = [_: 0]
+      process P(i in 1..3) { a: n[i] := 1  b says "has {n[i]}": when forall j in 2..3: n[j] == 0 }`);
+    expect(walk(spec, "P(1)", "P(1)", "P(1)").steps.at(-1)?.step.says).toBe("has 1");
+  });
+});
+
+describe("a note under `memory tso`", () => {
+  const notesAfter = (...steps: string[]) => {
+    const spec = specWith("process P { a: x := 2  b: when y > 0 }  process Q { a: when x < 3 }", "memory tso");
+    return formatTrace(walk(spec, ...steps).trace).match(/(passes|misses|step \d read).*/g);
+  };
+  const PASSES = "passes its own waiting write `x := 2` of step 1";
+  const MISSES = "misses the waiting write `x := 2` of step 1";
+
+  it.each([
+    [
+      ["P:", "P:", "Q:", "flush P"],
+      [PASSES, MISSES],
+    ],
+    [["P:", "Q:"], [MISSES]],
+    [["P:", "P:", "Other:", "flush Other", "flush P"], [PASSES]],
+    [["P:", "Q:", "flush P", "P:"], ["step 2 read `x` before this write"]],
+    [["P:", "P:"], null],
+  ])("names the write that needs a fence in %j", (steps, notes) => {
+    expect(notesAfter(...steps)).toEqual(notes);
+  });
+});
+
+describe("a report under `memory`", () => {
+  const reportOn = async (text: string) => {
+    const model = modelOf(`spec S  var f: 1..2 -> 0..1 = [_: 0]\n${text}\nmodel m { memory sequential }`);
+    return formatReport(await check(model, { engine: "reference" }), { outline: model });
+  };
+
+  it("says if a quantifier reads downwards", async () => {
+    const scan = (start: number) => `process W { a: f[${start}] := 1  b: f[${3 - start}] := 1 }
+      process P { a: if forall j in 1..2: f[j] == (if j == ${start} then 0 else 1) { bad: skip } }
+      invariant Good: not P at bad`;
+    expect(await reportOn(scan(2))).toContain("read `f[2]` before `f[1]`");
+    expect(await reportOn(scan(1))).not.toContain("every order");
+  });
+
+  it("names a half-done step in the verdict", async () => {
+    const report = await reportOn("process P { cs: f[1] := 1  f[2] := 1 }  invariant Held: P at cs => f[1] == 0");
+    expect(report).toContain("Fails: Held. The trace ends while P is halfway through cs");
+  });
+
+  it("does not know a value before its write", () => {
+    const spec = specWith("var own: 0..1 = 0  process P { a: own := 1  x := own }");
+    expect(formatTrace(walk(spec, "P:").trace)).not.toContain("knows");
+  });
+
+  it("lets a safe write begin and end", () => {
+    const { trace } = walk(specWith("", "memory safe"), "Other:", "flush");
+    expect(formatTrace(trace)).toMatch(/x := 1 begins\s+2 +x := 1 ends/);
+  });
+});
+
 describe("the reads that a report names", () => {
   it.each([
     ["let old = x  if x == old { assert old > 0 }", "sequential", /✗ +P: a.*\s+reads x = 0\n/],
