@@ -1,4 +1,3 @@
-import { isOverlap } from "../engine/memory/buffers.js";
 import type { Fault, TransitionSystem } from "../engine/transition-system.js";
 
 /** What was evaluated when an error occurred. Indices are those of `TransitionSystem`. */
@@ -23,10 +22,8 @@ export interface FoundStep<W> {
 }
 
 /** Returns a key for the source location of an error. One error is reported per location. */
-export function locationOf(fault: Fault): string {
-  const { start, end } = fault.span;
-  // An overlap withholds verdicts, so an error of the same `n += 1` must not hide it.
-  return `${start} ${end}${isOverlap(fault) ? " overlap" : ""}`;
+export function locationOf({ span }: Fault): string {
+  return `${span.start} ${span.end}`;
 }
 
 /**

@@ -77,9 +77,4 @@ describe.each(["reference", "generated"] as const)("behind overlapping writes, t
     expect(new Set(statusesOf(result))).toEqual(new Set(["undecided"]));
     expect(result.faults[0]?.fault.hint).toContain("`atomic turn`");
   });
-
-  it("does so too after another error of the same statement", async () => {
-    const text = "spec S  var n: 0..1 = any  process P(i in 0..1) { a: n += 1 }";
-    expect(statusesOf(await run(text, "safe", engine))).toEqual(["undecided"]);
-  });
 });

@@ -163,7 +163,7 @@ describe("a note under `memory tso`", () => {
 describe("a report under `memory`", () => {
   const reportOn = async (text: string) => {
     const model = modelOf(`spec S  var f: 1..2 -> 0..1 = [_: 0]\n${text}\nmodel m { memory sequential }`);
-    return formatReport(await check(model, { engine: "reference" }), { outline: model });
+    return formatReport(await check(model, { engine: "reference" }), { model });
   };
 
   it("says if a quantifier reads downwards", async () => {
