@@ -90,10 +90,12 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
     ),
   );
   connection.onPrepareRename(
-    aboutRenaming((uri, { position }) =>
+    aboutRenaming((uri, { position }) => {
       // A keyword has a hover too, but no uses.
-      service.highlights(uri, position).length === 0 ? undefined : service.hover(uri, position)?.range,
-    ),
+      if (service.highlights(uri, position).length === 0) return undefined;
+      if (service.definition(uri, position) !== undefined) return service.hover(uri, position)?.range;
+      throw new ResponseError(LSPErrorCodes.RequestFailed, "This name is built in, and cannot be renamed.");
+    }),
   );
   connection.onRenameRequest(
     aboutRenaming((uri, { position, newName }) => {

@@ -6,6 +6,7 @@ import type { Outline } from "../../engine/outline.js";
 import { actionsOf } from "../../explore/engine-of.js";
 import type { Model, TraceStep } from "../../index.js";
 import { isStepsModel } from "../../languages.js";
+import { isInSync, SYNC_FILE } from "../../steps/modules/sync.js";
 import { resolveUri } from "../../steps/service/document.js";
 import { importOf } from "../../steps/service/imports.js";
 import { headerOffset } from "./tla-models.js";
@@ -29,7 +30,10 @@ export function placesOf(model: Outline, uri: string): Places {
 }
 
 function placesInSpec({ source, chosen, actions, processes }: Model, uri: string): Places {
-  const otherFile = ({ start }: Span) => source.fileAt(start).path;
+  // An editor cannot open the built-in file, so its `import` stands for it.
+  const visible = (span: Span) =>
+    (isInSync(span, source) ? importOf(source.fileAt(span.start).path ?? SYNC_FILE, source) : undefined) ?? span;
+  const otherFile = (span: Span) => source.fileAt(visible(span).start).path;
   const spanOfLabel = (step: TraceStep): Span | undefined => {
     const label = processes.find(({ name }) => name === step.name)?.labels.find(({ name }) => name === step.from);
     return (label?.copyOf?.calls.find(({ isBuiltIn }) => isBuiltIn) ?? label)?.span;
@@ -40,7 +44,7 @@ function placesInSpec({ source, chosen, actions, processes }: Model, uri: string
     mention: (path) => importOf(path, source),
     ofStep: (step) =>
       step.kind === "action" ? actions.find(({ name }) => name === step.name)?.span : spanOfLabel(step),
-    locate: (span) => locationOf(source, span, uri, otherFile(span)),
+    locate: (span) => locationOf(source, visible(span), uri, otherFile(span)),
   };
 }
 

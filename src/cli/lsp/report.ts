@@ -24,6 +24,7 @@ import { plain } from "../../report/style.js";
 import { listShownNotes } from "../../report/unchecked-claims.js";
 import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
+import { isInSync } from "../../steps/modules/sync.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 import { type Places, placesOf } from "./places.js";
 import type { CheckedModel } from "./protocol.js";
@@ -118,7 +119,8 @@ class Report {
         `${formatDuring({ during, step })}: ${formatFaultMessage(fault, this.model.source)}`,
         ...trimParts(formatPartLines(fault, plain)),
       ];
-      return this.diagnostic(fault.span, "error", lines.join("\n"), [
+      const call = isInSync(fault.span, this.model.source) ? this.#placeOf(step) : undefined;
+      return this.diagnostic(call ?? fault.span, "error", lines.join("\n"), [
         ...this.#steps(trace),
         ...(step === undefined
           ? []

@@ -31,7 +31,9 @@ export function editorDiagnostics(
       ...shown,
       range: rangeOf(table, importOf(path, table) ?? START),
       message: `${path}:${source.lineOf(span.start)}: ${shown.message}`,
-      relatedInformation: [cause, ...(shown.relatedInformation ?? [])],
+      relatedInformation: [cause, ...(shown.relatedInformation ?? [])].filter(
+        ({ location }) => source.text !== SYNC_TEXT || location.uri !== cause.location.uri,
+      ),
     };
   });
 }

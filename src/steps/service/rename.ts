@@ -4,6 +4,7 @@ import type { TextEdit, WorkspaceEdit } from "../../base/editor/protocol.js";
 import { describeKind } from "../names/symbols.js";
 import { isReserved } from "../syntax/errors.js";
 import { scan } from "../syntax/tokens.js";
+import { placeOfDeclaration } from "./definition.js";
 import type { Analysis, SpecDocument } from "./document.js";
 import type { Named } from "./occurrences.js";
 import type { RelatedSpecs } from "./related-specs.js";
@@ -26,6 +27,7 @@ export function renameAt(document: SpecDocument, offset: number, newName: string
   const named = document.analysis.nameAt(offset)?.named;
   if (named === undefined) return { refused: "there is no name that can be changed" };
   if (named.kind === "builtin") return { refused: `\`${named.name}\` is ${describeKind(named)}` };
+  if (placeOfDeclaration(document, named) === undefined) return { refused: `\`${named.name}\` is built in` };
   if (!isName(newName, named.kind === "field")) return { refused: `\`${newName}\` cannot be a name` };
   const renamed = renameInSpecs(document, named, newName, specs);
   const refused = newErrorIn(renamed, specs);

@@ -63,6 +63,24 @@ it("explains a keyword, and does not offer to rename it", async () => {
   expect(await editor.connection.sendRequest(PrepareRenameRequest.type, at)).toBeNull();
 });
 
+it("shows a failure in sync.steps at its call, and renames nothing of that file", async () => {
+  const uri = uriOf("work/twice.steps");
+  const text = `spec Twice
+import "sync.steps"
+var lock: Lock = newLock
+process P { start: mutexLock(lock, 1)  mutexLock(lock, 1) }`;
+  await editor.open(uri, text);
+  await editor.connection.sendRequest(ExecuteCommandRequest.type, { command: "everystep.check", arguments: [uri] });
+  const found = await editor.diagnostics(uri, ({ diagnostics }) => diagnostics.length > 0);
+  const at = { textDocument: { uri }, position: positionOf(text, "mutexLock(lock, 1) }") };
+  expect(found[0]?.range.start).toEqual(at.position);
+  expect(JSON.stringify(found)).not.toContain("sync.steps");
+  await expect(editor.connection.sendRequest(PrepareRenameRequest.type, at)).rejects.toThrow("built in");
+  await expect(editor.connection.sendRequest(RenameRequest.type, { ...at, newName: "grab" })).rejects.toThrow(
+    "built in",
+  );
+});
+
 it("marks a failure as out of date while the text differs from the checked one", async () => {
   const uri = uriOf("work/edited.steps");
   await editor.open(uri, counter);
