@@ -1,5 +1,6 @@
 /* What `check --strict` counts as a failure. */
 import type { Diagnostic } from "../base/diagnostic.js";
+import type { RemarkLevel } from "../engine/remark.js";
 import type { CheckResult, Status } from "../engine/result.js";
 import { joinWords, pluralize } from "./phrases.js";
 import { levelOf, strictStatusOf } from "./remarks/levels.js";
@@ -33,8 +34,18 @@ export function formatStrictLines(result: CheckResult, warnings: readonly Warnin
   return [`${style.caution("Strict")}: ${cause} counts as incomplete.`];
 }
 
+/** Returns the sentences of a headline about warnings. A misread operator can also be the cause of a failure. */
+export function formatWarningSentences(warnings: readonly Warning[], isHolding: boolean): string[] {
+  const doubts = isHolding ? nameDoubtfulWarnings(warnings) : [];
+  const caveats = nameDoubtfulWarnings(warnings, "caveat");
+  return [
+    ...(doubts.length > 0 ? [`The verdict is in doubt because of ${joinWords(doubts)}.`] : []),
+    ...(caveats.length > 0 ? [`The spec may not say what you mean: see ${joinWords(caveats)}.`] : []),
+  ];
+}
+
 /** `the warning W0201` */
-export function nameDoubtfulWarnings(warnings: readonly Warning[]): string[] {
-  const doubts = warnings.filter((each) => levelOfWarning(each) === "doubt");
+export function nameDoubtfulWarnings(warnings: readonly Warning[], level: RemarkLevel = "doubt"): string[] {
+  const doubts = warnings.filter((each) => levelOfWarning(each) === level);
   return [...new Set(doubts.map(({ code }) => `the warning ${code}`))];
 }

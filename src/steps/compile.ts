@@ -11,6 +11,7 @@ import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
 import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
 import { asErrorOfProof } from "./errors/proofs.js";
+import { findPartialModulo } from "./errors/warnings.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import { withMemory } from "./memory/memory.js";
 import { findNonAtomicSteps } from "./memory/non-atomic-steps.js";
@@ -21,7 +22,7 @@ import { stackTooSmall } from "./syntax/errors.js";
 import { memoryChoiceOf } from "./syntax/memory.js";
 import { parse } from "./syntax/parse.js";
 import { isInProgressBlock } from "./syntax/progress.js";
-import { withDivisionHints } from "./syntax/recovery/swallowed-code.js";
+import { findSwallowedLines, withDivisionHints } from "./syntax/recovery/swallowed-code.js";
 import { scan } from "./syntax/tokens.js";
 import { isClaim } from "./syntax/visit.js";
 import { findCommentedDivisors } from "./typing/commented-divisors.js";
@@ -168,6 +169,7 @@ export function compileChosen(
     ...found,
     ...steps,
     ...findCommentedDivisors(typed.typed, source, (end) => constantEndingAt(end, lowered.model)),
+    ...[...typed.typed.typeOf.keys()].flatMap(findPartialModulo),
     ...missingClaims(typed.typed),
     ...lowered.diagnostics,
     ...constants,
@@ -222,7 +224,14 @@ function toCompilation(
   diagnostics: readonly Diagnostic[],
 ): Compilation {
   const errors = diagnostics.filter(isError);
-  const reported = errors.length > 0 ? errors : diagnostics;
-  const ordered = inTextOrder(reported).map((each) => withFix(locateDiagnostic(each, source), fixOf(each)));
+  const swallowed = findSwallowedLines(source);
+  const reported = inTextOrder(errors.length > 0 ? errors : [...diagnostics, ...swallowed]);
+  // A line that a comment has swallowed may be the cause of the errors.
+  const causes = swallowed.flatMap(({ message, span }) => (span ? [{ message, span }] : []));
+  const first = reported.find((each) => isError(each) && each.source === undefined);
+  const ordered = reported.map((each) => {
+    const noted = each === first ? { ...each, notes: [...each.notes, ...causes] } : each;
+    return withFix(locateDiagnostic(noted, source), fixOf(each));
+  });
   return { model: errors.length > 0 ? undefined : model, models, diagnostics: ordered, source };
 }

@@ -221,6 +221,14 @@ const ROWS: readonly Row[] = [
   ["E0607", "`always (…)`", clock("«invariant¦property» Claim: «¦always» (n == 1 => eventually n == 2)"), "fails"],
   ["E0213", "`on crash { buffer := false  goto write }`", LOG, { assumes: "the real process always restarts there" }],
   ["W0108", "`{n} subset of {2}`", clock("invariant Claim: {n} «<=¦subset of» {2}"), "fails"],
+  [
+    "W0108",
+    "every entry",
+    clock("invariant Claim: «[0, n] <= [1, 0]¦forall k in 1..2: ([0, n])[k] <= ([1, 0])[k]»"),
+    "fails",
+  ],
+  ["W0115", "`(n + 1) mod 2`", clock("invariant Claim: «n + 1¦(n + 1)» mod 2 != 0"), "fails"],
+  ["W0116", "an ordinary line break", clock("// never«\v¦\n»invariant Claim: n == 0"), "fails"],
   ["W0109", "`N div 2`", clock("const N = 2  invariant Claim: n <= N «//¦div» 2"), "fails"],
   [
     "E0911",
@@ -259,7 +267,7 @@ const ROWS: readonly Row[] = [
 ];
 
 function compileVersion(spec: string, version: "written" | "obeyed") {
-  const text = spec.replace(/«(.*?)¦(.*?)»/g, version === "written" ? "$1" : "$2");
+  const text = spec.replace(/«(.*?)¦(.*?)»/gs, version === "written" ? "$1" : "$2");
   if (text.startsWith("spec")) return compile(text, { atomicity: true });
   return compileTla(text, {
     name: "Race.tla",

@@ -11,7 +11,7 @@ import { listUncheckedAlgorithms } from "../../report/remarks/of-pluscal.js";
 import { formatSearchedSize, MAY_BE_EMPTY } from "../../report/remarks/of-proofs.js";
 import { type Warning, withoutAccepted } from "../../report/remarks/of-warnings.js";
 import { remarksOf } from "../../report/remarks/remarks.js";
-import { nameDoubtfulWarnings } from "../../report/strict.js";
+import { formatWarningSentences } from "../../report/strict.js";
 import type { Style } from "../../report/style.js";
 import { fillAdvice, formatCrashBlocks, formatEvidenceBlocks, formatHeadingLines } from "../../report/text.js";
 import { inLanguage } from "../../report/values.js";
@@ -74,10 +74,9 @@ function listDoubted(result: ProofResult, warnings: readonly Warning[]): string[
   const names = result.claims.filter(({ name, status }) => status === "proved" && doubted.includes(name)).map(titleOf);
   const hasTranslation = listUncheckedAlgorithms(result.pluscal).length > 0;
   const others = hasTranslation ? withoutAccepted(warnings, "file") : warnings;
-  const causes = result.status === "proved" ? nameDoubtfulWarnings(others) : [];
   return [
     ...(names.length > 0 ? [`In doubt: ${joinWords(names)}.`] : []),
-    ...(causes.length > 0 ? [`The verdict is in doubt because of ${joinWords(causes)}.`] : []),
+    ...formatWarningSentences(others, result.status === "proved"),
   ];
 }
 

@@ -5,9 +5,9 @@ import type { Remark, RemarkLevel } from "../../engine/remark.js";
 export type Warning = Pick<Diagnostic, "code" | "message" | "span" | "source">;
 
 /** The warnings that a verdict may be about something other than what the user meant. docs/verdicts.md lists them. */
-const DOUBTS = /^W0(10[4-7]|114|20[12]|22[0-2]|30[4-6])$/;
+const DOUBTS = /^W0(10[4-7]|11[46]|20[12]|22[0-2]|30[4-6])$/;
 /** These are shown with a verdict too, but change no status: their specs pass `--strict` in earlier releases. */
-const FAMILIAR_TEXT = /^W010[89]$/;
+const FAMILIAR_TEXT = /^W01(0[89]|15)$/;
 const STALE_TRANSLATION = /^W0201$/;
 
 /** Returns undefined if the warning does not bear on a verdict. */

@@ -62,6 +62,8 @@ export class Context {
   readonly diagnostics: Diagnostic[] = [];
   /** By the start of their spans: a generic definition is lowered several times. */
   readonly warnings = new Map<number, Diagnostic>();
+  /** By the end of the first operand. They replace none of `warnings`, which can decide `--strict`. */
+  readonly orderWarnings = new Map<number, Diagnostic>();
   readonly constants: ir.Constant[] = [];
   readonly definitions: ir.Definition[] = [];
   readonly sites: ir.Site[] = [];

@@ -81,7 +81,8 @@ export function lowerToIr(
     return context.symbolic?.sets.length ? withSymbolicSets(whole, context.symbolic.sets) : whole;
   });
   const memory = model && chosen && reportConstantErrors(context, () => lowerMemory(chosen, context));
-  return { model, memory, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
+  const warnings = [...context.warnings.values(), ...context.orderWarnings.values()];
+  return { model, memory, diagnostics: [...context.diagnostics, ...warnings] };
 }
 
 /** A definition of a condition is a hint for the search for lemmas, even if nothing uses it. */

@@ -74,14 +74,16 @@ export function stackTooSmall(): Diagnostic {
   });
 }
 
-export function unknownCharacter(span: Span, text: string): Diagnostic {
+export function unknownCharacter(span: Span, text: string, hintIfInvisible: string): Diagnostic {
   if (text === "@") {
     const hint = "write out the old value, as in `f[k] := f[k] + 1`";
     return error("E0106", span, "`@` has no meaning in a spec", { hint });
   }
   if (/^[\p{L}\p{N}\p{P}\p{S}]/u.test(text)) return error("E0106", span, `${quote(text)} has no meaning in a spec`);
-  const what = /^\p{M}/u.test(text) ? "mark" : "invisible character";
-  return error("E0106", span, `the ${what} ${formatCodePoint(text)} has no meaning in a spec`, { hint: "remove it" });
+  const what = /^\p{M}/u.test(text) ? "mark" : "character";
+  return error("E0106", span, `the ${what} ${formatCodePoint(text)} has no meaning in a spec`, {
+    hint: hintIfInvisible,
+  });
 }
 
 const INVISIBLE: Readonly<Record<string, string>> = {
@@ -98,6 +100,18 @@ export function invisibleCharacter(span: Span, text: string): Diagnostic {
   const name = INVISIBLE[text] ?? "a mark for the direction or layout of text";
   return error("E0106", span, `there is an invisible character here: ${name} (${formatCodePoint(text)})`, {
     hint: "remove it; `everystep fmt FILE` removes all of them",
+  });
+}
+
+export function lineNumber(span: Span, text: string): Diagnostic {
+  return error("E0118", span, `${quote(text)} is a line number, but a label is a name`, {
+    hint: `to begin a step here, write a label such as \`L${text.replace(/\D/g, "")}:\`. Other lines have no number`,
+  });
+}
+
+export function pageNumber(span: Span, text: string): Diagnostic {
+  return error("E0113", span, `the number ${quote(text)} stands alone on its line`, {
+    hint: "if it is a page number or a line number, remove it",
   });
 }
 

@@ -24,6 +24,10 @@ export interface Token {
   readonly span: Span;
 }
 
+const STROKE = String.raw`[\u0337\u0338]`;
+/** A stroke that belongs to the sign after it, and not to the word before it. */
+const NEGATION = `${STROKE}(?= ?[=∈<>≤≥⊆])`;
+
 /** Returns the pattern of a lexeme. `letter` and `blank` are parts of character classes. */
 const lexemes = (letter: string, blank: string): RegExp =>
   new RegExp(
@@ -31,13 +35,15 @@ const lexemes = (letter: string, blank: string): RegExp =>
       // The grammar accepts a byte order mark as a blank. Within a word it is an error.
       String.raw`(?<blank>(?:[\t-\r${blank}]|\u{FEFF}(?<![${letter}].)|\u{FEFF}(?![${letter}]))+)`,
       String.raw`(?<comment>\/\/[^\n]*)`,
-      String.raw`(?<word>[${letter}][${letter}\d_\u0300-\u036f\u3099\u309a]*)`,
+      String.raw`(?<word>[${letter}][${letter}\d_\u0300-\u036f\u3099\u309a]*(?<!${NEGATION}))`,
       String.raw`(?<int>\d+)`,
       String.raw`(?<string>"[^"\n]*")`,
       String.raw`(?<open>"[^"\n]*)`,
-      // A line that marks a Markdown code block, adjacent full-width signs, and an unequal sign made of two characters.
+      // A line that marks a Markdown code block, and adjacent full-width signs.
       "(?<fence>(?<=^[ \\t]*)(?:`{3,}|~{3,})[ \\t]*[\\w.+-]*[ \\t\\r]*$)",
-      String.raw`(?<wide>[\uff01\uff03-\uff20\uff3b-\uff40\uff5b-\uff5e]+|[=<>]\u0338)`,
+      String.raw`(?<wide>[\uff01\uff03-\uff20\uff3b-\uff40\uff5b-\uff5e]+)`,
+      // Signs that a PDF file composes of two characters. The stroke of a negation can stand on either side.
+      `(?<composed>${STROKE} ?(?:==?|∈)|[=∈<>] ?${STROKE}|/∈|∈/(?!/)|[=⇐]⇒|∶=|−→|←−)`,
       // Pairs of signs with a meaning in other languages. Each begins like a symbol of this one.
       String.raw`(?<foreign>=\/=|&&|\|\||\\\/(?!\/)|\/\*|\*\/|\/\\|\/=)`,
       String.raw`(?<symbol><=>|:=|=>|==|!=|<=|>=|~>|\.\.|\+\+|->|[()[\]{},;:=<>+*\\.'?|_-])`,

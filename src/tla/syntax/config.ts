@@ -4,7 +4,7 @@ import { suggest } from "../../base/suggest.js";
 import type { Config, ConfigConstant, ConfigValue, Name, ParsedConfig } from "./ast.js";
 import { Cursor, isWord, nameOf } from "./cursor.js";
 import { attempt, checkSize, configError, Refusal } from "./errors.js";
-import { numberValue, type Token, tokenize } from "./lexer.js";
+import { findSwallowedLines, numberValue, type Token, tokenize } from "./lexer.js";
 import { describe } from "./mistakes.js";
 import { isOperator } from "./operators.js";
 
@@ -26,7 +26,8 @@ export function parseConfig(text: string, start: number): ParsedConfig {
     checkSize(text, start);
     const { from, to } = findBlock(text) ?? { from: 0, to: text.length };
     const parser = new ConfigParser(new Cursor(tokenize(text.slice(0, to), start, from)));
-    return { config: parser.config(), interned: { tokens: [...parser.interned], strings: [] }, diagnostics: [] };
+    const diagnostics = findSwallowedLines(text.slice(from, to), start + from);
+    return { config: parser.config(), interned: { tokens: [...parser.interned], strings: [] }, diagnostics };
   });
   if (!(result instanceof Refusal)) return result;
   return { config: undefined, interned: { tokens: [], strings: [] }, diagnostics: [result.diagnostic] };

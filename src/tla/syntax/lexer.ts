@@ -1,4 +1,6 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
 import { observeMemory } from "../../base/memory-observer.js";
+import { findSwallowedLine, SOFT_BREAK } from "../../base/soft-breaks.js";
 import { type Span, UNDECODABLE } from "../../base/source.js";
 import { formatCodePoint } from "../../base/suggest.js";
 import { type Refusal, syntaxError, undecodableString } from "./errors.js";
@@ -62,6 +64,21 @@ export function endOfComment(text: string, from: number): number | undefined {
     depth += text[COMMENT_BRACKET.lastIndex - 1] === "*" ? 1 : -1;
   } while (depth > 0);
   return COMMENT_BRACKET.lastIndex;
+}
+
+/** Examines the `\*` comments of a module or a configuration, including those of a PlusCal algorithm. */
+export function findSwallowedLines(text: string, start: number): readonly Diagnostic[] {
+  if (!SOFT_BREAK.test(text)) return [];
+  const warnings: Diagnostic[] = [];
+  const pieces = /"(?:[^"\\\n\r]|\\.)*"|\\\*[^\n\r]*|\(\*/g;
+  for (let found = pieces.exec(text); found !== null; found = pieces.exec(text)) {
+    const { 0: piece, index } = found;
+    if (piece.startsWith("\\")) warnings.push(...findSwallowedLine(piece, start + index));
+    if (piece !== "(*") continue;
+    const end = endOfComment(text, index) ?? text.length;
+    if (!/--(fair|algorithm)\b/.test(text.slice(index, end))) pieces.lastIndex = end;
+  }
+  return warnings;
 }
 
 class Lexer {

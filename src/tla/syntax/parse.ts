@@ -3,7 +3,7 @@ import type { Interned, Module, ParsedExpression, ParsedModules, UnparsedModule 
 import { Cursor } from "./cursor.js";
 import { attempt, checkSize, Refusal, syntaxError } from "./errors.js";
 import { parseExpression as parseAnyExpression } from "./expressions.js";
-import { tokenize } from "./lexer.js";
+import { findSwallowedLines, tokenize } from "./lexer.js";
 import { unexpected } from "./mistakes.js";
 import { HEADER_HINT, parseModule } from "./units.js";
 
@@ -20,7 +20,8 @@ export function parseModules(text: string, start: number): ParsedModules {
     const cursor = new Cursor(tokenize(text, start, from));
     const module = parseModule(cursor);
     modules.push(module);
-    warnings.push(...cursor.warnings.slice(0, MAX_WARNINGS));
+    const swallowed = findSwallowedLines(text.slice(from, module.span.end - start), start + from);
+    warnings.push(...[...swallowed, ...cursor.warnings].slice(0, MAX_WARNINGS));
     internedByModule.push(internedBy(cursor));
     headers.lastIndex = module.span.end - start;
   };

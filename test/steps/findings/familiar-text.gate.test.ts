@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { compile, createLanguageService } from "../../../src/index.js";
 import { isDoubt, nameDoubtfulWarnings } from "../../../src/report/strict.js";
 
-/* Text that means something else in Python. */
+/* Text that means something else in Python or in a book. */
 
 const HEAD = `spec Familiar
 const N = 4
@@ -32,6 +32,9 @@ describe("a warning names the right form", () => {
     ["step invariant I: workers <= workers'", "workers subset of workers'"],
     ["assume {1} <= {2}", "{1} subset of {2}"],
     ["def le(a, b) = a <= b  def via(a) = le(a, a)  invariant I: le(1, 2) and via(all) and via({q})", "a subset of b"],
+    ["invariant I: n + 1 mod N > 0", "(n + 1) mod N"],
+    ["action A { n := n + N - 1 mod N }", "(n + N - 1) mod N"],
+    ["def left(i) = i - 1 + N mod N", "(i - 1 + N) mod N"],
     ["const Q = N // 2", "N div 2"],
     ["const Q = N // 3\r\n", "N div 3"],
     ["invariant I: all >= if n > 0 then all else {}", "(if n > 0 then all else {}) subset of all"],
@@ -76,9 +79,10 @@ describe("a warning names the right form", () => {
 });
 
 it.each([
-  "invariant I: size(workers) <= size(all) and min(workers, all) == all and q <= q and (n, all) <= (n, all)",
+  "invariant I: size(workers) <= size(all) and min(workers, all) == all and (n, all) <= (n, all)",
   "def le(a, b) = a <= b  invariant I: le(n, 2)",
   "const Q = 3 // 2 is too few",
+  "invariant I: 1 + n mod N == n + (1 mod N) or (n + 1) mod N == n mod N + 1",
   "const Q = 3 // 5",
   "const Q = N div 2 + 1  // 3",
   "const Q = N - 1 // 4",

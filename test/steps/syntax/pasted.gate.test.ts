@@ -1,8 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { Source } from "../../../src/base/source.js";
+import { nameDoubtfulWarnings } from "../../../src/report/strict.js";
 import { compile } from "../../../src/steps/compile.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
 import { format } from "../../../src/steps/syntax/print.js";
+import { compileTla } from "../../../src/tla/compile.js";
 
 const plain = `spec Lamp
 
@@ -52,6 +54,11 @@ describe("the formatter makes a plain spec of one", () => {
     ],
     ["with signs in its sentences", plain.replace("{r - 1}", "{r − 1}")],
     ["with an unequal sign of two characters", plain.replace("!=", "=\u0338")],
+    ["with strokes before their signs", plain.replace(" !=", "\u0338=").replace("not in", "\u0338 ∈")],
+    [
+      "with the signs of a PDF file",
+      plain.replaceAll(":=", "∶=").replace("r - 1", "r \u2010 1").replace("not in", "/∈"),
+    ],
     ["with curly quotes", plain.replace('"room', "“room").replace('it"', "it”")],
     ["with angle quotes", plain.replace('"room', "«room").replace('it"', "it»")],
     [
@@ -126,5 +133,56 @@ describe("dashes", () => {
     expect(errors(counter("action Up { when n < 3  n := n --1 }"))).toEqual([]);
     expect(errors(counter("action Up { when n < 3  n := n -- m }"))).toEqual(["E0203 m"]);
     expect(errors(counter("action Up { when n < 3 && n >= 0  n := n -- 1 }"))).toEqual(["E0107 &&"]);
+  });
+});
+
+test("the formatter joins the halves of an arrow", () => {
+  const text = `${plain}invariant Even: (count * 2 == 2 => true) <=> true\n`;
+  expect(formatted(text.replace("*", "∗").replace("=>", "=⇒").replace("<=>", "⇐⇒"))).toEqual({ text });
+});
+
+test.each(["\u0338<", "\uf0a3", "\uf0e0", "\ue000", "<= 2\u2062", "<= \u00ad"])(
+  "the sign in %j is not removed",
+  (sign) => {
+    const text = plain.replace("<= ", sign);
+    expect(compile(text).diagnostics).toMatchObject([{ code: "E0106", hint: expect.not.stringContaining("remove") }]);
+    expect(formatted(text)).toHaveProperty("diagnostics");
+  },
+);
+
+test.each(["1:", "1.", "(1)", "1"])("%s is a line number", (number) => {
+  expect(errors(plain.replace("  when", `${number} when`))).toEqual([`E0118 ${number}`]);
+});
+
+test.each(["  lit :=", "invariant"])("a page number before %j is reported at its place", (line) => {
+  expect(errors(plain.replace(line, `17\n${line}`))).toEqual(["E0113 17"]);
+});
+
+describe("a soft line break in a comment", () => {
+  test.each(["\v", "\f", "\v// more\v"])("is a doubt before text: %j", (gap) => {
+    const line = `// note${gap}invariant None: false`;
+    expect(nameDoubtfulWarnings(compile(plain + line).diagnostics)).toEqual(["the warning W0116"]);
+    const { diagnostics } = compile(`${plain}import "other.steps"`, { read: () => `spec Other ${line}` });
+    expect(diagnostics).toMatchObject([{ code: "W0116" }]);
+  });
+
+  test.each(["// note\v \r\n", "// note\f// more", "\vconst N = 1"])("is harmless in %j", (line) => {
+    expect(errors(plain + line)).toEqual([]);
+  });
+
+  test("is noted at the error that it causes", () => {
+    const [first] = compile(plain.replace("\ntype", "// rooms\vtype")).diagnostics;
+    expect(first?.notes.at(-1)?.message).toContain("U+000B");
+  });
+
+  test.each([
+    ["\\* c\vassert FALSE;", "", "", ["W0116"]],
+    ["", "\\* c\u2028ASSUME FALSE", "", ["W0116"]],
+    ["", "", "\\* c\fINVARIANT I", ["W0116"]],
+    ["", "(* \\* c\vd *)", "\\* c\v\\* d", []],
+  ])("of TLA+: %j, %j, %j", (statement, unit, entry, codes) => {
+    const text = `----MODULE M----\n(* --algorithm A { variable x = 0; { a: skip; ${statement}\n} } *)\n${unit}\n====`;
+    const config = { name: "M.cfg", text: `SPECIFICATION Spec ${entry}` };
+    expect(compileTla(text, { name: "M.tla", config }).diagnostics.map(({ code }) => code)).toEqual(codes);
   });
 });

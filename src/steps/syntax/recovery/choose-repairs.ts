@@ -13,6 +13,7 @@ import { STATEMENTS } from "./mistake-tables/statements.js";
 import { OPTIONAL_TYPES, TYPES, VARIANTS } from "./mistake-tables/types.js";
 import { WORDS } from "./mistake-tables/words.js";
 import { foreignArms, indentedBlocks, restartsFromOutside, shorthandFields } from "./mistakes/blocks.js";
+import { lineNumbers } from "./mistakes/line-numbers.js";
 import { linearizableClaims } from "./mistakes/linearizable.js";
 import { memoryLines } from "./mistakes/memory.js";
 import { narratedSteps } from "./mistakes/narrated-steps.js";
@@ -225,6 +226,7 @@ function lineAt(failure: ParseFailure, index: number): readonly Token[] {
 
 /** Tables of phrases, and code for what no pattern of tokens describes. Where two get equally far, the first wins. */
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
+  lineNumbers,
   OPTIONAL_TYPES,
   reservedWordsDeclared,
   progressLines,

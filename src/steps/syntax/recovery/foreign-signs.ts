@@ -10,20 +10,27 @@ const TYPOGRAPHIC: Readonly<Record<string, string>> = {
   "¬": "not",
   "≠": "!=",
   "≤": "<=",
+  "≦": "<=",
   "⩽": "<=",
   "≥": ">=",
+  "≧": ">=",
   "⩾": ">=",
   "∈": "in",
   "∉": "not in",
+  "/∈": "not in",
+  "∈/": "not in",
   "⊆": "subset of",
   "∪": "union",
   "∩": "intersect",
   "∖": "\\",
   "→": "->",
+  "−→": "->",
   "⟶": "->",
   "⇒": "=>",
+  "=⇒": "=>",
   "⟹": "=>",
   "⇔": "<=>",
+  "⇐⇒": "<=>",
   "⟺": "<=>",
   "↔": "<=>",
   "↝": "~>",
@@ -36,10 +43,19 @@ const TYPOGRAPHIC: Readonly<Record<string, string>> = {
   "∅": "{}",
   "≔": ":=",
   "←": ":=",
+  "⟵": ":=",
+  "←−": ":=",
+  "∶=": ":=",
+  "∶": ":",
+  "∗": "*",
+  "⋅": "*",
   "×": "*",
   "·": "*",
   "÷": "div",
   "−": "-",
+  "\u2010": "-",
+  "\u2011": "-",
+  "\u2012": "-",
   "–": "-",
   "—": "-",
   "…": "..",
@@ -67,6 +83,21 @@ const FOREIGN: Readonly<Record<string, string>> = {
   "%": "mod",
 };
 
+/** Signs of the font Symbol and two arrows of Wingdings, by their codes for private use. Other fonts differ. */
+const FONT_CODES =
+  "\uf0a3\uf0b3\uf0b9\uf0d9\uf0da\uf0d8\uf0de\uf0db\uf022\uf024" +
+  "\uf0ce\uf0cf\uf0cd\uf0c8\uf0c7\uf0c6\uf0ac\uf0ae\uf0df\uf0e0";
+const FONT_SIGNS = "≤≥≠∧∨¬⇒⇔∀∃∈∉⊆∪∩∅←→←→";
+
+/** Returns advice on a character that cannot be shown. Removing it could change the meaning. */
+export function hintOnCharacter(character: string): string {
+  if (/^[\ufe00-\ufe0f]/.test(character)) return "remove it";
+  if (/^[\u0337\u0338]/.test(character)) return "this stroke negates the sign beside it: use `not (…)`";
+  const sign = FONT_SIGNS[FONT_CODES.indexOf(character)];
+  if (sign === undefined) return "it may stand for a sign: type what the original text shows here";
+  return `if the original text shows \`${sign}\` here, write \`${TYPOGRAPHIC[sign]}\``;
+}
+
 export interface NativeSign {
   readonly text: string;
   /** True if the sign is only a variant of the language's own. */
@@ -75,7 +106,8 @@ export interface NativeSign {
 
 /** Returns the language's form of a sign, if it has one. */
 export function nativeSign(sign: string): NativeSign | undefined {
-  const narrow = sign.normalize("NFC").replace(/[\uff01-\uff5e]/g, halfWidth);
+  const composed = sign.replace(/^[\u0337\u0338] ?(.)=?$|^(.) ?[\u0337\u0338]$/, "$1$2\u0338");
+  const narrow = composed.normalize("NFC").replace(/[\uff01-\uff5e]/g, halfWidth);
   const foreign = FOREIGN[narrow];
   if (foreign !== undefined) return { text: foreign, isTypographic: false };
   const text = TYPOGRAPHIC[narrow] ?? (/^[!-~]+$/.test(narrow) && narrow !== sign ? narrow : undefined);

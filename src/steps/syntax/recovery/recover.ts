@@ -8,6 +8,7 @@ import {
   expected,
   FMT_REPLACES_SIGNS,
   foreignModule,
+  lineNumber,
   missingSpecLine,
   nestedTooDeeply,
   secondSpecLine,
@@ -162,6 +163,8 @@ function repairSpec(text: TracedText, tokens: readonly Token[], names: Names): r
       ...rest.map((piece) => repairDeclarations(sliceText(text, piece), names)),
     ];
   }
+  if (one?.kind === "int" && /^\d+[:.]?[ \t]+spec\b/.test(text.text.slice(one.span.start)))
+    return [{ diagnostics: [lineNumber(originalSpan(text, one.span), one.text)], text, isComplete: false }];
   const heading = headingOf(text.text, tokens);
   const missing = missingSpecLine(originalSpan(text, heading ?? one?.span ?? { start: 0, end: 0 }));
   const late = rest.find((piece) => specLine(text.text.slice(piece.start, piece.end)) !== null);

@@ -29,7 +29,7 @@ import {
 import grammar from "../generated/everystep.ohm-bundle.js";
 import { lineBefore, lineEnd, scan, type Token } from "../tokens.js";
 import { isAfterBranch, isPlainNegation, repairSpread } from "./exact-rewrites.js";
-import { nativeSign } from "./foreign-signs.js";
+import { hintOnCharacter, nativeSign } from "./foreign-signs.js";
 import { lacksOperand, repairJunction } from "./junction-lists.js";
 import { regroupsItems } from "./list-items.js";
 import type { RepairedToken } from "./parse-failure.js";
@@ -115,6 +115,9 @@ function repairTemplate(sentence: string, offset: number): readonly RepairedToke
 /** Matches an assignment to a variable or to a part of one. */
 const ASSIGNS = /^\s*\p{L}[\p{L}\d_]*(?:\[[^\]]*\]|\.[\p{L}\d_]+)*\s*:=/u;
 
+/** The invisible times, comma and plus of formulas, and the soft hyphen that some PDF files have for a minus. */
+const INVISIBLE_SIGN = /^(?:[\u2062-\u2064]|\u00ad ?\d)/;
+
 function repairToken(text: string, token: Token, isInString: boolean): RepairedToken | undefined {
   const { start, end } = token.span;
   if (token.kind === "open string") {
@@ -148,7 +151,7 @@ function repairToken(text: string, token: Token, isInString: boolean): RepairedT
     };
   }
   if (QUOTE.test(token.text)) return repairQuotes(text, start);
-  if (/^\p{Cf}/u.test(token.text)) {
+  if (/^\p{Cf}/u.test(token.text) && !INVISIBLE_SIGN.test(text.slice(start, end + 2))) {
     return {
       diagnostic: invisibleCharacter(token.span, token.text),
       edits: [{ start, end, text: "" }],
@@ -188,7 +191,11 @@ function repairSign(text: string, tokens: readonly Token[], index: number): Repa
   const native =
     sign === "||" && isInVariants(text, span.start) ? { text: "|", isTypographic: false } : nativeSign(sign);
   if (native === undefined)
-    return { diagnostic: unknownCharacter(span, sign), edits: [{ ...span, text: " " }], isDoubtful: true };
+    return {
+      diagnostic: unknownCharacter(span, sign, hintOnCharacter(sign)),
+      edits: [{ ...span, text: " " }],
+      isDoubtful: true,
+    };
   const edits = [{ ...span, text: withBlanks(text, span, native.text) }];
   if (/^!(in\b|∈)/.test(text.slice(span.start))) return { diagnostic: foreignSymbol(span, sign, "not"), edits };
   if (sign === "!" && !isPlainNegation(tokens, index)) return { diagnostic: looseNegation(span), edits };

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
-import type { Span } from "../../../base/source.js";
+import { findSwallowedLine, SOFT_BREAK } from "../../../base/soft-breaks.js";
+import type { Source, Span } from "../../../base/source.js";
 import { isReserved } from "../errors.js";
 import { lineStart, nestingOf, scan, type Token } from "../tokens.js";
 
@@ -42,4 +43,11 @@ function isCode(comment: string, words: ReadonlySet<string>): boolean {
   const isProse = ({ kind, text }: Token) => kind === "word" && !isReserved(text) && !words.has(text);
   if (!/^\s*[\p{L}\d(]/u.test(comment) || tokens.some(isProse)) return false;
   return tokens.some((token) => nestingOf(token) !== 0 || /^([=!<>]=|[<>:,]|in|then|else|to)$/.test(token.text));
+}
+
+export function findSwallowedLines(table: Source): readonly Diagnostic[] {
+  return [table.fileAt(0), ...table.others].flatMap(({ source, start }) => {
+    const comments = SOFT_BREAK.test(source.text) ? scan(source.text).comments : [];
+    return comments.flatMap(({ text, span }) => findSwallowedLine(text, start + span.start));
+  });
 }

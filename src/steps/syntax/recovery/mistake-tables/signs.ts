@@ -56,6 +56,7 @@ export const SIGNS: readonly string[] = [
   "«> ! ~>» # div # n := n >> 1 # E0124 Everystep has no bit operators # to shift right by one place, write `n div 2`",
 
   // Names, numbers and strings
+  "6= # != # when n 6= 1 # E0107 write `!=`, not `6=`, which is how some PDF files copy `≠`",
   "1.1 # 0 # n := 1.5 # E0120 numbers are integers; there are no decimals",
   "1 ~x # x # var 2nd: T = 1 # E0118",
   "_ ~x/1/_ # x # var _n: T = 1 # E0118",

@@ -1,0 +1,90 @@
+import { type Diagnostic, warning } from "../../base/diagnostic.js";
+import { isInside } from "../../base/source.js";
+import type * as ir from "../../typed/ir/ir.js";
+import type * as ast from "../syntax/ast.js";
+import { lineOf } from "../syntax/print/expressions.js";
+import { allExpressions } from "../syntax/visit.js";
+import type { TypedSpec } from "../typing/typed-spec.js";
+
+/* W0108: the order of the language is total. Books mean inclusion, a prefix, or every entry. */
+
+type Vector = Extract<ir.Type, { kind: "function" | "seq" }>;
+
+const ORDERS = {
+  function: "the first key that differs decides",
+  seq: "the length decides, and then the first element that differs",
+};
+
+const OPEN_ENDED: readonly ast.Expr["kind"][] = ["if", "let", "fold", "the"];
+const INDEXABLE: readonly ast.Expr["kind"][] = ["name", "call", "index", "field", "prime", "paren"];
+
+export function orderOfSets({ left, operator, right, span }: ast.ExprNode<"binary">): Diagnostic {
+  // The last part of an `if` or a `let` would take in the text after it.
+  const isOpen = allExpressions([right]).some(
+    ({ kind, span }) => span.end === right.span.end && OPEN_ENDED.includes(kind),
+  );
+  const [a, b] = [lineOf(left), isOpen ? `(${lineOf(right)})` : lineOf(right)];
+  const subset = operator.startsWith("<") ? `${a} subset of ${b}` : `${b} subset of ${a}`;
+  const inclusion = operator.endsWith("=") ? subset : `(${subset} and ${a} != ${b})`;
+  return warning("W0108", span, `\`${operator}\` does not test inclusion: it orders sets by size, then by elements`, {
+    hint: `if you mean inclusion, write \`${inclusion}\``,
+  });
+}
+
+export function isVector(type: ir.Type): type is Vector {
+  return type.kind === "function" || type.kind === "seq";
+}
+
+export function orderOfVectors(comparison: ast.ExprNode<"binary">, type: Vector, typed: TypedSpec): Diagnostic {
+  const { left, operator, right, span } = comparison;
+  const [low, high] = operator.startsWith("<") ? [left, right] : [right, left];
+  const [a, b, k] = [operandText(low), operandText(high), freshName("k", comparison, typed)];
+  const isStrict = !operator.endsWith("=");
+  const each = `(forall ${k} in domain(${a}): ${isMap(type) ? `${b}[${k}] != none and ` : ""}${a}[${k}] <= ${b}[${k}])`;
+  const prefix = `(len(${a}) ${isStrict ? "<" : "<="} len(${b}) and ${b}[1..len(${a})] == ${a})`;
+  const hints = [
+    `if you mean every entry, write \`${isStrict ? `(${a} != ${b} and ${each})` : each}\``,
+    ...(type.kind === "seq" ? [`For a prefix, write \`${prefix}\``] : []),
+    `If the real system uses this order, write \`(${lineOf(left)}, 0) ${operator} (${lineOf(right)}, 0)\``,
+  ];
+  const message = `\`${operator}\` does not compare every entry: ${ORDERS[type.kind]}`;
+  return warning("W0108", span, message, { hint: hints.join(". ") });
+}
+
+/** `call`: one of `min` or `max`. */
+export function extremeOfVectors(call: ast.ExprNode<"call">, type: Vector, typed: TypedSpec): Diagnostic {
+  const name = call.callee.text;
+  const [a, b] = call.arguments.map(operandText);
+  const [k, v] = [freshName("k", call, typed), freshName("v", call, typed)];
+  const whole =
+    b === undefined ? `(let (${v}, _) = ${name}((${v}, 0) for ${v} in ${a}): ${v})` : `${name}({${a}, ${b}})`;
+  const all = b === undefined ? a : `{${a}, ${b}}`;
+  const isPlain = b !== undefined && !isMap(type);
+  const present = isMap(type) ? ` when ${v}[${k}] != none` : "";
+  const entry = isPlain ? `${name}(${a}[${k}], ${b}[${k}])` : `${name}(${v}[${k}] for ${v} in ${all}${present})`;
+  const keys = isPlain ? `domain(${a})` : `union(domain(${v}) for ${v} in ${all})`;
+  const merged = type.kind === "seq" ? `[${entry} for ${k} in ${keys}]` : `[${k} in ${keys}: ${entry}]`;
+  return warning("W0108", call.span, `\`${name}\` takes one whole value: ${ORDERS[type.kind]}`, {
+    hint: `if you mean every entry, write \`${merged}\`. If the real system uses this order, write \`${whole}\``,
+  });
+}
+
+function isMap(type: Vector): boolean {
+  return type.kind === "function" && type.value.kind === "option";
+}
+
+function operandText(e: ast.Expr): string {
+  if (e.kind === "map") return lineOf({ ...e, hasBraces: true });
+  return INDEXABLE.includes(e.kind) ? lineOf(e) : `(${lineOf(e)})`;
+}
+
+/** Returns a name that can be bound around the expression. */
+function freshName(stem: string, e: ast.Expr, { resolved, bindingType, declaredType }: TypedSpec): string {
+  const around = resolved.spec.declarations.find(({ span }) => isInside(e.span, span)) ?? e;
+  const bound = [...bindingType.keys()].filter(({ node }) => isInside(node.span, around.span));
+  const declared = [...declaredType.keys()].map(({ name }) => name.text);
+  const taken = new Set([...resolved.globals.keys(), ...declared, ...bound.map(({ name }) => name)]);
+  let name = stem;
+  for (let number = 2; taken.has(name); number++) name = `${stem}${number}`;
+  return name;
+}
