@@ -128,7 +128,7 @@ export async function tryLabels(
   };
 }
 
-function faultsOf({ kind, name }: ClaimResult, { faults }: CheckResult): FaultResult[] {
+export function faultsOf({ kind, name }: ClaimResult, { faults }: CheckResult): FaultResult[] {
   return faults.filter(({ step, during }) => (kind === DEADLOCK ? step !== undefined : during === `${kind} ${name}`));
 }
 

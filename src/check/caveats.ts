@@ -3,6 +3,7 @@ import { withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import { RACE_SEARCH, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
+import { listLocalQuestions } from "./atomicity/joined-locals.js";
 import { listAtomicityQuestions } from "./atomicity/question.js";
 import { listBusyWaitQuestions } from "./busy-waits/question.js";
 import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, isUnrefuted, unanswered } from "./call-caveat.js";
@@ -44,7 +45,8 @@ export async function withCaveats(
     () => listCrashQuestions(result, model),
     () => listChangeQuestions(result, model, options),
     () => listBusyWaitQuestions(result, model),
-    () => listAtomicityQuestions(result, model),
+    () => listAtomicityQuestions(result, model, () => ({ signal: options.signal, seconds: clock.secondsLeft() })),
+    () => listLocalQuestions(result, model),
   ].flatMap(listWithinStack);
   return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
 }

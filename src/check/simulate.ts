@@ -54,6 +54,8 @@ interface InternalOptions extends SimulateOptions {
   readonly isEndedByViolation?: boolean;
   /** If given, the properties of a TLA+ model are checked too, by the interpreter. A violation ends the simulation. */
   readonly liveness?: LivenessListener;
+  /** See `SimulationSettings`. */
+  readonly maxWork?: number;
   /** See `WalkSettings`. */
   readonly picksActionFirst?: boolean;
   /** Receives the states of each walk without a violation. The interpreter then takes all walks. */
@@ -179,6 +181,8 @@ export async function simulateWith<S>(
     length: steps,
     isMixed: options.mix,
     runs,
+    maxWork: options.maxWork ?? Infinity,
+    maxWalkWork: options.maxWork,
     helpers,
     picksActionFirst: options.picksActionFirst,
     isEndedByViolation: options.isEndedByViolation ?? (options.runs === undefined && runs === Infinity),

@@ -149,24 +149,33 @@ describe("a claim that depends on an atomic step", () => {
     expect(splitVariants(withoutFinerSteps(modelOf(counter("a: n += 1"))), ["Total"])).toBeUndefined();
   });
 
-  it.each<[string, InternalOptions]>([
-    ["max-states", {}],
-    ["interrupted", { signal: AbortSignal.abort() }],
-  ])("leaves the result as it is after the cut-off %s", async (kind, limits) => {
-    const model = modelOf(counter("a: n += 1", "model large with N = 12 {}"));
+  it("is found in a record, also after a wait for another field", async () => {
+    const text = `spec S  var r: {n: int, isOpen: bool} = {n: 0, isOpen: true}
+      process P(i in 1..2) { a: when r.isOpen  r.n += 1 }
+      invariant Total: (forall i in 1..2: P(i) at done) => r.n == 2`;
+    expect(remarkIn(await check(modelOf(text)))?.message).toBe("Total depends on P.a being atomic");
+  });
+
+  it.each<[string, string, string, InternalOptions]>([
+    ["depends on atomicity", "max-states", "n += 1", {}],
+    ["atomicity undecided", "max-states", "m += 1  n := N", {}],
+    ["atomicity undecided", "interrupted", "n += 1", { signal: AbortSignal.abort() }],
+  ])("adds only `%s` after the cut-off %s of `%s`", async (code, kind, step, limits) => {
+    const model = modelOf(counter(`a: ${step}`, "var m: int = 0  model large with N = 12 {}"));
     const first = await checkClaims(model);
     const cuts: (string | undefined)[] = [];
-    const result = await checkWithCaveats(
+    const { ownRemarks, ...result } = await checkWithCaveats(
       model,
-      {},
+      limits,
       async () => first,
       async (variant, options) => {
-        const found = await checkClaims(variant, { ...options, ...limits });
+        const found = await checkClaims(variant, options);
         cuts.push(found.cut?.kind);
         return found;
       },
     );
     expect(cuts).toEqual([kind]);
+    expect(ownRemarks).toMatchObject([{ code }]);
     expect({ ...result, seconds: 0 }).toEqual({ ...first, seconds: 0 });
   });
 });

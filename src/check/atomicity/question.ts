@@ -1,17 +1,18 @@
 import { present } from "../../base/present.js";
-import { spanBefore } from "../../engine/crash-caveat.js";
+import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import type { CoarseStep, MachineModel, SplitVariants } from "../../engine/language.js";
+import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import type { Question } from "../variant-search.js";
-import { type Race, RaceSearch } from "./race-search.js";
+import { type Limits, type Race, RaceSearch } from "./race-search.js";
 
 /*
  * A claim can hold only because a step makes several accesses at once. So the claims are checked again under
- * `memory sequential`. Only a failure is reported, and silence proves nothing. See docs/internals/reductions.md.
+ * `memory sequential`. Some steps stay whole, so silence proves nothing. See docs/internals/reductions.md.
  */
 
 /** A race that occurs if only these steps are split. */
@@ -26,20 +27,23 @@ export function splitVariantsOf(model: Outline, holding: readonly string[]): Spl
   return languageOf(model).splitVariants?.(model, holding);
 }
 
-export function listAtomicityQuestions(first: CheckResult, model: Outline): Question[] {
+export function listAtomicityQuestions(first: CheckResult, model: Outline, limits: Limits): Question[] {
   if (!first.exact || first.status === "fails" || first.faults.length > 0) return [];
   const holding = first.claims.filter(isGranted).map(({ name }) => name);
   const variants = splitVariantsOf(model, holding);
   if (variants === undefined) return [];
+  const message = "the search for races within steps did not finish: check a model with `memory sequential`";
+  const claims = variants.claims.length > 0 ? variants.claims : ["deadlock"];
+  const note = remarkOn("atomicity undecided", { claims, span: NO_PLACE, message });
   return [
     {
       name: "accesses",
-      leaveOpen: () => (result) => result,
+      leaveOpen: () => (result) => withRemarks(result, [note]),
       answer: async (check) => {
-        const search = new RaceSearch(check, first);
-        const race = await search.findAny(variants.split(variants.steps), variants.claims);
+        const search = new RaceSearch(check, first, limits);
+        const race = await search.findAtAnyDepth(variants.split(variants.steps), variants.claims);
         const remarks = race === undefined ? [] : await explainRace(race, variants, search);
-        return (result) => withRemarks(result, remarks);
+        return (result) => withRemarks(result, remarks.length === 0 && search.isWalking ? [note] : remarks);
       },
     },
   ];
@@ -89,7 +93,7 @@ async function explainRace(first: Race, variants: SplitVariants, search: RaceSea
 /**
  * Prefers the model that splits all steps. That model also sees deadlocks and steps that are half done, so it can end
  * with another failure. The second choice splits only the steps of the cause. A model that is not searched, or
- * still ends with another failure, needs `--continue`.
+ * still ends with another failure, needs `--continue`, unless it is too large to be searched to its end.
  */
 async function proposeModel(
   first: Race,
@@ -108,7 +112,7 @@ async function proposeModel(
   for (const split of steps.length < variants.steps.length ? [variants.steps, steps] : [steps]) {
     chosen = split;
     machine = variants.write(split, race.claim);
-    if (!search.mayRepeat(split === steps ? race : first)) break;
+    if (search.isWalking || !search.mayRepeat(split === steps ? race : first)) break;
     const shown = machine && (await search.findFirst(machine, claimsOf(race)));
     if (machine === undefined || shown === undefined || shown.claim !== race.claim) continue;
     const isSameCause = shown.steps.length >= race.steps.length && causeOf(shown, steps).steps.length > 0;
@@ -116,7 +120,7 @@ async function proposeModel(
       return { evidence: evidenceOf(shown, machine), repair: await offer(machine, "") };
   }
   const evidence = { claims: race.claims, faults: race.faults, premise: PREMISE, model: machine?.name };
-  return { evidence, repair: machine && (await offer(machine, " --continue")) };
+  return { evidence, repair: machine && (await offer(machine, search.isWalking ? "" : " --continue")) };
 }
 
 function repairOf(
@@ -133,12 +137,14 @@ function repairOf(
   };
 }
 
-function evidenceOf({ claims, faults }: Race, { name, edits }: MachineModel): RemarkEvidence {
+function evidenceOf(race: Race, { name, edits }: MachineModel): RemarkEvidence {
+  return { ...failuresBefore(edits, race), premise: PREMISE, isRepaired: true, model: name };
+}
+
+/** Gives the failures of an edited text the spans of the old one. */
+export function failuresBefore(edits: readonly CrashEdit[], { claims, faults }: RemarkEvidence): RemarkEvidence {
   return {
     claims: claims.map((each) => ({ ...each, span: each.span && spanBefore(edits, each.span) })),
     faults: faults.map((each) => ({ ...each, fault: { ...each.fault, span: spanBefore(edits, each.fault.span) } })),
-    premise: PREMISE,
-    isRepaired: true,
-    model: name,
   };
 }

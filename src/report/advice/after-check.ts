@@ -23,6 +23,7 @@ export interface AdviceOptions {
 /** By the code of a remark. These repairs only add behaviours. */
 const BUTTONS = new Map([
   ["depends on atomicity", "Show the race"],
+  ["local joins an access", "Add the label"],
   ["wait after write", "Add the label"],
 ]);
 

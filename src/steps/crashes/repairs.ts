@@ -104,7 +104,7 @@ export function stopCrashesRepair({ source, tree }: Model): CrashRepair {
   };
 }
 
-function unusedName(wanted: string, source: Source): string {
+export function unusedName(wanted: string, source: Source): string {
   const texts = [source.text, ...source.others.map((file) => file.source.text)];
   const words = new Set(texts.flatMap((text) => scan(text).tokens).map(({ text }) => text));
   let name = wanted;

@@ -29,11 +29,8 @@ export function labelVariant(
   const isAdded = ({ span }: Label): boolean =>
     joined.some(({ label, body }) => labelled.source.slice(span) === label && isInside(spanBefore(edits, span), body));
   const added = labelled.processes.map(({ labels }) => labels.flatMap((each, at) => (isAdded(each) ? at : [])));
-  const claims = labelled.claims.map(
-    (each): Claim<Model> => (each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each),
-  );
-  const checked = { ...labelled, claims };
-  const model = checksDeadlock && !original.isDeadlockAllowed ? checked : withDeadlockAllowed(checked);
+  const model = asVariant(labelled, checksDeadlock && !original.isDeadlockAllowed);
+  const { claims } = model;
   const ahead = withWiderAt(model, added, "after");
   const widened = [withWiderAt(model, added, "before"), ahead];
   const changesFairness = (step: TraceStep): boolean =>
@@ -46,6 +43,14 @@ export function labelVariant(
   const mayBeUnfair = ({ name, trace }: ClaimResult): boolean =>
     claims.some((each) => each.name === name && isLiveness(each, model)) && stepsInto(trace).some(changesFairness);
   return { model, widened: widened.filter((each) => each !== model), ahead, mayBeUnfair };
+}
+
+/** An invariant need not stay inductive with finer steps. */
+export function asVariant(model: Model, checksDeadlock: boolean): Model {
+  const claims = model.claims.map(
+    (each): Claim<Model> => (each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each),
+  );
+  return checksDeadlock ? { ...model, claims } : withDeadlockAllowed({ ...model, claims });
 }
 
 /** Returns the steps that lead to the labels at which processes are in the loop of a trace. */
@@ -68,7 +73,7 @@ function hasPlainFairness(process: number, { processes, fairness }: Model): bool
   );
 }
 
-function isLiveness({ kind, predicate }: Claim, { definitions }: Model): boolean {
+export function isLiveness({ kind, predicate }: Claim, { definitions }: Pick<Model, "definitions">): boolean {
   const operators: readonly Expr["kind"][] = ["eventually", "leadsTo", "until"];
   return predicate ? hasPart(predicate, definitions, (part) => operators.includes(part.kind)) : kind === "refines";
 }

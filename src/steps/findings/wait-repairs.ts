@@ -32,17 +32,23 @@ export function lateWaitsOf(
 }
 
 export function repairWaits(model: Model, waits: readonly LateWait[]): WaitRepair | undefined {
-  const labelling = editsOf(waits);
-  const labelled = compileWith(labelling, model);
-  const storing = labelled ? [] : listStoringFixes(labelling, model);
-  const edits = composeEdits(labelling, editsOf(storing));
-  if ((labelled ?? compileWith(edits, model)) === undefined) return undefined;
+  const added = addLabels(editsOf(waits), model);
+  if (added === undefined) return undefined;
   const changes = waits.map(({ span, advice }) => `${placeOf(span.start, model.source)}: ${advice}.`);
   const sentences = [
     `To let others see the write during the wait, change the spec ${changes.join(" Also ")}`,
-    ...storing.map(({ hint }) => `Across a label, ${hint}.`),
+    ...added.sentences,
   ];
-  return { labels: waits.flatMap(({ labels }) => labels), edits, advice: sentences.join(" ") };
+  return { labels: waits.flatMap(({ labels }) => labels), edits: added.edits, advice: sentences.join(" ") };
+}
+
+/** Also stores the names that would be lost at the labels. Returns undefined if the spec would have errors. */
+export function addLabels(labelling: readonly Edit[], model: Model) {
+  const labelled = compileWith(labelling, model);
+  const storing = labelled ? [] : listStoringFixes(labelling, model);
+  const edits = composeEdits(labelling, editsOf(storing));
+  const repaired = labelled ?? compileWith(edits, model);
+  return repaired && { model: repaired, edits, sentences: storing.map(({ hint }) => `Across a label, ${hint}.`) };
 }
 
 /** Returns the fixes for the names that the edits put out of scope. Their spans are those of the edited text. */

@@ -17,7 +17,8 @@ export function isMeantWhole(body: Block, cells: Cells): boolean {
 
 function isMadeOfWords(type: Type): boolean {
   if (type.kind === "function") return isMadeOfWords(type.value);
-  if (type.kind === "option") return isMadeOfWords(type.of);
+  if (type.kind === "record") return type.fields.every((field) => isMadeOfWords(field.type));
+  if (type.kind === "option") return type.of.kind !== "record" && isMadeOfWords(type.of);
   if (type.kind === "variants") return type.variants.every(({ fields }) => fields.length === 0);
   return ["bool", "int", "range", "symmetric"].includes(type.kind);
 }
@@ -66,9 +67,9 @@ function isWriteOf(place: Place, statement: Statement): boolean {
   return statement.kind === "assign" && statement.slot === place.slot && shapeOf(statement) === shapeOf(place);
 }
 
-/** Is equal for keys that are written alike. */
+/** Is equal for keys and fields that are written alike. */
 function shapeOf({ path }: Place): string {
-  const keys = path.map((access) => access.kind === "key" && withoutChecks(access.key));
+  const keys = path.map((access) => (access.kind === "key" ? withoutChecks(access.key) : access));
   return JSON.stringify(keys, (name, value: unknown) => (name === "span" || name === "type" ? undefined : value));
 }
 
