@@ -31,6 +31,7 @@ const env = { COMPAT_BUDGET: "15" };
 /** By checkpoint, the warnings that its release also had about the spec. */
 const warnings: Readonly<Record<string, RegExp>> = {
   second_version: /^warning W0201:.*\n1 warning\n$/s,
+  later_algorithm: /^warning W0201:.*\n1 warning\n$/s,
   values_at_crash: /^(warning W0113:.*){2}\n2 warnings\n$/s,
 };
 
