@@ -44,7 +44,7 @@ export async function withCaveats(
     () => listWaitQuestions(model, listAskedClaims(result), result.exact),
     () => listCrashQuestions(result, model),
     () => listChangeQuestions(result, model, options),
-    () => listBusyWaitQuestions(result, model),
+    () => listBusyWaitQuestions(result, model, options),
     () => listAtomicityQuestions(result, model, () => ({ signal: options.signal, seconds: clock.secondsLeft() })),
     () => listLocalQuestions(result, model),
   ].flatMap(listWithinStack);

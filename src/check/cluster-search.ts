@@ -112,6 +112,7 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
     this.#options = options;
     this.#expander = expander;
     this.#begin = begin;
+    if (expander.model.watchesStandstills) this.counters.standstill = "unknown";
   }
 
   get taken(): readonly number[] {

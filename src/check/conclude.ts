@@ -70,7 +70,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     choices,
     seconds: clock.totalSeconds(),
   });
-  standstills.set(result.counts, search.counters.hasStandstill);
+  standstills.set(result.counts, search.counters.standstill);
   const phases = { prepared: check.prepared, searched: check.searched, claimsDecided, concluded: clock.elapsed() };
   const { notLowered } = check;
   options.onProfile?.({

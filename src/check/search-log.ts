@@ -4,6 +4,7 @@ import type { CheckResult } from "../engine/result.js";
 import { engineFactoryOf } from "../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../search/packed/checkpoint.js";
 import { specChecksum } from "../search/packed/snapshot.js";
+import { standstills } from "./busy-waits/standstills.js";
 import type { InternalOptions } from "./check.js";
 import { type Clock, startClock } from "./progress.js";
 import { selectClaims } from "./select-claims.js";
@@ -43,6 +44,7 @@ export class SearchLog {
     const reason = "it is of another spec, or of other claims or limits";
     if (from.head.log.check !== this.#identify()) throw from.foreign?.(reason) ?? from.damaged(reason);
     for (const each of from.head.log.earlier) this.#entries.set(each.name, each as Entry);
+    for (const { result, standstill = "unknown" } of this.#entries.values()) standstills.set(result.counts, standstill);
   }
 
   has(name: string): boolean {
@@ -65,7 +67,8 @@ export class SearchLog {
     if (!isFinal && !isPreview) this.#isSuspended = true;
     if (!isFinal && known && known.result.counts.states > result.counts.states)
       return { ...known.result, cut: result.cut };
-    if (isFinal || isPreview) this.#entries.set(name, { name, result, isFinal });
+    const standstill = standstills.get(result.counts);
+    if (isFinal || isPreview) this.#entries.set(name, { name, result, standstill, isFinal });
     return result;
   }
 

@@ -1,6 +1,12 @@
 /** Why a search has ended. */
 export type End = "exhausted" | "violation" | "max-states" | "max-depth" | "stopped" | "memory" | "disk" | "cluster";
 
+/**
+ * Whether an expanded state may not terminate, and has no successor but itself. It is `unknown` if an uninterrupted
+ * search on one machine might have seen one.
+ */
+export type Standstill = "seen" | "none" | "unknown" | "unwatched";
+
 /** The `failure` of a search that the spec itself has stopped. */
 export const EXIT_REQUESTED = "exit requested";
 
@@ -37,8 +43,7 @@ export class SearchCounters {
   isStackExhausted = false;
   /** True if a memoised result has differed from a plain evaluation. Then no result of the search counts. */
   hasWrongMemo = false;
-  /** Whether an expanded state may not terminate, and has no successor but itself. Undefined if that is not known. */
-  hasStandstill: boolean | undefined;
+  standstill: Standstill = "unwatched";
   /** See branch-counter.ts. */
   wideStep: WideStep | undefined;
   #hasPassedInitialStates = false;

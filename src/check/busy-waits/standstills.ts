@@ -1,4 +1,5 @@
 import type { Counts } from "../../engine/result.js";
+import type { Standstill } from "../../engine/search-counters.js";
 
-/** `SearchCounters.hasStandstill`, by the counts of a result. It is not stored, so a restored result has none. */
-export const standstills = new WeakMap<Counts, boolean | undefined>();
+/** `SearchCounters.standstill`, by the counts of a result. `SearchLog` stores it beside the result. */
+export const standstills = new WeakMap<Counts, Standstill>();
