@@ -80,7 +80,8 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const states = searchResult.insideStates?.bind(searchResult);
   const concluded = grantAcceptance(engine.conclude?.(result, { states, stop }) ?? result);
   const original = model.reduction?.original ?? model;
-  const omissions = concluded.status === "fails" ? [] : (languageOf(model).omissions?.(original) ?? []);
+  const mayOmit = concluded.status !== "fails" && !options.isVariant;
+  const omissions = mayOmit ? (languageOf(model).omissions?.(original) ?? []) : [];
   // A search that found no new state may have read only a part of its checkpoint.
   const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
   const mayShowGrowth = !options.isVariant && (hasAdvanced || result.cut?.kind === "max-states");

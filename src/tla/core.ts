@@ -215,6 +215,8 @@ export interface Spec {
   readonly postconditions: readonly Named[];
   /** Those of `_POSSIBLE`. */
   readonly possible: readonly Named[];
+  /** The predicate of an `always possible`. Only the variant for busy waits has one. */
+  readonly goal?: Named;
   readonly view: Named | undefined;
   readonly symmetry: Named | undefined;
   readonly alias: Named | undefined;

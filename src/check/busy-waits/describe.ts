@@ -2,7 +2,8 @@ import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import { NO_PLACE } from "../../engine/note.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
-import type { Trace, TraceStep, Wait } from "../../engine/result.js";
+import type { AlgorithmProcess, Trace, TraceStep, Wait } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
 import type { PathState } from "../../search/path.js";
 import { claimResult } from "../outcome/claim-outcome.js";
 import { describeActor, traceOf } from "../outcome/trace.js";
@@ -11,29 +12,41 @@ import { describeActor, traceOf } from "../outcome/trace.js";
 const MAX_STEPS = 200;
 const MAX_NAMED = 4;
 
-const REASON = "no step can change a shared variable again, and no `done when` condition allows stopping there";
+const REASON = "no step can change a shared variable again";
+const NO_END = { steps: "no `done when` condition allows stopping there", tla: "the algorithm has not terminated" };
 
 /** Makes the remark for a trace that ends in a deadlock of busy waits. It goes on until each process is in its loop. */
 export function describeBusyWait<S>(engine: Engine<S>, found: Trace): Remark {
   const path: PathState<S>[] = [{ state: engine.stateOf(present(found.states.at(-1)).values), branch: 0 }];
   const last = (): PathState<S> => present(path.at(-1));
   const loops = new Map<string, readonly TraceStep[]>();
-  for (const actor of new Set(engine.branches(last().state, true).map(({ step }) => describeActor(step)))) {
+  for (const actor of new Set(engine.branches(last().state, true).map(({ step }) => actorOf(step, engine)))) {
     const { approach, loop } = runAlone(engine, last(), actor);
     path.push(...approach);
     if (loop.length > 0) loops.set(actor, loop);
-    if (loops.size > MAX_NAMED && loop[0]?.kind === "action") break;
+    if (loops.size > MAX_NAMED && loop[0]?.kind === "action" && !loop[0].process) break;
   }
   const trace = { ...found, states: [...found.states, ...traceOf(engine, path).states.slice(1)] };
+  const language = languageOf(engine.model).name;
   const waits = engine.blocked(last().state).flatMap((wait): Wait[] => {
-    const ways = wait.ways.filter((way) => !loops.has(describeActor({ ...way, kind: "label", name: wait.name })));
+    // The other actions of a translation belong to labels at which no process is.
+    if (language === "tla" && wait.process === undefined) return [];
+    const ways = wait.ways.filter((way) => !loops.has(actorOf({ ...wait, ...way, kind: "label" }, engine)));
     return ways.length === 0 ? [] : [{ ...wait, ways }];
   });
-  const claim = claimResult("deadlock", { status: "fails", trace, waits, reason: REASON });
+  const reason = `${REASON}, and ${NO_END[language]}`;
+  const claim = claimResult("deadlock", { status: "fails", trace, waits, reason });
   const names = [...loops.values()].flat().map(({ name, from }) => (from === undefined ? name : `${name}.${from}`));
   const span = engine.system.transitions.find(({ name }) => names.includes(name))?.span ?? NO_PLACE;
   const message = `busy waiting hides a deadlock: ${describeLoops(loops)} for ever`;
   return remarkOn("busy wait", { claims: ["deadlock"], span, message, evidence: { claims: [claim], faults: [] } });
+}
+
+type Actor = Pick<TraceStep, "kind" | "name" | "arguments"> & { readonly process?: AlgorithmProcess | undefined };
+
+/** A step of PlusCal is an action that is named after its label. */
+function actorOf<S>(step: Actor, { model }: Engine<S>): string {
+  return describeActor({ ...step, ...step.process }, model.language?.name);
 }
 
 /** Takes the first branch of an actor until a state repeats. `loop` is empty if the actor ends or is blocked. */
@@ -42,7 +55,7 @@ function runAlone<S>(engine: Engine<S>, first: PathState<S>, actor: string) {
   const steps: TraceStep[] = [];
   while (steps.length < MAX_STEPS) {
     const branches = engine.branches(present(path.at(-1)).state, true);
-    const branch = branches.findIndex(({ step }) => !step.isCrash && describeActor(step) === actor);
+    const branch = branches.findIndex(({ step }) => !step.isCrash && actorOf(step, engine) === actor);
     const state = branches[branch]?.next;
     if (state === undefined) return { approach: path.slice(1), loop: [] };
     steps.push(present(branches[branch]).step);
@@ -57,7 +70,7 @@ function runAlone<S>(engine: Engine<S>, first: PathState<S>, actor: string) {
 function describeLoops(loops: ReadonlyMap<string, readonly TraceStep[]>): string {
   const byPlace = new Map<string, string[]>();
   for (const [actor, steps] of loops) {
-    const labels = new Set(steps.flatMap((step) => (step.written ?? step).from ?? []));
+    const labels = new Set(steps.flatMap((step) => (step.process ?? step.written ?? step).from ?? []));
     const place = listSome([...labels].sort().map((label) => `\`${label}\``));
     byPlace.set(place, [...(byPlace.get(place) ?? []), actor]);
   }

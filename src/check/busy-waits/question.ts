@@ -67,11 +67,12 @@ function mayHaveCycle({ states, initial, steps }: Counts): boolean {
   return steps !== states - initial;
 }
 
-/** The variant has about the states of the model, but `--reduce` may have left out any number of those. */
-function optionsFor({ counts, reduction }: CheckResult, maxUnreduced: number | undefined): VariantOptions {
+/** The variant has about the states of the model, but neither `--reduce` nor the `SYMMETRY` of TLA+ applies to it. */
+function optionsFor(first: CheckResult, maxUnreduced: number | undefined): VariantOptions {
+  const { counts, reduction, symmetry, language } = first;
   // The budget of steps suffices. Only a long search needs threads.
   if (counts.states > MAX_STATES) return { engine: undefined, maxStates: undefined };
-  if (reduction)
+  if (reduction || (symmetry && language === "tla"))
     return { engine: undefined, workers: 1, ...(maxUnreduced !== undefined && { maxStates: maxUnreduced }) };
   return { engine: counts.states > MAX_INTERPRETED_STATES ? undefined : "reference", workers: 1 };
 }

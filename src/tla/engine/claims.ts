@@ -14,7 +14,7 @@ const KINDS = { initial: "invariant", always: "invariant", step: "step invariant
 /** An `INVARIANT`, or all conjuncts of a `PROPERTY` that belong to one part. */
 export interface TlaClaim {
   /** How the searches treat it. */
-  readonly kind: (typeof KINDS)[ClaimPart];
+  readonly kind: (typeof KINDS)[ClaimPart] | "always possible";
   readonly section: "INVARIANT" | "PROPERTY";
   readonly part: ClaimPart;
   readonly name: string;
@@ -25,7 +25,11 @@ export interface TlaClaim {
 
 /** Returns the invariants, then the parts of each property, in the order of the configuration. */
 export function claimsOf(evaluator: Evaluator): readonly TlaClaim[] {
-  const { invariants, properties, constraints, actionConstraints } = evaluator.spec;
+  const { invariants, properties, constraints, actionConstraints, goal } = evaluator.spec;
+  if (goal !== undefined) {
+    const claim = claimOf(goal, "PROPERTY", "liveness", [{ term: evaluator.term(goal.expr), bindings: [] }]);
+    return [{ ...claim, kind: "always possible" }];
+  }
   for (const each of constraints) termAtMost(evaluator, each, Level.state, "CONSTRAINT");
   for (const each of actionConstraints) termAtMost(evaluator, each, Level.action, "ACTION_CONSTRAINT");
   if (evaluator.spec.view !== undefined) termAtMost(evaluator, evaluator.spec.view, Level.state, "VIEW");

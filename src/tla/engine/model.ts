@@ -33,10 +33,10 @@ export function modelOf(machine: Machine, fileFindings: readonly Finding[] = [])
     defaultConfig: defaultEntriesOf(spec.input.config),
     chosen: undefined,
     constants: constantsOf(machine),
-    claims: claims.map(({ kind, name, doc, span }): ClaimOutline => {
+    claims: claims.map(({ kind, part, name, doc, span }): ClaimOutline => {
       const definition = spec.names.get(name);
       const formula = definition?.kind === "definition" ? definition.body.span : span;
-      return { kind, name, doc, span, predicate: kind === "property" ? { span: formula } : undefined };
+      return { kind, name, doc, span, predicate: part === "liveness" ? { span: formula } : undefined };
     }),
     postconditions: spec.postconditions.map(({ name }) => name),
     constraints: behaviour === undefined ? [] : [...spec.constraints, ...spec.actionConstraints],

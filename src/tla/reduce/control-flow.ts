@@ -30,6 +30,7 @@ export interface Jump extends Branch {
 
 export interface ControlFlow {
   readonly pc: Declaration;
+  readonly next: Expr;
   readonly actions: readonly LabelledAction[];
   /** The other disjuncts of `Next`. They keep `pc`. */
   readonly others: ReadonlyMap<Expr, readonly Branch[]>;
@@ -69,7 +70,7 @@ export function controlFlowOf(spec: Spec): ControlFlow | undefined {
   if (![...others.values()].flat().every(isKept)) return undefined;
   const rest = conjuncts.filter((each) => nextIn(each) === undefined);
   const [initial, temporal] = [rest.filter((each) => !isTemporal(each)), rest.filter(isTemporal)];
-  return { pc, actions: [...actions.values()], others, initial, temporal };
+  return { pc, next, actions: [...actions.values()], others, initial, temporal };
 }
 
 /** Returns the `e` of each initial conjunct `variable = e`. */

@@ -1,9 +1,11 @@
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
+import type { BusyWaitVariant } from "../../engine/language.js";
 import { unrepeatableCall } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";
-import type { TlaModel } from "../engine/model.js";
+import { modelOf, type TlaModel } from "../engine/model.js";
 import { Heap } from "../values/index.js";
+import { withBusyWaitGoal } from "./busy-waits.js";
 import { controlFlowOf } from "./control-flow.js";
 import { type DeadLocal, findDeadLocals, observedVariables } from "./dead-locals.js";
 import { variablesIn } from "./patterns.js";
@@ -27,6 +29,15 @@ export function resetDeadLocals(
   machine.effects.onPrint = model.machine.effects.onPrint;
   for (const offset of model.machine.randomCalls.offsets) machine.randomCalls.onDraw(offset);
   return { ...model, spec, machine, ...mark, reduction: { original: model, locals: resets } };
+}
+
+/** See `Language.busyWaitVariant`. `everystep tlc` reports no findings. */
+export function busyWaitVariant(model: TlaModel): BusyWaitVariant | undefined {
+  const { options } = model.machine;
+  const spec = options.staysInConstraints ? undefined : withBusyWaitGoal(model.spec);
+  if (spec === undefined || mayObserveSearch(model.machine)) return undefined;
+  const machine = new Machine(spec, Heap.create(spec.order), { ...options, hasBusyWaitGoal: true });
+  return { model: { ...model, ...modelOf(machine) }, hasWaitLoop: true, needsStandstill: false };
 }
 
 function placesOf(locals: readonly DeadLocal[]): string {

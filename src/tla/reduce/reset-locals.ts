@@ -11,6 +11,7 @@ import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../cor
 import type { MachineOptions } from "../engine/machine.js";
 import { specOf } from "../modules/index.js";
 import { type BranchTree, type Conjunct, type Fork, variablesSetBy } from "./branch-tree.js";
+import { withBusyWaitGoal } from "./busy-waits.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
 import { splitTimeBounds } from "./time-bounds.js";
@@ -18,9 +19,10 @@ import { splitTimeBounds } from "./time-bounds.js";
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
 export function specWithResets(
   input: SpecInput,
-  { resets: names = [], hasNewResets, isUntimed }: MachineOptions,
+  { resets: names = [], hasNewResets, isUntimed, hasBusyWaitGoal }: MachineOptions,
 ): Spec {
   const spec = isUntimed ? splitTimeBounds(specOf(input)).spec : specOf(input);
+  if (hasBusyWaitGoal) return present(withBusyWaitGoal(spec));
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));
   const { edges, locals: dead } = findDeadLocals(flow, spec, !hasNewResets);

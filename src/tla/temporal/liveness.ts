@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Formulas } from "../../engine/ltl.js";
 import type { Antecedent, Assumption, Conjunct } from "../../engine/temporal.js";
 import { namedValues, parametersOf } from "../engine/explain/parts.js";
@@ -38,8 +39,9 @@ export class Liveness {
       const named = namedValues(evaluator, [...bindings, ...parameters]);
       return { formula: clause.formula, bindings: named, clause: () => clause };
     };
-    for (const [claim, { part, conjuncts }] of machine.claims.entries()) {
-      if (part !== "liveness") continue;
+    for (const [claim, { kind, conjuncts }] of machine.claims.entries()) {
+      if (kind === "always possible") translator.atoms.add(present(conjuncts[0]).term, false);
+      if (kind !== "property") continue;
       this.properties.set(claim, {
         conjuncts: conjuncts.map(translate),
         antecedents: translator.antecedents.splice(0),

@@ -81,6 +81,8 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
     conditionIn: () => false,
     stepInvariant: (claim, before, after) => evaluate(machine.claim(claim), before, after),
     holdsIn: (claim, state) => evaluate(machine.claim(claim), state),
+    // A spec with a goal has no other atom.
+    atomOf: () => present(atoms.all[0]),
     property: (claim): Property<State> => ({
       ...present(liveness.properties.get(claim)),
       text: claimInWords(machine, claim),

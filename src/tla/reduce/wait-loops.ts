@@ -1,0 +1,115 @@
+/* Finds the wait loops of a PlusCal algorithm, as steps/findings/busy-waits.ts defines them. */
+import type { Declaration, Spec } from "../core.js";
+import { reachedFrom } from "../evaluate/index.js";
+import { findLabels } from "../pluscal/labels.js";
+import type { Routine } from "../pluscal/tree.js";
+import { type ControlFlow, type Jump, type LabelledAction, newEntryOf } from "./control-flow.js";
+import { isSameTree, isUseOf, variablesIn } from "./patterns.js";
+import { Uses } from "./uses.js";
+
+/** A branch of the step at a label. */
+export interface Edge extends Jump {
+  readonly action: LabelledAction;
+  readonly routine: Routine;
+  /** Defined for a call. */
+  readonly returnLabel: string | undefined;
+  /** The indices of its label and of the next one, which for a call is the return label. -1 at an end. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Returns none if the actions translate no algorithm with processes. */
+export function edgesOf({ actions }: ControlFlow, spec: Spec): readonly Edge[] {
+  const { source, start } = spec.source.fileAt(actions[0]?.definition.span.start ?? 0);
+  const labels = findLabels(source.text, start);
+  const indexOf = (label: string | undefined): number => labels.findIndex(({ name }) => name === label);
+  return actions.flatMap((action) => {
+    const from = indexOf(action.label);
+    const routine = labels[from]?.routine;
+    if (routine === undefined || action.key === undefined) return [];
+    return action.jumps.map((jump) => {
+      const returnLabel = returnLabelOf(jump);
+      const next = indexOf(returnLabel ?? jump.target);
+      return { ...jump, action, routine, returnLabel, from, to: labels[next]?.routine === routine ? next : -1 };
+    });
+  });
+}
+
+function assignmentsOf({ conjuncts }: Jump) {
+  return conjuncts.flatMap((each) => (each.kind === "assign" ? [each] : []));
+}
+
+function returnLabelOf(jump: Jump): string | undefined {
+  const stacks = assignmentsOf(jump).flatMap(({ variable, value }) => (variable.name === "stack" ? [value] : []));
+  const fields = [...reachedFrom(stacks)].flatMap((expr) => (expr.kind === "record" ? expr.fields : []));
+  const label = fields.find(({ name }) => name === "pc")?.value;
+  return label?.kind === "string" ? label.value : undefined;
+}
+
+/** Returns the globals, and the labels and locals that another process uses. */
+export function sharedVariablesOf(edges: readonly Edge[], { variables }: Spec): readonly Declaration[] {
+  const localsOf = ({ routine }: Edge) => [...routine.parameters, ...routine.variables].map(({ name }) => name);
+  const control = edges.some(({ routine }) => routine.kind === "procedure") ? ["pc", "stack"] : ["pc"];
+  const locals = new Set([...control, ...edges.flatMap(localsOf)]);
+  for (const edge of edges) {
+    const { action } = edge;
+    // A single process has its own entry of `pc` too, but its locals are no functions.
+    const whole = action.members === undefined ? localsOf(edge) : [];
+    const { shared } = new Uses(edge, { ...action, members: action.key }, variables);
+    for (const { name } of shared) if (!whole.includes(name)) locals.delete(name);
+  }
+  return variables.filter(({ name }) => !locals.has(name));
+}
+
+/** Adds the edges of the procedures that some edges call, at any depth. */
+export function withCallees(callers: readonly Edge[], edges: readonly Edge[]): readonly Edge[] {
+  const found = new Set(callers);
+  for (const { target, routine } of found) {
+    const callee = edges.find(({ action }) => action.label === target)?.routine;
+    if (callee !== routine) for (const edge of edges) if (edge.routine === callee) found.add(edge);
+  }
+  return [...found];
+}
+
+export function waitEdgesOf(edges: readonly Edge[], shared: readonly Declaration[]): readonly Edge[] {
+  const usesShared = ({ conjuncts }: Edge): boolean =>
+    conjuncts.slice(1).some((each) => "expr" in each && variablesIn([each.expr]).some((used) => shared.includes(used)));
+  const writesShared = (edge: Edge): boolean => assignmentsOf(edge).some(({ variable }) => shared.includes(variable));
+  const loopOf = ({ to: first, from: last, routine }: Edge): readonly Edge[] => {
+    // A process that neither ends nor writes has nothing to wait for.
+    const all = edges.filter((edge) => edge.routine === routine);
+    if (all.every(({ to }) => to >= 0) && !withCallees(all, edges).some(writesShared)) return [];
+    const isInside = (label: number): boolean => first <= label && label <= last;
+    const body = all.filter(({ from }) => isInside(from));
+    const code = withCallees(body, edges);
+    const hasExit = body.some((edge) => !isInside(edge.to) && !hasOnlyConstantTests(edge));
+    if (!hasExit || !code.some(usesShared)) return [];
+    const idle = body.filter((edge) => isInside(edge.to) && !isProgress(edge, code));
+    const reached = new Set(idle.filter(({ from }) => from === first));
+    for (const { to } of reached) for (const edge of idle) if (edge.from === to) reached.add(edge);
+    return [...reached].some(({ to }) => to === first) ? [...reached] : [];
+  };
+  const backwards = edges.filter(({ from, to }) => 0 <= to && to <= from);
+  const distinct = new Map(backwards.map((edge) => [`${edge.from} ${edge.to}`, edge]));
+  return [...new Set([...distinct.values()].flatMap(loopOf))];
+}
+
+/** The first test is that of the label. */
+function hasOnlyConstantTests({ conjuncts }: Edge): boolean {
+  const tests = conjuncts.slice(1).flatMap((each) => (each.kind === "test" ? [each.expr] : []));
+  return tests.length > 0 && variablesIn(tests).length === 0;
+}
+
+/** True if an edge moves a counter that the code assigns nowhere else. */
+function isProgress(edge: Edge, code: readonly Edge[]): boolean {
+  const { key } = edge.action;
+  return assignmentsOf(edge).some(({ expr, variable, value }) => {
+    const sum = (key && newEntryOf(value, variable, key)) ?? value;
+    const [left, right] = sum.kind === "call" && ["+", "-"].includes(sum.target.name) ? sum.args : [];
+    const isOwnEntry = left?.kind === "apply" && isSameTree(left.key, key);
+    if (!isUseOf(isOwnEntry ? left.function : left, variable) || right?.kind !== "integer") return false;
+    return (
+      right.value !== 0 && code.flatMap(assignmentsOf).every((each) => each.variable !== variable || each.expr === expr)
+    );
+  });
+}

@@ -1,0 +1,82 @@
+import { expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+
+useSmallBatches();
+
+const flags = (wait: string, procedure = ""): string => `${procedure}
+process (P \\in 1..2) variable t = FALSE; { ask: up[self] := TRUE; ${wait}; cs: up[self] := FALSE; goto ask }`;
+const swap = (release: string, members = "1..3"): string =>
+  `process (P \\in ${members}) variable t = TRUE; { a: t := go; go := TRUE; b: if (t) { goto a }; cs: ${release} }`;
+const SPIN = "w: while (up[3 - self]) { skip }";
+const WAITER = "process (W = 0) { w: while (~go) { skip } }";
+const PAUSE = "procedure pause() { p: return }";
+const BOTH = "P(1) and P(2) loop at `w`";
+
+async function remarksOn(text: string, size = 1, options?: CheckOptions, more?: Partial<CompileTlaOptions>) {
+  const module = `---- MODULE M ----
+EXTENDS Naturals, Sequences, TLC
+CONSTANT S
+(* --algorithm M {
+variables up = [i \\in 1..2 |-> FALSE], go = FALSE, turn = 1, seat \\in 1..${size};
+${text}
+} *)
+Swaps == Permutations(S)
+====`;
+  const symmetry = text.includes("\\in S") ? "SYMMETRY Swaps" : "";
+  const config = { name: "M.cfg", text: `SPECIFICATION Spec CONSTANT S = {s1, s2} ${symmetry}` };
+  const { model, diagnostics } = compileTla(module, { name: "M.tla", config, ...more });
+  expect(diagnostics).toEqual([]);
+  const { status, ownRemarks = [] } = await check(present(model), options);
+  expect(status).not.toBe("fails");
+  return ownRemarks;
+}
+
+it.each([
+  ["two flags", flags(SPIN), BOTH],
+  ["two labels", flags("a: t := up[3 - self]; b: if (t) { goto a }"), "P(1) and P(2) loop at `a` and `b`"],
+  ["a local that flips", flags("w: while (up[3 - self]) { t := ~t }"), BOTH],
+  ["a write of an equal value", swap("skip"), "loop at `a` and `b`"],
+  ["symmetry", swap("skip", "S"), "loops at `a` and `b`"],
+  ["a procedure", flags("c: call pass()", `procedure pass() { ${SPIN}; return }`), BOTH],
+  ["a call in the loop", flags("w: while (up[3 - self]) { call pause() }", PAUSE), "loop at `p` and `w`"],
+  ["a call of a single process", `${PAUSE} process (W = 0) { w: while (~go) { call pause() } }`, "W loops"],
+  ["a single process", "process (W = 0) variable t = FALSE; { w: while (~go) { x: t := ~t } }", "W loops"],
+  ["a process that is done", `${WAITER} process (Q = 1) { q: either { go := TRUE } or { skip } }`, "W loops at `w`"],
+  ["a blocked process", `${WAITER} process (Q = 1) { q: await go }`, "W loops at `w`"],
+  ["a wait for a label", 'process (P \\in 1..2) { a: skip; w: while (pc[3 - self] = "w") { skip } }', BOTH],
+])("a deadlock of busy waits is found with %s", async (_, text, loops) => {
+  const expected = [{ code: "busy wait", message: expect.stringContaining(loops) }];
+  expect(await remarksOn(text, 1, { engine: "reference" })).toMatchObject(expected);
+  expect(await remarksOn(text, 201, { reduce: true })).toMatchObject(expected);
+});
+
+it.each([
+  ["Peterson", flags("y: turn := self; w: while (up[3 - self] /\\ turn = self) { skip }")],
+  ["swap", swap("go := FALSE")],
+  ["a wait that may give up", flags("w: while (up[3 - self]) { either { skip } or { goto cs } }")],
+  ["an exit that a constant closes", "process (R = 0) { a: go := TRUE; b: if (S # {}) { goto a } }"],
+  ["a process that only idles", "process (I = 0) { a: while (TRUE) { skip } } process (Q = 1) { q: skip }"],
+  ["a process that may stay", `${WAITER} process (Q = 1) { q: either { goto q } or { go := TRUE } }`],
+  [
+    "a procedure that a main loop calls too",
+    `${PAUSE} process (R = 0) { w: while (~go) { call pause() }; r: turn := 2; call pause(); s: goto r }
+     process (Q = 1) { q: go := TRUE }`,
+  ],
+  [
+    "a local that another process reads",
+    "process (A = 0) variable t = FALSE; { a: while (~go) { t := ~t } } process (B = 1) { b: await t; goto b }",
+  ],
+])("none is reported for %s", async (_, text) => {
+  expect(await remarksOn(text, 1, { engine: "reference" })).toEqual([]);
+});
+
+it("walks find one after a cut-off", async () => {
+  expect(await remarksOn(flags(SPIN), 1, { maxStates: 5 })).toMatchObject([{ code: "busy wait" }]);
+});
+
+it.each([{ checksDeadlock: false }, { staysInConstraints: true }])("none is sought with %o", async (options) => {
+  expect(await remarksOn(flags(SPIN), 1, {}, options)).toEqual([]);
+});
