@@ -213,7 +213,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/engine": { folders: [...tla, "tla/syntax", "tla/library", "tla/memo", "tla/evaluate"] },
   "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine", "tla/memo"] },
   /** Resets the dead locals of PlusCal. */
-  "tla/reduce": { folders: [...tla, "tla/evaluate", "tla/engine", "tla/pluscal"] },
+  "tla/reduce": { folders: [...tla, "tla/evaluate", "tla/engine", "tla/syntax"] },
   "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/reduce", "tla/temporal"] },
   /** The language service. It evaluates nothing. */
   "tla/service": { folders: ["base", "tla/syntax", "tla/library", "tla/modules"] },

@@ -55,6 +55,8 @@ function adviseOnRemark({ code, repair, evidence }: Remark, source: Source): rea
 export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOptions): readonly Suggestion[] {
   const { kind, status, trace, waits = [] } = claim;
   if (status !== "fails" || trace === undefined) return [];
+  // Only a deadlock of busy waits has a reason. Its processes are neither blocked nor idle.
+  if (kind === "deadlock" && claim.reason !== undefined) return [];
   if (kind === "deadlock" && trace.language === "tla")
     return withReplacedSet(waits, adviseOnTlaDeadlock(trace, waits, source));
   if (kind === "deadlock") return outline ? adviseOnStepsDeadlock(trace, waits, outline) : [];

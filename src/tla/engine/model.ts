@@ -20,7 +20,11 @@ export interface TlaModel extends Outline {
   readonly listSiblings?: (() => readonly SpecInput["config"][]) | undefined;
 }
 
-export function modelOf(machine: Machine, fileFindings: readonly Finding[] = []): TlaModel {
+export function modelOf(
+  machine: Machine,
+  fileFindings: readonly Finding[] = [],
+  constants = constantsOf(machine),
+): TlaModel {
   const { spec, behaviour, claims, checksDeadlock } = machine;
   return {
     name: spec.name,
@@ -32,7 +36,7 @@ export function modelOf(machine: Machine, fileFindings: readonly Finding[] = [])
     ...(spec.isCorrected && { isCorrected: true }),
     defaultConfig: defaultEntriesOf(spec.input.config),
     chosen: undefined,
-    constants: constantsOf(machine),
+    constants,
     claims: claims.map(({ kind, part, name, doc, span }): ClaimOutline => {
       const definition = spec.names.get(name);
       const formula = definition?.kind === "definition" ? definition.body.span : span;

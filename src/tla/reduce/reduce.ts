@@ -37,7 +37,7 @@ export function busyWaitVariant(model: TlaModel): BusyWaitVariant | undefined {
   const spec = options.staysInConstraints ? undefined : withBusyWaitGoal(model.spec);
   if (spec === undefined || mayObserveSearch(model.machine)) return undefined;
   const machine = new Machine(spec, Heap.create(spec.order), { ...options, hasBusyWaitGoal: true });
-  return { model: { ...model, ...modelOf(machine) }, hasWaitLoop: true, needsStandstill: false };
+  return { model: { ...model, ...modelOf(machine, [], model.constants) }, hasWaitLoop: true, needsStandstill: false };
 }
 
 function placesOf(locals: readonly DeadLocal[]): string {
