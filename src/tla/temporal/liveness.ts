@@ -1,4 +1,3 @@
-import { present } from "../../base/present.js";
 import type { Formulas } from "../../engine/ltl.js";
 import type { Antecedent, Assumption, Conjunct } from "../../engine/temporal.js";
 import { namedValues, parametersOf } from "../engine/explain/parts.js";
@@ -39,15 +38,14 @@ export class Liveness {
       const named = namedValues(evaluator, [...bindings, ...parameters]);
       return { formula: clause.formula, bindings: named, clause: () => clause };
     };
-    for (const [claim, { kind, conjuncts }] of machine.claims.entries()) {
-      if (kind === "always possible") translator.atoms.add(present(conjuncts[0]).term, false);
-      if (kind !== "property") continue;
+    for (const [claim, { part, conjuncts }] of machine.claims.entries()) {
+      if (part !== "liveness") continue;
       this.properties.set(claim, {
         conjuncts: conjuncts.map(translate),
         antecedents: translator.antecedents.splice(0),
       });
     }
-    const temporal = this.properties.size === 0 ? [] : (machine.behaviour?.temporal ?? []);
+    const temporal = this.properties.size === 0 || machine.spec.goal ? [] : (machine.behaviour?.temporal ?? []);
     this.assumed = temporal.map((each) => {
       const { all } = translator.atoms;
       const before = all.length;

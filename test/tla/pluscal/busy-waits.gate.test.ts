@@ -1,6 +1,7 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import { type CheckOptions, check, checkClaims, type InternalOptions } from "../../../src/check/check.js";
+import { languageOf } from "../../../src/languages.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
@@ -15,7 +16,7 @@ const WAITER = "process (W = 0) { w: while (~go) { skip } }";
 const PAUSE = "procedure pause() { p: return }";
 const BOTH = "P(1) and P(2) loop at `w`";
 
-async function remarksOn(text: string, size = 1, options?: CheckOptions, more?: Partial<CompileTlaOptions>) {
+function compile(text: string, size: number, more?: Partial<CompileTlaOptions>) {
   const module = `---- MODULE M ----
 EXTENDS Naturals, Sequences, TLC
 CONSTANT S
@@ -29,7 +30,11 @@ Swaps == Permutations(S)
   const config = { name: "M.cfg", text: `SPECIFICATION Spec CONSTANT S = {s1, s2} ${symmetry}` };
   const { model, diagnostics } = compileTla(module, { name: "M.tla", config, ...more });
   expect(diagnostics).toEqual([]);
-  const { status, ownRemarks = [] } = await check(present(model), options);
+  return present(model);
+}
+
+async function remarksOn(text: string, size: number, options?: CheckOptions, more?: Partial<CompileTlaOptions>) {
+  const { status, ownRemarks = [] } = await check(compile(text, size, more), options);
   expect(status).not.toBe("fails");
   return ownRemarks;
 }
@@ -71,6 +76,18 @@ it.each([
   ],
 ])("none is reported for %s", async (_, text) => {
   expect(await remarksOn(text, 1, { engine: "reference" })).toEqual([]);
+});
+
+it.each([
+  ["skip", "fails"],
+  ["go := FALSE", "holds"],
+])("lowered code decides it: %s", async (release, status) => {
+  vi.stubEnv("EVERYSTEP_FORCE", "lowering");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const model = compile(swap(release), 1);
+  const variant = present(languageOf(model).busyWaitVariant?.(model));
+  const options: InternalOptions = { isVariant: true, continue: true };
+  expect(await checkClaims(variant.model, options)).toMatchObject({ status, engine: { isLowered: true } });
 });
 
 it("walks find one after a cut-off", async () => {
