@@ -52,7 +52,7 @@ const stages = {
   },
   async manual() {
     await buildPages("website/manual", "dist/site/manual");
-    for (const path of filesIn("dist/site/manual", /(\/search\.json|\.svg)$/, out)) compress(path);
+    for (const path of filesIn("dist/site/manual", /(\/search\.json|\.svg|\.html)$/, out)) compress(path);
   },
   async page() {
     const { oneFile } = await import("./one-file.mjs");

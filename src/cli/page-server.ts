@@ -69,7 +69,7 @@ export async function servePage(
       if (request.method === "HEAD") response.end();
       else pages.add(response);
       response.on("close", () => pages.delete(response));
-    } else if (files.has(`${path}/index.html`)) {
+    } else if (find(`${path}/index.html`) !== undefined) {
       response.writeHead(302, { ...HEADERS, location: `${path}/` }).end();
     } else {
       // A new build removes files, and adds others.

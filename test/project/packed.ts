@@ -145,6 +145,7 @@ export function describePackage(clone: string, releases: readonly string[]): voi
       const server = spawn(process.execPath, command, { cwd: elsewhere });
       context.onTestFinished(() => void server.kill());
       const address = String(await once(server.stdout, "data")).trim();
+      expect((await fetch(new URL("manual", address))).url).toMatch(/\/manual\/$/);
       for (const [name, text] of siteOf(clone)) {
         const served = await (await fetch(new URL(name, address))).text();
         expect(served.replace(/\s+/g, " ") === text, name).toBe(true);
