@@ -77,4 +77,19 @@ describe.each(["reference", "generated"] as const)("behind overlapping writes, t
     expect(new Set(statusesOf(result))).toEqual(new Set(["undecided"]));
     expect(result.faults[0]?.fault.hint).toContain("`atomic turn`");
   });
+
+  it.each([
+    ["0..1 = any", "n += 1"],
+    ["0..1 = any", "n -= 1"],
+    ["0..1 = any", "n := n + 1"],
+    ["0..1? = any", "n += 1"],
+    ["0..1 = 0", "pick k in 1..2 { n := k }"],
+    ["{v: 0..1} = any", "n := {v: n.v + 1}"],
+    ["{v: 0..1}? = any", "n.v := 1"],
+    ["seq of bool max 1 = any", "n[1] := true"],
+    ["0..0 -> bool = any", "pick k in 0..1 { n[k] := true }"],
+  ])("does so too after another error of the same statement: %s, `%s`", async (type, code) => {
+    const text = `spec S  var n: ${type}  process P(i in 0..1) { a: ${code} }`;
+    expect(statusesOf(await run(text, "safe", engine))).toEqual(["undecided"]);
+  });
 });
