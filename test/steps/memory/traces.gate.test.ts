@@ -125,6 +125,7 @@ describe("a sentence", () => {
   it.each([
     ['"{f[1]}"', "when forall j in 1..2: f[j] == 0", "sequential", "POOOP"],
     ['"{x}"', "v := x + x", "sequential", "POP"],
+    ['"gives up"', 'either take says "takes {x}" { v := x + x } or { skip }', "sequential", "POP"],
     ['"{x}"', "x := 2  v := x", "sequential", "POP"],
     ['"{x}"', "if x == 0 { f[1] := y }", "sequential except x", "POP"],
   ])("%s is omitted if it could be false of `%s`", (text, code, level, steps) => {

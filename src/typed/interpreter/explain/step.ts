@@ -69,7 +69,7 @@ export function describeStep(
       narrations.reduceRight<string | undefined>(
         (text, { [word]: template, start }) => text ?? (template && formatFrom(start, template)),
         undefined,
-      );
+      ) || undefined;
     const [mark, actor] = [isFinished ? format("marks") : undefined, format("by")];
     return { says: isFinished ? format("says") : undefined, ...(mark && { mark }), ...(actor && { actor }) };
   };
@@ -166,7 +166,8 @@ function formatSays(
     if (view === undefined) return { text: formatTemplate(template, cleared) };
     const recording = cleared.startTrail();
     const text = formatTemplate(template, recording);
-    return { text: recording.accesses?.all().every((read) => view.isCertain(read)) ? text : undefined };
+    // Unlike a missing text, an empty one does not give way to that of the label, which is meant for other branches.
+    return { text: recording.accesses?.all().every((read) => view.isCertain(read)) ? text : "" };
   });
   return said === undefined ? `(${TOO_COSTLY})` : said.text;
 }
