@@ -37,6 +37,8 @@ it.each([
   ["under tso", spec("x := 1  a := true", LATE, "tso")],
   ["under safe", spec("x := 1  a := true", LATE, "safe")],
   ["beside another claim's ghost", spec("x := 1  a := true  g := 1", `${GHOST}  ${LATE}`, "sequential except g")],
+  ["before a ghost", spec("a := true  g := 1  x := 1", `${GHOST} and (P.a => g > 0)`, "sequential except g")],
+  ["beside an atomic register", spec("x := 1  a := true", LATE, "safe  atomic x")],
   ["in a property", spec("x := 1  a := true", "property I: (x == 1 and not P.a) ~> false")],
   ["in a step invariant", spec("x := 1  a := true", "step invariant I: x' != x => P.a'")],
   ["in an assertion", spec("x := 1  a := true", "process R { r: assert x > 0 => P.a }")],
@@ -81,6 +83,12 @@ it("a history variable does not hide the failure of another claim", async () => 
 it("a place that allows no label still gets its trace", async () => {
   const { caveats } = await caveatsOf(spec("Put(a)", `def Put(var f: bool) { x := 1  f := true }  ${LATE}`));
   expect(caveats).toMatchObject([{ repair: { edits: [] }, evidence: { claims: [{ name: "I", status: "fails" }] } }]);
+});
+
+it("half a step does not get the sentence of the whole one", async () => {
+  const { caveats } = await caveatsOf(spec("x := 1  a := true", `${LATE}  narration { P.s says "sets both" }`));
+  const step = present(caveats[0]?.evidence?.claims[0]?.trace?.states[1]?.step);
+  expect([step.to, step.says]).toEqual(["s_2", undefined]);
 });
 
 it("a limit leaves a caveat", async () => {

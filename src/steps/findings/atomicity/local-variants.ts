@@ -80,5 +80,17 @@ function writeLabels(joined: readonly JoinedLocal[], model: Model, checksDeadloc
     ...(added?.sentences ?? ["The spec needs further changes to allow a label there."]),
   ];
   const repair = { advice: sentences.join(" "), edits: added?.edits ?? [] };
-  return { repair, model: added && asVariant(added.model, checksDeadlock) };
+  return { repair, model: added && asVariant(withoutSentences(joined, added.model), checksDeadlock) };
+}
+
+/** The sentence of a whole step would be false of its first half. */
+function withoutSentences(joined: readonly JoinedLocal[], model: Model): Model {
+  const processes = model.processes.map((each, process) => ({
+    ...each,
+    labels: each.labels.map((whole, label) => {
+      const name = stepNameOf({ process, label, span: whole.span }, model);
+      return joined.some(({ step }) => step === name) ? { ...whole, says: undefined } : whole;
+    }),
+  }));
+  return { ...model, processes };
 }

@@ -51,11 +51,16 @@ export function findPauses(
   const after = (isMarked: Test, isBarrier?: Test) => [...findPredecessors(body, isMarked, isBarrier).keys()];
   const isAccess: Test = (each) => accesses.inStatement(each) > 0;
   const isWrite: Test = (each) => "channel" in each || (each.kind === "assign" && cells.shared.has(each.slot));
+  const isKeptGhost: Test = (each) => each.kind === "assign" && isGhost(each) && ghosts.has(each.slot);
+  const accessed = after(isAccess);
+  const isEarlyGhost: Test = (ghost) =>
+    isKeptGhost(ghost) && !accessed.includes(ghost) && after((each) => each === ghost).some(isAccess);
+  const beginsAccess: Test = (each) => isAccess(each) || isEarlyGhost(each);
   const afterWrite = after(isWrite, (each) => reads(each) || isWatched(each));
   const withoutRead = [body[0], ...after((each) => isWrite(each) || (each === body[0] && !reads(each)), reads)];
   const pauses = assignments.flatMap((local) => {
     if (reads(local) || !withoutRead.includes(local) || cells.isReplayed(local, process)) return [];
-    const next = after((each) => each === local, isAccess).filter(isAccess);
+    const next = after((each) => each === local, isAccess).filter(beginsAccess);
     return [...(afterWrite.includes(local) ? [local] : []), ...next].map((before) => ({ before, slot: local.slot }));
   });
 
@@ -64,13 +69,12 @@ export function findPauses(
   const returned = after(
     (each) => each.kind === "let" && each.event?.kind === "return" && running.includes(each.event.call.path),
   );
-  const isKeptGhost: Test = (each) => each.kind === "assign" && isGhost(each) && ghosts.has(each.slot);
-  const accessed = after(isAccess);
-  const afterEarlyGhost = after((each) => isKeptGhost(each) && !accessed.includes(each), isAccess);
+  const afterEarlyGhost = after(isEarlyGhost, isAccess);
   const chosen = after(isChoice, isWrite);
   const mayPause: Test = (before) => {
     const restUpTo = (isEnd: Test) => (isEnd(before) ? [before] : [before, ...after((each) => each === before, isEnd)]);
-    const movesGhost = afterEarlyGhost.includes(before) || restUpTo(isAccess).some(isKeptGhost);
+    const movesGhost =
+      afterEarlyGhost.includes(before) || (!isEarlyGhost(before) && restUpTo(isAccess).some(isKeptGhost));
     const bindsChoice = chosen.includes(before) && restUpTo(isWrite).some((each) => accesses.mayBlock(each));
     return !movesGhost && !bindsChoice && !returned.includes(before);
   };
