@@ -179,6 +179,8 @@ describe("a soft line break in a comment", () => {
     ["\\* c\vassert FALSE;", "", "", ["W0116"]],
     ["", "\\* c\u2028ASSUME FALSE", "", ["W0116"]],
     ["", "", "\\* c\fINVARIANT I", ["W0116"]],
+    ["", "\\* c\f(* d *)\f----", "", []],
+    ["", "\\* c\f(* d *) ASSUME FALSE (* e *)", "", ["W0116"]],
     ["", "(* \\* c\vd *)", "\\* c\v\\* d", []],
   ])("of TLA+: %j, %j, %j", (statement, unit, entry, codes) => {
     const text = `----MODULE M----\n(* --algorithm A { variable x = 0; { a: skip; ${statement}\n} } *)\n${unit}\n====`;
