@@ -26,7 +26,7 @@ import { Heap } from "./values/index.js";
 
 export interface CompileTlaOptions
   extends Omit<LoadOptions, "text" | "findModule" | "config">,
-    Omit<MachineOptions, "memoises" | "resets" | "hasNewResets" | "hasBusyWaitGoal"> {
+    Omit<MachineOptions, "memoises" | "resets" | "hasNewResets" | "busyWaitGoal"> {
   /** Default: the evident behaviour, like `Spec` or `Init` and `Next`, with `constants` and `claims`. */
   readonly config?: LoadOptions["config"] | undefined;
   /** Returns the file of a module that is not built in. Default: there is none. */

@@ -16,7 +16,7 @@ const REASON = "no step can change a shared variable again";
 const NO_END = { steps: "no `done when` condition allows stopping there", tla: "the algorithm has not terminated" };
 
 /** Makes the remark for a trace that ends in a deadlock of busy waits. It goes on until each process is in its loop. */
-export function describeBusyWait<S>(engine: Engine<S>, found: Trace): Remark {
+export function describeBusyWait<S>(engine: Engine<S>, found: Trace, mayIdle = false): Remark {
   const path: PathState<S>[] = [{ state: engine.stateOf(present(found.states.at(-1)).values), branch: 0 }];
   const last = (): PathState<S> => present(path.at(-1));
   const loops = new Map<string, readonly TraceStep[]>();
@@ -38,8 +38,9 @@ export function describeBusyWait<S>(engine: Engine<S>, found: Trace): Remark {
   const claim = claimResult("deadlock", { status: "fails", trace, waits, reason });
   const names = [...loops.values()].flat().map(({ name, from }) => (from === undefined ? name : `${name}.${from}`));
   const span = engine.system.transitions.find(({ name }) => names.includes(name))?.span ?? NO_PLACE;
-  const message = `busy waiting hides a deadlock: ${describeLoops(loops)} for ever`;
-  return remarkOn("busy wait", { claims: ["deadlock"], span, message, evidence: { claims: [claim], faults: [] } });
+  const message = `busy waiting ${mayIdle ? "may hide" : "hides"} a deadlock: ${describeLoops(loops)} for ever`;
+  const code = mayIdle ? "busy wait may be meant" : "busy wait";
+  return remarkOn(code, { claims: ["deadlock"], span, message, evidence: { claims: [claim], faults: [] } });
 }
 
 type Actor = Pick<TraceStep, "kind" | "name" | "arguments"> & { readonly process?: AlgorithmProcess | undefined };

@@ -37,19 +37,21 @@ export function listBusyWaitQuestions(first: CheckResult, model: Outline, option
   const note = remarkOn("busy wait undecided", { claims: ["deadlock"], span: NO_PLACE, message });
   const undecided: Amendment = (result) => withRemarks(result, first.exact && variant.hasWaitLoop ? [note] : []);
   const unfinished: Amendment = (result) => withUnfinished(result, SEARCH, ["deadlock"]);
+  const answer = async (asked: BusyWaitVariant, check: CheckVariant): Promise<Amendment> => {
+    const { claim, cut } = await decide(asked, first, check);
+    if (claim !== undefined && claim.status !== "fails")
+      return asked.next ? answer(asked.next, check) : (result) => result;
+    const engine = engineFactoryOf(model)(asked.model, []);
+    const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
+    const remarks = trace === undefined ? [] : [describeBusyWait(engine, trace, asked.mayIdle)];
+    if (isCutByCaller(cut, options)) return (result) => unfinished(withRemarks(result, remarks));
+    return trace === undefined ? undecided : (result) => withRemarks(result, remarks);
+  };
   return [
     {
       name: "busy waits",
       leaveOpen: (reason) => (reason === STOPPED ? unfinished : undecided),
-      answer: async (check) => {
-        const { claim, cut } = await decide(variant, first, check);
-        if (claim !== undefined && claim.status !== "fails") return (result) => result;
-        const engine = engineFactoryOf(model)(variant.model, []);
-        const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
-        const remarks = trace === undefined ? [] : [describeBusyWait(engine, trace)];
-        if (isCutByCaller(cut, options)) return (result) => unfinished(withRemarks(result, remarks));
-        return trace === undefined ? undecided : (result) => withRemarks(result, remarks);
-      },
+      answer: (check) => answer(variant, check),
     },
   ];
 }

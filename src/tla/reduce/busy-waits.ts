@@ -5,12 +5,12 @@ import { controlFlowOf, type LabelledAction } from "./control-flow.js";
 import { type Edge, edgesOf, sharedVariablesOf, waitEdgesOf, withCallees } from "./wait-loops.js";
 
 /** Replaces the claims by the goal of a state that is not stalled. Returns undefined if there is no wait loop. */
-export function withBusyWaitGoal(spec: Spec): Spec | undefined {
+export function withBusyWaitGoal(spec: Spec, mayIdle: boolean): Spec | undefined {
   const flow = controlFlowOf(spec);
   if (flow === undefined) return undefined;
   const edges = edgesOf(flow, spec);
   const shared = sharedVariablesOf(edges, spec);
-  const waits = waitEdgesOf(edges, shared);
+  const waits = waitEdgesOf(edges, shared, mayIdle);
   if (waits.length === 0) return undefined;
 
   const { span } = flow.next;
@@ -43,5 +43,6 @@ export function withBusyWaitGoal(spec: Spec): Spec | undefined {
   const subscript: Expr = { kind: "tuple", items: shared.map((variable) => use(variable)), span };
   const mayChange = unary("enabled", { kind: "angle", action: flow.next, subscript, span });
   const expr = some([unary("not", some(spins)), mayChange]);
-  return { ...spec, invariants: [], properties: [], goal: { name: "not stalled", expr, doc: undefined, span } };
+  const goal = { name: "not stalled", expr, doc: undefined, span };
+  return { ...spec, invariants: [], properties: [], postconditions: [], possible: [], goal };
 }

@@ -32,12 +32,15 @@ export function resetDeadLocals(
 }
 
 /** See `Language.busyWaitVariant`. `everystep tlc` reports no findings. */
-export function busyWaitVariant(model: TlaModel): BusyWaitVariant | undefined {
+export function busyWaitVariant(model: TlaModel, mayIdle = false): BusyWaitVariant | undefined {
   const { options } = model.machine;
-  const spec = options.staysInConstraints ? undefined : withBusyWaitGoal(model.spec);
-  if (spec === undefined || mayObserveSearch(model.machine)) return undefined;
-  const machine = new Machine(spec, Heap.create(spec.order), { ...options, hasBusyWaitGoal: true });
-  return { model: { ...model, ...modelOf(machine, [], model.constants) }, hasWaitLoop: true, needsStandstill: false };
+  const spec = options.staysInConstraints ? undefined : withBusyWaitGoal(model.spec, mayIdle);
+  const next = mayIdle ? undefined : busyWaitVariant(model, true);
+  if (spec === undefined) return next;
+  const machine = new Machine(spec, Heap.create(spec.order), { ...options, busyWaitGoal: { mayIdle } });
+  if (mayObserveSearch(machine)) return undefined;
+  const variant = { ...model, ...modelOf(machine, [], model.constants) };
+  return { model: variant, hasWaitLoop: true, needsStandstill: false, mayIdle, next };
 }
 
 function placesOf(locals: readonly DeadLocal[]): string {

@@ -19,10 +19,10 @@ import { splitTimeBounds } from "./time-bounds.js";
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
 export function specWithResets(
   input: SpecInput,
-  { resets: names = [], hasNewResets, isUntimed, hasBusyWaitGoal }: MachineOptions,
+  { resets: names = [], hasNewResets, isUntimed, busyWaitGoal }: MachineOptions,
 ): Spec {
   const spec = isUntimed ? splitTimeBounds(specOf(input)).spec : specOf(input);
-  if (hasBusyWaitGoal) return present(withBusyWaitGoal(spec));
+  if (busyWaitGoal) return present(withBusyWaitGoal(spec, busyWaitGoal.mayIdle));
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));
   const { edges, locals: dead } = findDeadLocals(flow, spec, !hasNewResets);

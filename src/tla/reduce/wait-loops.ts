@@ -2,7 +2,7 @@
 import type { Declaration, Spec } from "../core.js";
 import { reachedFrom } from "../evaluate/index.js";
 import { findLabels } from "../pluscal/labels.js";
-import type { Routine } from "../pluscal/tree.js";
+import { allStatements, isEndless, type Routine, targetsIn } from "../pluscal/tree.js";
 import { type ControlFlow, type Jump, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { isSameTree, isUseOf, variablesIn } from "./patterns.js";
 import { Uses } from "./uses.js";
@@ -71,7 +71,8 @@ export function withCallees(callers: readonly Edge[], edges: readonly Edge[]): r
   return [...found];
 }
 
-export function waitEdgesOf(edges: readonly Edge[], shared: readonly Declaration[]): readonly Edge[] {
+/** @param mayIdle selects the rounds of main loops, which may just have nothing more to do, or else the other loops */
+export function waitEdgesOf(edges: readonly Edge[], shared: readonly Declaration[], mayIdle: boolean): Edge[] {
   const usesShared = ({ conjuncts }: Edge): boolean =>
     conjuncts.slice(1).some((each) => "expr" in each && variablesIn([each.expr]).some((used) => shared.includes(used)));
   const writesShared = (edge: Edge): boolean => assignmentsOf(edge).some(({ variable }) => shared.includes(variable));
@@ -91,7 +92,15 @@ export function waitEdgesOf(edges: readonly Edge[], shared: readonly Declaration
   };
   const backwards = edges.filter(({ from, to }) => 0 <= to && to <= from);
   const distinct = new Map(backwards.map((edge) => [`${edge.from} ${edge.to}`, edge]));
-  return [...new Set([...distinct.values()].flatMap(loopOf))];
+  return [...new Set([...distinct.values()].filter((edge) => endsRound(edge) === mayIdle).flatMap(loopOf))];
+}
+
+/** True if an edge leads to the head of a process's `while (TRUE)` that no jump restarts or leaves. */
+function endsRound({ routine, returnLabel, target }: Edge): boolean {
+  const loop = allStatements(routine.body).find(({ label }) => label === (returnLabel ?? target));
+  if (routine.kind === "procedure" || loop === undefined || !isEndless(loop)) return false;
+  const labels = allStatements(loop.blocks.flat()).map(({ label }) => label);
+  return targetsIn([loop]).every((each) => labels.includes(each));
 }
 
 /** The first test is that of the label. */

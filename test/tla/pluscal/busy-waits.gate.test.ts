@@ -25,6 +25,7 @@ variables up = [i \\in 1..2 |-> FALSE], go = FALSE, turn = 1, seat \\in 1..${siz
 ${text}
 } *)
 Swaps == Permutations(S)
+Deep == TLCGet("stats").diameter > 1
 ====`;
   const symmetry = text.includes("\\in S") ? "SYMMETRY Swaps" : "";
   const config = { name: "M.cfg", text: `SPECIFICATION Spec CONSTANT S = {s1, s2} ${symmetry}` };
@@ -88,6 +89,31 @@ it.each([
   const variant = present(languageOf(model).busyWaitVariant?.(model));
   const options: InternalOptions = { isVariant: true, continue: true };
   expect(await checkClaims(variant.model, options)).toMatchObject({ status, engine: { isLowered: true } });
+});
+
+it.each([
+  ["if (go) { c: go := FALSE }", "caveat"],
+  ["b: either { await go; c: go := FALSE } or { skip }", "caveat"],
+  ["b: if (~go) { goto a }; c: go := FALSE", "doubt"],
+  ["b: if (~go) { goto b }; c: go := FALSE", "doubt"],
+  ["if (go) { c: if (turn = 2) { goto c }; d: go := FALSE }", "caveat"],
+  ["if (go) { goto Done }", "doubt"],
+])("a main loop with `%s` is a %s", async (body, level) => {
+  const text = `process (R = 0) { a: while (TRUE) { ${body} } }
+    process (Q = 1) { q: either { go := TRUE } or { skip } }`;
+  expect(await remarksOn(text, 1, { engine: "reference" })).toMatchObject([{ level }]);
+});
+
+it("a postcondition hides none", async () => {
+  const config = { name: "M.cfg", text: "SPECIFICATION Spec CONSTANT S = {} POSTCONDITION Deep" };
+  expect(await remarksOn(flags(SPIN), 1, {}, { config })).toMatchObject([{ code: "busy wait" }]);
+});
+
+it.each([false, true])("a provisional result is given unless another version waits: %s", async (hasOtherVersion) => {
+  const onProvisional = vi.fn();
+  const options: InternalOptions = { engine: "reference", hasOtherVersion, onProvisional };
+  await remarksOn(flags(SPIN), 1, options);
+  expect(onProvisional.mock.calls.length > 0).toBe(!hasOtherVersion);
 });
 
 it("walks find one after a cut-off", async () => {
