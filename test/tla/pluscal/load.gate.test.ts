@@ -62,7 +62,8 @@ test.each([
   ["missing", "auto", "file", translated(broken(RAW)).replace(/.*BEGIN[\s\S]*END T.*/, `(*\n$&\n*)\n${BY_HAND}`)],
 ] as const)("a translation that is %s, with %s: checks the %s", async (translation, pluscal, what, text) => {
   const result = await checked(compiled(text, { pluscal }));
-  expect(result.pluscal).toEqual([{ file: "A.tla", translation, checked: what }]);
+  const error = text.includes(BY_HAND) ? expect.stringContaining("outside the module, or in a comment") : undefined;
+  expect(result.pluscal).toEqual([{ file: "A.tla", translation, checked: what, error }]);
   expect([result.status, listCaveats(result).length]).toEqual(what === "file" ? ["holds", 1] : ["fails", 0]);
 });
 
