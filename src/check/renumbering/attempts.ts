@@ -57,9 +57,8 @@ export class Attempts {
     effort: number,
   ): Promise<Renumbered | undefined> {
     const coarse = await this.#search(this.variant, size, budget, own, effort);
-    const hasLoop = coarse?.found.claims.some(({ kind, status }) => kind === "property" && status === "fails");
-    if (coarse === undefined || !hasLoop || this.#isFiner) return coarse;
-    // The loop may be a wide gap that shrinks for ever, although the real one is small.
+    if (coarse?.found.status !== "fails" || this.#isFiner) return coarse;
+    // The failure may come from a gap that counts as wide, although the real one stays small.
     const spent = coarse.found.seconds;
     const rest = own.seconds === undefined ? own : { ...own, seconds: Math.max(0, own.seconds - spent) };
     const variant = { ...coarse.variant, model: coarse.variant.finerModel() };

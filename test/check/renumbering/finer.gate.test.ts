@@ -23,6 +23,17 @@ test.each(["", BOUND])("a property holds in the finer variant: %#", async (bound
   expect(claims[1]?.status).toBe("holds");
 });
 
+test.each([
+  ["an invariant", "", "invariant Empty: entered == left => not inside[1]"],
+  ["an assertion", "assert left < entered", ""],
+])("%s holds in the finer variant, if a gap counts processes", async (_, assertion, claim) => {
+  const model = modelOf(`spec Room  var entered: int = 0  var left: int = 0  var inside: 1..3 -> bool = [_: false]
+    action Enter(i in 1..3) { when not inside[i]  inside[i] := true  entered += 1 }
+    action Leave(i in 1..3) { when inside[i]  ${assertion}  inside[i] := false  left += 1 }
+    ${claim}`);
+  expect((await check(model, { workers: 1, seconds: 60 })).status).toBe("holds");
+});
+
 test("a property that fails beyond the constraint stays undecided", async () => {
   const { claims } = await check(modelOf(`${BATCHES}${BOUND}property Low: always read < 40`), { workers: 1 });
   expect(claims.map(({ status }) => status)).toEqual(["holds within", "holds", "undecided"]);
