@@ -54,13 +54,13 @@ test("a verdict names what the model assumes", async () => {
   expect((await reportOn(text, "memory tso except b  atomic P.s")).assumptions).toEqual([
     "assumes that P.s and flip.swap are atomic",
     "assumes that `b` is a ghost, whose accesses take no steps",
-    "with accesses in the written order. ARM and compilers reorder more",
+    "assumes accesses in the written order. ARM and compilers reorder more",
   ]);
 });
 
 test("a verdict about safe registers does not seem to cover x86", async () => {
   expect((await reportOn("process P { s: b := a }", "memory safe")).assumptions).toEqual([
-    "with accesses in the written order. Processors and compilers can reorder them",
+    "assumes accesses in the written order. Processors and compilers can reorder them",
   ]);
 });
 
