@@ -301,8 +301,10 @@ export class Inference {
       case "intersect":
       case "concat":
         return meet(span, of(expr.left), of(expr.right));
-      case "interval":
-        return [{ low: this.#exact(expr.low).low, high: this.#exact(expr.high).high }];
+      case "interval": {
+        const reason = "a range needs the true values of its ends";
+        return [{ low: this.#exact(expr.low, reason).low, high: this.#exact(expr.high, reason).high }];
+      }
       case "domain":
         return [shapeOfType(expr.of)];
       case "apply":

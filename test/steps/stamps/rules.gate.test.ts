@@ -73,7 +73,7 @@ describe("refusals", () => {
     ["action A { a := a + b }", "adds two"],
     ["action A { a += 33 }", "more than 32"],
     ["action A { when a == 1001 }", "above 1,000"],
-    ["action A { pick n in 0..a { skip } }", "true value"],
+    ["action A { pick n in 0..a { skip } }", "a range needs the true values"],
     ["var f: int -> bool? = []\naction A { f[a] := true }", "true value"],
     ["action A(n in {a}) { skip }\ndone when not enabled A(40)", "enabled"],
     ["init { a := 2147000000 }", "overflow"],
