@@ -39,8 +39,10 @@ export function listBusyWaitQuestions(first: CheckResult, model: Outline, option
   const unfinished: Amendment = (result) => withUnfinished(result, SEARCH, ["deadlock"]);
   const answer = async (asked: BusyWaitVariant, check: CheckVariant): Promise<Amendment> => {
     const { claim, cut } = await decide(asked, first, check);
-    if (claim !== undefined && claim.status !== "fails")
+    if (claim !== undefined && claim.status !== "fails") {
+      if (asked.mayMiss) return undecided;
       return asked.next ? answer(asked.next, check) : (result) => result;
+    }
     const engine = engineFactoryOf(model)(asked.model, []);
     const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
     const remarks = trace === undefined ? [] : [describeBusyWait(engine, trace, asked.mayIdle)];

@@ -1,3 +1,4 @@
+import { joinList } from "../../base/diagnostic.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
@@ -84,7 +85,7 @@ function renumberFirst(search: CheckVariant): CheckVariant {
   };
 }
 
-/** Only the variant has a complete graph. If it has a deadlock of busy waits, `ofReal` seeks the trace. */
+/** Only the variant has a complete graph. Unless it rules out a deadlock of busy waits, `ofReal` seeks the trace. */
 function screenBusyWaits(ofVariant: Question, base: CheckResult, ofReal?: Question): Question {
   const message = "busy waiting may hide a deadlock: there is one after renumbering, but no real trace was found";
   const unconfirmed = remarkOn("possible busy wait", { claims: ["deadlock"], span: NO_PLACE, message });
@@ -92,10 +93,12 @@ function screenBusyWaits(ofVariant: Question, base: CheckResult, ofReal?: Questi
     ...ofVariant,
     async answer(search) {
       const screened = await ofVariant.answer(search);
-      if (!hasRemark(screened(base), "busy wait")) return screened;
+      const isStuck = hasRemark(screened(base), "busy wait");
+      if (!isStuck && !(ofReal && hasRemark(screened(base), "busy wait undecided"))) return screened;
       if (ofReal === undefined) return (result) => withRemarks(result, [unconfirmed]);
-      const amend = await ofReal.answer(search);
-      if (hasRemark(amend(base), "busy wait")) return amend;
+      // The real spec uses up its budget however small the variant is, so the interpreter would be slow.
+      const amend = await ofReal.answer((model, claims, own) => search(model, claims, { ...own, engine: undefined }));
+      if (!isStuck || hasRemark(amend(base), "busy wait")) return amend;
       // The caveat replaces that note.
       const isNote = hasRemark(amend(base), "busy wait undecided");
       return (result) => withRemarks(isNote ? result : amend(result), [unconfirmed]);
@@ -125,7 +128,7 @@ function assumeAtomicity(real: Outline, claims: readonly string[]): Remark[] {
   if (steps[0] === undefined) return [];
   const names = [...new Set(steps.map(({ name }) => name))];
   const named = names.length > MAX_NAMED_STEPS ? [...names.slice(0, MAX_NAMED_STEPS - 1), "other steps"] : names;
-  const subject = named.length === 1 ? `${named[0]} is` : `${named.slice(0, -1).join(", ")} and ${named.at(-1)} are`;
+  const subject = `${joinList(named)} ${named.length === 1 ? "is" : "are"}`;
   const message = `assumes that ${subject} atomic: check with \`memory sequential\``;
   return [remarkOn("atomic steps assumed", { claims, span: steps[0].span, message })];
 }

@@ -46,7 +46,21 @@ export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const predicate = isNotStalled(watched.model, watched.slots, waits, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
   const variant: Model = { ...watched.model, claims: [claim], fairness: [] };
-  return { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace };
+  const mayMiss = endless.length > 0 && processes.some((each) => computesInWaits(each, endless, shared, written));
+  return { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace, mayMiss };
+}
+
+/** True if a wait loop computes one of these stamps. After renumbering, it can close any wide gap, and so leave. */
+function computesInWaits(process: Process, stamps: readonly number[], shared: ReadonlySet<number>, model: Model) {
+  return waitLabelsOf(process, shared, model)
+    .flatMap((label) => statementsOf(present(process.labels[label]).body))
+    .some((each) => each.kind === "assign" && stamps.includes(each.slot) && !isCopy(each.value));
+}
+
+function isCopy(expr: Expr): boolean {
+  if (expr.kind === "check") return isCopy(expr.operand);
+  if (expr.kind === "apply" || expr.kind === "field") return isCopy(expr.target);
+  return expr.kind === "variable" || expr.kind === "literal";
 }
 
 function statementsOf(block: Block): Block {
@@ -245,7 +259,7 @@ function isNotStalled(model: Model, shared: ReadonlySet<number>, waits: readonly
   return some([
     mayMove({ outcome: some(changes) }),
     all([{ kind: "not", ...node, operand: some(spins) }, mayMove({})]),
-    all(model.processes.map((_, process) => hasEnded(process, asWritten(model)))),
+    all(model.processes.map((_, process) => hasEnded(process, asWritten(model.renumbering?.original ?? model)))),
     ...(model.done ? [model.done] : []),
   ]);
 }

@@ -81,6 +81,29 @@ describe("no doubt is lost", () => {
     expect(codesOf(await check(model)).join()).toContain("busy wait");
   });
 
+  it.each([
+    ["read: t := served  inc: t += 1", ["busy wait"]],
+    ["read: t := served + 1  inc: t := max(t, drawn)", ["busy wait undecided"]],
+    ["read: t := served  inc: t := drawn", []],
+  ])("a wait loop cannot leave through a wide gap unnoticed: %s", async (loop, codes) => {
+    const model = modelOf(`spec S  var drawn: int = 0  var served: int = 0
+      process P { var t: int = 0
+        draw: drawn += 1  either { goto draw } or { skip }
+        ${loop}  test: if t + 1 < drawn { goto read }
+        serve: served := drawn  t := 0  goto draw }`);
+    const result = await check(model);
+    expect(result.renumbering).toBeDefined();
+    expect(codesOf(result).filter((code) => code.includes("busy wait"))).toEqual(codes);
+  });
+
+  it("a halt with a count that is switched off is no busy wait", async () => {
+    const model = modelOf(`spec S  const Count = false  var n: int = 0
+      process P { work: n += 1  either { goto work } or { skip }  halt: if Count { n += 1 }  goto halt }`);
+    const result = await check(model);
+    expect(result.renumbering).toBeDefined();
+    expect(codesOf(result).join()).not.toContain("busy wait");
+  });
+
   it("a busy wait that only the variant has is a caveat without a trace", async () => {
     const model = modelOf(`spec S  var a: int = 0  var b: int = 0
       process P { up: a += 1  a2: a += 1  a3: a += 1  b1: b += 1  b2: b += 1
