@@ -39,10 +39,8 @@ export function listBusyWaitQuestions(first: CheckResult, model: Outline, option
   const unfinished: Amendment = (result) => withUnfinished(result, SEARCH, ["deadlock"]);
   const answer = async (asked: BusyWaitVariant, check: CheckVariant): Promise<Amendment> => {
     const { claim, cut } = await decide(asked, first, check);
-    if (claim !== undefined && claim.status !== "fails") {
-      if (asked.mayMiss) return undecided;
+    if (claim !== undefined && claim.status !== "fails")
       return asked.next ? answer(asked.next, check) : (result) => result;
-    }
     const engine = engineFactoryOf(model)(asked.model, []);
     const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
     const remarks = trace === undefined ? [] : [describeBusyWait(engine, trace, asked.mayIdle)];
@@ -83,7 +81,7 @@ function optionsFor(first: CheckResult, maxUnreduced: number | undefined): Varia
 
 /** Checks the claim of the variant, if that is worth its cost. `claim` is missing if it stays undecided. */
 async function decide(
-  { model, hasWaitLoop }: BusyWaitVariant,
+  { model, hasWaitLoop, premise }: BusyWaitVariant,
   first: CheckResult,
   check: CheckVariant,
 ): Promise<{ readonly claim?: ClaimResult | undefined; readonly cut?: Cut | undefined }> {
@@ -96,8 +94,10 @@ async function decide(
   // As in any deadlock, a crash is no way out.
   const hasCrashes = model.processes?.some(({ mayCrash }) => mayCrash);
   const variant = hasCrashes ? languageOf(model).crashVariant?.(model, "possible only by crash") : undefined;
-  const { claims, exact, cut, faults } = await check(variant?.model ?? model, [name], { ...options, reduce: false });
+  const names = premise === undefined ? [name] : [name, premise];
+  const { claims, exact, cut, faults } = await check(variant?.model ?? model, names, { ...options, reduce: false });
   const claim = claims.find((each) => each.name === name);
   if (claim?.status === "fails") return { claim: variant?.restate?.(claim) ?? claim };
+  if (claims.some((each) => each.name === premise && !isGranted(each))) return { cut };
   return exact && cut === undefined && faults.length === 0 ? { claim } : { cut };
 }

@@ -19,6 +19,9 @@ import { joinResults } from "./join.js";
 
 const MAX_NAMED_STEPS = 3;
 
+const UNCONFIRMED = "busy waiting may hide a deadlock: there is one after renumbering, but no real trace was found";
+const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: check a small model with bounded numbers too";
+
 /** Returns the result of the whole check. */
 export async function withDoubts(first: CheckResult, renumbered: Renumbered, attempts: Attempts): Promise<CheckResult> {
   const { model, clock, check } = attempts;
@@ -78,7 +81,9 @@ function renumberFirst(search: CheckVariant): CheckVariant {
   return async (model, claims, options) => {
     const variant = stampVariantOf(model, claims);
     if (variant !== undefined && variant.refused.length === 0) {
-      const found = await search(variant.model, claims, { ...options, continue: false, reduce: false });
+      const own = { ...options, continue: false, reduce: false };
+      const coarse = await search(variant.model, claims, own);
+      const found = coarse.status === "fails" ? await search(variant.finerModel(), claims, own) : coarse;
       if (found.status === "holds" && found.counts.outside === 0) return found;
     }
     return search(model, claims, options);
@@ -87,21 +92,20 @@ function renumberFirst(search: CheckVariant): CheckVariant {
 
 /** Only the variant has a complete graph. Unless it rules out a deadlock of busy waits, `ofReal` seeks the trace. */
 function screenBusyWaits(ofVariant: Question, base: CheckResult, ofReal?: Question): Question {
-  const message = "busy waiting may hide a deadlock: there is one after renumbering, but no real trace was found";
-  const unconfirmed = remarkOn("possible busy wait", { claims: ["deadlock"], span: NO_PLACE, message });
   return {
     ...ofVariant,
     async answer(search) {
       const screened = await ofVariant.answer(search);
       const isStuck = hasRemark(screened(base), "busy wait");
-      if (!isStuck && !(ofReal && hasRemark(screened(base), "busy wait undecided"))) return screened;
-      if (ofReal === undefined) return (result) => withRemarks(result, [unconfirmed]);
+      if (!isStuck && !hasRemark(screened(base), "busy wait undecided")) return screened;
       // The real spec uses up its budget however small the variant is, so the interpreter would be slow.
-      const amend = await ofReal.answer((model, claims, own) => search(model, claims, { ...own, engine: undefined }));
-      if (!isStuck || hasRemark(amend(base), "busy wait")) return amend;
-      // The caveat replaces that note.
-      const isNote = hasRemark(amend(base), "busy wait undecided");
-      return (result) => withRemarks(isNote ? result : amend(result), [unconfirmed]);
+      const amend = await ofReal?.answer((model, claims, own) => search(model, claims, { ...own, engine: undefined }));
+      if (amend && hasRemark(amend(base), "busy wait")) return amend;
+      const about = { claims: ["deadlock"], span: NO_PLACE, message: isStuck ? UNCONFIRMED : NOT_RULED_OUT };
+      const remark = remarkOn(isStuck ? "possible busy wait" : "busy wait undecided", about);
+      // It replaces the note of the real search.
+      const isKept = amend !== undefined && !hasRemark(amend(base), "busy wait undecided");
+      return (result) => withRemarks(isKept ? amend(result) : result, [remark]);
     },
   };
 }

@@ -45,22 +45,18 @@ export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const watched = withRealChanges(model, shared);
   const predicate = isNotStalled(watched.model, watched.slots, waits, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
-  const variant: Model = { ...watched.model, claims: [claim], fairness: [] };
-  const mayMiss = endless.length > 0 && processes.some((each) => computesInWaits(each, endless, shared, written));
-  return { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace, mayMiss };
+  const premise = hasWaitLoop && watched.guessed ? claimFewGuesses(watched.guessed, predicate) : undefined;
+  const variant: Model = { ...watched.model, claims: premise ? [claim, premise] : [claim], fairness: [] };
+  return { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace, premise: premise?.name };
 }
 
-/** True if a wait loop computes one of these stamps. After renumbering, it can close any wide gap, and so leave. */
-function computesInWaits(process: Process, stamps: readonly number[], shared: ReadonlySet<number>, model: Model) {
-  return waitLabelsOf(process, shared, model)
-    .flatMap((label) => statementsOf(present(process.labels[label]).body))
-    .some((each) => each.kind === "assign" && stamps.includes(each.slot) && !isCopy(each.value));
-}
-
-function isCopy(expr: Expr): boolean {
-  if (expr.kind === "check") return isCopy(expr.operand);
-  if (expr.kind === "apply" || expr.kind === "field") return isCopy(expr.target);
-  return expr.kind === "variable" || expr.kind === "literal";
+/** No cycle of stalled states guesses the size of a wide gap. A wrong guess could lead out of a real deadlock. */
+function claimFewGuesses(guessed: Expr, isNotStalled: Expr): Claim<never> {
+  const { span } = guessed;
+  const apply = (kind: "always" | "eventually" | "not", operand: Expr): Expr => ({ kind, type: BOOL, span, operand });
+  const rests = [guessed, apply("not", guessed)].map((each) => apply("eventually", apply("always", each)));
+  const predicate = joined("or", [...rests, apply("always", apply("eventually", isNotStalled))], span);
+  return { kind: "property", name: "few guesses", doc: undefined, predicate, span };
 }
 
 function statementsOf(block: Block): Block {

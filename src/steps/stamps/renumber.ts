@@ -54,6 +54,12 @@ export class Renumbering {
     });
   }
 
+  /** True before `statements` if a wide gap has shrunk, so that they guess its size. */
+  mustGuess(): Expr {
+    const { t } = this;
+    return t.less(t.number(1), t.size(this.#tables(this.#stamps())));
+  }
+
   /** Gives the variant an error if an overflow may be near. */
   assertSmall(): Statement {
     const { t } = this;

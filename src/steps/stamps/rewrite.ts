@@ -1,5 +1,5 @@
 import { present } from "../../base/present.js";
-import type { Block, Statement } from "../../typed/ir/ir.js";
+import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { BOOL } from "../lower/context.js";
 import { beforeJumps } from "../memory/split-steps.js";
@@ -16,22 +16,26 @@ export function withRenumbering(model: Model, families: readonly StampFamily[]):
 interface Watch {
   readonly slots: ReadonlySet<number>;
   readonly bit: AddedVariable;
+  readonly guessed: AddedVariable | undefined;
 }
 
 /**
  * Renumbering can undo the change of a stamp, and can move one that a step leaves alone. Returns a model with slots
- * that change exactly if the real values of `slots` do.
+ * that change exactly if the real values of `slots` do. `guessed` flips if any other step shrinks a wide gap.
  */
 export function withRealChanges(
   model: Model,
   slots: ReadonlySet<number>,
-): { model: Model; slots: ReadonlySet<number> } {
+): { model: Model; slots: ReadonlySet<number>; guessed?: Expr | undefined } {
   if (model.renumbering === undefined) return { model, slots };
   const { original, families } = model.renumbering;
   const t = new Builder(original, original.tree.spec.name.span);
   const bit = addBit("changed", t);
   const others = [...slots].filter((slot) => !families.some((family) => family.slots.includes(slot)));
-  return { model: renumber(original, families, t, { slots, bit }), slots: new Set([...others, bit.slot]) };
+  const isAllWatched = families.every((family) => family.slots.every((slot) => slots.has(slot)));
+  const guessed = isAllWatched ? undefined : addBit("guessed", t);
+  const watched = renumber(original, families, t, { slots, bit, guessed });
+  return { model: watched, slots: new Set([...others, bit.slot]), guessed: guessed?.get() };
 }
 
 function renumber(model: Model, families: readonly StampFamily[], t: Builder, watch?: Watch): Model {
@@ -89,6 +93,8 @@ function bracketsFor(
   );
   const flip = tick.put(t.join("and", isSame(slots), t.not(tick.get())));
   const watched = slots.filter((slot) => watch?.slots.has(slot));
-  const notice = watch ? [t.branch(isSame(watched), [], [watch.bit.put(t.not(watch.bit.get()))])] : [];
+  const toggle = (bit: AddedVariable): Block => [bit.put(t.not(bit.get()))];
+  const guess = watch?.guessed && t.branch(t.join("or", ...own.map((each) => each.mustGuess())), toggle(watch.guessed));
+  const notice = watch ? [t.branch(isSame(watched), guess ? [guess] : [], toggle(watch.bit))] : [];
   return { saves, end: [...notice, t.branch(isSame(slots), [], [...changes, flip])] };
 }

@@ -83,8 +83,8 @@ describe("no doubt is lost", () => {
 
   it.each([
     ["read: t := served  inc: t += 1", ["busy wait"]],
-    ["read: t := served + 1  inc: t := max(t, drawn)", ["busy wait undecided"]],
-    ["read: t := served  inc: t := drawn", []],
+    ["read: t := served + 1  inc: t := max(t, drawn)", []],
+    ["read: t := max(t, served)  inc: t += 1", ["busy wait undecided"]],
   ])("a wait loop cannot leave through a wide gap unnoticed: %s", async (loop, codes) => {
     const model = modelOf(`spec S  var drawn: int = 0  var served: int = 0
       process P { var t: int = 0
@@ -94,6 +94,15 @@ describe("no doubt is lost", () => {
     const result = await check(model);
     expect(result.renumbering).toBeDefined();
     expect(codesOf(result).filter((code) => code.includes("busy wait"))).toEqual(codes);
+  });
+
+  it("nor can the main loop of another process", async () => {
+    const model = modelOf(`spec S  var drawn: int = 0  var served: int = 0
+      process Client { draw: drawn += 1  either { goto draw } or { skip }
+        wait: if served != drawn { goto wait } else { goto draw } }
+      process Server { var t: int = 0
+        read: t := served  inc: t += 1  test: if t + 1 >= drawn { served := drawn }  goto read }`);
+    expect(codesOf(await check(model))).toContain("busy wait");
   });
 
   it("a halt with a count that is switched off is no busy wait", async () => {

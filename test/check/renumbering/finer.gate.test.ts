@@ -23,15 +23,25 @@ test.each(["", BOUND])("a property holds in the finer variant: %#", async (bound
   expect(claims[1]?.status).toBe("holds");
 });
 
-test.each([
-  ["an invariant", "", "invariant Empty: entered == left => not inside[1]"],
-  ["an assertion", "assert left < entered", ""],
-])("%s holds in the finer variant, if a gap counts processes", async (_, assertion, claim) => {
-  const model = modelOf(`spec Room  var entered: int = 0  var left: int = 0  var inside: 1..3 -> bool = [_: false]
-    action Enter(i in 1..3) { when not inside[i]  inside[i] := true  entered += 1 }
-    action Leave(i in 1..3) { when inside[i]  ${assertion}  inside[i] := false  left += 1 }
-    ${claim}`);
-  expect((await check(model, { workers: 1, seconds: 60 })).status).toBe("holds");
+/** The gap between its numbers counts three processes. */
+const ROOM = `spec Room
+var entered: int = 0
+var left: int = 0
+var inside: 1..3 -> bool = [_: false]
+action Enter(i in 1..3) { when not inside[i]  inside[i] := true  entered += 1 }
+action Leave(i in 1..3) { when inside[i]  inside[i] := false  left += 1 }
+`;
+const EMPTY = "invariant Empty: entered == left => not inside[1]\n";
+
+test.each([EMPTY, "action Look { when inside[1]  assert left < entered }"])("so does %s", async (claim) => {
+  expect((await check(modelOf(ROOM + claim), { workers: 1, seconds: 60 })).status).toBe("holds");
+});
+
+test("a further search tries the finer variant too", async () => {
+  const store = "var up: bool = false  process Db { write: up := true  on crash { up := false  goto write } }";
+  const model = modelOf(`${ROOM}${EMPTY}${store}  invariant Up: Db at done => up  constraint Few: entered < 8`);
+  const { claims } = await check(model, { workers: 1 });
+  expect(claims.map(({ holdsWithout }) => holdsWithout)).toEqual([["Few"], ["Few"], ["Few"]]);
 });
 
 test("a property that fails beyond the constraint stays undecided", async () => {
