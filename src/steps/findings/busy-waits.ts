@@ -26,6 +26,7 @@ import { withRealChanges } from "../stamps/rewrite.js";
 
 /** No name of a spec has a blank. */
 const NAME = "not stalled";
+const PREMISE = "few guesses";
 const OWN = "own member";
 
 export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
@@ -45,18 +46,23 @@ export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const watched = withRealChanges(model, shared);
   const predicate = isNotStalled(watched.model, watched.slots, waits, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
-  const premise = hasWaitLoop && watched.guessed ? claimFewGuesses(watched.guessed, predicate) : undefined;
-  const variant: Model = { ...watched.model, claims: premise ? [claim, premise] : [claim], fairness: [] };
-  return { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace, premise: premise?.name };
+  const variant: Model = { ...watched.model, claims: [claim], fairness: [] };
+  const found = { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace };
+  if (!hasWaitLoop || watched.guessed === undefined) return found;
+  return { ...found, model: withFewGuesses(variant, watched.guessed, predicate), premise: PREMISE };
 }
 
-/** No cycle of stalled states guesses the size of a wide gap. A wrong guess could lead out of a real deadlock. */
-function claimFewGuesses(guessed: Expr, isNotStalled: Expr): Claim<never> {
+/** Claims that no fair cycle of stalled states guesses a wide gap. A wrong guess could lead out of a real deadlock. */
+function withFewGuesses(model: Model, guessed: Expr, isNotStalled: Expr): Model {
   const { span } = guessed;
   const apply = (kind: "always" | "eventually" | "not", operand: Expr): Expr => ({ kind, type: BOOL, span, operand });
   const rests = [guessed, apply("not", guessed)].map((each) => apply("eventually", apply("always", each)));
   const predicate = joined("or", [...rests, apply("always", apply("eventually", isNotStalled))], span);
-  return { kind: "property", name: "few guesses", doc: undefined, predicate, span };
+  return {
+    ...model,
+    claims: [...model.claims, { kind: "property", name: PREMISE, doc: undefined, predicate, span }],
+    processes: model.processes.map((each) => ({ ...each, fairness: "weak" })),
+  };
 }
 
 function statementsOf(block: Block): Block {

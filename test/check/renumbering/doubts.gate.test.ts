@@ -105,6 +105,16 @@ describe("no doubt is lost", () => {
     expect(codesOf(await check(model))).toContain("busy wait");
   });
 
+  it("a right lock that counts its spins gets no note", async () => {
+    const model = modelOf(`spec S  var held: bool = false
+      process P(i in 1..2) { var tries: int = 0
+        spin: if held { tries += 1  goto spin } else { held := true }
+        cs: skip  exit: held := false  goto spin }`);
+    const result = await check(model);
+    expect(result.renumbering).toBeDefined();
+    expect(codesOf(result).join()).not.toContain("busy wait");
+  });
+
   it("a halt with a count that is switched off is no busy wait", async () => {
     const model = modelOf(`spec S  const Count = false  var n: int = 0
       process P { work: n += 1  either { goto work } or { skip }  halt: if Count { n += 1 }  goto halt }`);
