@@ -57,6 +57,8 @@ function ModelChoice({ session }: { readonly session: Session }) {
   const { model } = session.shownHint.value?.spec ?? session.spec.value;
   const { models } = session.settings.value;
   if (models.length === 0) return null;
+  // Another model may omit claims that are false of it.
+  const choose = (name: string) => session.configure({ model: name, constants: {}, allClaims: undefined });
   return (
     <label class="model">
       <span class="wide-only">{isTla(session.spec.value) ? "Config" : "Model"}</span>
@@ -64,7 +66,7 @@ function ModelChoice({ session }: { readonly session: Session }) {
         id="model"
         aria-label="Model"
         value={model ?? models[0]}
-        onChange={({ currentTarget }) => session.configure({ model: currentTarget.value, constants: {} })}
+        onChange={({ currentTarget }) => choose(currentTarget.value)}
       >
         {models.map((name) => (
           <option key={name} value={name}>

@@ -76,7 +76,8 @@ export async function openRun(session: Session, { spec, walk }: SpecRun): Promis
   const isCurrent = (): boolean => isSameDatum(session.shown.peek()?.spec, spec);
   isOpening = true;
   try {
-    if (!isCurrent()) await session.configure({ model: spec.model, constants: spec.constants });
+    if (!isCurrent())
+      await session.configure({ model: spec.model, constants: spec.constants, allClaims: spec.allClaims });
     if (isCurrent()) await session.show(walk);
   } finally {
     isOpening = false;
