@@ -19,7 +19,7 @@ const TITLES = { stopped: "Stopped", "no solver": "No proof without Z3", crashed
 export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
   const [table, failure] = [job.table.value, job.failure.value];
   const size = job.preferred.length === 0 ? undefined : joinWords(job.preferred);
-  const link = <ProofLink session={session} text="Open the finished proof of the correct algorithm" />;
+  const link = <ProofLink session={session} text="Open the finished proof" />;
   if (failure?.kind === "refused")
     return (
       <div class="verdict warn" role="status">
