@@ -8,6 +8,7 @@ import {
   linkTo,
   openBrowser,
   poll,
+  showDetails,
 } from "../open-browser.js";
 
 const viewport = { width: 1366, height: 650 };
@@ -41,6 +42,21 @@ describe.skipIf(chromium === undefined)("the page of a right algorithm", () => {
     await expectText(page, ".space-time .columns").toMatch(/Romanos\s*traitor/);
     await page.getByRole("combobox", { name: "Initial state" }).selectOption({ index: 7 });
     await expectText(page, ".space-time .columns").toMatch(/John\s*traitor/);
+  });
+
+  it("returns to the default check with another model", async () => {
+    const page = await opened.open("#specs/clocks.steps?model=without_rank", { viewport });
+    await showDetails(page);
+    await page.getByRole("button", { name: "Check all claims" }).click();
+    await page.getByRole("button", { name: "Return to the default check" }).waitFor();
+    await page.getByLabel("Model").selectOption("two");
+    await expectVerdict(page).toMatch(/^Holds/);
+  });
+
+  it("shows a clock that jumps in its example run", async () => {
+    const page = await opened.open("#examples/clocks.steps", { viewport });
+    // These clocks begin at 4, so two ticks alone reach 6.
+    await expectText(page, ".space-time").toMatch(/P\([23]\) receives at time ([7-9]|1\d)/);
   });
 
   it("does not give a failed claim as its own reason", async () => {
