@@ -28,12 +28,12 @@ import { describeChanges } from "../report/state-changes.js";
 import {
   formatCalls,
   formatChoices,
-  formatHiddenAccesses,
   formatKnown,
   formatMessageLines,
   formatMessages,
   formatSentence,
   formatStep,
+  formatUnsaidAccesses,
   listChoices,
 } from "../report/step.js";
 import { formatArguments, formatBindings, formatDatum, inLanguage } from "../report/values.js";
@@ -308,9 +308,9 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const trace = this.trace(before, []);
     const messages = formatMessageLines(trace, { step: undefined, ...before }, { step, ...after }, step);
     const changed = describeChanges(trace, before, { ...after, step });
-    const lines = [...formatHiddenAccesses(step), ...messages, ...formatCalls(step), ...changed];
+    const lines = [...formatUnsaidAccesses(step), ...messages, ...formatCalls(step), ...changed];
     // The access of such a part writes the value that its cell already has.
-    if (step.isUnfinished && lines.length === 0) lines.push(...(step.effects ?? []).map(sanitize));
+    if (step.isUnfinished && !step.readSpans && lines.length === 0) lines.push(...(step.effects ?? []).map(sanitize));
     return [...lines, ...formatKnown(step)];
   }
 

@@ -9,10 +9,10 @@ import { describeChanges } from "./state-changes.js";
 import {
   formatCalls,
   formatChoices,
-  formatHiddenAccesses,
   formatMessages,
   formatSentenceFirst,
   formatStep,
+  formatUnsaidAccesses,
 } from "./step.js";
 import type { Style } from "./style.js";
 import { formatArguments } from "./values.js";
@@ -52,7 +52,7 @@ interface Line {
 /** Returns one line for each step. Steps with the same text and mark share one. */
 function formatOthers(others: readonly OtherChoice[], trace: Trace, at: number): Line[] {
   const lines = others.map((other): Line => {
-    const details = [...formatHiddenAccesses(other.step), ...formatCalls(other.step), ...effectsOf(other, trace, at)];
+    const details = [...formatUnsaidAccesses(other.step), ...formatCalls(other.step), ...effectsOf(other, trace, at)];
     const text = [formatChoice(other, others), ...details].join("; ");
     return { avoidable: other.avoidable, text };
   });

@@ -24,7 +24,8 @@ export function formatStep(step: TraceStep): string {
 /** Formats the step of a process without the process: `Li3 → Li1`, or `in Li3` if more accesses follow. */
 export function formatLabels(step: TraceStep): string {
   const { from = "", to = "" } = step.written ?? step;
-  if (step.isUnfinished) return `in ${sanitize(from)}${formatBranches(step)}${step.isRetry ? ", must test again" : ""}`;
+  const retry = step.isRetry && step.says === undefined ? ", must test again" : "";
+  if (step.isUnfinished) return `in ${sanitize(from)}${formatBranches(step)}${retry}`;
   return sanitize(from) + (step.to === undefined ? "" : ` → ${sanitize(to)}`) + formatBranches(step);
 }
 
@@ -33,6 +34,16 @@ export function formatHiddenAccesses(step: TraceStep): string[] {
   const { readSpans, effects = [], accesses = [] } = step;
   const reads = readSpans === undefined ? [] : effects.filter((_, at) => accesses[at]?.kind === "read");
   return [...reads.map(sanitize), ...formatWaitingWrites(step)];
+}
+
+/** True for an unfinished part with a sentence, which names all its reads. */
+export function hasReadsInSentence({ isUnfinished, says }: TraceStep): boolean {
+  return isUnfinished === true && says !== undefined;
+}
+
+/** Like `formatHiddenAccesses`, for a view that also shows the sentence. */
+export function formatUnsaidAccesses(step: TraceStep): string[] {
+  return hasReadsInSentence(step) ? formatWaitingWrites(step) : formatHiddenAccesses(step);
 }
 
 /** About the most characters of the value of a waiting write. */
@@ -73,7 +84,7 @@ const MAX_CALL_VALUE = 200;
 
 /** Appends what a table of states does not show: the calls and returns of a step, and accesses under `memory`. */
 export function withCalls(name: string, step: TraceStep): string {
-  return [name, ...formatHiddenAccesses(step), ...formatCalls(step)].join(", ");
+  return [name, ...formatUnsaidAccesses(step), ...formatCalls(step)].join(", ");
 }
 
 /** Returns the actor of a step: `P(2)`, the first parameter of an action, or `system` without one. */

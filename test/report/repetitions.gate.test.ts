@@ -61,6 +61,15 @@ it("a flush has one line, and `flushed` has no parts", async () => {
   expect((await reportsOf(`${spec}  invariant A: flushed`)).brief).toContain("A is false in state 1\n");
 });
 
+it.each(["text", "svg", "mermaid"] as const)("%s says the access of a part, and a flush, once", async (format) => {
+  const { result, model } = await reportsOf(`var x: 0..2 = 0  var y: 0..2 = 0  model m { memory tso }
+process P(i in 1..2) { a says "adds": x := x + 1  b: y := x }  invariant A: y == 0`);
+  const report = formatReport(result, { model, format });
+  expect(report.match(/(P\(1\) )?reads x = 0/g)).toEqual(["P(1) reads x = 0"]);
+  expect(report).toContain("x := 1 reaches memory");
+  expect(report).not.toContain("x: 0 → 1");
+});
+
 it("a message that no step receives goes to the process that would receive it", async () => {
   const { brief, result, model } = await reportsOf(`channel box of bool
 process Ann { a: receive _ from box }  process Bob { b: send true to box }  invariant A: box == []`);
@@ -108,6 +117,7 @@ describe("after an expected failure", () => {
 
   it.each([
     ["byzantine", "three", "four"],
+    ["oral_messages", "six", "seven"],
     ["bakery_memory", "no_flag", "sequential"],
     ["bakery_memory", "x86", "fenced"],
     ["dijkstra_memory", "safe_flags", "sequential"],

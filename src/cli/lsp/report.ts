@@ -20,7 +20,7 @@ import { shownCountsOf } from "../../report/remarks/renumbering.js";
 import { formatDuring, formatFaultMessage } from "../../report/runtime-errors.js";
 import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
-import { formatHiddenAccesses, formatSentenceFirst, formatStep } from "../../report/step.js";
+import { formatSentenceFirst, formatStep, formatUnsaidAccesses } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { listShownNotes } from "../../report/unchecked-claims.js";
 import { formatBindings } from "../../report/values.js";
@@ -177,7 +177,7 @@ class Report {
       const changes =
         before === undefined
           ? formatStateLines(trace, state.values).map(({ text }) => text)
-          : [...(step ? formatHiddenAccesses(step) : []), ...describeChanges(trace, before, state)];
+          : [...(step ? formatUnsaidAccesses(step) : []), ...describeChanges(trace, before, state)];
       const title = step === undefined ? "initial state" : formatSentenceFirst(step);
       return this.#related(this.#placeOf(step) ?? this.places.start, [`${index}  ${title}`, ...changes].join("; "));
     });

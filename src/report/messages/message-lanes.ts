@@ -42,7 +42,7 @@ export class Lanes {
   readonly head: readonly string[];
   /** The lanes beside a line without a step. */
   readonly idle: string;
-  /** A line for each message that is neither received nor lost. */
+  /** A line for each message that is neither received nor lost, unless the last step has just sent it. */
   readonly inTransit: readonly { readonly lanes: string; readonly text: string }[];
   readonly #diagram: SpaceTimeDiagram;
   readonly #crashes: readonly (Crash | undefined)[];
@@ -67,7 +67,8 @@ export class Lanes {
     );
     this.width = this.#empty.length;
     this.idle = style.faint(this.#empty);
-    this.inTransit = (hasInTransitLines && !isBrief ? inTransit : []).map((arrow) => {
+    const earlier = inTransit.filter(({ sent }) => sent !== steps.length);
+    this.inTransit = (hasInTransitLines && !isBrief ? earlier : []).map((arrow) => {
       const since = arrow.sent === undefined ? "there from the start" : `sent in step ${arrow.sent - 1}`;
       return { lanes: this.#drawArrows([arrow]), text: `${arrow.message} is in transit in ${arrow.mailbox}, ${since}` };
     });

@@ -1,11 +1,12 @@
 import type { Datum } from "../../engine/datum.js";
+import { isOfMemory } from "../../engine/memory/buffers.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import type { CallEvent } from "../../engine/trace-step.js";
 import type { Arrow, DiagramStep, SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { listChanges, type StateChange } from "../state-changes.js";
-import { findKeptCopies } from "../step.js";
+import { findKeptCopies, hasReadsInSentence } from "../step.js";
 import { isCompound } from "../untyped-values.js";
 import { isShort } from "./differences.js";
 import { findMissedWrites, type MissedWrite } from "./missed-writes.js";
@@ -111,12 +112,14 @@ function accountOf(trace: Trace, state: number, { step, actor, arrows }: Diagram
     messagesIn(change).some(({ isKept }) => !isKept) &&
     ![change.before, change.after].some((value) => hasForm(value, "set") && typeof value.set[0] === "number") &&
     [change.before, change.after, ...change.keys].some((value) => value === undefined || isCompound(value));
+  // The sentence of a flush is its change.
+  const changes = after === undefined || isOfMemory(step) ? [] : changesOf(trace, step, before, after);
   return {
     step,
     participant: actor,
     sentence: step.says && sanitize(step.says),
     reads: readsOf(trace, step, before).filter((read) => messagesIn(read).length === 0),
-    changes: after === undefined ? [] : changesOf(trace, step, before, after).filter((change) => !isMessage(change)),
+    changes: changes.filter((change) => !isMessage(change)),
     messages,
     calls: step.calls ?? [],
     effects: effectsOf(trace, step, before).filter(
@@ -139,7 +142,7 @@ function readsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepR
     const value = isOverwritten(read) ? undefined : valueAt(before, read);
     const isLabel = trace.variables[read.slot]?.role === "pc";
     if (isFromBuffer(read, before)) return { ...place, value: read.seen ?? null, isLabel, isFromBuffer: true as const };
-    return value === undefined ? [] : { ...place, value, isLabel };
+    return value === undefined || hasReadsInSentence(step) ? [] : { ...place, value, isLabel };
   });
 }
 
@@ -173,11 +176,12 @@ function changesOf(trace: Trace, step: TraceStep, before: readonly Datum[], afte
 
 function effectsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepEffect[] {
   const accesses = accessesOf(trace, step);
-  return (step.effects ?? []).map(sanitize).map((text, at) => {
+  return (step.effects ?? []).map(sanitize).flatMap((text, at): StepEffect | StepEffect[] => {
     const target = accesses[at];
     if (target === undefined) return { kind: kindOfStoredEffect(text), text, target };
     if (isFromBuffer(target, before)) return { kind: "read", text: `${text} from its buffer`, target };
-    return { kind: target.kind === "read" ? "read" : target.isSummary ? "summary" : "assignment", text, target };
+    if (target.kind === "read") return hasReadsInSentence(step) ? [] : { kind: "read", text, target };
+    return { kind: target.isSummary ? "summary" : "assignment", text, target };
   });
 }
 

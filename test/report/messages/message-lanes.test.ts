@@ -120,20 +120,18 @@ describe("who is at the other end", () => {
 
   it("is the last part of a key", () => {
     const sent = step("A", [1], { messages: [event("send", pair(1, 2))] });
-    expect(last(talk([sent]))).toBe("     ├─▷ │     7 is in transit in net[1, 2], sent in step 1");
+    expect(last(talk([sent]))).toBe("     ├─▷ │     sends 7 to 2");
   });
 
   it("is the part that does not name the sender", () => {
     const sent = step("A", [2], { messages: [event("send", pair(1, 2))] });
-    expect(last(talk([sent]))).toBe("     │ ◁─┤     7 is in transit in net[1, 2], sent in step 1");
+    expect(last(talk([sent]))).toBe("     │ ◁─┤     sends 7 to 1");
   });
 
   it("is the part that names the receivers of other messages", () => {
     const heard = step("B", [1], { messages: [event("receive", pair(1, 2))] });
     const sent = (key: MessageEvent["key"]): TraceStep => step("A", [2], { messages: [event("send", key)] });
-    expect(last(talk([sent(pair(1, 2)), heard, sent(pair(3, 2))]))).toBe(
-      "     │   ├─▷ │     7 is in transit in net[3, 2], sent in step 3",
-    );
+    expect(last(talk([sent(pair(1, 2)), heard, sent(pair(3, 2))]))).toBe("     │   ├─▷ │     sends 7 to 3");
   });
 
   it("is the mailbox itself if no key names a participant", () => {

@@ -43,8 +43,8 @@ describe("the parts of a split step", () => {
     const spec = specWith(`process P { a says "adds {k}": pick k in 1..2 { x := x + k  if y == 0 { skip } } }`);
     const { lines, trace } = walk(spec, "k = 2", "P:", "P:");
     expect(lines).toEqual([
-      "P: in a with k = 2 | reads x = 0",
-      "P: in a | x: 0 → 2",
+      "P: in a with k = 2 — P reads x = 0",
+      "P: in a — P writes x | x: 0 → 2",
       "P: a → done — adds 2 | reads y = 3",
     ]);
     expect(formatTrace(trace)).toMatch(/adds 2 — P: a → done\s+reads y = 3/);
@@ -66,6 +66,15 @@ describe("the parts of a split step", () => {
   it("show a waiting write, and the read that sees it", () => {
     const { lines } = walk(specWith("process P { a: x := 2  y := x }", "memory tso"), "P:", "P:");
     expect(lines).toEqual(["P: in a | x := 2 waits", "P: in a | reads x = 2"]);
+  });
+
+  it.each([
+    ["x := 2  y := 2", "tso", ["P:"], "P: in a — P writes x | x := 2 waits"],
+    ["x := 0  y := 2", "sequential", ["P:"], "P: in a — P writes x | x := 0"],
+    ["when x == 1 or y == 1", "sequential", ["P:", "Other", "P:"], "P: in a — P reads y = 3, and must test again"],
+  ])("say their access in a narrated process: %s", (code, level, steps, line) => {
+    const spec = specWith(`process P { a says "goes on": ${code} }`, `memory ${level}`);
+    expect(walk(spec, ...steps).lines.at(-1)).toBe(line);
   });
 
   it("give a sentence the message of an earlier part", () => {

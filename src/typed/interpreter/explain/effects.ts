@@ -72,6 +72,19 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
   return { ...recorded, ...(readSpans.length > 0 && { readSpans }) };
 }
 
+/** Words the access of a part of a split step: `reads x = 0`, or `writes x`, whose value the changes show. */
+export function describeAccess(step: TraceStep, part: Frame, running: RunningProcess): string | undefined {
+  const { effects = [], accesses = [], buffered = [] } = step;
+  const reads = effects.filter((_, at) => accesses[at]?.kind === "read");
+  if (reads.length > 0) return reads.join(", ");
+  const names = new PlaceNames(part.program.model, running);
+  const write = part.accesses
+    ?.uses()
+    .find((use) => use.kind === "write" && !names.isInternal(use) && names.isCell(use));
+  const place = buffered[0]?.place ?? (write && names.along(write).at(-1));
+  return place && `writes ${place}`;
+}
+
 function accessOf({ use, name }: Effect, names: PlaceNames): StepAccess {
   const keys = use.path.map((part) => (typeof part === "string" ? { string: part } : toDatum(part)));
   const source = use.kind === "write" ? sourceOf(use, name, names)?.join("") : undefined;

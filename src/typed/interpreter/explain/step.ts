@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import type { Datum } from "../../../engine/datum.js";
+import { datumText } from "../../../engine/datum-text.js";
 import { writtenName } from "../../../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { isInternal } from "../../../engine/scopes.js";
@@ -25,7 +26,7 @@ import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { asBufferStep, describeWaitingWrites } from "./buffers.js";
 import { bindMember, describeCalls } from "./call-events.js";
 import { type DescribedCode, withClearedLocals } from "./cleared-locals.js";
-import { describeEffects, describeKnown } from "./effects.js";
+import { describeAccess, describeEffects, describeKnown } from "./effects.js";
 import { withLane } from "./lane.js";
 import { OwnView } from "./own-view.js";
 import { valuesForSentence } from "./sentence-values.js";
@@ -118,6 +119,16 @@ function withEffects(step: TraceStep, frame: Frame, running: RunningProcess | un
     .filter((variable, slot) => slots.has(slot) && !isInternal(variable))
     .map(({ name }) => name);
   return { ...step, ...effects, ...(variables.length > 0 && { variables }) };
+}
+
+/** The sentence of a label belongs to its last part. In a narrated process, each earlier part says its access. */
+function withAccessSentence(step: TraceStep, part: Frame, running: RunningProcess | undefined): TraceStep {
+  if (!step.isUnfinished || running === undefined || !running.process.labels.some(({ says }) => says)) return step;
+  const access = describeAccess(step, part, running);
+  if (access === undefined) return step;
+  const [member] = step.arguments;
+  const actor = step.actor ?? (member === undefined ? step.name : `${step.name}(${datumText(member)})`);
+  return { ...step, says: `${actor} ${access}${step.isRetry ? ", and must test again" : ""}` };
 }
 
 export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {
@@ -236,7 +247,7 @@ function eachDescribableBranch(
       const step = describeStep(present(sources[transition]), frame, running, fault === undefined);
       const part = partOf(frame).frame;
       return {
-        step: withEffects(step, part, running),
+        step: withAccessSentence(withEffects(step, part, running), part, running),
         next: fault === undefined ? new State(frame.values, state) : undefined,
         fault,
         accesses: part.accesses?.all() ?? [],
