@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
+import { isOfMemory } from "../../../src/engine/memory/buffers.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Trace, TraceState } from "../../../src/engine/result.js";
 import { engineOf, plainState } from "../../../src/explore/engine-of.js";
@@ -47,6 +48,8 @@ function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
     const isShown = says !== undefined && labels.length > 0;
     const visible = facts.filter((fact) => squeeze(text).includes(squeeze(fact.text)));
     const written = visible.filter(({ kind }) => kind !== "read" && kind !== "race").map((fact) => fact.text);
+    // The sentence of a flush is its change.
+    if (isOfMemory(steps[event])) written.push(present(says));
     for (const variable of isShown ? [] : changed)
       expect(written.join(" "), `a change in row ${event + 1}`).toMatch(new RegExp(`(^| )${variable}\\b`));
     for (const { kind, text: change } of visible)
