@@ -20,7 +20,7 @@ import { joinResults } from "./join.js";
 const MAX_NAMED_STEPS = 3;
 
 const UNCONFIRMED = "busy waiting may hide a deadlock: there is one after renumbering, but no real trace was found";
-const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: check a small model with bounded numbers too";
+const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: renumbering cannot show that the waits end";
 
 /** Returns the result of the whole check. */
 export async function withDoubts(first: CheckResult, renumbered: Renumbered, attempts: Attempts): Promise<CheckResult> {
