@@ -9,6 +9,7 @@ import { listBusyWaitQuestions } from "./busy-waits/question.js";
 import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, isUnrefuted, unanswered } from "./call-caveat.js";
 import type { InternalOptions } from "./check.js";
 import { listCrashQuestions } from "./crash-caveats.js";
+import { listEndQuestions } from "./outcome/false-ends.js";
 import { type Clock, startClock } from "./progress.js";
 import { SearchLog } from "./search-log.js";
 import { withSmallStack } from "./unfinished.js";
@@ -49,6 +50,7 @@ export function listQuestions(result: CheckResult, model: Outline, options: Inte
     () => listWaitQuestions(model, listAskedClaims(result), result.exact),
     () => listCrashQuestions(result, model),
     () => listChangeQuestions(result, model, options),
+    () => listEndQuestions(result, model, options),
     () => listBusyWaitQuestions(result, model, options),
     () => listAtomicityQuestions(result, model, () => ({ signal: options.signal, seconds: clock.secondsLeft() })),
     () => listLocalQuestions(result, model),

@@ -152,7 +152,7 @@ export function writeTruth(
 /** See `TransitionSystem.mayTerminate`. */
 export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunction {
   const { context, frame } = evaluation;
-  const { processes, done } = context.model;
+  const { processes, done, isDoneRequired } = context.model;
   const predicate = done && writeTruth(done, evaluation);
   const defined = context.function(["i32"], ["i32"]);
   const { code } = defined;
@@ -163,7 +163,7 @@ export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunctio
     testOrdinaryBranch(f);
     stopIf(f);
   }
-  if (processes.length > 0) {
+  if (processes.length > 0 && !isDoneRequired) {
     code.i32(1);
     processes.forEach((_, index) => {
       testAllDone(index, f);

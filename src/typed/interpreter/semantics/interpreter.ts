@@ -124,7 +124,8 @@ export class Interpreter implements TransitionSystem<State> {
   }
 
   mayTerminate(state: State): Truth {
-    if (this.#isDone(state) || (this.hasCrashes && this.#hasOrdinaryBranch(state))) return true;
+    const isDone = !this.#model.isDoneRequired && this.#isDone(state);
+    if (isDone || (this.hasCrashes && this.#hasOrdinaryBranch(state))) return true;
     return this.#model.done === undefined ? false : this.evaluate(this.#model.done, state);
   }
 
