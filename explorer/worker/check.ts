@@ -20,6 +20,7 @@ import {
   formatBusyWait,
   formatClaimName,
   formatOutcome,
+  inOrderOfTraces,
   isNotInductive,
   wholeClaims,
 } from "../../src/report/claims.js";
@@ -175,7 +176,9 @@ export async function checkSpec(
     if (isNotInductive(claim)) return expected.has(claim.name) ? 4 : 3;
     return expected.has(claim.name) ? 2 : unnamed.has(claim.name) ? 0 : 1;
   };
-  const claims = wholeClaims(result).toSorted((one, other) => rank(one) - rank(other));
+  const claims = wholeClaims({ ...result, claims: inOrderOfTraces(result) }).toSorted(
+    (one, other) => rank(one) - rank(other),
+  );
   const warnings = withoutAccepted(compiled.diagnostics, spec.pluscal).filter((each) => levelOfWarning(each));
   const verdict = describeVerdict(result, model, spec, warnings);
   // If all is as expected, the headline says so.

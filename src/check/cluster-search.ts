@@ -16,6 +16,7 @@ import type { Arrival, PathState } from "../search/path.js";
 import { withCaveats } from "./caveats.js";
 import { type CheckOptions, checkAsItIs, checkClaims, checkWith, type Search, type SearchOptions } from "./check.js";
 import { checkMonitored } from "./monitor/check-monitored.js";
+import { decideAfterDeadlock } from "./outcome/after-deadlock.js";
 import { startClock } from "./progress.js";
 import { ReplayedEvents } from "./replayed-events.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
@@ -61,7 +62,9 @@ export async function checkOnCluster(model: Outline, options: CheckOptions, begi
   const checkLocally: Check = (searched, later) => checkAsItIs(searched, { ...later, memory });
   const clock = startClock(options);
   const result = await checkMonitored(model, options, checkRemotely, checkLocally);
-  return withCaveats(result, model, options, (variant, later) => checkClaims(variant, { ...later, memory }), clock);
+  const checkFurther: Check = (variant, later) => checkClaims(variant, { ...later, memory });
+  const first = await withCaveats(result, model, options, checkFurther, clock);
+  return decideAfterDeadlock(first, model, options, checkFurther, clock);
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */

@@ -296,7 +296,7 @@ async function runSearch(
 ): Promise<{ readonly searched: ModelResult; readonly result: CheckResult }> {
   const { symmetry, engine, time: seconds } = command;
   const config = isStepsModel(model) ? undefined : chosen;
-  const ofConfig = config && { continue: !expectsOneFailure(config), reduce: config.isReduced };
+  const ofConfig = config && { continue: !expectsOneFailure(config), endsAtDeadlock: true, reduce: config.isReduced };
   const options = { continue: true, signal, symmetry, engine, seconds, ...ofConfig };
   const first = await checkSupervised(model, options, command);
   const memory = memoryForRetry(first, command);

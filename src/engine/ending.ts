@@ -12,7 +12,7 @@ export interface Ending {
   readonly hasClient?: boolean;
   /** The `done when` of the spec. It is a requirement that the state violates, so there is no allowance. */
   readonly violated?: string | undefined;
-  /** A declaration that allows the state, and its place. Missing if anything is stuck. */
+  /** A declaration that allows the state, and its place. If any is stuck, it is in a loop at an empty mailbox. */
   readonly allowance?: { readonly text: string; readonly span: Span } | undefined;
   /** True if the form of the steps shows that the allowance is true wherever none is enabled. */
   readonly allowsAll?: boolean;

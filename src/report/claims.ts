@@ -1,3 +1,4 @@
+import { isGranted } from "../check/outcome/grant-holds.js";
 import type { Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { advice } from "./advice.js";
@@ -71,6 +72,20 @@ function formatUndecidedLines(claims: readonly [ClaimResult, ...ClaimResult[]], 
   // The usual reason is not worth another line.
   const lines = isLeftAtViolation(claims[0]) && fill(why).length > 1 ? fill([]) : fill(why);
   return lines.map((line, at) => `  ${at === 0 ? formatMark(claims[0], style) : " "} ${line}`);
+}
+
+/** Returns the claims in the order of their traces. A failure behind a deadlock says more than the deadlock. */
+export function inOrderOfTraces(result: Pick<CheckResult, "claims" | "countsAfterDeadlock">): readonly ClaimResult[] {
+  const { claims, countsAfterDeadlock } = result;
+  if (countsAfterDeadlock === undefined) return claims;
+  const isAhead = ({ kind, status }: ClaimResult): boolean => kind !== "deadlock" && status === "fails";
+  return [...claims.filter(isAhead), ...claims.filter((claim) => !isAhead(claim))];
+}
+
+/** Returns the number of checked claims besides deadlock, if all of them hold and there is no error. */
+export function countOthersIfAllHold({ claims, faults }: CheckResult): number | undefined {
+  const others = claims.filter(({ kind, status }) => kind !== "deadlock" && status !== "not selected");
+  return faults.length === 0 && others.every(isGranted) ? others.length : undefined;
 }
 
 /** Returns one result for each name. */

@@ -7,7 +7,14 @@ import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { type Caveat, caveatsOf, describeUndecided } from "./advice/crashes.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
-import { type ClaimSelection, formatClaimLines, formatClaimName, isOnlyFailure } from "./claims.js";
+import {
+  type ClaimSelection,
+  countOthersIfAllHold,
+  formatClaimLines,
+  formatClaimName,
+  inOrderOfTraces,
+  isOnlyFailure,
+} from "./claims.js";
 import { failsAsExpected, formatHoldingModel, hasOtherConstants, listExpectedBounds } from "./expected-result.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
@@ -55,6 +62,8 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const explained = full ? undefined : rejection;
     const faults = result.faults.filter((_, at) => !explained?.faults.includes(at));
     const shown = result.claims.filter((claim, at) => isShown(claim, options) && !explained?.claims.includes(at));
+    const ordered = inOrderOfTraces(result).filter((claim) => shown.includes(claim));
+    const display = { ...options, holding: countOthersIfAllHold(result) };
     // The comment of a model that expects another result follows the verdict.
     const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
     // It describes the shortest trace, which a random run need not resemble.
@@ -79,7 +88,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       rejection === undefined ? [] : formatRejectionLines(rejection, style, full),
       formatHeadingLines(result, style, options.source),
       ...faults.map((fault) => formatFaultLines(fault, options)),
-      ...formatClaimBlocks(shown, options, (claim) => (claim === commented ? chosen?.doc : undefined)),
+      ...formatClaimBlocks(ordered, display, (claim) => (claim === commented ? chosen?.doc : undefined)),
       ...caveatsOf(result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
       ...formatRemarkBlocks(result, options, {
         notes: formatNoteLines({ notes }, options.source, style, full),

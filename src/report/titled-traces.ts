@@ -5,7 +5,7 @@ import type { Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Explanation, Trace, TraceStep } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatBlocked } from "./blocked-steps.js";
-import { formatClaimName } from "./claims.js";
+import { formatClaimName, inOrderOfTraces } from "./claims.js";
 import { formatWhen } from "./loop-fairness.js";
 import { isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
@@ -69,7 +69,9 @@ export function describeFigure(result: CheckResult): string {
 /**
  * Returns the traces of a result, the most important first: errors, failures, witnesses, states outside a constraint.
  */
-export function listTraces(result: Pick<CheckResult, "faults" | "claims" | "constraints">): TitledTrace[] {
+export function listTraces(
+  result: Pick<CheckResult, "faults" | "claims" | "constraints" | "countsAfterDeadlock">,
+): TitledTrace[] {
   return [
     ...result.faults.map((fault) => ({
       title: formatFaultTitle(fault),
@@ -77,7 +79,7 @@ export function listTraces(result: Pick<CheckResult, "faults" | "claims" | "cons
       failing: fault.step,
       error: formatFaultTitle(fault),
     })),
-    ...listClaimTraces(result.claims, "fails", "fails"),
+    ...listClaimTraces(inOrderOfTraces(result), "fails", "fails"),
     ...listClaimTraces(result.claims, "holds", "is reached"),
     ...result.constraints.flatMap(({ name, example }) =>
       example === undefined ? [] : [{ title: `outside ${name}`, trace: example }],
@@ -118,7 +120,7 @@ function plainTraceOf({ status, kind, trace, choices }: ClaimResult): Trace | un
 function isSameTrace(one: Trace | undefined, other: Trace | undefined): boolean {
   if (one === undefined || other === undefined || one.states.length !== other.states.length) return false;
   const stepsOf = ({ states, loop }: Trace) =>
-    JSON.stringify([states.map(({ step }) => step), loop?.start, loop?.back]);
+    JSON.stringify([states.map(({ step }) => step), loop?.back && [loop.start, loop.back]]);
   const hasSameStates = one.states.every(({ values }, at) => isSameDatum(values, other.states[at]?.values));
   return hasSameStates && stepsOf(one) === stepsOf(other);
 }

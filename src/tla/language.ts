@@ -20,7 +20,7 @@ import { createTlaEvaluator } from "./hosted.js";
 import { TlaLowering } from "./lower/lowering.js";
 import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
-import { busyWaitVariant, resetDeadLocals } from "./reduce/reduce.js";
+import { busyWaitVariant, maySearchAgain, resetDeadLocals } from "./reduce/reduce.js";
 import { withTimeBound } from "./reduce/time-bounds.js";
 import { RecordedSystem } from "./temporal/recorded-system.js";
 import { temporalSemantics } from "./temporal/semantics.js";
@@ -31,6 +31,7 @@ export const tla: Language<TlaModel, State> = {
   reduce: resetDeadLocals,
   withTimeBound,
   busyWaitVariant,
+  maySearchAgain,
   partsOfProperty: ({ machine }, name) => partsOfProperty(machine, name),
   frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),

@@ -94,3 +94,17 @@ it("lets `pcal` keep the claims of a configuration whose ending has capitals", (
   const statuses = ["pcal", "check", "tlc"].map((command) => everystep([command, "M.TLA"], { cwd }).status);
   expect(statuses).toEqual([0, 1, 12]);
 });
+
+it("passes an expected deadlock, and `tlc` ends there, although `check` finds a failure behind it", () => {
+  const next = "(x = 0 /\\ x' = 99) \\/ (x < 9 /\\ x' = x + 1)";
+  const cwd = folderWith({
+    "M.tla": module("M", `VARIABLE x\nInit == x = 0\nNext == ${next}\nSmall == x # 9`),
+    "M.cfg": "\\* @everystep deadlock\nINIT Init NEXT Next INVARIANT Small",
+  });
+  expect(everystep(["test", "M.cfg"], { cwd }).status).toBe(0);
+  expect(everystep(["tlc", "M.tla"], { cwd })).toMatchObject({
+    status: 11,
+    stdout: expect.not.stringContaining("Small"),
+  });
+  expect(everystep(["check", "M.tla"], { cwd }).stdout).toContain("Fails: Small and deadlock.");
+});

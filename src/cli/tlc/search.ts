@@ -136,7 +136,7 @@ async function searchOnce(job: Job, seconds: number | undefined, listing?: Listi
       isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
     };
     const result = await withinHeapSize(job, (memory, interpreterMemory) =>
-      checkSupervised(job.model, { ...options, interpreterMemory }, { workers, memory }),
+      checkSupervised(job.model, { ...options, interpreterMemory, endsAtDeadlock: true }, { workers, memory }),
     );
     return { result, isInterrupted: interrupt.signal.aborted, listing };
   } finally {

@@ -3,6 +3,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
+import { countOthersIfAllHold, inOrderOfTraces } from "../claims.js";
 import { sanitize } from "../printable-text.js";
 import { adviseOnCrashes, caveatsOf, offerRepair } from "./crashes.js";
 import { adviseOnLateWaits, adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
@@ -17,6 +18,8 @@ export interface AdviceOptions {
   readonly source?: Source | undefined;
   /** Without it, a `.steps` spec gets no advice. The hint of a lab must not give the answer away. */
   readonly outline?: Outline | undefined;
+  /** The result of `countOthersIfAllHold`. */
+  readonly holding?: number | undefined;
 }
 
 /** By the code of a remark. These repairs only add behaviours. */
@@ -26,10 +29,13 @@ const BUTTONS = new Map([
   ["wait after write", "Add the label"],
 ]);
 
+const STOPS = "The system stops here, and all other claims hold.";
+
 export function listAdvice(result: CheckResult, outline: Outline): readonly Suggestion[] {
+  const options = { outline, source: outline.source, holding: countOthersIfAllHold(result) };
   const all = [
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
-    ...result.claims.flatMap((claim) => adviseOnClaim(claim, { outline, source: outline.source })),
+    ...inOrderOfTraces(result).flatMap((claim) => adviseOnClaim(claim, options)),
     ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
     ...(result.ownRemarks ?? []).flatMap((remark) => adviseOnRemark(remark, outline.source)),
     ...[...describeGrowth(result), ...adviseOnSize(result, outline, true, false)].map((text) => ({ text })),
@@ -52,14 +58,15 @@ function adviseOnRemark({ code, repair, evidence }: Remark, source: Source): rea
   return [{ text, repair: { ...edit, model, isLaterFailure: !evidence.isRepaired } }];
 }
 
-export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOptions): readonly Suggestion[] {
+export function adviseOnClaim(claim: ClaimResult, { source, outline, holding }: AdviceOptions): readonly Suggestion[] {
   const { kind, status, trace, waits = [] } = claim;
   if (status !== "fails" || trace === undefined) return [];
   // Only a deadlock of busy waits has a reason. Its processes are neither blocked nor idle.
   if (kind === "deadlock" && claim.reason !== undefined) return [];
   if (kind === "deadlock" && trace.language === "tla")
-    return withReplacedSet(waits, adviseOnTlaDeadlock(trace, waits, source));
-  if (kind === "deadlock") return outline ? adviseOnStepsDeadlock(trace, waits, outline) : [];
+    return withStop(holding, withReplacedSet(waits, adviseOnTlaDeadlock(trace, waits, source)));
+  if (kind === "deadlock")
+    return outline ? withStop(holding, adviseOnStepsDeadlock(trace, waits, outline, holding !== undefined)) : [];
   if (trace.loop === undefined) {
     const sentences = outline && languageOf(outline).adviceOnViolation?.(outline, claim.name, trace);
     return (sentences ?? []).map((text) => ({ text: sanitize(text) }));
@@ -70,6 +77,11 @@ export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOpt
   const ofFairness = adviseOnFairness(trace, trace.loop);
   const link = ofLabels.length > 0 && ofFairness.length > 0 ? [{ text: "If the failure remains after that:" }] : [];
   return [...ofLabels, ...link, ...ofFairness];
+}
+
+function withStop(holding: number | undefined, [first, ...rest]: readonly Suggestion[]): readonly Suggestion[] {
+  if (first === undefined) return [];
+  return [holding ? { ...first, text: `${STOPS} ${first.text}` } : first, ...rest];
 }
 
 /** Offers to record that a claim holds, if the model still expects it to fail. */

@@ -22,20 +22,34 @@ const MAX_MESSAGE = 80;
 const UNBLOCK = "Let another step make the condition true.";
 const ALL_IDLE = "Every process is done or waits for new work.";
 const MISSING_STEP = "If work remains, that is a bug: a step is missing, or its condition is too strong.";
+const NO_MAIL = "Each process that is not done waits at an empty mailbox.";
+const MISSING_MAIL = "If one of them still needs a message, that is a bug.";
 const IF_END_IS_RIGHT = "Only if the real system may end like this";
 const IF_STUCK_IS_RIGHT = "Only if the real system may wait like this for ever";
 
-export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
+/** @param isOnlyFault true if all other claims hold */
+export function adviseOnStepsDeadlock(
+  trace: Trace,
+  waits: readonly Wait[],
+  model: Outline,
+  isOnlyFault: boolean,
+): readonly Suggestion[] {
   const ofLabels = adviseOnLateWaits(waits, model);
-  const others = adviseOnEnding(trace, waits, model);
+  const others = adviseOnEnding(trace, waits, model, isOnlyFault);
   return ofLabels.length === 0 ? others : [...ofLabels, { text: "If the deadlock remains after that:" }, ...others];
 }
 
-function adviseOnEnding(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
+function adviseOnEnding(
+  trace: Trace,
+  waits: readonly Wait[],
+  model: Outline,
+  isOnlyFault: boolean,
+): readonly Suggestion[] {
   const ending = findEnding(trace, waits, model);
   const { stuck, goal, hasClient, allowance, violated } = ending;
   const mishap = describeMishap(trace);
-  if (stuck.length > 0) {
+  const mayHaveEnded = isOnlyFault && allowance !== undefined && mishap === "";
+  if (stuck.length > 0 && !mayHaveEnded) {
     const declaration = goal === undefined ? "a `done when`" : quote(`done when ${goal}`);
     const instead = violated === undefined ? "" : ", in place of the present one";
     const mayAllow = violated === undefined || goal !== undefined;
@@ -48,9 +62,10 @@ function adviseOnEnding(trace: Trace, waits: readonly Wait[], model: Outline): r
   }
   if (allowance === undefined) return [{ text: "If a step should be enabled here, correct its condition." }];
   const state = hasClient && mishap === "" ? ALL_IDLE : `No step is left.${mishap}`;
+  const cause = stuck.length > 0 ? `${NO_MAIL} ${MISSING_MAIL}` : `${state} ${MISSING_STEP}`;
   const allow = `${IF_END_IS_RIGHT}, add \`${sanitize(formatOneLine(allowance.text))}\`.`;
   const repair = { label: "Add this line", span: allowance.span, text: `\n\n${allowance.text}` };
-  return [{ text: `${state} ${MISSING_STEP} ${allow} ${describeRisk(ending)}`, repair }];
+  return [{ text: `${cause} ${allow} ${describeRisk(ending)}`, repair }];
 }
 
 /** Proposes the labels of all late waits, because the next check would stop at the others. */

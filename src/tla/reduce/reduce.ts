@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { BusyWaitVariant } from "../../engine/language.js";
-import { unrepeatableCall } from "../engine/findings.js";
+import { effectsInSearch, unrepeatableCall } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";
 import { modelOf, type TlaModel } from "../engine/model.js";
 import { Heap } from "../values/index.js";
@@ -41,6 +41,11 @@ export function busyWaitVariant(model: TlaModel, mayIdle = false): BusyWaitVaria
   if (mayObserveSearch(machine)) return undefined;
   const variant = { ...model, ...modelOf(machine, [], model.constants) };
   return { model: variant, hasWaitLoop: true, needsStandstill: false, mayIdle, next };
+}
+
+/** See `Language.maySearchAgain`. */
+export function maySearchAgain({ machine }: TlaModel): boolean {
+  return !mayObserveSearch(machine) && effectsInSearch(machine).length === 0;
 }
 
 function placesOf(locals: readonly DeadLocal[]): string {
