@@ -114,6 +114,18 @@ test("a state with an enabled action is no end", async () => {
   ).toEqual([]);
 });
 
+test("an error of the condition at such an end is shown, and changes no status", async () => {
+  const result = await checkText(COUNTER.replace("n == 2", "2 div (n - 1) == 2"));
+  expect(result.status).toBe("holds");
+  expect(listEnds(result)).toMatchObject([{ code: CODE, evidence: { faults: [{ during: "done when" }] } }]);
+});
+
+test("a constraint that cuts off other runs hides no end, and leaves none open", async () => {
+  const bounded = `${COUNTER}\nvar k: 0..3 = 0\naction Up { when k < 3 and n == 0  k += 1 }\nconstraint Few: k < 2`;
+  expect(listEnds(await checkText(bounded))).toMatchObject([{ code: CODE }]);
+  expect(listEnds(await checkText(bounded.replace(...ATOMIC)))).toEqual([]);
+});
+
 test("a model that lists its claims is told to list the new one", async () => {
   const result = await checkText(`${COUNTER}\ninvariant Small: n <= 2\nmodel m { holds Small }`);
   expect(listEnds(result)[0]?.repair?.advice).toContain("list Finished in the model");

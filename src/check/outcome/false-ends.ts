@@ -17,7 +17,7 @@ const LARGE = { states: 1_000_000, share: 0.125 };
 /** The length of a walk is counted in depths of the search. */
 const WALKS = { runs: 1000, depths: 4 };
 
-const MESSAGE = "all processes can be done, with no step left, while `done when` is false";
+const MESSAGE = "all processes can be done, with no step left, while `done when`";
 const UNDECIDED: Remark = {
   code: "end undecided",
   level: "note",
@@ -27,34 +27,37 @@ const UNDECIDED: Remark = {
 };
 
 export function listEndQuestions(first: CheckResult, model: Outline, options: InternalOptions): Question[] {
-  const deadlock = deadlockIn(first);
+  const deadlock = first.claims.find(({ kind }) => kind === "deadlock");
   const isAsked = deadlock && (first.exact ? isGranted(deadlock) : deadlock.status === "undecided");
   const variant = isAsked && first.faults.length === 0 ? languageOf(model).endVariant?.(model) : undefined;
   if (variant === undefined) return [];
   const { span, repair } = variant;
   const undecided: Amendment = (result) => withRemarks(result, first.exact ? [UNDECIDED] : []);
   const answer: Question["answer"] = async (check) => {
-    const found = await check(variant.model, [], optionsFor(first));
-    const searched = deadlockIn(found);
-    if (searched && isGranted(searched)) return (result) => result;
-    const claim =
-      first.exact && found.cut?.kind === "max-states" ? await walkToEnd(variant.model, first, options) : searched;
-    if (claim?.status !== "fails") return undecided;
-    const content = { claims: ["deadlock"], span, message: MESSAGE, evidence: { claims: [claim], faults: [] }, repair };
+    const searched = await check(variant.model, [], optionsFor(first));
+    if (searched.status === "holds") return (result) => result;
+    const isOpen = first.exact && searched.status === "incomplete";
+    const found = isOpen ? await walkToEnd(variant.model, first, options) : searched;
+    const claims = found.claims.filter(isEnd);
+    const faults = found.faults.filter(({ during }) => first.exact && during === "done when");
+    if (claims.length + faults.length === 0) return undecided;
+    const message = `${MESSAGE} ${claims.length > 0 ? "is false" : "has an error"}`;
+    const content = { claims: ["deadlock"], span, message, evidence: { claims, faults }, repair };
     return (result) => withRemarks(result, [remarkOn("ends while done when is false", content)]);
   };
   return [{ name: "ends", leaveOpen: () => undecided, answer }];
 }
 
-async function walkToEnd(variant: Outline, { counts, engine }: CheckResult, { signal }: InternalOptions) {
+function walkToEnd(variant: Outline, { counts, engine }: CheckResult, { signal }: InternalOptions) {
   const steps = WALKS.depths * counts.depth;
   const runs = Math.min(WALKS.runs, Math.ceil((LARGE.share * counts.steps) / steps));
   const limits = { runs, steps, signal, isEndedByViolation: true };
-  return deadlockIn(await simulate(variant, { ...limits, claims: [], engine: engine.name, described: "failures" }));
+  return simulate(variant, { ...limits, claims: [], engine: engine.name, described: "failures" });
 }
 
-function deadlockIn({ claims }: Pick<CheckResult, "claims">): ClaimResult | undefined {
-  return claims.find(({ kind }) => kind === "deadlock");
+/** After a cut-off, the variant may also meet a deadlock of the model itself. A process waits in that one. */
+function isEnd({ kind, status, waits = [] }: ClaimResult): boolean {
+  return kind === "deadlock" && status === "fails" && waits.every(({ from }) => from === undefined);
 }
 
 /** The variant has the states of the model. A limit on its depth would turn off the reduction of orders. */
