@@ -3,6 +3,7 @@ import type * as ir from "../../typed/ir/ir.js";
 import { type BindingSymbol, type Call, isTemporary } from "../names/symbols.js";
 import { hasSteps, isEndless, isLoop } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
+import { setOperationOf } from "../syntax/set-updates.js";
 import { isJump } from "../syntax/statement-kinds.js";
 import { lowerEntry, lowerReturn } from "./calls/calls.js";
 import { blankCells, fillCell } from "./calls/cells.js";
@@ -23,7 +24,7 @@ import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
 import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
 import { noteGuest, type Place } from "./places.js";
-import { lowerAssignment, lowerTarget } from "./targets.js";
+import { lowerAssignment, lowerTarget, nonOptional } from "./targets.js";
 import { flagsOf, lowerForInStep, lowerTemporary, raiseFlag, unless } from "./temporaries.js";
 import { bindVarParameter } from "./var-parameters.js";
 
@@ -152,12 +153,11 @@ function lowerStatement(
   }
 }
 
-/** Lowers `x += e` like `x := x + e`. */
-function lowerIncrement(
-  { target, value, span }: ast.StatementNode<"assign">,
-  operator: "+" | "-",
-  context: Context,
-): ir.Statement {
+/** Lowers `x += e` like `x := x + e`, or for a set like `x := x union e`. */
+function lowerIncrement(statement: ast.StatementNode<"assign">, operator: "+" | "-", context: Context): ir.Statement {
+  const { target, value, span } = statement;
+  if (nonOptional(context.typeOf(target)).kind === "set")
+    return lowerAssignment({ ...statement, value: setOperationOf(statement) }, context);
   const { slot, path, type } = lowerTarget(target, context);
   const sides = { left: lowerValue(target, context), right: lowerValue(value, context) };
   const result: ir.Expr = { kind: "arithmetic", type: INT, span, operator, ...sides };

@@ -24,11 +24,17 @@ export function markIfOpen(t: Inference, symbols: readonly Callable[], reported:
     if (symbol.declaration.parameters.some(({ type }) => type === undefined)) t.foundOpen.add(symbol);
 }
 
-/** Marks a definition as open if its body took a parameter for a set, and the argument is a sequence. */
-export function markIfSequence(t: Inference, symbol: Callable, at: number, parameter: Type, argument: ast.Expr): void {
+/** Marks a definition as open if its body took a sequence for a set, or the set in `s += t` for an int. */
+export function markIfMistaken(t: Inference, symbol: Callable, at: number, parameter: Type, argument: ast.Expr): void {
   const kindOf = (type: Type | undefined) => type && t.types.nonOptional(type).kind;
-  const isInferred = symbol.declaration.parameters[at]?.type === undefined;
-  if (isInferred && kindOf(parameter) === "set" && kindOf(t.typeOf.get(argument)) === "seq") t.foundOpen.add(symbol);
+  const [declared, taken, given] = [
+    symbol.declaration.parameters[at],
+    kindOf(parameter),
+    kindOf(t.typeOf.get(argument)),
+  ];
+  const isMistaken =
+    (taken === "set" && given === "seq") || (declared?.isVariable && taken === "int" && given === "set");
+  if (declared?.type === undefined && isMistaken) t.foundOpen.add(symbol);
 }
 
 /** Records the types of the arguments at the first use of an open definition. The caller checks them afterwards. */

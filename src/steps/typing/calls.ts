@@ -8,7 +8,7 @@ import {
   type VariantSymbol,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { markIfSequence, mentionFirstUse, recordArguments, withKeysOf } from "./argument-types.js";
+import { markIfMistaken, mentionFirstUse, recordArguments, withKeysOf } from "./argument-types.js";
 import type { Inference } from "./context.js";
 import { inferActionParameters, inferProcessParameter, inferSignature } from "./declarations.js";
 import { check, checkDeclared, infer } from "./expressions.js";
@@ -41,7 +41,7 @@ export function inferUse(
     const [parameter, type, reported] = [declared[i], parameters[i], t.diagnostics.length];
     const expected = parameter && type && withKeysOf(t, parameter, type, argument);
     checkDeclared(t, argument, expected, (is) => `\`${symbol.name}\` takes ${is} as \`${parameter?.name.text}\``);
-    markIfSequence(t, symbol, i, type ?? ERROR_TYPE, argument);
+    markIfMistaken(t, symbol, i, type ?? ERROR_TYPE, argument);
     if (parameter === undefined || type === undefined) continue;
     if (t.diagnostics.length > reported) mentionFirstUse(t, use, symbol, parameter, reported);
     else if (symbol.kind === "definition")

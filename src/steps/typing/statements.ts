@@ -1,9 +1,10 @@
-import { type FixBuilder, withFix } from "../errors/fixes.js";
+import { type FixBuilder, insertion, withFix } from "../errors/fixes.js";
 import { boundText, quote, shortText } from "../errors/quote-expression.js";
 import { channelKey, mismatch } from "../errors/types.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { sentencesOf } from "../syntax/narration.js";
+import { setOperationOf } from "../syntax/set-updates.js";
 import { unknownStatement } from "../syntax/statement-kinds.js";
 import { requireAssignable } from "./access.js";
 import { inferUse } from "./calls.js";
@@ -15,7 +16,7 @@ import { inferArms, inferPattern, refuseComparison } from "./patterns.js";
 import { checkSymmetricFor } from "./symmetric-loops.js";
 import { inferAnnotation } from "./type-annotations.js";
 import type { Type } from "./typed-spec.js";
-import { BOOL, ERROR_TYPE, INT, unbounded } from "./unify.js";
+import { BOOL, ERROR_TYPE, INT, setOf, unbounded } from "./unify.js";
 
 /** The result of the surrounding procedure. */
 interface Result {
@@ -111,15 +112,48 @@ function inferStatement(t: Inference, s: ast.Statement, result: Result | undefin
   }
 }
 
-/** `x += e` and `x -= e` take ints. Other languages also use them for collections. */
+/** `x += e` and `x -= e` take two ints or two sets. If neither side has a type yet, they are ints. */
 function checkIncrement(t: Inference, s: ast.StatementNode<"assign">, type: Type): void {
-  const { target, value, operator = "+" } = s;
-  const but = operator === "+" ? "`+=` adds ints" : "`-=` subtracts ints";
-  if (t.types.unify(type, INT)) {
-    check(t, value, INT, but);
+  const { value, operator } = s;
+  const before = t.diagnostics.length;
+  const { kind } = t.types.nonOptional(type);
+  const given = infer(t, value, kind === "set" || kind === "seq" ? type : INT);
+  const isSet = kind === "set" || (kind === "unknown" && t.types.nonOptional(given).kind === "set");
+  const of = t.fresh();
+  if (isSet && t.types.unify(type, setOf(of))) {
+    if (!inferSetUpdate(t, s, type, of, given) && t.diagnostics.length === before) reportNoSet(t, s, of, given);
+  } else if (!t.types.unify(type, INT)) {
+    reportNoIncrement(t, s, type);
+  } else if (value.kind === "none" || (!t.types.unify(given, INT) && t.diagnostics.length === before)) {
+    t.reportMismatch(value, given, INT, operator === "+" ? "`+=` adds ints" : "`-=` subtracts ints");
+  }
+}
+
+/** Gives `s += e` the type of `s union e`, and `s -= e` that of `s \ e`. False if e does not fit. */
+function inferSetUpdate(t: Inference, s: ast.StatementNode<"assign">, type: Type, of: Type, given: Type): boolean {
+  const other = t.fresh();
+  const joined = s.value.kind !== "none" && t.types.unify(given, setOf(other)) && t.types.join(of, other);
+  if (joined) t.typeOf.set(setOperationOf(s), s.operator === "+" ? setOf(joined) : type);
+  return Boolean(joined);
+}
+
+function reportNoSet(t: Inference, s: ast.StatementNode<"assign">, of: Type, given: Type): void {
+  const { target, value, operator } = s;
+  const but = `\`${operator}=\` needs ${t.describe.value(setOf(of))}`;
+  if (value.kind === "none" || !t.types.unify(given, of)) {
+    t.reportMismatch(value, given, setOf(of), but);
     return;
   }
-  infer(t, value);
+  const [set, element] = [shortText(target), shortText(value)];
+  const hint = set && element ? `write \`${set} ${operator}= {${element}}\`` : "for one element, add braces around it";
+  const edits = [insertion(value.span.start, "{"), insertion(value.span.end, "}")];
+  const fix: FixBuilder = () => ({ title: "Put the element in braces", edits });
+  t.report(withFix(mismatch(value, t.describe.value(given), but, hint), fix));
+}
+
+/** Other languages also use `+=` for sequences. */
+function reportNoIncrement(t: Inference, s: ast.StatementNode<"assign">, type: Type): void {
+  const { target, value, operator = "+" } = s;
   const operation = { operator, left: target, right: value };
   const rewritten = forCollection(t, operation);
   const hint = rewritten ? `write \`${shortText(target)} := ${rewritten}\`` : collectionHint(t, operator, type);
@@ -129,6 +163,7 @@ function checkIncrement(t: Inference, s: ast.StatementNode<"assign">, type: Type
     return { title, edits: [{ span: s.span, text }] };
   };
   const hasFix = forCollection(t, operation, boundText) !== undefined;
+  const but = `\`${operator}=\` is for ints and sets`;
   t.report(withFix(mismatch(target, t.describe.value(type), but, hint), hasFix ? fix : undefined));
 }
 

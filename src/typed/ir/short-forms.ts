@@ -1,5 +1,5 @@
 import type { Span } from "../../base/source.js";
-import type { Expr } from "./ir.js";
+import type { Expr, ExprNode } from "./ir.js";
 
 /**
  * Returns a text with the value of an expression. That of its span is none for the sum in `x += 1`, or for the `at` in
@@ -8,9 +8,16 @@ import type { Expr } from "./ir.js";
 export function spelledOut(expr: Expr, textAt: (span: Span) => string): string {
   const text = textAt(expr.span);
   if (expr.kind === "at") return text.replace(/\bnot at\b(?=[^)]*$)/, "at");
-  if (expr.kind !== "arithmetic") return text;
+  if (!isUpdate(expr)) return text;
   const [, target, value] = /^([^"]*?) ?[+-]= ?(.*)$/.exec(text) ?? [];
   if (value === undefined) return text;
-  const needsParentheses = expr.right.kind === "arithmetic" && expr.right.span.end === expr.span.end;
-  return `${target} ${expr.operator} ${needsParentheses ? `(${value})` : value}`;
+  const { right } = expr;
+  const needsParentheses = (isUpdate(right) || right.kind === "intersect") && right.span.end === expr.span.end;
+  const operator = expr.kind === "arithmetic" ? expr.operator : { union: "union", difference: "\\" }[expr.kind];
+  return `${target} ${operator} ${needsParentheses ? `(${value})` : value}`;
+}
+
+/** True for the operations that `+=` and `-=` can stand for. */
+export function isUpdate(expr: Expr): expr is ExprNode<"arithmetic" | "union" | "difference"> {
+  return expr.kind === "arithmetic" || expr.kind === "union" || expr.kind === "difference";
 }

@@ -58,11 +58,8 @@ test.each([
 });
 
 test.each([
-  ["a: s += {1}", "s := s union {1}"],
-  ["a: s -= 1", "s := s \\ {1}"],
-  ["a: s -= {1} union {2}", "s := s \\ ({1} union {2})"],
-  ["a: s += if low then {1} else {2}", "s := s union (if low then {1} else {2})"],
-  ["a: s -= {k in s: k > 1}", "s := s \\ {k in s: k > 1}"],
+  ["a: s -= 1", "s -= {1}"],
+  ["a: s += if low then 1 else 2", "s += {if low then 1 else 2}"],
   ["a: let k = (g + 1) * 2  b: x := k", "a: k := (g + 1) * 2  b:"],
   ["a: let k = 1  b: x := k  let k = 2  g := k", "a: k2 := 1  b: x := k2  let k = 2  g := k"],
   ["a: pick k in 1..2 when k > g { b: x := k }", "pick newK in 1..2 when newK > g { k := newK  b: x := k }"],

@@ -79,8 +79,8 @@ test.each([
 });
 
 test.each([
-  ["s += 1", "s := s union {1}"],
-  ["s -= s union {1}", "s := s \\ (s union {1})"],
+  ["s += 1", "s += {1}"],
+  ["s -= size(s) - 1", "s -= {size(s) - 1}"],
   ["q += 1", "q := append(q, 1)"],
   ["q += [1]", "q := q ++ [1]"],
 ])("%s is rewritten as %s", (statement, rewritten) => {
