@@ -1,9 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
 import { Checker } from "../../src/prove/check/checker.js";
 import { Deadline } from "../../src/prove/deadline.js";
+import { BAGS } from "../../src/prove/encode/system.js";
+import { ConjectureEncoder } from "../../src/prove/find/conjectures.js";
 import { LemmaFinder } from "../../src/prove/find/find-lemmas.js";
+import { ProofGraph } from "../../src/prove/find/proof-graph.js";
 import { Problem } from "../../src/prove/problem.js";
+import { withSession } from "../../src/prove/solver/session.js";
 import { testSolver } from "./support.js";
 
 const solver = await testSolver();
@@ -130,4 +135,33 @@ test("the lemmas of a ticket lock for three processes are inductive for five", (
   const { text } = finder.declare(problem, lemmas);
   expect(inductiveClaims(problem.withConstant("N", 5), text)).toEqual(["MutualExclusion", "Reason"]);
   expect(lemmas.length).toBeLessThanOrEqual(7);
+});
+
+/** Returns the mailbox of the finder's counterexample to the induction of `not isBad`. */
+function mailboxOfCounterexample(message: string, guard: string) {
+  const { model } = new Problem({
+    text: `spec Trial  channel c of ${message}  var n: int = 0  var isBad: bool = false
+      action Break { when ${guard}  isBad := true }  invariant Good: not isBad`,
+  });
+  const encoder = new ConjectureEncoder(model, BAGS);
+  return withSession(solver, (session) => {
+    session.assert(encoder.obligations.before.wellFormed);
+    const [graph, goal] = [new ProofGraph(session, encoder.hasFewCopies), present(encoder.claim(0))];
+    graph.add(goal, deadline);
+    const answer = graph.support(goal, deadline);
+    return answer.kind === "sat" ? encoder.decode(answer.solution)?.[present(model.channels[0]).slot] : undefined;
+  });
+}
+
+test.each([
+  ["bool", "len(c) > 100000000 or (len(c) == 2 and n > 5)"],
+  ["(bool, 1..2)", "len(c) - n > 100000000"],
+  ["int", "exists m in c: m == 7"],
+  ["set of bool", "exists m in c: true in m"],
+])("a counterexample with messages of %s can be decoded: %s", (message, guard) => {
+  expect(mailboxOfCounterexample(message, guard)).toBeDefined();
+});
+
+test("a counterexample that needs many copies of a message is kept", () => {
+  expect(mailboxOfCounterexample("bool", "len(c) == 20")).toHaveProperty("size", 20);
 });

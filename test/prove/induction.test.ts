@@ -92,6 +92,27 @@ it.each([
 });
 
 it.each([
+  ["sum(len(inbox[p]) for p in 1..3)", "open += 1", ["errors", "Count"]],
+  ["len(inbox[1]) + len(inbox[2]) + len(inbox[3])", "open += 1", ["errors", "Count"]],
+  [
+    "sum(sum(1 for m in inbox[p] when m) + sum(1 for m in inbox[p] when not m) for p in 1..3)",
+    "open += 1",
+    ["errors", "Count"],
+  ],
+  ["sum(len(inbox[p]) for p in 1..3)", "if open < 100000 { open += 1 }", ["errors"]],
+  ["sum(len(inbox[p]) for p in 1..2)", "open += 1", ["errors"]],
+  ["sum(sum(1 for m in inbox[p] when m) for p in 1..3)", "open += 1", ["errors"]],
+])("induction counts the messages in flight by %s, with %s", (count, update, expected) => {
+  const { model } = new Problem({
+    text: `spec S  type Node = 1..3  channel inbox: Node of bool  var open: int = 0
+      action Send(p in Node, m in bool) { send m to inbox[p]  ${update} }
+      action Receive(p in Node) { receive _ from inbox[p]  open -= 1 }
+      invariant Count: open == ${count}`,
+  });
+  expect(dischargedIn(model, solver, provableClaims(model), BAGS)).toEqual(expected);
+});
+
+it.each([
   ["an error that only a false claim excludes", "var x: 0..9 = 0  action Up { x := x + 1 }  invariant I: x < 5"],
   ["an error of an initial state", "var x: 0..9 = any  init { assert x < 9 }"],
   ["a sequence beyond its room", `${QUEUE}  invariant I: len(q) < 5`],

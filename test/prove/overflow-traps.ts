@@ -21,5 +21,10 @@ export const overflows = [
   "invariant I: x * K >= 0",
   "var f: bool -> Word = [_: K]  action A { x := (f[true] * K) mod 7 }",
   "var q: seq of Word max 1 = [K]  action A { when q != []  x := (q[1] * head(q)) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := (len(q) * 4503599627370496) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := (len(q) + 9007199254740990) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := (sum(len(q) for _ in 1..N) * 2251799813685248) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := (fold p = len(q) for _ in 1..60: p + p) mod 7 }",
+  "channel c of bool  action A { send true to c  send true to c  x := (len(c) * 4503599627370496) mod 7 }",
   "action A { x := (max(x, 1) * -(if n > 0 then 1 else K)) mod 7 }",
 ];

@@ -58,11 +58,11 @@ export class Checker {
    * @throws Unencodable if the initial states or a step cannot be encoded
    */
   attempt(claims: readonly number[], effort: Effort): Attempt {
-    const attemptWith = (room: number): Attempt => {
+    const attemptWith = (room: number, { deadline } = effort): Attempt => {
       const induction = this.induction(room);
       const { sizes, isScreening } = this.options;
       const screen = sizes && isScreening ? screenOf(sizes, (size) => this.induction(room, size), effort) : undefined;
-      const failures = induction.failuresAmong(claims, effort, screen);
+      const failures = induction.failuresAmong(claims, { ...effort, deadline }, screen);
       return { induction, failures, claims: claims.filter((claim) => !failures.has(claim)) };
     };
     // A claim that reads the order of a mailbox needs cells, for which the finder may yet prove a bound.
@@ -80,11 +80,14 @@ export class Checker {
     const withLists = orWith(LISTS, withCells);
     const best = withLists.failures.has("room") ? withCells : withLists;
     if (best.failures.size === 0 || first.failures.get("room")?.kind !== "broken") return best;
+    // More cells cannot remove a real counterexample that has no limit on its lengths.
+    if ([...best.failures].every(([goal, each]) => goal !== "room" && each.kind === "broken" && each.isReal))
+      return best;
     const growth = effort.deadline.share(0.25, effort.querySeconds / 4);
     for (const room of MORE_ROOM) {
-      const next = unlessRefused(() => attemptWith(room));
+      const next = unlessRefused(() => attemptWith(room, { ...effort, deadline: growth }));
       if (next && !next.failures.has("room")) return next;
-      if (next === undefined || growth.isOver) break;
+      if (next?.failures.get("room")?.kind !== "broken" || growth.isOver) break;
     }
     return best;
   }

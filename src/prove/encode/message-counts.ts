@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Binding, Expr, ExprNode } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
-import { add, and, isNode, ite, le, sum, type Term, variablesOf, within } from "../terms/term.js";
+import { add, all, and, isNode, ite, le, sum, type Term, variablesOf, within } from "../terms/term.js";
 import { copiesOf, messagesIn, withCopies } from "./bags.js";
 import { refuse } from "./errors.js";
 import { enterCall, evaluateSet, evaluateSome, evaluateTerm } from "./expressions.js";
@@ -64,7 +64,12 @@ function totalOf(selected: SymbolicSet, bag: SymbolicBag, limit: number): Term {
   const members = selected.members().flatMap((member) => casesOf(member, 1));
   if (members.every(({ unknowns }) => unknowns.length === 0)) {
     const messages = distinctElements(setOf(members), "the size of");
-    return sum(messages.map(({ guard, value }) => ite(guard, copiesOf(value, bag), 0)));
+    // A message without copies adds 0 anyway. With a case for that, the solver would try all combinations.
+    const summands = messages.map(({ guard, value }) => {
+      const copies = copiesOf(value, bag);
+      return ite(all([...conjunctsOf(guard)].filter((part) => part !== le(1, copies))), copies, 0);
+    });
+    return sum(summands);
   }
   if (limit > MAX_COMPARED) {
     const hint = `compare it with a number up to ${MAX_COMPARED}, or count senders: \`size({p for Ask(p) in c})\``;

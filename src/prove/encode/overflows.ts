@@ -23,15 +23,22 @@ import { countedBy } from "./message-counts.js";
  * Finds the operations whose overflow is an error in a proof, as in a check: declared ranges bound their operands, and
  * still allow a result beyond ±2^53. Operations on unbounded integers are those of mathematics.
  *
+ * A sequence without `max` has any length in a proof, so a sum of such lengths is unbounded too. But `len(s) * Huge`
+ * overflows in a check. So a second pass finds the operations that overflow with lengths that a check could store.
+ *
  * The text decides this, not the bounds of a term. A claim must mean the same as a hypothesis and as a goal.
  */
+
+/** No check stores a longer sequence. */
+const MAX_LENGTH = 2 ** 32;
 
 const overflowsByModel = new WeakMap<Model, ReadonlySet<Span>>();
 
 /** Returns the `span` objects of these operations, also in abstract specs. */
 export function boundedOverflowsOf(model: Model): ReadonlySet<Span> {
   return cached(overflowsByModel, model, () => {
-    const found = new OverflowFinder(model, new Set(), []).find();
+    const found = new Set<Span>();
+    for (const length of [Infinity, MAX_LENGTH]) new OverflowFinder(model, found, [], length).find();
     return new Set([...found].filter((span) => !model.proof?.unbounded?.has(span)));
   });
 }
@@ -40,11 +47,12 @@ class OverflowFinder {
   readonly #names = new Map<number, Magnitude>();
   readonly #results = new Map<string, Magnitude>();
 
-  /** `constants` starts with those that an abstract spec is given. */
+  /** `constants` starts with those that an abstract spec is given. `length` is that of a sequence without `max`. */
   constructor(
     readonly model: Model,
     readonly found: Set<Span>,
     readonly constants: Magnitude[],
+    readonly length: number,
   ) {}
 
   find(): ReadonlySet<Span> {
@@ -61,7 +69,7 @@ class OverflowFinder {
       for (const { value } of parts) this.#of(value);
       // A conversion may reorder fields.
       const magnitudes = given.map(({ value }) => greatestIn(this.#of(value)));
-      new OverflowFinder(abstract, this.found, magnitudes).find();
+      new OverflowFinder(abstract, this.found, magnitudes, this.length).find();
     }
     return this.found;
   }
@@ -118,10 +126,10 @@ class OverflowFinder {
         ]);
       case "fold": {
         const [initial, counted] = [this.#of(expr.initial), countedBy(expr)];
-        if (counted === undefined) return this.#ofFold(expr, initial);
+        if (counted === undefined) return this.#ofSum(expr, initial) ?? this.#ofFold(expr, initial);
         this.#of(counted.selected);
         // It adds at most the length of the sequence.
-        return this.#ofResult(counted, greatestIn(initial) + MAX_STORED_INT);
+        return this.#ofResult(counted, greatestIn(initial) + this.#lengthOf(counted.mailbox));
       }
       default: {
         const operands: Magnitude[] = [];
@@ -130,6 +138,23 @@ class OverflowFinder {
         return expr.type.kind === "bool" ? 0 : result;
       }
     }
+  }
+
+  #lengthOf({ type }: Expr): number {
+    return type.kind === "seq" && type.max === undefined ? this.length : MAX_STORED_INT;
+  }
+
+  /** In the second pass, two iterations stand for a fold that grows evenly. The first pass covers bounded summands. */
+  #ofSum(fold: ExprNode<"fold">, initial: Magnitude): number | undefined {
+    if (this.length === Infinity || typeof initial !== "number" || !["int", "range"].includes(fold.type.kind))
+      return undefined;
+    const after = (before: number): number => {
+      this.#names.set(fold.accumulator.number, before);
+      return Math.max(before, greatestIn(this.#of(fold.body)));
+    };
+    const once = after(initial);
+    const twice = after(once);
+    return twice - once <= once - initial ? twice : undefined;
   }
 
   #ofFold(fold: ExprNode<"fold">, before: Magnitude): Magnitude {
@@ -197,7 +222,7 @@ class OverflowFinder {
     const isOfFunction = expr.arguments[0]?.type.kind === "function";
     switch (expr.name) {
       case "len":
-        return MAX_STORED_INT;
+        return this.#lengthOf(present(expr.arguments[0]));
       case "size":
         return Math.max(MAX_STORED_INT, 2 * greatestIn(first) + 1);
       case "sum":

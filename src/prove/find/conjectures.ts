@@ -1,21 +1,28 @@
+import { present } from "../../base/present.js";
 import { compileConditions } from "../../steps/compile-queries.js";
 import type { Model } from "../../steps/model.js";
 import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-program.js";
 import type { Value } from "../../typed/values/value.js";
 import { isInvariant, isStatePremise, Obligations } from "../check/obligations.js";
+import { copiesOf } from "../encode/bags.js";
 import { encode } from "../encode/encode.js";
+import { everyElement } from "../encode/sets.js";
 import {
   BAGS,
   type Branches,
   LISTS,
   type SymbolicState,
   type SymbolicStep,
+  type SymbolicValue,
   type System,
   unlessRefused,
 } from "../encode/system.js";
+import { isBag, isTerm } from "../encode/values.js";
 import type { Solution } from "../solver/session.js";
-import { all, and, isNode, not, or, type Term } from "../terms/term.js";
+import { all, and, isNode, le, not, or, type Term } from "../terms/term.js";
 import type { Lemma } from "./lemma.js";
+
+const FEW_COPIES = 3;
 
 /** A goal or a lemma, as terms. */
 export interface Conjecture {
@@ -54,6 +61,15 @@ export class ConjectureEncoder {
         const symbolic = encode(general, { room });
         return { model: general, system: symbolic, state: symbolic.freshState("general") };
       });
+  }
+
+  /** True if no bag has many copies of a message. The solver likes to choose thousands, which no view can show. */
+  get hasFewCopies(): Term {
+    const isSmall = (value: SymbolicValue): Term => {
+      if (isBag(value)) return everyElement(value.counts.keys, (each) => le(copiesOf(each, value), FEW_COPIES));
+      return isTerm(value) || value.kind !== "function" || everyElement(value.keys, (key) => isSmall(value.at(key)));
+    };
+    return all(this.model.channels.map(({ slot }) => isSmall(present(this.obligations.before.values[slot]))));
   }
 
   absenceOfErrors(): Conjecture {

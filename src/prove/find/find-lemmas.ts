@@ -123,7 +123,7 @@ export class LemmaFinder {
       session.assert(obligations.assumptions);
       session.assert(obligations.before.wellFormed);
       for (const claim of obligations.sorted(known)) session.assert(obligations.hypothesis(claim));
-      const graph = new ProofGraph(session);
+      const graph = new ProofGraph(session, encoder.hasFewCopies);
       const search: Search = {
         encoder,
         graph,

@@ -1,6 +1,6 @@
 import type { Deadline } from "../deadline.js";
 import type { Answer, Session } from "../solver/session.js";
-import { not, some, type Term } from "../terms/term.js";
+import { and, not, some, type Term } from "../terms/term.js";
 import type { Conjecture } from "./conjectures.js";
 
 /** The work of Z3 for one query, so that a single hard lemma does not use up the time. */
@@ -13,7 +13,11 @@ const RESOURCES = 20_000_000;
 export class ProofGraph {
   readonly #supports = new Map<Conjecture, readonly Conjecture[] | undefined>();
 
-  constructor(readonly session: Session) {}
+  /** Counterexamples satisfy `preferred` if they can. */
+  constructor(
+    readonly session: Session,
+    private readonly preferred: Term = true,
+  ) {}
 
   get conjectures(): Conjecture[] {
     return [...this.#supports.keys()];
@@ -39,7 +43,9 @@ export class ProofGraph {
   support(target: Conjecture, deadline: Deadline, hypotheses = this.conjectures): Answer {
     const answer = this.#check(some(target.breaks), hypotheses, deadline);
     if (answer.kind === "unsat") this.#supports.set(target, ownersOf(answer.core, hypotheses));
-    return answer;
+    if (answer.kind !== "sat" || answer.solution.value(this.preferred) === true) return answer;
+    const better = this.#check(and(some(target.breaks), this.preferred), hypotheses, deadline);
+    return better.kind === "sat" ? better : answer;
   }
 
   /** Returns the nearest conjecture without a support among those that the roots depend on. */
