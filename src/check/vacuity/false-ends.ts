@@ -4,9 +4,9 @@ import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { InternalOptions } from "../check.js";
+import { isGranted } from "../outcome/grant-holds.js";
 import { simulate } from "../simulate.js";
 import type { Amendment, Question, VariantOptions } from "../variant-search.js";
-import { isGranted } from "./grant-holds.js";
 
 /* Looks for a stop that is allowed only because all processes are done, although `done when` is false. */
 
