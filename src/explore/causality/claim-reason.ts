@@ -12,14 +12,28 @@ import { engineOf } from "../engine-of.js";
 const [MAX_PARTS, MAX_TEXT, MAX_VALUE] = [5, 70, 40];
 const MAX_CONDITION = 100;
 /** A string, or a name that is neither a field nor an operator of TLA+. */
-const NAME = /"[^"]*"|(?<![\p{L}\d_\\]|[^.]\.)[\p{L}_][\p{L}\d_]*(?![\p{L}\d_]| \|->)/gu;
-/** The first names that a quantifier binds. */
-const QUANTIFIED = /(?<=(?:\bforall|\bexists|\\[AE]) )[\p{L}\d_]+(?:, ?[\p{L}\d_]+)*/gu;
+const NAME =
+  /"[^"]*"|(?<![\p{L}\d_\\]|[^.]\.)(?!(?<=[{([,] ?)[\p{L}\d_]+ ?:)[\p{L}_][\p{L}\d_]*(?![\p{L}\d_]| ?\|->)/gu;
+const QUANTIFIER = /(?:\bforall|\bexists|\\[AE]) /;
+const PATTERN = String.raw`(?:[\p{L}\d_]*\((?:[^()]|\([^()]*\))*\)|\{[^{}]*\}|<<[^>]*>>|[\p{L}\d_]+)`;
+/** The patterns that a text binds, in both languages. A test of membership can look the same, and keeps its names. */
+const BOUND = new RegExp(
+  [
+    String.raw`(?<=(?:\b(?:forall|exists|for|the|pick|CHOOSE)|\\[AE]) |[{[,] ?)${PATTERN}(?:, ?${PATTERN})*(?= ?\\in\b| in\b)`,
+    String.raw`(?<=\{.*: ?)${PATTERN}(?:, ?${PATTERN})*(?= ?\\in\b.*\})`,
+    String.raw`(?<=(?:\\[AE]|CHOOSE|LAMBDA) )[\p{L}\d_, ]+(?=:)`,
+    String.raw`(?<=\b(?:let|fold) )${PATTERN}(?= ?=)`,
+    String.raw`(?<=\bLET\b.* )${PATTERN}(?= ?==)`,
+    String.raw`(?<=\bmatch\b.*[{,] ?)${PATTERN}(?= ?:)`,
+  ].join("|"),
+  "gu",
+);
 
 /** Replaces bound names by their values, if these are short: `P(i) at cs` becomes `P(1) at cs`. */
 export function withValues(text: string, bindings: readonly NamedValue[]): string {
-  const rebound = (text.match(QUANTIFIED) ?? []).flatMap((names) => names.split(/, ?/));
-  return sanitize(text.replace(/\s+/g, " "))
+  const line = sanitize(text.replace(/\s+/g, " "));
+  const rebound = (line.match(BOUND) ?? []).flatMap((patterns) => patterns.split(/[^\p{L}\d_]+/u));
+  return line
     .replace(NAME, (word) => {
       const bound = bindings.find(({ name }) => name === word && !rebound.includes(name));
       const value = bound === undefined ? word : formatDatum(bound.value);
@@ -70,7 +84,7 @@ export function selectParts(why: Explanation, trace: Trace, { constants }: Outli
   // The values of its operands do not show that a quantifier is false, or a condition that is too long for a part.
   const unexplained = conditions
     .filter((part) => part.value === false && part !== test && !leaves.includes(part))
-    .filter(({ text }) => text.length > MAX_TEXT || text.match(QUANTIFIED) !== null)
+    .filter(({ text }) => text.length > MAX_TEXT || QUANTIFIER.test(text))
     .findLast((whole) => !conditions.some(({ text }) => text !== whole.text && whole.text.includes(text)));
   return { leaves: [...listMemberships(why, trace), ...leaves], test, unexplained };
 }

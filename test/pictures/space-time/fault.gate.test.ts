@@ -125,6 +125,34 @@ describe("the reason in the last row", () => {
     expect(withValues("forall j, i in S: j <= i", [{ name: "i", value: 2 }])).toBe("forall j, i in S: j <= i");
   });
 
+  it.each([
+    "{vote[i] for i in Node}",
+    "[f[i] for k in S, i in T]",
+    "{i in Node: vote[i] > 0}",
+    "[i in Node: vote[i]]",
+    "{k + i for (k, i) in Pairs}",
+    "exists k in S, Put(i) in box: i > k",
+    "the i in S: f[i]",
+    "let i = x: f[i]",
+    "fold i = 0 for k in S: i + k",
+    "match m { Put(i): f[i], _: 0 }",
+    "{i: 1, j: 2} == Put(i: 3)",
+    "{vote[i] : i \\in Node}",
+    "{i \\in Node : vote[i] > 0}",
+    "[i \\in Node |-> vote[i]]",
+    "\\E k \\in S, <<j, i>> \\in T : i > k",
+    "CHOOSE i \\in S : f[i]",
+    "LET F(i) == f[i] IN F(1)",
+    "SelectSeq(s, LAMBDA i : i > 0)",
+    "[i|->1] \\in [i : S]",
+  ])("keeps the bound name or field of %s", (text) => {
+    expect(withValues(text, [{ name: "i", value: 2 }])).toBe(text);
+  });
+
+  it.each(["(i in S) and {f[k] + i for k in 1..i}", "\\A k \\in S : i \\in f[k]", "{i: i}.i"])("fills %s", (text) => {
+    expect(withValues(text, [{ name: "i", value: 2 }])).toBe(text.replace(/(?<!\.)\bi\b(?!:)|(?<=\.\.)i/g, "2"));
+  });
+
   it("keeps its conclusion if it is long", async () => {
     const { reason } = await failureOf(door("invariant Alone: size({each in 1..2: each in inside}) <= 1"));
     expect(reason).toMatch(/, so 2 <= 1 is false$/);

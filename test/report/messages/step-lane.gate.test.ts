@@ -41,6 +41,19 @@ describe("the lane of an action", () => {
     expect(walker(`${SETS}action ${one} { skip }\naction ${other} { skip }`)("A", "B").actors).toEqual(lanes);
   });
 
+  it.each([
+    ["A(c in Client, n in Node) { send Put(c) to inbox[n] }", "ann"],
+    ["A(n in Node, c in Client) { when up[n]  Post(n, Put(c)) }", "ann"],
+    ["A(j in Job, n in Node) { send Tick to inbox[n] }", "A"],
+    ["A(n in Node, k in {2}) { when up[k]  send Tick to inbox[n] }", "Node(2)"],
+    ["A(n in Node, c in Client) { up[n] := false  send Put(c) to inbox[n] }", "Node(1)"],
+    ["A(n in Node) { when up[n]  send Tick to inbox[n] }", "Node(1)"],
+  ])("is not that of a mere addressee: %s", (action, lane) => {
+    const mail = `type Client = ann | bob  type Msg = Put(from: Client) | Tick  channel inbox: Node of Msg
+      def Post(n: Node, m: Msg) { send m to inbox[n] }  action B { skip }`;
+    expect(walker(`${SETS}${mail}\naction ${action}`)("A").actors).toEqual([lane]);
+  });
+
   it("keeps its place if `by` names it", () => {
     const walk = walker(`${SETS}action A(n in Node) { skip }\naction B { skip }\nnarration { B by "Node(1)" }`);
     expect(walk("A(2)", "B", "A(1)").causal.columns).toEqual(["Node(1)", "Node(2)"]);

@@ -9,7 +9,7 @@ import type { ResolvedSpec } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf, expressionsIn } from "../../syntax/visit.js";
 import { type DeclaredSet, keysOf, setOfExpr, setOfType, splitKey } from "./declared-sets.js";
-import { findReceivingParameters } from "./link-ends.js";
+import { findReceivingParameters, useFinder } from "./link-ends.js";
 
 /* Chooses the lanes of actions from the declarations. docs/internals/reports.md has the rules. */
 
@@ -61,10 +61,29 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
   const isData = (holder: Holder) => holder.values === "data" || keys.some((key) => setOf(key).id === setOf(holder).id);
   const isParticipant = (holder: Holder) => (owned.size > 0 ? owned.has(setOf(holder).id) : !isData(holder));
   const inVariables = variables.flatMap(({ name, parts }) => receiversIn(parts, name));
+  const usesIn = useFinder(declarations);
+  const ends = declarationsOf(declarations, "channel").flatMap(({ message }) => endsOf(message, spec));
+  const senders = new Set(ends.flatMap((part) => (part.end === "sender" ? setOf(part).id : [])));
   const choices = declarationsOf(declarations, "action").map((declaration, at) => {
     const action = present(model.actions[at]);
-    const all = candidatesOf(declaration, action, inVariables, spec).filter(isParticipant);
-    return { declaration, name: action.name, all };
+    const candidates = candidatesOf(declaration, action, inVariables, spec);
+    const uses = usesIn(declaration);
+    const isOwner = ({ name }: Holder) => uses.some(({ kind, keys }) => kind !== "send" && keys[0] === name);
+    const sendsTo = ({ name }: Holder) => uses.filter(({ kind, keys }) => kind === "send" && keys.join() === name);
+    const isAddressee = (each: Holder) => !action.by && sendsTo(each).length > 0 && !isOwner(each);
+    const all = candidates.filter(isParticipant);
+    const [first] = all;
+    if (first === undefined || !isAddressee(first)) return { declaration, name: action.name, all };
+    // The step belongs to whoever sends: in `Request(c, s) { send Put(c) to inbox[s] }`, that is not s.
+    const isSender = (each: Holder) =>
+      isParticipant(each) || (!isData(each) && (isOwner(each) || senders.has(setOf(each).id)));
+    const others = candidates.filter((each) => each.part === undefined && !isAddressee(each) && isSender(each));
+    const mentions = expressionsIn(declaration).filter((expr) => expr.kind === "name" && expr.text === first.name);
+    return {
+      declaration,
+      name: action.name,
+      all: others.length > 0 || mentions.length <= sendsTo(first).length ? others : all,
+    };
   });
   const actors = new Map<ast.Declaration, string | undefined>();
   for (const process of declarationsOf(declarations, "process")) actors.set(process, process.parameter?.name.text);

@@ -8,7 +8,7 @@ import { declarationStatements, declarationsOf, keysOf, rootOf } from "../../syn
  */
 
 interface LinkUse {
-  readonly kind: "send" | "receive";
+  readonly kind: "send" | "receive" | "assign";
   readonly channel: string | undefined;
   /** Undefined for a key that is no name. */
   readonly keys: readonly (string | undefined)[];
@@ -22,19 +22,8 @@ export function findReceivingParameters(
   declarations: readonly ast.Declaration[],
   actors: ReadonlyMap<ast.Declaration, string | undefined>,
 ): ReadonlyMap<ast.Declaration, string> {
-  const macros = new Map(declarationsOf(declarations, "macro").map((macro) => [macro.name.text, macro]));
-  const uses = new Map<ast.Declaration, readonly LinkUse[]>();
-  const usesIn = (owner: ast.Declaration): readonly LinkUse[] =>
-    cached(uses, owner, () => declarationStatements(owner).flatMap(usesOf));
-  const usesOf = (statement: ast.Statement): readonly LinkUse[] => {
-    if (statement.kind !== "macro") return directUsesOf(statement);
-    const macro = macros.get(statement.name.text);
-    if (macro === undefined) return [];
-    const argumentFor = (key: string | undefined) =>
-      nameOf(statement.arguments[macro.parameters.findIndex(({ name }) => name.text === key)]);
-    return usesIn(macro).map((use) => ({ ...use, keys: use.keys.map(argumentFor) }));
-  };
-
+  const allUsesIn = useFinder(declarations);
+  const usesIn = (owner: ast.Declaration) => allUsesIn(owner).filter(({ keys }) => keys.length === 2);
   const senders = new Map<LinkUse["channel"], Set<number>>();
   const addSender = (owner: ast.Declaration, actor: string | undefined): void => {
     for (const { kind, channel, keys } of usesIn(owner))
@@ -61,11 +50,28 @@ export function findReceivingParameters(
   return receivers;
 }
 
+/** Returns a function that lists the mailboxes that a declaration uses, and the places that it assigns. */
+export function useFinder(declarations: readonly ast.Declaration[]): (owner: ast.Declaration) => readonly LinkUse[] {
+  const macros = new Map(declarationsOf(declarations, "macro").map((macro) => [macro.name.text, macro]));
+  const uses = new Map<ast.Declaration, readonly LinkUse[]>();
+  const usesIn = (owner: ast.Declaration): readonly LinkUse[] =>
+    cached(uses, owner, () => declarationStatements(owner).flatMap(usesOf));
+  const usesOf = (statement: ast.Statement): readonly LinkUse[] => {
+    if (statement.kind !== "macro") return directUsesOf(statement);
+    const macro = macros.get(statement.name.text);
+    if (macro === undefined) return [];
+    const argumentFor = (key: string | undefined) =>
+      nameOf(statement.arguments[macro.parameters.findIndex(({ name }) => name.text === key)]);
+    return usesIn(macro).map((use) => ({ ...use, keys: use.keys.map(argumentFor) }));
+  };
+  return usesIn;
+}
+
 function directUsesOf(statement: ast.Statement): readonly LinkUse[] {
-  if (statement.kind !== "send" && statement.kind !== "receive") return [];
-  const keys = keysOf(statement.channel).flatMap((key) => (key.kind === "tuple" ? key.items : [key]));
-  const use = { kind: statement.kind, channel: rootOf(statement.channel)?.text, keys: keys.map(nameOf) };
-  return keys.length === 2 ? [use] : [];
+  if (statement.kind !== "send" && statement.kind !== "receive" && statement.kind !== "assign") return [];
+  const place = statement.kind === "assign" ? statement.target : statement.channel;
+  const keys = keysOf(place).flatMap((key) => (key.kind === "tuple" ? key.items : [key]));
+  return [{ kind: statement.kind, channel: rootOf(place)?.text, keys: keys.map(nameOf) }];
 }
 
 function nameOf(expr: ast.Expr | undefined): string | undefined {
