@@ -1,6 +1,7 @@
 import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
 import type { Branch } from "./engine.js";
+import type { Needs } from "./nearest-first.js";
 import type { AlgorithmProcess, TraceStep, Wait } from "./result.js";
 import type { Fault } from "./transition-system.js";
 
@@ -58,8 +59,11 @@ export interface BlockedBranch {
   readonly step: TraceStep;
   /** Identifies the condition, and the label of its step. */
   readonly point: string;
-  /** Grows with what the branch has evaluated. It is 0 only if constants and arguments block it. */
-  readonly depth: number;
+  /** True if constants and arguments alone block it. */
+  readonly isImpossible: boolean;
+  readonly needs: Needs;
+  /** True if the spec has fairness, but none for this process or action instance. */
+  readonly isUnfair: boolean;
   /** Returns the condition with the values of this branch. Valid only during the visit. */
   describe(): Wait;
 }

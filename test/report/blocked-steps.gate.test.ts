@@ -41,6 +41,12 @@ describe.each(["reference", "generated"] as const)("by the %s engine", (engine) 
     const result = await resultOf(stuck, engine);
     const [deadlock] = result.claims;
     expect(formatBlockedLines(deadlock?.waits ?? [], plain)).toEqual([
+      "     Many(1), Many(2) and Many(3), line 14: when x > p — x is 0",
+      "     6 more branches of Many, line 14",
+      "     R at only, line 19: when x == 0 and idle != {} — idle != {} is false, idle is {}",
+      "     Q(1) and Q(2) at first, line 16: when x > 2 or i == 3 — x > 2 is false, x is 0, i == 3 is false",
+      "     Q(1) and Q(2) at first, line 16: when forall k in P: x >= j + k — j is 1, k is 1, x >= j + k is false, x is 0",
+      "     Q(1) and Q(2) at first, line 16: when forall k in P: x >= j + k — j is 2, k is 1, x >= j + k is false, x is 0",
       "     Empty, line 9: p in idle — idle is {}",
       "     Second, line 10: q in idle \\ {p} — idle is {}",
       "     Full(1), line 11: send Ack to road[p] — road[1] is [Ack], which is full",
@@ -48,14 +54,8 @@ describe.each(["reference", "generated"] as const)("by the %s engine", (engine) 
       "     Other(1), line 12: receive Ask(r) from road[p] — road[1] is [Ack]",
       "     Other(2), line 12: receive Ask(r) from road[p] — road[2] is [Ack]",
       "     Picks, line 13: pick y in idle — idle is {}",
-      "     Many(1), Many(2) and Many(3), line 14: when x > p — x is 0",
-      "     6 more branches of Many, line 14",
-      "     Q(1) and Q(2) at first, line 16: when x > 2 or i == 3 — x > 2 is false, x is 0, i == 3 is false",
-      "     Q(1) and Q(2) at first, line 16: when forall k in P: x >= j + k — j is 1, k is 1, x >= j + k is false, x is 0",
-      "     Q(1) and Q(2) at first, line 16: when forall k in P: x >= j + k — j is 2, k is 1, x >= j + k is false, x is 0",
-      "     R at only, line 19: when x == 0 and idle != {} — idle != {} is false, idle is {}",
     ]);
-    expect(JSON.parse(formatJson(result, undefined)).claims[0].waits[2]).toEqual({
+    expect(JSON.parse(formatJson(result, undefined)).claims[0].waits[8]).toEqual({
       kind: "action",
       name: "Full",
       reason: "full",

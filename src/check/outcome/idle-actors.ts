@@ -3,7 +3,8 @@ import { present } from "../../base/present.js";
 import { takeVaried } from "../../base/take-varied.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
-import type { IdleActor, Loop, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
+import { BlockedBranches, type Needs, nearnessAmong } from "../../engine/nearest-first.js";
+import type { Explanation, IdleActor, Loop, Trace, TraceStep } from "../../engine/result.js";
 import type { BlockedBranch } from "../../engine/step-code.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type Cycle, cycleOf, LoopSurvey, type SurveyedActor } from "./loop-survey.js";
@@ -13,8 +14,8 @@ import { type Cycle, cycleOf, LoopSurvey, type SurveyedActor } from "./loop-surv
  * only the states, so a picture gets the same facts from a walk or from a saved run.
  */
 
-/** Bounds the actors in all, those with one name and cause, and the branches that are described at one condition. */
-const [MAX_ACTORS, MAX_ALIKE, MAX_BRANCHES] = [40, 6, 3];
+/** Bounds the actors in all, and those with one name and cause. */
+const [MAX_ACTORS, MAX_ALIKE] = [40, 6];
 
 interface Candidate extends Omit<IdleActor, "waits"> {
   readonly actor: SurveyedActor;
@@ -25,21 +26,17 @@ export function withIdleActors<S>(
   trace: Trace,
   engine: Engine<S>,
   stateAt: (index: number) => S,
-  witnesses?: readonly NamedValue[],
+  why?: Explanation,
 ): Trace {
   if (trace.loop === undefined) return trace;
-  return { ...trace, loop: { ...trace.loop, ...findIdleActors(engine, cycleOf(trace, stateAt), witnesses) } };
+  return { ...trace, loop: { ...trace.loop, ...findIdleActors(engine, cycleOf(trace, stateAt), why) } };
 }
 
-/**
- * Returns nothing if the states have too many branches to try them all.
- *
- * @param witnesses the values for which a property is false
- */
+/** Returns nothing if the states have too many branches to try them all. `why` explains the false property. */
 export function findIdleActors<S>(
   engine: Engine<S>,
   cycle: Cycle<S>,
-  witnesses: readonly NamedValue[] = [],
+  why?: Explanation,
 ): Pick<Loop, "idle" | "hasMoreIdle"> {
   const survey = new LoopSurvey(engine, cycle);
   try {
@@ -49,21 +46,23 @@ export function findIdleActors<S>(
     if (error instanceof EvaluationFault) return {};
     throw error;
   }
-  const values = new Set(witnesses.map(({ value }) => JSON.stringify(value)));
+  const values = new Set(why?.bindings.map(({ value }) => JSON.stringify(value)));
   const rankOf = ({ actor, step }: Candidate): number => {
     const isWitness = [step.process?.self, ...step.arguments].some((value) => values.has(JSON.stringify(value)));
-    return (isWitness ? 0 : 4) + (isOfProcess(step) ? 0 : 2) + (actor.enabled.size === 0 || actor.isMoving ? 1 : 0);
+    return (isWitness ? 0 : 4) + (actor.enabled.size === 0 || actor.isMoving ? 2 : Number(!isOfProcess(step)));
   };
+  const nearness = rateActors([...survey.actors.values()], cycle.start, goalOf(engine, why));
+  const nearnessOf = ({ actor, cause }: Candidate): number => (cause === "blocked" ? present(nearness.get(actor)) : 0);
   const all = withoutImpossible([...survey.actors.values()])
     .flatMap((actor) => classify(actor, survey) ?? [])
-    .sort((one, other) => rankOf(one) - rankOf(other) || depthOf(other) - depthOf(one));
+    .sort((one, other) => rankOf(one) - rankOf(other) || nearnessOf(other) - nearnessOf(one));
   const varied = firstOfEach(all, 1, ({ step, cause }) =>
     cause === "blocked" ? actorKeyOf({ ...step, arguments: step.arguments.slice(0, 1) }) : actorKeyOf(step),
   );
   const listed = takeVaried(firstOfEach(varied, MAX_ALIKE, kindOf), MAX_ACTORS, kindOf);
   const waits = describeWaits(engine, cycle, listed);
   const idle = listed
-    .map(({ actor, ...facts }) => ({ ...facts, waits: [...(waits.get(actor)?.values() ?? [])] }))
+    .map(({ actor, ...facts }) => ({ ...facts, waits: waits.get(actor)?.list() ?? [] }))
     .filter(({ cause, waits }) => waits.length > 0 || (cause !== "blocked" && cause !== "branch"));
   return { idle, ...(listed.length < all.length && { hasMoreIdle: true }) };
 }
@@ -75,9 +74,7 @@ function firstOfEach<T>(all: readonly T[], count: number, keyOf: (each: T) => st
 
 /** Leaves out instances such as `Send(1, 1)`, which no state enables. One stays if constants turn off its action. */
 function withoutImpossible(actors: readonly SurveyedActor[]): readonly SurveyedActor[] {
-  const isImpossible = ({ enabled, stuttering, blocked }: SurveyedActor): boolean =>
-    enabled.size === 0 && !stuttering && [...blocked.values()].every(({ step, depth }) => !isOfProcess(step) && !depth);
-  const possible = actors.filter((each) => !isImpossible(each));
+  const possible = actors.filter(({ enabled, stuttering, isPossible }) => enabled.size > 0 || stuttering || isPossible);
   const names = new Set(possible.map(({ name }) => name));
   const turnedOff = actors.filter(({ name }) => !names.has(name));
   return [...possible, ...firstOfEach(turnedOff, 1, ({ name }) => name)];
@@ -91,9 +88,24 @@ function kindOf({ step, cause }: Candidate): string {
   return `${step.name} ${step.from} ${cause}`;
 }
 
-/** Most actions fail their first condition, because it is not their turn. One that gets further is waiting. */
-function depthOf({ actor, step, state }: Candidate): number {
-  return isOfProcess(step) ? 0 : (actor.blocked.get(state)?.depth ?? 0);
+/** Rates each actor by its nearest branch in a state. Among equals, one that tests a variable of the goal wins. */
+function rateActors(actors: readonly SurveyedActor[], state: number, goal: ReadonlySet<string>) {
+  const needsOf = ({ blocked }: SurveyedActor) => blocked.get(state)?.needs ?? [];
+  const nearnessOf = nearnessAmong(actors.flatMap(needsOf));
+  const rate = (needs: Needs): number =>
+    nearnessOf(needs) +
+    (needs.requirements.some(({ text }) => wordsOf(text).some((word) => goal.has(word))) ? 0.75 : 0);
+  return new Map(actors.map((actor) => [actor, Math.max(0, ...needsOf(actor).map(rate))]));
+}
+
+/** Returns the variables that the explanation of a property names. */
+function goalOf<S>({ variables }: Engine<S>, why: Explanation | undefined): ReadonlySet<string> {
+  const words = (why ? [why, ...why.parts] : []).flatMap(({ text }) => wordsOf(text));
+  return new Set(words.filter((word) => variables.some(({ name }) => name === word)));
+}
+
+function wordsOf(text: string): readonly string[] {
+  return text.split(/[^\p{L}\d_]+/u);
 }
 
 function classify<S>(actor: SurveyedActor, survey: LoopSurvey<S>): Candidate | undefined {
@@ -106,7 +118,7 @@ function classify<S>(actor: SurveyedActor, survey: LoopSurvey<S>): Candidate | u
   if (stuttering) return { actor, cause: "stuttering", ...stuttering };
   const { start: state, states } = survey.cycle;
   // The set of a parameter can depend on the state, so an instance need not exist in all states.
-  if (blocked.size < states.length) return undefined;
+  if (blocked.size < states.length || actor.isUnfair) return undefined;
   return { actor, step: present(blocked.get(state)).step, cause: "blocked", state };
 }
 
@@ -140,23 +152,20 @@ function isLasting({ statesAtLabel, statesAtPoint }: SurveyedActor, step: TraceS
 }
 
 function describeWaits<S>(engine: Engine<S>, { start, states }: Cycle<S>, listed: readonly Candidate[]) {
-  const waits = new Map<SurveyedActor, Map<string, Wait>>();
-  const add = ({ actor, cause }: Candidate, { step, point, describe }: BlockedBranch): void => {
-    const own = cached(waits, actor, () => new Map<string, Wait>());
-    const known = own.get(point);
-    if (known !== undefined) {
-      const isFull = known.ways.length >= MAX_BRANCHES;
-      const more = isFull ? { untold: known.untold + 1 } : { ways: [...known.ways, ...describe().ways] };
-      own.set(point, { ...known, ...more });
-      return;
-    }
-    const wait = describe();
-    // If the set has elements in another state, the steps there can have other names or more arguments.
-    const isIncomplete = cause === "blocked" && wait.reason === "empty" && !isOfProcess(step);
-    if ((cause === "branch" || isIncomplete) && !isLasting(actor, step, point)) return;
-    // A guard after a choice only selects among the values.
-    if (cause === "branch" && wait.reason === "false" && step.bindings.some(({ name }) => name !== "self")) return;
-    own.set(point, wait);
+  const waits = new Map<SurveyedActor, BlockedBranches>();
+  const isListed = new Map<string, boolean>();
+  const add = ({ actor, cause, step: own }: Candidate, branch: BlockedBranch): void => {
+    const { step, point, describe } = branch;
+    const mayList = (): boolean => {
+      const { reason } = describe();
+      // If the set has elements in another state, the steps there can have other names or more arguments.
+      const isIncomplete = cause === "blocked" && reason === "empty" && !isOfProcess(step);
+      if ((cause === "branch" || isIncomplete) && !isLasting(actor, step, point)) return false;
+      // A guard after a choice only selects among the values.
+      return cause !== "branch" || reason !== "false" || step.bindings.every(({ name }) => name === "self");
+    };
+    if (cached(isListed, `${actorKeyOf(own)} ${point}`, mayList))
+      cached(waits, actor, () => new BlockedBranches()).add(point, branch);
   };
   const waiting = listed.filter(({ actor, cause, state }) => cause === "branch" || !actor.enabled.has(state));
   for (const at of new Set(waiting.map(({ state }) => state))) {

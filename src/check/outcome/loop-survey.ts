@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
+import type { Needs } from "../../engine/nearest-first.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import type { BlockedBranch } from "../../engine/step-code.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
@@ -33,10 +34,16 @@ export class SurveyedActor {
   /** True if a step of the loop is its own, or has the same effect as one of its own. */
   isMoving = false;
   hasFault = false;
+  isUnfair = false;
+  /** True if something in a state blocks a branch, and not only constants and arguments. */
+  isPossible = false;
   /** By state: a step that changes it, and the names of the fair groups of all such steps. */
   readonly enabled = new Map<number, { readonly step: TraceStep; readonly groups: Set<string> }>();
   stuttering: { readonly state: number; readonly step: TraceStep } | undefined;
-  readonly blocked = new Map<number, { readonly step: TraceStep; readonly points: Set<string>; depth: number }>();
+  readonly blocked = new Map<
+    number,
+    { readonly step: TraceStep; readonly points: Set<string>; readonly needs: Needs[] }
+  >();
   readonly statesAtLabel = new Map<string | undefined, Set<number>>();
   readonly statesAtPoint = new Map<string, Set<number>>();
 
@@ -85,14 +92,16 @@ export class LoopSurvey<S> {
     return actor;
   }
 
-  #addBlocked({ step, point, depth }: BlockedBranch, at: number): void {
+  #addBlocked({ step, point, needs, isImpossible, isUnfair }: BlockedBranch, at: number): void {
     this.#remaining -= 1;
     // A model in which processes crash at `done` has a false guard there.
     if (step.kind === "lose" || step.from === "done") return;
     const actor = this.#actorIn(at, step);
-    const here = cached(actor.blocked, at, () => ({ step, points: new Set<string>(), depth }));
+    const here = cached(actor.blocked, at, () => ({ step, points: new Set<string>(), needs: [] }));
     here.points.add(point);
-    here.depth = Math.max(here.depth, depth);
+    here.needs.push(needs);
+    actor.isPossible ||= !isImpossible || asLabelStep(step).kind === "label";
+    actor.isUnfair = isUnfair && !this.cycle.isDeadlock;
     cached(actor.statesAtPoint, point, () => new Set<number>()).add(at);
   }
 

@@ -61,7 +61,7 @@ export class RealTraces<S> {
     if (claim.trace === undefined) return claim;
     const { trace: real, states } = this.#replay(claim.trace);
     const cycle = cycleOf(real, (at) => present(states[at]));
-    const loop = real.loop?.idle && { ...real.loop, ...findIdleActors(this.#engine, cycle, claim.why?.bindings) };
+    const loop = real.loop?.idle && { ...real.loop, ...findIdleActors(this.#engine, cycle, claim.why) };
     const trace = { ...real, ...(loop && { loop }) };
     const why = claim.why && explanationFor(trace, claim.why);
     return { ...claim, trace, why, ...(claim.choices && { choices: this.#choicesOf(claim.choices, states) }) };

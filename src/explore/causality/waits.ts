@@ -45,7 +45,7 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
   if (loop === undefined ? !endsInDeadlock(trace, model) : failure.violated === undefined) return undefined;
   const engine = engineOf(model);
   const cycle = cycleOf(trace, (at) => engine.stateOf(states[at]?.values ?? []));
-  const idle = loop?.idle ?? findIdleActors(engine, cycle, failure.why?.bindings).idle ?? [];
+  const idle = loop?.idle ?? findIdleActors(engine, cycle, failure.why).idle ?? [];
   const relevant = idle.filter(({ cause, waits }) => cause !== "blocked" || !waits.every(isOfTranslation));
   const participantOf = laneFinder(trace);
   const turns = [...groupBy(relevant, ({ step }) => participantOf(step))].flatMap(([participant, own]) => {

@@ -74,8 +74,8 @@ describe("a liveness failure", () => {
   test("names full mailboxes", async () => {
     expect(await explain(`${retry(1)} fairness strong: Server  fairness strong: Client.reply`)).toMatchInlineSnapshot(`
       "Fair: these steps are blocked in state 5:
-              Client at ask, line 3: send true to requests — requests is [true], which is full
               Server at serve, line 6: send true to replies — replies is [true], which is full
+              Client at ask, line 3: send true to requests — requests is [true], which is full
       Client | waits at ask: requests is full
       Server | waits at serve: replies is full"
     `);
@@ -264,14 +264,19 @@ function inPlusCal(rules: readonly Rule[]): string {
 }
 
 /** Compares what a loop says about a rule with the rule itself. */
-function confirm(rule: Rule, { states, variables, loop }: Trace): IdleActor["cause"] | "moving" {
+function confirm(
+  rule: Rule,
+  rules: readonly Rule[],
+  { states, variables, loop }: Trace,
+): IdleActor["cause"] | "moving" {
   const { start, back, idle } = present(loop);
   const slot = variables.findIndex(({ name }) => name === rule.tested);
   const indices = [...states.keys()].slice(start);
   const enabled = indices.filter((at) => states[at]?.values[slot] !== rule.excluded);
   const actor = present(idle).find(({ step }) => asLabelStep(step).name === rule.name);
   const taken = [back, ...states.slice(start + 1).map(({ step }) => step)];
-  expect(actor === undefined).toBe(taken.some((step) => step && asLabelStep(step).name === rule.name));
+  const isUnlisted = enabled.length === 0 && rule.fairness === 0 && rules.some(({ fairness }) => fairness > 0);
+  expect(actor === undefined).toBe(isUnlisted || taken.some((step) => step && asLabelStep(step).name === rule.name));
   if (actor === undefined) return "moving";
   expect(actor.cause).toBe(enabled.length === 0 ? "blocked" : ["unfair", "interrupted"][rule.fairness]);
   expect(actor.enabledIn).toBe(enabled.length < indices.length ? enabled[0] : undefined);
@@ -291,7 +296,7 @@ test.each<[string, (rules: readonly Rule[]) => string]>([
   for (let seed = 1; seed <= Number(process.env.SPECS ?? 12); seed++) {
     const rules = drawRules(seed);
     const { trace } = await failureOf(write(rules));
-    if (trace !== undefined) for (const rule of rules) seen.add(confirm(rule, trace));
+    if (trace !== undefined) for (const rule of rules) seen.add(confirm(rule, rules, trace));
   }
   expect([...seen].sort()).toEqual(["blocked", "interrupted", "moving", "unfair"]);
 });

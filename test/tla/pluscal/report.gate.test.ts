@@ -67,7 +67,11 @@ describe.each([
     );
     expect(found).toContain("`every process is done` never becomes true");
     expect(found).not.toContain("ProcSet");
-    expect(found).toContain("Watch at look, line 22: await count = 2");
+    expect(found).not.toContain("Watch at look, line 22");
+    const fair = text.replace("process (Watch", "fair $&").replace("WF_vars(P(self))", "$& /\\ WF_vars(Watch)");
+    expect(await report(fair, 'CONSTANT Bug = "none" PROPERTY Termination')).toContain(
+      "Watch at look, line 22: await count = 2",
+    );
     expect(found).toContain("Write `fair process` only if");
     expect(found).toContain("the step at label never of both is never taken  (Lock.tla:14:27)");
   });

@@ -1,5 +1,7 @@
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { lineAt } from "../../../base/sources/locate.js";
+import { BlockedBranches, type Needs } from "../../../engine/nearest-first.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
 import type { BlockedBranch, ExecutedBranch } from "../../../engine/step-code.js";
 import type { Fault } from "../../../engine/transition-system.js";
@@ -16,13 +18,15 @@ import { datumOf, namedValues, Parts, parametersOf } from "./parts.js";
 import { decidingParts } from "./predicate.js";
 import { Processes } from "./processes.js";
 import { ReplacedSets } from "./replaced-sets.js";
+import { fairnessTestOf, requirementsOf } from "./requirements.js";
 import { effectsOf } from "./step-effects.js";
 import { oneLine } from "./text.js";
 import { Node, type Trail, Walk, type WalkVisitor } from "./walk.js";
 import { witnessesOf } from "./witnesses.js";
 
-const MAX_BLOCKED_BRANCHES = 3;
 const MAX_BLOCKED_VISITS = 10_000;
+
+type About = Pick<Wait, "kind" | "process" | "contradicted">;
 
 /** The instance of each described step of a walk. Without its draw, finding it again could list a wide set. */
 export const walkedInstances = new WeakMap<TraceStep, number>();
@@ -32,6 +36,7 @@ export class StepDescriber {
   readonly processes: Processes;
   readonly #machine: Machine;
   readonly #nodes = new Map<number, Node>();
+  readonly #isUnfair = new Map<string, boolean>();
   readonly #intoStatements: WalkVisitor = { end: () => true, enters: (expr) => this.processes.isCompound(expr) };
   #replacedSets: ReplacedSets | undefined;
 
@@ -62,7 +67,8 @@ export class StepDescriber {
 
   /** Visits the blocked branches. A process of PlusCal has only those of the label at which it is. */
   eachBlocked(state: State, visit: (branch: BlockedBranch) => void): boolean {
-    const { evaluator, instances } = this.#machine;
+    const { evaluator, instances, behaviour } = this.#machine;
+    const isFair = fairnessTestOf(behaviour?.temporal.map(({ term }) => term) ?? []);
     let waiting: Wait["process"];
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
       const dataArguments = waiting ? [] : dataArgumentsOf(evaluator, trail.action);
@@ -72,17 +78,18 @@ export class StepDescriber {
         ...(waiting && { process: { ...waiting, to: undefined } }),
       };
       const describe = (): Wait => {
-        const single = new Map<string, Wait>();
-        this.#addWait(single, { kind: "action", ...(waiting && { process: waiting }) }, trail, guard, emptySet);
-        const wait = this.#asWritten(present([...single.values()][0]));
+        const about = { kind: "action", ...(waiting && { process: waiting }) } as const;
+        const wait = this.#asWritten(this.#waitAt(about, trail, guard, emptySet));
         const parameters = namedValues(evaluator, parametersOf(evaluator, guard));
         return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
       };
-      const depth = trail.evaluations.filter(({ term }) => evaluator.level(term) >= Level.state).length;
+      const isImpossible = trail.evaluations.every(({ term }) => evaluator.level(term) < Level.state);
+      const isUnfair = cached(this.#isUnfair, step.name, () => !isFair(trail.action));
+      const needs = this.#needsOf(trail, guard, waiting);
       const leadsTo = (action: string): boolean =>
         emptySet !== undefined &&
         [...reachedFrom([guard.expr])].some((expr) => expr.kind === "call" && expr.target.name === action);
-      visit({ step, point: `${step.name} ${guard.expr.span.start}`, depth, describe, leadsTo });
+      visit({ step, point: `${step.name} ${guard.expr.span.start}`, isImpossible, isUnfair, needs, describe, leadsTo });
       return true;
     };
     evaluator.wideSets.beginEnumeration();
@@ -102,7 +109,7 @@ export class StepDescriber {
   blocked(state: State, only?: readonly NamedAction[]): readonly Wait[] {
     const { evaluator, instances } = this.#machine;
     evaluator.wideSets.beginEnumeration();
-    const waits = new Map<string, Wait>();
+    const waits = new BlockedBranches();
     let process: Wait["process"];
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
       const contradicted = contradictedVariable(evaluator, trail, guard);
@@ -118,7 +125,7 @@ export class StepDescriber {
       process = this.processes.waitingAt(index, state);
       walk.run([this.#nodeOf(index)], action);
     }
-    return [...waits.values()].map((wait) => this.#asWritten(wait));
+    return waits.list().map((wait) => this.#asWritten(wait));
   }
 
   #asWritten(wait: Wait): Wait {
@@ -146,10 +153,10 @@ export class StepDescriber {
     const { evaluator, behaviour, spec, effects } = this.#machine;
     const [first] = behaviour?.initial ?? [];
     if (behaviour === undefined || first === undefined) return [];
-    const waits = new Map<string, Wait>();
+    let waits = new BlockedBranches();
     let furthest = 0;
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
-      if (trail.passed > furthest) waits.clear();
+      if (trail.passed > furthest) waits = new BlockedBranches();
       furthest = Math.max(furthest, trail.passed);
       if (trail.passed === furthest) this.#addWait(waits, { kind: "start" }, trail, guard, emptySet);
       return true;
@@ -158,7 +165,7 @@ export class StepDescriber {
     const name = (spec.init ?? spec.specification)?.name ?? "";
     const nodes = behaviour.initial.map((term) => new Node(evaluator, term));
     new Walk(evaluator, true, { end: () => true, blocked }).run(nodes, { ...this.#whole(), term: first, name });
-    return [...waits.values()];
+    return waits.list();
   }
 
   /** Describes branches of one instance. Each gets the choices of a walk that ends in the same successor. */
@@ -236,35 +243,27 @@ export class StepDescriber {
     };
   }
 
-  #addWait(
-    waits: Map<string, Wait>,
-    about: Pick<Wait, "kind" | "process" | "contradicted">,
-    trail: Trail,
-    guard: Term,
-    emptySet: Term | undefined,
-  ): void {
-    const { evaluator, spec } = this.#machine;
+  #needsOf(trail: Trail, guard: Term, process: Wait["process"]): Needs {
+    const requirements = requirementsOf(trail, new Node(this.#machine.evaluator, guard));
+    if (process === undefined) return { owner: trail.action.name, requirements };
+    return { owner: process.name, isProcess: true, requirements: requirements.slice(1) };
+  }
+
+  #addWait(waits: BlockedBranches, about: About, trail: Trail, guard: Term, emptySet: Term | undefined): void {
     const { name } = trail.action;
+    const needs =
+      about.kind === "start" ? { owner: name, requirements: [] } : this.#needsOf(trail, guard, about.process);
+    const describe = (): Wait => this.#waitAt(about, trail, guard, emptySet);
+    waits.add(`${name} ${guard.expr.span.start} ${JSON.stringify(about.process)}`, { needs, describe });
+  }
+
+  #waitAt(about: About, trail: Trail, guard: Term, emptySet: Term | undefined): Wait {
+    const { evaluator, spec } = this.#machine;
     const { expr } = guard;
-    const key = `${name} ${expr.span.start} ${JSON.stringify(about.process)}`;
     const isChoice = expr.kind === "exists" && emptySet !== undefined;
     const span = isChoice
       ? { start: expr.span.start, end: expr.binders.at(-1)?.set?.span.end ?? expr.span.end }
       : expr.span;
-    const wait = waits.get(key) ?? {
-      ...about,
-      name,
-      from: undefined,
-      reason: emptySet === undefined ? "false" : "empty",
-      ...lineAt(spec.source, span.start),
-      text: oneLine(evaluator, { ...expr, span }),
-      ways: [],
-      untold: 0,
-    };
-    if (wait.ways.length >= MAX_BLOCKED_BRANCHES) {
-      waits.set(key, { ...wait, untold: wait.untold + 1 });
-      return;
-    }
     const step = this.#describe(trail.action);
     const ofSet = new Parts(evaluator);
     if (emptySet !== undefined) {
@@ -272,10 +271,19 @@ export class StepDescriber {
       ofSet.addWithin(emptySet);
     }
     const parts = emptySet === undefined ? decidingParts(evaluator, guard) : ofSet.list;
-    const ways = [...wait.ways, { arguments: step.arguments, bindings: step.bindings, parts }];
     this.#replacedSets ??= new ReplacedSets(evaluator);
     const replaced = this.#replacedSets.behind(emptySet ?? guard, trail);
-    waits.set(key, { ...wait, ways, ...(replaced && { replaced }) });
+    return {
+      ...about,
+      name: step.name,
+      from: undefined,
+      reason: emptySet === undefined ? "false" : "empty",
+      ...lineAt(spec.source, span.start),
+      text: oneLine(evaluator, { ...expr, span }),
+      ways: [{ arguments: step.arguments, bindings: step.bindings, parts }],
+      untold: 0,
+      ...(replaced && { replaced }),
+    };
   }
 
   #nodeOf(instance: number): Node {

@@ -24,6 +24,8 @@ export interface Trail {
   readonly evaluations: readonly Evaluation[];
   /** The index of the branch that it has taken at each `IF` and `\/` of actions. */
   readonly choices: readonly number[];
+  /** If blocked branches are visited: the next few conjuncts after the current one. */
+  readonly ahead?: readonly Node[] | undefined;
   /** In a detailed walk, the calls of definitions that it is in. */
   readonly calls?: readonly Term[] | undefined;
 }
@@ -55,6 +57,7 @@ type Rest = (trail: Trail) => boolean;
 /** The most parts that a walker visits in all its runs. Each run gets at least the second number. */
 const MAX_VISITS = 50_000;
 const MIN_VISITS = 32;
+const MAX_AHEAD = 8;
 /** The most cases of one quantifier that keep their code. */
 const MAX_KEPT_CASES = 1024;
 
@@ -165,8 +168,13 @@ export class Walk {
   #all(nodes: readonly Node[], trail: Trail, rest: Rest, depth: number, from = 0): boolean {
     const node = nodes[from];
     if (node === undefined) return rest(trail);
-    const here = nodes.length > 1 ? { ...trail, mayRename: false, isInConjunction: true } : trail;
-    return this.#walk(node, here, (after) => this.#all(nodes, after, rest, depth, from + 1), depth + 1);
+    const inner = nodes.length > 1 ? { ...trail, mayRename: false, isInConjunction: true } : trail;
+    const { ahead = [] } = trail;
+    const here = this.#visitor.blocked
+      ? { ...inner, ahead: [...nodes.slice(from + 1, from + MAX_AHEAD), ...ahead].slice(0, MAX_AHEAD) }
+      : inner;
+    const next: Rest = (after) => this.#all(nodes, after.ahead ? { ...after, ahead } : after, rest, depth, from + 1);
+    return this.#walk(node, here, next, depth + 1);
   }
 
   #walk(node: Node, trail: Trail, rest: Rest, depth: number): boolean {

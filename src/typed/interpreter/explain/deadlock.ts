@@ -3,6 +3,7 @@ import { cover, isInside, type Span } from "../../../base/source.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
 import type { Draws } from "../../../engine/draws.js";
+import { BlockedBranches, type Needs } from "../../../engine/nearest-first.js";
 import type { NamedValue, TraceStep, Wait } from "../../../engine/result.js";
 import type { BlockedBranch } from "../../../engine/step-code.js";
 import type { Part } from "../../../engine/transition-system.js";
@@ -17,9 +18,16 @@ import type { Frame } from "../semantics/frame.js";
 import { eachInitialBranch } from "../semantics/initial-states.js";
 import { elementsIn, iterate } from "../semantics/sets.js";
 import { InformativeParts } from "../semantics/subexpression-values.js";
-import { eachBranch, type SuccessorVisitor, transitionSources } from "../semantics/successors.js";
+import {
+  eachBranch,
+  type SuccessorVisitor,
+  type TransitionSource,
+  transitionSources,
+} from "../semantics/successors.js";
 import { interpretedWork } from "../semantics/work.js";
+import { Actors } from "../temporal/fairness.js";
 import { decidingParts, withoutWhole } from "./predicate.js";
+import { requirementsAt } from "./requirements.js";
 import { bindingsIn, describeStep, type Instance } from "./step.js";
 import { argumentNamer, describeOpenCall } from "./var-arguments.js";
 
@@ -28,7 +36,6 @@ import { argumentNamer, describeOpenCall } from "./var-arguments.js";
  * this is reported with the values that cause it, once for each process or action and position in the text.
  */
 
-const MAX_BRANCHES = 3;
 const MAX_INITIAL_BRANCHES = 10_000;
 /** With more blocked branches, the deadlock of a walk is explained by the values of a draw. */
 const MAX_COUNTED_BRANCHES = 20_000;
@@ -56,8 +63,9 @@ export function blockedIn(
       if (isWanted === undefined && sources[transition]?.transition.isOfBuffer) return true;
       if (isWanted?.(describeStep(present(sources[transition]), at, running, false)) === false) return true;
       const member = running?.instance === undefined ? "" : datumText(toDatum(running.instance));
-      blockedSteps.add(`${transition} ${member}`, point, at, running, () => {
-        const step = describeStep(present(sources[transition]), at, running, false);
+      const source = present(sources[transition]);
+      blockedSteps.add(`${transition} ${member}`, point, at, running, needsOf(source, point, at, running), () => {
+        const step = describeStep(source, at, running, false);
         return { ...step, kind: step.kind === "label" ? "label" : "action" };
       });
       return --remaining > 0;
@@ -73,6 +81,8 @@ export function blockedIn(
 /** See `StepCode.eachBlocked`. */
 export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => void, maxWork = Infinity): boolean {
   const sources = transitionSources(frame.program.model);
+  const actors = new Actors(frame.program);
+  const hasFairness = frame.program.model.steppers.some((stepper) => actors.mayBeFair(stepper));
   let remaining = MAX_COUNTED_BRANCHES;
   const end = interpretedWork() + maxWork;
   const count = (): boolean => --remaining > 0 && interpretedWork() <= end;
@@ -82,22 +92,34 @@ export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => vo
     fault: count,
     blocked(point, at, transition, running) {
       if (sources[transition]?.transition.isOfBuffer) return count();
-      const step = describeStep(present(sources[transition]), at, running, false);
+      const source = present(sources[transition]);
+      const step = describeStep(source, at, running, false);
       const describe = (): Wait => {
-        const single = new BlockedSteps();
-        single.add("", point, at, running, () => ({ ...step, kind: step.kind === "label" ? "label" : "action" }));
-        const wait = present(single.list[0]);
+        const wait = describeWait(point, at, running, { ...step, kind: step.kind === "label" ? "label" : "action" });
         const parameters = parametersOf(step, frame.program.model);
         return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
       };
-      const depth =
-        (at.accesses?.all().length ?? 0) + (at.trail ?? []).filter(({ kind }) => kind !== "argument").length;
-      const isAtMailbox = point.kind === "send" || point.kind === "receive";
-      visit({ step, point: `${transition} ${point.span.start}`, depth: depth + Number(isAtMailbox), describe });
+      const values = (at.trail ?? []).flatMap((event) => (event.kind === "argument" ? [event.value] : []));
+      const hasRead = (at.accesses?.all().length ?? 0) > 0 || (at.trail?.length ?? 0) > values.length;
+      const isImpossible = !hasRead && point.kind !== "send" && point.kind !== "receive";
+      const groups = actors.groupsOf(actors.actorWhere(actors.actor(source.stepper, values), () => true));
+      const isUnfair = hasFairness && groups.length === 0;
+      const needs = needsOf(source, point, at, running);
+      visit({ step, point: `${transition} ${point.span.start}`, isImpossible, isUnfair, needs, describe });
       return count();
     },
   });
   return count();
+}
+
+function needsOf(
+  source: TransitionSource,
+  point: BlockingPoint,
+  frame: Frame,
+  running: RunningProcess | undefined,
+): Needs {
+  const owner = running?.process.name ?? source.transition.name;
+  return { owner, isProcess: running !== undefined, requirements: requirementsAt(point, frame) };
 }
 
 function parametersOf(step: TraceStep, { actions, processes }: Model): readonly NamedValue[] {
@@ -130,7 +152,7 @@ export function blockedAtStart(program: Program): readonly Wait[] {
       if (stage === reached) {
         const name = isValue ? present(variables[point.initialisation.slot]).name : "init";
         const bindings = bindingsIn(frame.trail ?? []);
-        blockedSteps.add("", point, frame, undefined, () => ({
+        blockedSteps.add("", point, frame, undefined, { owner: name, requirements: [] }, () => ({
           kind: "start",
           name,
           from: undefined,
@@ -150,13 +172,13 @@ export function blockedAtStart(program: Program): readonly Wait[] {
 type BlockedStep = Pick<Wait, "kind" | "name" | "from"> & Pick<TraceStep, "arguments" | "bindings">;
 
 class BlockedSteps {
-  readonly #byPoint = new Map<string, Wait>();
+  readonly #branches = new BlockedBranches();
   readonly #choices = new Set<string>();
 
   constructor(readonly draws?: Draws) {}
 
   get list(): readonly Wait[] {
-    return [...this.#byPoint.values()];
+    return this.#branches.list();
   }
 
   /** Adds a blocked branch. `owner` distinguishes processes that are blocked at the same position. */
@@ -165,6 +187,7 @@ class BlockedSteps {
     point: BlockingPoint,
     frame: Frame,
     running: RunningProcess | undefined,
+    needs: Needs,
     describe: () => BlockedStep,
   ): void {
     const key = `${owner} ${point.span.start}`;
@@ -174,21 +197,22 @@ class BlockedSteps {
       if (this.#choices.has(choices)) return;
       this.#choices.add(choices);
     }
-    const found = this.#byPoint.get(key);
-    const sampled = this.draws?.isInChoice ? { isSampled: true } : {};
-    if (found !== undefined && found.ways.length >= MAX_BRANCHES) {
-      this.#byPoint.set(key, { ...found, ...sampled, untold: found.untold + 1 });
-      return;
-    }
-    const { kind, name, from, arguments: values, bindings } = describe();
-    const { reason, span, text, parts } = describeWithArguments(point, frame, running, from);
-    const place = lineAt(frame.program.model.source, span.start);
-    const wait = found ?? { kind, name, from, reason, ...place, text, ways: [], untold: 0 };
-    const ways = [...wait.ways, { arguments: values, bindings, parts }];
-    // Branches that pass different arguments share only the text as it is written.
-    const shared = wait.text === text ? text : describePoint(point, frame).text;
-    this.#byPoint.set(key, { ...wait, ...sampled, text: shared, ways });
+    const branch = { needs, describe: () => describeWait(point, frame, running, describe()) };
+    const written = () => describePoint(point, frame).text;
+    this.#branches.add(key, branch, { written, isSampled: this.draws?.isInChoice });
   }
+}
+
+function describeWait(
+  point: BlockingPoint,
+  frame: Frame,
+  running: RunningProcess | undefined,
+  step: BlockedStep,
+): Wait {
+  const { kind, name, from, arguments: values, bindings } = step;
+  const { reason, span, text, parts } = describeWithArguments(point, frame, running, from);
+  const place = lineAt(frame.program.model.source, span.start);
+  return { kind, name, from, reason, ...place, text, ways: [{ arguments: values, bindings, parts }], untold: 0 };
 }
 
 interface PointDescription extends Pick<Wait, "reason" | "text"> {

@@ -1,0 +1,109 @@
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
+import type { Wait } from "./result.js";
+
+/* Orders blocked branches by how near they are to being enabled. docs/internals/reports.md has the rule. */
+
+/** A conjunct of a guard, a `receive`, or a choice from a set that depends on the state. */
+export interface Requirement {
+  readonly text: string;
+  /** 0 if it is met, more for a comparison of numbers that is almost true, and otherwise `FAR`. */
+  readonly gap: number;
+  /** True if only constants and arguments decide it. */
+  readonly isFixed?: boolean;
+}
+
+/** What a blocked branch needs, before and after the point at which it is blocked. */
+export interface Needs {
+  /** The name of the action or process. */
+  readonly owner: string;
+  /** A process has met one more: it is at its label. */
+  readonly isProcess?: boolean;
+  readonly requirements: readonly Requirement[];
+}
+
+const MAX_BRANCHES = 3;
+/** The gap of a requirement that is false, and not near to being true. */
+export const FAR = 5;
+
+/** Returns the gap of a false requirement, from its sides if it compares them by size. */
+export function gapBetween(left: unknown, right: unknown): number {
+  return typeof left === "number" && typeof right === "number" ? Math.min(FAR, Math.abs(left - right) + 1) : FAR;
+}
+
+/** Returns a function that rates one of these branches. A requirement counts more if fewer of them get as near. */
+export function nearnessAmong(all: readonly Needs[]): (branch: Needs) => number {
+  const within = new Map<string, number>();
+  for (const needs of all)
+    for (const [key, gap] of gapsOf(needs))
+      for (let most = gap; most <= FAR; most++) within.set(most + key, (within.get(most + key) ?? 0) + 1);
+  const weigh = ([key, gap]: readonly [string, number]): number => {
+    const [asNear, total] = [present(within.get(gap + key)), present(within.get(FAR + key))];
+    return gap > 0 && asNear === total ? 1 / FAR : (total + 1) / asNear / Math.max(1, gap);
+  };
+  return (needs) => {
+    if (needs.requirements.some(({ isFixed, gap }) => isFixed && gap > 0)) return 0;
+    const nearness = [...gapsOf(needs)].reduce((product, each) => product * weigh(each), needs.isProcess ? 2 : 1);
+    // Among equals, a branch that has passed its first requirement comes first.
+    const hasPassed = needs.requirements.find(({ isFixed }) => !isFixed)?.gap === 0;
+    return Math.round(nearness * 1e6) + (hasPassed ? 0.5 : 0);
+  };
+}
+
+function gapsOf({ owner, requirements }: Needs): ReadonlyMap<string, number> {
+  return new Map(requirements.flatMap(({ text, gap, isFixed }) => (isFixed ? [] : [[`${owner} ${text}`, gap]])));
+}
+
+interface Entry {
+  readonly point: string;
+  readonly needs: Needs;
+  /** Undefined if enough equal branches precede it. */
+  readonly wait: Wait | undefined;
+  /** The text of the condition without the arguments of a call. */
+  readonly written: string | undefined;
+  readonly isSampled: boolean | undefined;
+}
+
+/** Collects blocked branches, and describes only those that may be listed. */
+export class BlockedBranches {
+  readonly #all: Entry[] = [];
+  readonly #alike = new Map<string, number>();
+
+  /** `point` identifies the condition, and the process that it blocks. */
+  add(
+    point: string,
+    { needs, describe }: { readonly needs: Needs; describe(): Wait },
+    { written, isSampled }: { written?(): string; readonly isSampled?: boolean | undefined } = {},
+  ): void {
+    const key = point + JSON.stringify(needs);
+    const earlier = this.#alike.get(key) ?? 0;
+    this.#alike.set(key, earlier + 1);
+    const wait = earlier < MAX_BRANCHES ? describe() : undefined;
+    this.#all.push({ point, needs, wait, written: wait && written?.(), isSampled });
+  }
+
+  /** Returns a wait for each point, with its nearest branches. */
+  list(): readonly Wait[] {
+    const nearnessOf = nearnessAmong(this.#all.map(({ needs }) => needs));
+    const rated = this.#all.map((entry) => ({ entry, nearness: nearnessOf(entry.needs) }));
+    const byPoint = new Map<string, Entry[]>();
+    for (const { entry } of rated.sort((one, other) => other.nearness - one.nearness))
+      cached(byPoint, entry.point, () => []).push(entry);
+    return [...byPoint.values()].map(mergeBranches);
+  }
+}
+
+function mergeBranches(entries: readonly Entry[]): Wait {
+  const told = entries.slice(0, MAX_BRANCHES).flatMap(({ wait }) => wait ?? []);
+  const first = present(told[0]);
+  const replaced = told.find((wait) => wait.replaced)?.replaced;
+  return {
+    ...first,
+    // Branches that pass different arguments share only the text as it is written.
+    text: (told.some(({ text }) => text !== first.text) && entries[0]?.written) || first.text,
+    ways: told.flatMap(({ ways }) => ways),
+    untold: entries.length - told.length,
+    ...(replaced && { replaced }),
+    ...(entries.some(({ isSampled }) => isSampled) && { isSampled: true }),
+  };
+}
