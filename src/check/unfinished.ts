@@ -17,7 +17,7 @@ export function isUnfinished(result: CheckResult): boolean {
 export function isResumable({ cut, ownRemarks = [], crashCaveats = [] }: CheckResult): boolean {
   if (cut !== undefined) return !isAtCount(cut);
   return (
-    ownRemarks.some(({ level }) => level === "open") ||
+    ownRemarks.some(({ code }) => code === "variant unfinished") ||
     crashCaveats.some(({ undecided }) => (undecided?.cut ? !isAtCount(undecided.cut) : undecided?.reason === STOPPED))
   );
 }

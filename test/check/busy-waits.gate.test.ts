@@ -165,11 +165,12 @@ describe("a deadlock of busy waits", () => {
 
 describe("the work of the search for busy waits", () => {
   const relay = (first: string): string => `channel link: 1..12 of bool max 1, fifo
+var isBusy: bool = false
 process P(i in 1..12) {
   a: ${first}
   b: send true to link[i]
   c: receive m from link[i]
-  if not m { goto b }
+  if not m { d: while isBusy { skip } }
 }`;
   const TWO_WAYS = "either { goto b } or { skip }\n detour: skip";
 
@@ -205,6 +206,25 @@ process P { a: when isOpen\n b: isOpen := not isOpen\n goto a }
 action Open { isOpen := ${test} }`;
     expect((await laterSearchesOf(gate("true").replace(LARGE, ""))).searches).toEqual([]);
     expect(await remarksOn(gate("unused != 19999"))).toMatchObject([{ code: "busy wait" }]);
+  });
+
+  it.each([
+    [
+      "a free exit",
+      "ncs: either { skip } or { goto done }\n a: when s == {}  s := {i}\n b: s := s \\ {i}  goto ncs",
+      [],
+    ],
+    ["a `for`", "ncs: either { skip } or { goto done }\n f: for k in 1..2 { a: when s == {} }\n b: goto ncs", []],
+    ["a semaphore", "l: while s == {} { a: when free > 0  free -= 1\n b: free += 1 }", []],
+    ["a guarded exit", "ncs: either { skip } or { when s == {}  goto done }\n a: s := s \\ {i}  goto ncs", ["note"]],
+    [
+      "a spin after a free exit",
+      `ncs: either { skip } or { goto done }\n a: while s != {} { b: skip }  goto ncs`,
+      ["note"],
+    ],
+  ])("leaves a note only if a process can spin: %s", async (_, code, levels) => {
+    const text = `var s: set of 1..2 = {}\nvar free: 0..1 = 1\n${LARGE}\nprocess P(i in 1..2) { ${code} }`;
+    expect((await remarksOn(text)).map(({ level }) => level)).toEqual(levels);
   });
 
   it("has the budget of the engine that does it", async () => {

@@ -19,7 +19,6 @@ import { joinResults } from "./join.js";
 
 const MAX_NAMED_STEPS = 3;
 
-const UNCONFIRMED = "busy waiting may hide a deadlock: there is one after renumbering, but no real trace was found";
 const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: renumbering cannot show that the waits end";
 
 /** Returns the result of the whole check. */
@@ -96,18 +95,25 @@ function screenBusyWaits(ofVariant: Question, base: CheckResult, ofReal?: Questi
     ...ofVariant,
     async answer(search) {
       const screened = await ofVariant.answer(search);
-      const isStuck = hasRemark(screened(base), "busy wait");
-      if (!isStuck && !hasRemark(screened(base), "busy wait undecided")) return screened;
+      const stuck = screened(base).ownRemarks?.find(({ code }) => code === "busy wait");
+      if (!stuck && !hasRemark(screened(base), "busy wait undecided")) return screened;
       // The real spec uses up its budget however small the variant is, so the interpreter would be slow.
       const amend = await ofReal?.answer((model, claims, own) => search(model, claims, { ...own, engine: undefined }));
       if (amend && hasRemark(amend(base), "busy wait")) return amend;
-      const about = { claims: ["deadlock"], span: NO_PLACE, message: isStuck ? UNCONFIRMED : NOT_RULED_OUT };
-      const remark = remarkOn(isStuck ? "possible busy wait" : "busy wait undecided", about);
       // It replaces the note of the real search.
       const isKept = amend !== undefined && !hasRemark(amend(base), "busy wait undecided");
-      return (result) => withRemarks(isKept ? amend(result) : result, [remark]);
+      return (result) => withRemarks(isKept ? amend(result) : result, [remarkWithoutTrace(stuck)]);
     },
   };
+}
+
+/** @param stuck the busy wait of the variant, if it has one */
+function remarkWithoutTrace(stuck: Remark | undefined): Remark {
+  const about = { claims: ["deadlock"], span: NO_PLACE };
+  // No smaller model settles this question, so it is more than a note.
+  if (!stuck) return { ...remarkOn("busy wait undecided", { ...about, message: NOT_RULED_OUT }), level: "caveat" };
+  const loops = stuck.message.replace("hides a deadlock:", "may hide a deadlock: after renumbering,");
+  return remarkOn("possible busy wait", { ...about, message: `${loops}, but no real trace was found` });
 }
 
 function hasRemark({ ownRemarks = [] }: CheckResult, code: string): boolean {

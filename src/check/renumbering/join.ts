@@ -37,7 +37,7 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
   const callCaveat = first.callCaveat ?? doubts.callCaveat;
   // If no status changes, neither does that of `--strict`. So the further claim gets a caveat, or is not made.
   const isSame = first.exact && claims.every(({ status }, at) => status === first.claims[at]?.status);
-  const isUnfinished = remarks.some(({ level }) => level === "open");
+  const isUnfinished = remarks.some(({ code }) => code === "variant unfinished");
   if (isSame && (isUnfinished || findings.length + crashes.length > 0 || callCaveat !== first.callCaveat))
     return { ...first, seconds: doubts.seconds };
 

@@ -1,3 +1,4 @@
+import { hasLastingCycle } from "../../base/cycles.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { BusyWaitVariant } from "../../engine/language.js";
@@ -12,13 +13,16 @@ import type { Binder, Block, Claim, Expr, Process, Statement, StepReference } fr
 import { blocksOf, hasPart, withParts } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { BOOL } from "../../typed/values/bounded-types.js";
+import { Builder } from "../memory/terms.js";
 import { asWritten, type Model } from "../model.js";
 import { joined } from "../partial-order/conditions.js";
-import { withRealChanges } from "../stamps/rewrite.js";
+import { type Watched, withRealChanges } from "../stamps/rewrite.js";
+import { equalBesides, hasStatistic, statisticsOf } from "./statistics.js";
 
 /*
  * A state is *stalled* if the spec may not stop there, no step changes a shared variable, and either a process runs in
  * a wait loop or no step changes anything. A deadlock of busy waits is a state from which only stalled ones follow.
+ * A change of a statistic is none of a shared variable.
  *
  * A *wait loop* is the labels between a jump back and its target, if they have an exit and use a shared variable. So
  * the endless main loop of a process is none, and a reader may go on after the last writer is done.
@@ -35,18 +39,27 @@ export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const { processes } = written;
   if (processes.length === 0 || (done?.kind === "literal" && done.value === true)) return undefined;
   const shared = sharedSlotsOf(written);
-  // A loop can count its tries for ever in a local stamp.
-  const endless = renumbering?.families.flatMap(({ slots }) => slots).filter((slot) => !shared.has(slot)) ?? [];
+  const statistics = statisticsOf(written);
+  const whole = new Set([...shared].filter((slot) => !hasStatistic(`${slot}.`, statistics)));
+  const equal: Watched["equal"] = (slot, one, other, t) => equalBesides(statistics, `${slot}.`, one, other, t);
+  // A loop can count its tries for ever in a stamp that is local or a statistic.
+  const endless = renumbering?.families.flatMap(({ slots }) => slots).filter((slot) => !whole.has(slot)) ?? [];
   const waits = processes.map((process) => waitLabelsOf(process, shared, written, endless));
   const hasWaitLoop = waits.some((labels) => labels.length > 0);
-  // Without a wait loop, a state is stalled only if no step changes anything.
-  const isInPlace = !hasWaitLoop || processes.every((each) => idlesOnlyInPlace(each, shared, written));
+  const hasSpin = processes.some((each, at) => waits[at]?.length && maySpin(each, whole, written, endless));
+  // If no process can spin, a state stays stalled only if no step changes anything.
+  const isInPlace = !hasSpin || processes.every((each) => idlesOnlyInPlace(each, whole, written));
   if (isInPlace && !mayStutter(written)) return undefined;
   const { span } = model.tree.spec.name;
-  const watched = withRealChanges(model, shared);
-  const predicate = isNotStalled(watched.model, watched.slots, waits, span);
+  const watched = withRealChanges(model, { slots: shared, whole, equal });
+  const t = new Builder(watched.model, span);
+  const changes = [...watched.slots].map((slot) => {
+    const now = t.place({ slot, path: [] });
+    return t.not(equal(slot, now, t.node("prime", now.type, { operand: now }), t));
+  });
+  const predicate = isNotStalled(watched.model, changes, waits, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
-  const variant: Model = { ...watched.model, claims: [claim], fairness: [] };
+  const variant: Model = { ...watched.model, bindings: t.bindings, claims: [claim], fairness: [] };
   const found = { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace };
   if (!hasWaitLoop || watched.guessed === undefined) return found;
   return { ...found, model: withFewGuesses(variant, watched.guessed, predicate), premise: PREMISE };
@@ -96,6 +109,27 @@ function idlesOnlyInPlace({ labels, pc, parameter }: Process, shared: ReadonlySe
   const isUndone = (one: ConstantWrite): boolean =>
     unavoidable.some(({ slot, keys, value }) => slot === one.slot && keys === one.keys && value !== one.value);
   return !hasCycleWithout() || unavoidable.some(isUndone);
+}
+
+/** False if each cycle of the process makes progress, or passes a label at which it is free to leave for good. */
+function maySpin({ labels }: Process, shared: ReadonlySet<number>, model: Model, endless: readonly number[]): boolean {
+  const bodies = labels.map(({ body }) => withOneIteration(withoutConstantTests(withoutCrash(body), model)));
+  const mayBlock = ({ kind }: Statement): boolean => !["either", "goto", "assign", "let", "assert"].includes(kind);
+  return hasLastingCycle([...bodies.keys()], (cycle) => {
+    const isProgress = progressIn(
+      cycle.flatMap((label) => present(bodies[label])),
+      model,
+      endless,
+    );
+    return (label) => {
+      const body = present(bodies[label]);
+      if (targetsOf(body, mayBlock).some((target) => !cycle.includes(target))) return [];
+      const isChange = progressIn(body, model);
+      const changesShared = (each: Statement): boolean =>
+        isChange(each) && (each.kind !== "assign" || shared.has(each.slot));
+      return targetsOf(body, (each) => isProgress(each) || changesShared(each));
+    };
+  });
 }
 
 /** A `for` ends, so each cycle remains one if it keeps only the last iteration. */
@@ -237,7 +271,7 @@ function withoutConstantTests(block: Block, model: Model): Block {
 }
 
 /** @param waits for each process, the labels of its wait loops */
-function isNotStalled(model: Model, shared: ReadonlySet<number>, waits: readonly number[][], span: Span): Expr {
+function isNotStalled(model: Model, changes: readonly Expr[], waits: readonly number[][], span: Span): Expr {
   const node = { type: BOOL, span };
   const some = (parts: readonly Expr[]): Expr => joined("or", parts, span);
   const all = (parts: readonly Expr[]): Expr => joined("and", parts, span);
@@ -249,11 +283,6 @@ function isNotStalled(model: Model, shared: ReadonlySet<number>, waits: readonly
   });
   const mayMove = (how: { readonly outcome?: Expr }): Expr =>
     some([...processes, ...actions].map((step): Expr => ({ kind: "enabled", ...node, step, moves: true, ...how })));
-  const changes = [...shared].map((slot): Expr => {
-    const { type } = present(model.variables[slot]);
-    const left: Expr = { kind: "variable", type, span, slot };
-    return { kind: "equal", ...node, negated: true, left, right: { kind: "prime", type, span, operand: left } };
-  });
   const spins = processes.flatMap((step): Expr[] => {
     const part = { text: "", labels: present(waits[step.index]), branches: [] };
     return part.labels.length === 0 ? [] : [{ kind: "enabled", ...node, step: { ...step, part } }];

@@ -13,8 +13,14 @@ export function withRenumbering(model: Model, families: readonly StampFamily[]):
   return renumber(model, families, new Builder(model, model.tree.spec.name.span));
 }
 
-interface Watch {
+export interface Watched {
   readonly slots: ReadonlySet<number>;
+  /** The slots of which `equal` compares all parts. */
+  readonly whole: ReadonlySet<number>;
+  equal(slot: number, one: Expr, other: Expr, t: Builder): Expr;
+}
+
+interface Watch extends Watched {
   readonly bit: AddedVariable;
   readonly guessed: AddedVariable | undefined;
 }
@@ -25,16 +31,17 @@ interface Watch {
  */
 export function withRealChanges(
   model: Model,
-  slots: ReadonlySet<number>,
+  parts: Watched,
 ): { model: Model; slots: ReadonlySet<number>; guessed?: Expr | undefined } {
+  const { slots, whole } = parts;
   if (model.renumbering === undefined) return { model, slots };
   const { original, families } = model.renumbering;
   const t = new Builder(original, original.tree.spec.name.span);
   const bit = addBit("changed", t);
   const others = [...slots].filter((slot) => !families.some((family) => family.slots.includes(slot)));
-  const isAllWatched = families.every((family) => family.slots.every((slot) => slots.has(slot)));
+  const isAllWatched = families.every((family) => family.slots.every((slot) => whole.has(slot)));
   const guessed = isAllWatched ? undefined : addBit("guessed", t);
-  const watched = renumber(original, families, t, { slots, bit, guessed });
+  const watched = renumber(original, families, t, { ...parts, bit, guessed });
   return { model: watched, slots: new Set([...others, bit.slot]), guessed: guessed?.get() };
 }
 
@@ -92,9 +99,11 @@ function bracketsFor(
     own.length === 1 ? each.statements() : [t.branch(isSame(each.family.slots), [], each.statements())],
   );
   const flip = tick.put(t.join("and", isSame(slots), t.not(tick.get())));
-  const watched = slots.filter((slot) => watch?.slots.has(slot));
+  const kept = slots.flatMap((slot) =>
+    watch?.slots.has(slot) ? watch.equal(slot, t.place({ slot, path: [] }), present(old.get(slot)), t) : [],
+  );
   const toggle = (bit: AddedVariable): Block => [bit.put(t.not(bit.get()))];
   const guess = watch?.guessed && t.branch(t.join("or", ...own.map((each) => each.mustGuess())), toggle(watch.guessed));
-  const notice = watch ? [t.branch(isSame(watched), guess ? [guess] : [], toggle(watch.bit))] : [];
+  const notice = watch ? [t.branch(t.all(kept), guess ? [guess] : [], toggle(watch.bit))] : [];
   return { saves, end: [...notice, t.branch(isSame(slots), [], [...changes, flip])] };
 }

@@ -2,16 +2,16 @@
 import { present } from "../../base/present.js";
 import type { Expr, Name, Parameter, Spec, UnaryOperator } from "../core.js";
 import { controlFlowOf, type LabelledAction } from "./control-flow.js";
-import { type Edge, edgesOf, sharedVariablesOf, waitEdgesOf, withCallees } from "./wait-loops.js";
+import { type Edge, edgesOf, maySpin, sharedVariablesOf, waitEdgesOf, withCallees } from "./wait-loops.js";
 
-/** Replaces the claims by the goal of a state that is not stalled. Returns undefined if there is no wait loop. */
+/** Replaces the claims by the goal of a state that is not stalled. Returns undefined if no wait loop can spin. */
 export function withBusyWaitGoal(spec: Spec, mayIdle: boolean): Spec | undefined {
   const flow = controlFlowOf(spec);
   if (flow === undefined) return undefined;
   const edges = edgesOf(flow, spec);
   const shared = sharedVariablesOf(edges, spec);
   const waits = waitEdgesOf(edges, shared, mayIdle);
-  if (waits.length === 0) return undefined;
+  if (!maySpin(waits, edges, shared)) return undefined;
 
   const { span } = flow.next;
   const use = (target: Name, ...args: Expr[]): Expr => ({ kind: "call", target, args, span });

@@ -1,8 +1,10 @@
 /* Finds the wait loops of a PlusCal algorithm, as steps/findings/busy-waits.ts defines them. */
+import { hasLastingCycle } from "../../base/cycles.js";
 import type { Declaration, Spec } from "../core.js";
 import { reachedFrom } from "../evaluate/index.js";
 import { findLabels } from "../pluscal/labels.js";
 import { allStatements, isEndless, type Routine, targetsIn } from "../pluscal/tree.js";
+import type { BranchTree } from "./branch-tree.js";
 import { type ControlFlow, type Jump, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { isSameTree, isUseOf, variablesIn } from "./patterns.js";
 import { Uses } from "./uses.js";
@@ -95,6 +97,28 @@ export function waitEdgesOf(edges: readonly Edge[], shared: readonly Declaration
   return [...new Set([...distinct.values()].filter((edge) => endsRound(edge) === mayIdle).flatMap(loopOf))];
 }
 
+/** False if each cycle in the routines of `waits` makes progress, or has a label at which it is free to leave. */
+export function maySpin(waits: readonly Edge[], edges: readonly Edge[], shared: readonly Declaration[]): boolean {
+  const own = edges.filter(({ routine }) => waits.some((each) => each.routine === routine));
+  const all = withCallees(own, edges);
+  const isFree = ({ conjuncts, returnLabel, action }: Edge): boolean =>
+    returnLabel === undefined && !mayBlock(action.tree) && conjuncts.slice(1).every(({ kind }) => kind !== "test");
+  return hasLastingCycle([...new Set(all.map(({ from }) => from))], (cycle) => {
+    const body = all.filter(({ from }) => cycle.includes(from));
+    const code = withCallees(body, edges);
+    return (label) => {
+      const next = body.filter(({ from }) => from === label);
+      if (next.some((edge) => isFree(edge) && !cycle.includes(edge.to))) return [];
+      return next.filter((edge) => !isProgress(edge, code) && !isProgress(edge, [], shared)).map(({ to }) => to);
+    };
+  });
+}
+
+/** True if the step has a fork other than an `either`. */
+function mayBlock({ fork, arms }: BranchTree): boolean {
+  return fork !== undefined && (fork.kind !== "or" || arms.some(mayBlock));
+}
+
 /** True if an edge leads to the head of a process's `while (TRUE)` that no jump restarts or leaves. */
 function endsRound({ routine, returnLabel, target }: Edge): boolean {
   const loop = allStatements(routine.body).find(({ label }) => label === (returnLabel ?? target));
@@ -109,10 +133,11 @@ function hasOnlyConstantTests({ conjuncts }: Edge): boolean {
   return tests.length > 0 && variablesIn(tests).length === 0;
 }
 
-/** True if an edge moves a counter that the code assigns nowhere else. */
-function isProgress(edge: Edge, code: readonly Edge[]): boolean {
+/** True if an edge moves a counter that the code assigns nowhere else. `among` restricts the counters. */
+function isProgress(edge: Edge, code: readonly Edge[], among?: readonly Declaration[]): boolean {
   const { key } = edge.action;
   return assignmentsOf(edge).some(({ expr, variable, value }) => {
+    if (among && !among.includes(variable)) return false;
     const sum = (key && newEntryOf(value, variable, key)) ?? value;
     const [left, right] = sum.kind === "call" && ["+", "-"].includes(sum.target.name) ? sum.args : [];
     const isOwnEntry = left?.kind === "apply" && isSameTree(left.key, key);

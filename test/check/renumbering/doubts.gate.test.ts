@@ -46,7 +46,7 @@ describe("no doubt is lost", () => {
 
   it("nor is it under `memory`, where renumbering undoes its write", async () => {
     const model = modelOf(`spec S  var n: int = 0  var stop: bool = false
-      process P { a: n := max(n + 1, 0)  b: if not stop { goto a } }
+      process P { a: n := max(n + 1, 0)  b: if not stop and n > 0 { goto a } }
       invariant I: n >= 0  model m { memory sequential }`);
     expect(codesOf(await check(model)).join()).not.toContain("busy wait");
   });
@@ -64,10 +64,11 @@ describe("no doubt is lost", () => {
   });
 
   it.each([
-    ["process P { var j: int = 0  a: while not go { j := 0  b: while j < 2 { n += 1  j += 1 } } }", false],
+    ["process P { var j: int = 0  a: while not go { j := 0  b: while j < 2 { n += 1  j += 1 } } }", true],
+    ["process P { var j: int = 0  a: while not go { j := 0  b: while j < 2 { when n >= 0  n += 1  j += 1 } } }", false],
     ["process P { var k: int = 0  spin: while not go { let t = k + 1  k := t } }", true],
     ["process P { spin: while not go { skip } }  process Q { var k: int = 0  w: while true { k += 1 } }", true],
-  ])("only a shared stamp is progress: %s", async (processes, isStuck) => {
+  ])("only a shared stamp that steers a step is progress: %s", async (processes, isStuck) => {
     const result = await check(modelOf(`spec S  var n: int = 0  var go: bool = false  ${processes}`));
     expect(result.renumbering).toBeDefined();
     expect(codesOf(result).some((code) => code.endsWith("busy wait"))).toBe(isStuck);
@@ -123,13 +124,13 @@ describe("no doubt is lost", () => {
     expect(codesOf(result).join()).not.toContain("busy wait");
   });
 
-  it("a busy wait that only the variant has is a caveat without a trace", async () => {
+  it("a busy wait that only the variant has is an open question without a trace", async () => {
     const model = modelOf(`spec S  var a: int = 0  var b: int = 0
       process P { up: a += 1  a2: a += 1  a3: a += 1  b1: b += 1  b2: b += 1
         spin: while a == b { skip }
         b3: b := a  goto up }`);
     const remarks = (await check(model)).ownRemarks?.filter(({ code }) => code.includes("busy wait"));
-    expect(remarks).toMatchObject([{ code: "possible busy wait", level: "caveat" }]);
+    expect(remarks).toMatchObject([{ code: "possible busy wait", level: "open" }]);
     expect(remarks?.[0]?.evidence).toBeUndefined();
   });
 

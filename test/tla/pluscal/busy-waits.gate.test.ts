@@ -60,6 +60,21 @@ it.each([
 });
 
 it.each([
+  ["a free exit", "n: either { skip } or { goto Done }; a: await ~go; go := TRUE; b: go := FALSE; goto n", false],
+  ["a semaphore", "l: while (~go) { a: await turn > 0; turn := turn - 1; b: turn := turn + 1 }", false],
+  ["a guarded exit", "n: either { skip } or { await go; goto Done }; a: go := FALSE; goto n", true],
+  [
+    "an exit with a choice",
+    "n: either { skip } or { with (k \\in 2..turn) { goto Done } }; a: go := FALSE; goto n",
+    true,
+  ],
+  ["a spin after a free exit", "n: either { skip } or { goto Done }; a: while (go) { skip }; goto n", true],
+])("the text shows whether a process with %s can spin", (_, code, maySpin) => {
+  const model = compile(`process (P \\in 1..2) { ${code} }`, 1);
+  expect(languageOf(model).busyWaitVariant?.(model) !== undefined).toBe(maySpin);
+});
+
+it.each([
   ["Peterson", flags("y: turn := self; w: while (up[3 - self] /\\ turn = self) { skip }")],
   ["swap", swap("go := FALSE")],
   ["a wait that may give up", flags("w: while (up[3 - self]) { either { skip } or { goto cs } }")],
