@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/present.js";
+import { checkClaims } from "../../../../src/check/check.js";
 import { compareRandomWalks, compareWalk, variantOf } from "./compare.js";
 import { randomSpec } from "./generator.js";
 
@@ -121,6 +122,58 @@ describe("true values are kept, or the claim is refused", () => {
   });
 });
 
+describe("the inference reads each part of a step", () => {
+  const PARTS = `${RACE}var f: bool -> bool = [_: false]
+    var s: seq of bool = [true, true]
+    channel c: bool of bool max 1
+    def IsRound = x mod 7 == 0
+  `;
+  const renumbered = (text: string) => variantOf(PARTS + text)?.variables;
+
+  it.each([
+    "action Z { send true to c[IsRound] }",
+    "action Z { send IsRound to c[true] }",
+    "action Z { receive _ from c[IsRound] }",
+    "action Z { receive == IsRound from c[true] }",
+    "action Z { f[IsRound] := true }",
+    "action Z { f[true] := IsRound }",
+    "action Z { s[if IsRound then 1 else 2] := true }",
+    "action Z { let l = IsRound  when l }",
+    "action Z { if IsRound { skip } }",
+    "action Z { if f[true] { when IsRound } }",
+    "action Z { if f[true] { skip } else { when IsRound } }",
+    "action Z { either { skip } or { when IsRound } }",
+    "action Z { match IsRound { true: { skip }, false: { when false } } }",
+    "action Z { match f[true] { true: { skip }, false: { when IsRound } } }",
+    "action Z { pick k in {IsRound} { when k } }",
+    "action Z { pick k in bool { when IsRound } }",
+    "action Z { for k in {IsRound} { when k } }",
+    "action Z { for k in bool { when IsRound } }",
+    "action Z(k in {IsRound}) { when k }",
+    "process P { a: skip  b: when IsRound }",
+    "process P { a: skip  on crash { when IsRound  goto done } }",
+  ])("%s", (text) => {
+    expect(renumbered(text.replace("IsRound", "(x == 7)"))).toEqual(["x", "y"]);
+    expect(renumbered(text)).toEqual(["y"]);
+  });
+});
+
+describe("each branch of a step is renumbered, so the variant is finite", () => {
+  it.each([
+    "a: x += 1  goto a  on crash { x += 1  goto a }",
+    "a: x += 1  goto a  on crash { either { goto a } or { x += 1  goto a } }",
+    "a: either { x += 1  goto a } or { x += 2  goto a }",
+    "a: if on { x += 1  goto a } else { x += 2  goto a }",
+    "a: pick k in 1..2 { x += k  goto a }",
+    "a: match on { true: { x += 1  goto a }, false: { x += 2  goto a } }",
+    "a: x += 1  for k in bool { if k { goto a } }",
+  ])("%s", async (body) => {
+    const { model } = present(variantOf(`spec S\nvar x: int = 0\nvar on: bool = any\nprocess P { ${body} }`));
+    const options = { engine: "reference", isVariant: true, maxStates: 100 } as const;
+    expect((await checkClaims(model, options)).status).toBe("holds");
+  });
+});
+
 describe("a claim is refused if images of behaviours do not decide it", () => {
   it.each([
     "reachable R: x > y",
@@ -128,6 +181,7 @@ describe("a claim is refused if images of behaviours do not decide it", () => {
     "inductive invariant I: x >= 0",
     "property P: always eventually taken X",
     "fair action Z(n in {x}) { y := n }\nproperty P: eventually y > 0",
+    "fairness weak: X when x mod 7 != 0\nproperty P: eventually x > 0",
     "fairness weak: X when (x > y)'\nproperty P: eventually x > 0",
   ])("%s", (text) => {
     expect(variantOf(RACE + text)?.claims ?? []).toEqual([]);
