@@ -17,6 +17,7 @@ import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 import { findBareConjuncts } from "./vacuity/bare-conjuncts.js";
+import { sampleOf } from "./vacuity/state-sample.js";
 
 export interface ResultContext {
   /** Indices into `Outline.claims`. */
@@ -77,7 +78,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     symmetry: context.symmetry,
   };
   const { arms = [] } = search.evaluations ?? engine.counters;
-  const judged = withAssumed(engine.withEmptyClaims?.(result, arms) ?? result, engine, arms);
+  const judged = withAssumed(engine.withEmptyClaims?.(result, arms, sampleOf(engine.system)) ?? result, engine, arms);
   // A premise may be true in an initial state that the search has not listed.
   const late = result.exact || depth > 1 ? (context.temporal.remarks ?? []) : [];
   const assumed = languageOf(engine.model).assumptions?.(engine.model, listStanding(result, engine.model)) ?? [];

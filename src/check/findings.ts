@@ -10,6 +10,7 @@ import { languageOf } from "../languages.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 import { isTautologyClaim } from "./temporal/properties.js";
+import { sampleOf } from "./vacuity/state-sample.js";
 
 /*
  * Collects what a verdict does not show: steps that are never taken, claims that cannot fail or are not checked, sums
@@ -108,11 +109,12 @@ function findVacuous<S>(engine: Engine<S>, search: SearchResult<S>): Finding[] {
     ...reachables.filter((_, index) => witnesses[index] === undefined),
     ...stepInvariants.filter((_, index) => violatingSteps[index] === undefined),
   ]);
+  const sample = sampleOf(engine.system);
   return model.sites.flatMap(({ kind, span, claim }, index): Finding[] => {
     const counters = search.evaluations ?? own;
     const isIdle = (counters.evaluated[index] ?? 0) > 0 && counters.witnessed[index] === 0;
     if (search.orderDependentSites?.has(index) === true) return [];
-    if (!isIdle || !undecided.has(claim)) return [];
+    if (!isIdle || !undecided.has(claim) || engine.isMetElsewhere?.(index, sample)) return [];
     const about = { claim: model.claims[claim]?.name ?? "", text: model.source.slice(span), span };
     return [{ kind: kind === "implies" ? "left side never true" : "always over an empty set", ...about }];
   });

@@ -68,8 +68,13 @@ export interface Engine<S> {
   untakenArms?(taken: Taken): readonly UntakenArm[];
   /** Returns the channels whose `max` made a `send` wait in the search with these `Counters.arms`. */
   fullMailboxes?(arms: ArmSet): readonly FullMailbox[];
+  /**
+   * True if a site without a witness is no sign of an empty claim: its set has an element in some state, or a state
+   * meets its premise. See docs/internals/findings.md.
+   */
+  isMetElsewhere?(site: number, sample: StateSample<S>): boolean;
   /** Adds the findings and notes about empty claims, if the language has no `Outline.sites`. */
-  withEmptyClaims?(result: CheckResult, arms: ArmSet): CheckResult;
+  withEmptyClaims?(result: CheckResult, arms: ArmSet, sample: StateSample<S>): CheckResult;
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
   identity?(): readonly unknown[];
   /** Returns the `identity` from before a correction. `hasSameStates` is true only if that surely changed no step. */
@@ -96,6 +101,11 @@ export interface Engine<S> {
   orderedSystem?(isUnmemoised: boolean): TransitionSystem<S>;
   /** Completes the result of a check with what only the language evaluates. */
   conclude?(result: CheckResult, search?: EndedSearch<S>): CheckResult;
+}
+
+/** Reachable states within the constraints. Of a large model, it has only some. */
+export interface StateSample<S> {
+  some(test: (state: S) => boolean): boolean;
 }
 
 export interface EndedSearch<S> {

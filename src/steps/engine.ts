@@ -33,6 +33,7 @@ import { executedSpans } from "./executed-spans.js";
 import { withoutBuiltInSteps } from "./findings/built-in-steps.js";
 import { readsConstrained } from "./findings/constrained-variables.js";
 import { withIdleSplitSteps } from "./findings/memory/idle-steps.js";
+import { isMetElsewhere } from "./findings/site-probes.js";
 import { withoutSwitchedOff } from "./findings/switched-off.js";
 import { findUntakenArms } from "./findings/untaken-arms.js";
 import { keyNameOf } from "./key-names.js";
@@ -88,6 +89,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     untakenArms: (taken) => findUntakenArms(written(), taken),
     mayCap: () => asWritten(model).constraints.length > 0 && !readsConstrained(asWritten(model)),
     fullMailboxes: (arms) => listFullMailboxes(model, arms),
+    isMetElsewhere: (site, sample) => isMetElsewhere(program, site, sample),
     withEmptyClaims: (result, arms) => withUntestedCalls(withIdleSplitSteps(result, arms, model), arms, model),
     conclude: (result) => withoutSwitchedOff(withoutBuiltInSteps(result, model), written()),
     identity: () => identityOf(program),

@@ -68,6 +68,83 @@ describe("a property that tests only the initial state", () => {
   });
 });
 
+describe("a premise or a set that the search of a claim never meets", () => {
+  const TERMS = `type V = a | b
+    var term: 1..3 = 1
+    var vote: V? = none
+    var round: 0..1 = 0
+    action Vote(v in V) { when vote == none  vote := v }
+    action NewTerm { term := term mod 3 + 1  vote := none  round := 1 - round }
+    def same(x) = x' == x
+    def Once = vote != none and same(term) => same(vote)
+    step invariant C:`;
+  const JOBS = `type Msg = Job | Stop | Never
+    channel inbox of Msg, fifo
+    channel box: 1..2 of Msg, fifo
+    var open: set of 1..2 = {}
+    var lost: set of 1..2 = {}
+    var last: {ids: set of 1..2}? = none
+    process Boss { first: send Job to inbox  send Job to box[1]  open := {1}  second: send Stop to inbox }
+    process Worker {
+      take: receive m from inbox
+      if m == Job { receive _ from box[1]  open := {}  goto take }  last := {ids: {}}
+    }
+    def IsOver = Worker at done
+    def HasNo(kind) = forall m in inbox: m != kind
+    invariant C:`;
+  const [NEVER, EMPTY] = ["left side never true", "always over an empty set"];
+
+  it.each([
+    ["vote != none and term' == term => vote' == vote", TERMS, undefined],
+    ["vote != none => (term' == term => vote' == vote)", TERMS, undefined],
+    ["term' == term => (vote != none => vote' == vote)", TERMS, undefined],
+    ["forall v in V: vote == v and term' == term => vote' == v", TERMS, undefined],
+    ["vote == a and term == 2 and term' == 2 => vote' == a", TERMS, undefined],
+    ["vote != none and term' == term => vote' != none", TERMS, undefined],
+    ["vote == none or (term' == term => vote' == vote)", TERMS, undefined],
+    ["let t = term: vote != none and term' == t => vote' == vote", TERMS, undefined],
+    ["Once", TERMS, undefined],
+    ["IsOver => forall m in inbox: m != Job", JOBS, undefined],
+    ["IsOver => not exists m in inbox: m == Job", JOBS, undefined],
+    ["not IsOver or forall m in inbox: m != Job", JOBS, undefined],
+    ["not (IsOver and exists m in inbox: m == Job)", JOBS, undefined],
+    ["if IsOver then HasNo(Job) else true", JOBS, undefined],
+    ["IsOver => forall k in open: k != 1", JOBS, undefined],
+    ["forall i in 1..2: IsOver => forall m in box[i]: m != Job", JOBS, undefined],
+    ["IsOver => forall i in 1..2, m in box[i]: m == Job => i == 2", JOBS, undefined],
+    ["forall m in inbox: IsOver => m != Job", JOBS, undefined],
+    ["vote' == vote and term' == term => term' > 0", TERMS, NEVER],
+    ["vote' == vote and term' == term => round < 2", TERMS, NEVER],
+    ["vote' == vote and term' == term => round' != round", TERMS, NEVER],
+    ["term > 3 and term' == term => vote' == vote", TERMS, NEVER],
+    ["term' > term + 1 => vote' == vote", TERMS, NEVER],
+    ["term' != term => (round' == round => vote' == vote)", TERMS, NEVER],
+    ["taken NewTerm and term' == term => vote' == vote", TERMS, NEVER],
+    ["IsOver and open != {} => HasNo(Job)", JOBS, NEVER],
+    ["not IsOver or (open != {} => HasNo(Job))", JOBS, NEVER],
+    ["forall m in inbox: m == Never => IsOver", JOBS, NEVER],
+    ["forall k in lost: k == 1", JOBS, EMPTY],
+    ["IsOver => forall k in lost: k == 1", JOBS, EMPTY],
+    ["IsOver => not exists m in box[2]: m == Job", JOBS, EMPTY],
+    ["IsOver => forall k in {k in open: k == 2}: k == 1", JOBS, EMPTY],
+    ["IsOver => forall m in inbox: m == Never => open == {}", JOBS, EMPTY],
+    ["IsOver => forall m in inbox: forall k in lost: k == 1", JOBS, EMPTY],
+    ["last != none => forall k in last.ids: k == 1", JOBS, EMPTY],
+  ])("%s", async (claim, spec, kind) => {
+    for (const engine of ["reference", "generated"] as const) {
+      const { status, findings } = await check(modelOf(`spec S\n${spec} ${claim}`), { engine });
+      expect(status).toBe("holds");
+      expect(findings.flatMap((each) => ("claim" in each ? each.kind : []))).toEqual(kind ? [kind] : []);
+    }
+  });
+
+  it("is not met by a state outside the constraints", async () => {
+    const claim = "term == 3 and vote != none and term' == term => vote' == vote";
+    const cut = await check(modelOf(`spec S\n${TERMS} ${claim}\nconstraint Early: term < 3`));
+    expect(cut.findings.map(({ kind }) => kind)).toContain(NEVER);
+  });
+});
+
 describe("a change that no state shows", () => {
   const CODE = "change never visible";
   const unlocked = (body: string, claim: string) =>

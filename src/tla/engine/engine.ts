@@ -81,8 +81,8 @@ export function engineOf(
       })),
     counters: countersOf(machine),
     untakenArms: (taken) => findUntakenArms(model, taken),
-    withEmptyClaims: (result, arms) =>
-      withEmptyClaims(withRemarks(result, machine.randomCalls.remarksOnSearch(result, arms)), machine, arms),
+    withEmptyClaims: (result, arms, sample) =>
+      withEmptyClaims(withRemarks(result, machine.randomCalls.remarksOnSearch(result, arms)), machine, arms, sample),
     watch: (counters) => machine.effects.watch(counters),
     effects: effectsOf(machine),
     reportSlowdowns: (listener) => {

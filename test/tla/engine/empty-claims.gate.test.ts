@@ -115,6 +115,59 @@ test("claims that cannot fail are told from those that can", async () => {
   expect(found).toEqual(CLAIMS);
 });
 
+test("stuttering steps and states without a guard tell right claims from empty ones", async () => {
+  const body = String.raw`VARIABLES term, vote, box, lost, last
+    vars == <<term, vote, box, lost, last>>
+    Init == term = 1 /\ vote = "none" /\ box = [i \in 1..2 |-> {}] /\ lost = {} /\ last = <<>>
+    Vote == vote = "none" /\ vote' \in {"a", "b"} /\ box' = [box EXCEPT ![1] = {term}] /\ UNCHANGED <<term, lost, last>>
+    NewTerm == term' = (term % 3) + 1 /\ vote' = "none" /\ box' = [box EXCEPT ![1] = {}] /\ last' = <<{}>> /\ lost' = lost \ {term}
+    Next == Vote \/ NewTerm
+    Idle == vote = "none"
+    HasNo(k) == \A m \in box[1] : m # k
+  `;
+  const [NEVER, EMPTY] = ["left side never true", "always over an empty set"];
+  const claims: readonly (readonly [claim: string, ...kinds: string[]])[] = [
+    ["[][(~Idle /\\ term' = term) => vote' = vote]_vars"],
+    ["[][~Idle => (term' = term => vote' = vote)]_vars"],
+    ["[][~Idle /\\ UNCHANGED term => UNCHANGED <<vote, box>>]_vars"],
+    ["[][~Idle /\\ term' = term => vote' = vote /\\ box' = box]_vars"],
+    ['[][vote = "a" /\\ term = 2 /\\ term\' = 2 => vote\' = "a"]_vars'],
+    ['[][\\A v \\in {"a", "b"} : vote = v /\\ term\' = term => vote\' = v]_vars'],
+    ["[][IF ~Idle /\\ term' = term THEN vote' = vote ELSE TRUE]_vars"],
+    ["Idle => \\A m \\in box[1] : m # 1"],
+    ["Idle => ~\\E m \\in box[1] : m = 1"],
+    ["~Idle \\/ HasNo(1)"],
+    ["IF Idle THEN HasNo(1) ELSE TRUE"],
+    ["\\A i \\in 1..2 : Idle => \\A m \\in box[i] : m = 1 => i = 2"],
+    ["\\A m \\in box[1] : Idle => m # 1"],
+    ["[][Idle => HasNo(1)]_vars"],
+    ["[][term' = term => vote' = vote]_term", NEVER],
+    ["[][term' = term => term' > 0]_term", NEVER],
+    ["[][UNCHANGED vars => term' > 0]_vars", NEVER],
+    ["[][~Idle /\\ term' = term => term < 4]_vars", NEVER],
+    ["[][~Idle /\\ term' = term => vote' # vote]_vars", NEVER],
+    ["[][term > 3 /\\ term' = term => vote' = vote]_vars", NEVER],
+    ["[][term' > term + 1 => vote' = vote]_vars", NEVER],
+    ["[][term' # term => (term' % 3 = term % 3 => vote' = vote)]_vars", NEVER],
+    ["Idle => (box[1] # {} => term = 1)", NEVER],
+    ["\\A m \\in box[1] : m = 4 => Idle", NEVER],
+    ["Idle => \\A k \\in lost : k = 1", EMPTY],
+    ["Idle => ~\\E m \\in box[2] : m = 1", EMPTY],
+    ["Idle => \\A m \\in {k \\in box[1] : k > 3} : m = 1", EMPTY],
+    ["Idle => \\A m \\in box[1] : m = 4 => term = 1", EMPTY],
+    ["Idle => \\A m \\in box[1] : \\A k \\in lost : k = m", EMPTY],
+    ["last # <<>> => \\A k \\in last[1] : k = 1", EMPTY],
+  ];
+  const text = body + claims.map(([claim], at) => `C${at} == ${claim}`).join("\n");
+  const config = claims.map(([claim], at) => `${claim.startsWith("[]") ? "PROPERTY" : "INVARIANT"} C${at}`).join(" ");
+  const remarks = await remarksOf(text, config);
+  expect(remarks.filter((each) => each.startsWith("-"))).toEqual([]);
+  const { status, findings } = await check(moduleOf(text, config));
+  const kindsOf = (name: string) =>
+    findings.flatMap((each) => ("claim" in each && each.claim === name ? each.kind : []));
+  expect([status, claims.map(([claim], at) => [claim, ...kindsOf(`C${at}`)])]).toEqual(["holds", claims]);
+});
+
 describe("no finding", () => {
   test("for a claim that fails, or after a search that is cut off", async () => {
     const body = `${ORDERS}C == n < 1 /\\ (n = 2 => late)\nD == n = 2 => ~late`;

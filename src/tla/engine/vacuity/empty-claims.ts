@@ -1,15 +1,18 @@
 import { present } from "../../../base/present.js";
 import { type ArmSet, hasArm, quoteStart } from "../../../engine/arms.js";
+import type { StateSample } from "../../../engine/engine.js";
 import { type CheckNote, noteOnClaim, withNotes } from "../../../engine/note.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
+import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode, Named } from "../../core.js";
 import { bodyOf, Level, part, reachedFrom, setsOf, type Term } from "../../evaluate/index.js";
 import { SwitchedOff, withoutWarnings } from "../arms/switched-off.js";
 import { oneLine } from "../explain/text.js";
 import type { Machine } from "../machine.js";
+import { load, type State } from "../state.js";
 import { Meanings } from "./meanings.js";
 import { armOf } from "./probes.js";
-import { type Premise, premisesOf, type Requirement } from "./requirements.js";
+import { type Fork, isBox, type Premise, premisesOf, type Requirement } from "./requirements.js";
 import { StateStrings, stringsReachedFrom } from "./strings.js";
 import { Tautologies } from "./tautologies.js";
 
@@ -23,6 +26,7 @@ type Reason = Extract<Finding, { readonly claim: string }> & { readonly message:
 interface Judge {
   readonly machine: Machine;
   readonly arms: ArmSet;
+  readonly sample: StateSample<State>;
   readonly meanings: Meanings;
   readonly strings: StateStrings;
   /** Follows "never" and "always". */
@@ -31,7 +35,12 @@ interface Judge {
 }
 
 /** Adds the findings and notes about the claims that hold after a complete search. */
-export function withEmptyClaims(result: CheckResult, machine: Machine, arms: ArmSet): CheckResult {
+export function withEmptyClaims(
+  result: CheckResult,
+  machine: Machine,
+  arms: ArmSet,
+  sample: StateSample<State>,
+): CheckResult {
   if (!result.exact || result.faults.length > 0 || result.counts.states === 0) return result;
   const { spec, evaluator } = machine;
   const scope = result.counts.outside > 0 ? " within the constraints" : "";
@@ -45,6 +54,7 @@ export function withEmptyClaims(result: CheckResult, machine: Machine, arms: Arm
     isSwitchedOff,
     machine,
     arms,
+    sample,
     scope,
     meanings: new Meanings(evaluator),
     strings: new StateStrings(spec),
@@ -69,6 +79,7 @@ class JudgedClaim {
   readonly #requirements: readonly Requirement[];
   readonly #reasons: readonly (Reason | undefined)[];
   readonly #isEmpty: boolean;
+  readonly #unmet = new Map<Requirement, Premise | undefined>();
   readonly #hinted = new Set<string>();
 
   constructor(
@@ -200,12 +211,50 @@ class JudgedClaim {
   }
 
   #unmetPremiseOf(requirement: Requirement): Premise | undefined {
+    if (!this.#unmet.has(requirement)) this.#unmet.set(requirement, this.#findUnmetPremise(requirement));
+    return this.#unmet.get(requirement);
+  }
+
+  #findUnmetPremise(requirement: Requirement): Premise | undefined {
     const { machine, arms, meanings } = this.judge;
     const unmet = premisesOf(requirement).filter((each) => !hasArm(arms, armOf(each, machine)));
     const subscript = unmet.length > 0 ? subscriptAround(requirement) : undefined;
     // `[A => UNCHANGED v]_v` claims that `A` is true on no step that changes `v`.
     const isIntended = subscript !== undefined && new Tautologies(meanings).forbidsChange(requirement, subscript);
-    return unmet.find(({ isOfStep }) => !(isOfStep && isIntended));
+    const first = unmet.find(({ isOfStep }) => !(isOfStep && isIntended));
+    return first && this.#isMetElsewhere(first, requirement) ? undefined : first;
+  }
+
+  /** See `Engine.isMetElsewhere`. */
+  #isMetElsewhere(premise: Premise, requirement: Requirement): boolean {
+    const { evaluator } = this.judge.machine;
+    const isConstant = (fork: Fork): boolean =>
+      causesOf(fork).every((term) => evaluator.level(term) === Level.constant);
+    if (isBox(premise) || isConstant(premise) || this.#isTautology(requirement)) return false;
+    if (premise.isOfStep && premise.kind !== "element")
+      return evaluator.level(requirement.term) > Level.state && this.#isEverFalse(requirement.probeOfSuccess());
+    const outer = premisesOf({ premise: premise.outer }).map(({ fork }) => fork);
+    let isWider = premise.isOfStep;
+    const probe = present(requirement.premise).probeWithout((fork, inside) => {
+      if (!outer.includes(fork.fork)) return isBox(fork);
+      const isOmitted = fork.kind === "element" ? readsNoName(inside, fork.fork) : premise.kind === "element";
+      isWider ||= isOmitted && !isBox(fork) && !isConstant(fork);
+      return isOmitted || isBox(fork);
+    });
+    return isWider && this.#isEverFalse(probe);
+  }
+
+  /** Evaluates a probe on stuttering steps. */
+  #isEverFalse(probe: readonly Term[]): boolean {
+    const { machine, sample } = this.judge;
+    if (probe.some((term) => machine.requirements.mayBeEndless(term))) return false;
+    const code = machine.predicate(probe);
+    return withoutWarnings(machine, () =>
+      sample.some((state) => {
+        load(machine, state, state);
+        return resultOrFault(code) === false;
+      }),
+    );
   }
 
   #about(kind: Reason["kind"], expr: Expr, predicate: string): Reason {
@@ -240,7 +289,12 @@ class JudgedClaim {
   }
 }
 
-function causesOf({ kind, subject }: Premise): readonly Term[] {
+function readsNoName(formula: Expr, quantifier: Expr): boolean {
+  const names = new Set<unknown>("binders" in quantifier ? quantifier.binders.flatMap((each) => each.names) : []);
+  return ![...reachedFrom([formula])].some((expr) => expr.kind === "call" && names.has(expr.target));
+}
+
+function causesOf({ kind, subject }: Fork): readonly Term[] {
   const { expr } = subject;
   return kind === "element" && "binders" in expr ? setsOf(expr.binders).map((set) => part(subject, set)) : [subject];
 }

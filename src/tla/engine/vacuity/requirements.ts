@@ -31,7 +31,16 @@ export interface Premise {
   readonly awaited: Premise | undefined;
   /** A conjunction that is false exactly where the premise is met, together with the outer ones. */
   readonly probe: readonly Term[];
+  /** The same, without some of the forks. */
+  probeWithout(omits: Omits): readonly Term[];
 }
+
+export type Fork = Pick<Premise, "kind" | "subject" | "fork">;
+
+/** True to leave out a fork, and keep the formula inside it. */
+type Omits = (fork: Fork, inside: Expr) => boolean;
+
+export const isBox = ({ kind }: Fork): boolean => kind === "change";
 
 export interface Requirement {
   readonly claim: number;
@@ -42,6 +51,8 @@ export interface Requirement {
   readonly premise: Premise | undefined;
   /** The claim without its other requirements, as a conjunction. */
   readonly slice: readonly Term[];
+  /** A conjunction that is false exactly where the premises but `[A]_v` are met, and the requirement is too. */
+  probeOfSuccess(): readonly Term[];
 }
 
 /** A place in a claim. */
@@ -52,9 +63,7 @@ interface Position {
   readonly premise: Premise | undefined;
   readonly depth: number;
   /** Returns the claim with another formula at this place, and without the conjuncts beside the path to it. */
-  with(formula: Expr): readonly Term[];
-  /** The same, with `A` for `[A]_v`. */
-  withoutBox(formula: Expr): readonly Term[];
+  with(formula: Expr, omits?: Omits): readonly Term[];
 }
 
 /** Returns a part of a claim, changed so that the claim is false where one of the premises is met. */
@@ -95,7 +104,7 @@ export class Requirements {
     for (const { term } of conjuncts) cached(byExpr, term.expr, () => []).push(term);
     for (const [expr, terms] of byExpr) {
       const whole = (formula: Expr) => terms.map((term) => part(term, formula));
-      const position = { claim, wanted: true, premise: undefined, depth: 0, with: whole, withoutBox: whole };
+      const position = { claim, wanted: true, premise: undefined, depth: 0, with: whole };
       cached(this.#forbidding, claim, () => new Map()).set(expr, this.#add(present(terms[0]), position));
     }
   }
@@ -114,7 +123,9 @@ export class Requirements {
 
   #addWhole(term: Term, position: Position): Forbidding {
     const { claim, wanted, premise } = position;
-    this.all.push({ claim, term, wanted, premise, slice: position.with(term.expr) });
+    const opposite: Expr = { kind: "unary", operator: "not", operand: term.expr, span: term.expr.span };
+    const probeOfSuccess = () => position.with(opposite, isBox);
+    this.all.push({ claim, term, wanted, premise, slice: position.with(term.expr), probeOfSuccess });
     return () => term.expr;
   }
 
@@ -123,9 +134,8 @@ export class Requirements {
     const { expr } = term;
     const { wanted } = position;
     const enterArm = (kind: Premise["kind"], subject: Expr, body: Term, around: Around): Forbidding => {
-      const inner = within(position, around);
-      const { withoutBox } = kind === "change" ? position : inner;
-      return this.#addUnder({ kind, subject: part(term, subject), fork: expr }, body, { ...inner, withoutBox });
+      const fork = { kind, subject: part(term, subject), fork: expr };
+      return this.#addUnder(fork, body, within(position, around, fork));
     };
     const enter: typeof enterArm = (kind, subject, body, around) => {
       const forbid = enterArm(kind, subject, body, around);
@@ -154,25 +164,26 @@ export class Requirements {
     return (premises) => withArms(expr, (at) => present(arms[at])(premises));
   }
 
-  #addUnder(about: Pick<Premise, "kind" | "subject" | "fork">, body: Term, position: Position): Forbidding {
+  #addUnder(about: Fork, body: Term, position: Position): Forbidding {
     // `A => FALSE` claims that `A` is never true.
     if (this.evaluator.isClosed(body)) return this.#add(body, position);
     const { claim, premise: outer } = position;
     const failure = truth(!position.wanted, body.expr);
-    const plain = position.withoutBox(failure);
+    const plain = position.with(failure, isBox);
     const isOfStep = about.kind === "change" || plain.some((term) => this.evaluator.level(term) > Level.state);
     const isBeyondClaim = !isOfStep && this.claims[claim]?.part === "step";
-    if (isBeyondClaim && this.#mayBeEndless(present(plain[0]))) return this.#addWhole(body, position);
+    if (isBeyondClaim && this.mayBeEndless(present(plain[0]))) return this.#addWhole(body, position);
     const probe = isOfStep ? position.with(failure) : plain;
     const awaited = premisesOf(position).findLast((each) => each.isOfStep === isOfStep);
-    const premise = { ...about, index: this.premises.length, claim, outer, isOfStep, awaited, probe };
+    const probeWithout = (omits: Omits) => position.with(failure, omits);
+    const premise = { ...about, index: this.premises.length, claim, outer, isOfStep, awaited, probe, probeWithout };
     this.premises.push(premise);
     const forbid = this.#add(body, { ...position, premise });
     return (premises) => (premises.has(premise) ? failure : forbid(premises));
   }
 
   /** True if the cost of a probe can explode in a last state, where the claim itself is not evaluated. */
-  #mayBeEndless(probe: Term): boolean {
+  mayBeEndless(probe: Term): boolean {
     const { run } = this.evaluator.plainContext();
     let isFound = false;
     traverse(probe, run, (term) => {
@@ -211,12 +222,11 @@ export function premisesOf({ premise }: Pick<Requirement, "premise">): readonly 
 
 type Around = (formula: Expr) => Expr;
 
-function within(outer: Position, around: Around): Position {
+function within(outer: Position, around: Around, fork?: Fork): Position {
   return {
     ...outer,
     depth: outer.depth + 1,
-    with: (formula) => outer.with(around(formula)),
-    withoutBox: (formula) => outer.withoutBox(around(formula)),
+    with: (formula, omits) => outer.with(fork && omits?.(fork, formula) ? formula : around(formula), omits),
   };
 }
 

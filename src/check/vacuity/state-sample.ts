@@ -1,0 +1,43 @@
+import { present } from "../../base/present.js";
+import type { StateSample } from "../../engine/engine.js";
+import type { TransitionSystem } from "../../engine/transition-system.js";
+import { NOWHERE, VisitedSet } from "../../search/visited-set.js";
+
+const MAX_INITIAL = 1000;
+const MAX_STEPS = 20_000;
+
+/** Finds states only when they are asked for, in turn near the start and far from it. */
+export function sampleOf<S>(system: TransitionSystem<S>): StateSample<S> {
+  const found: S[] = [];
+  const rest = statesOf(system);
+  return {
+    some: (test) => {
+      if (found.some(test)) return true;
+      for (let next = rest.next(); !next.done; next = rest.next()) {
+        found.push(next.value);
+        if (test(next.value)) return true;
+      }
+      return false;
+    },
+  };
+}
+
+function* statesOf<S>(system: TransitionSystem<S>): Generator<S> {
+  if (system.hasEffects) return;
+  const visited = new VisitedSet(system);
+  const constraints = Array.from({ length: system.constraints }, (_, index) => index);
+  const open: S[] = [];
+  let steps = 0;
+  const add = (state: S, limit: number): boolean => {
+    const { size } = visited;
+    const isInside = constraints.every((index) => system.constraint(index, state) === true);
+    if (isInside && visited.add(state, NOWHERE, 0) === size) open.push(state);
+    return ++steps < limit;
+  };
+  system.initial({ state: (state) => add(state, MAX_INITIAL), fault: () => false });
+  for (let turn = 0; open.length > 0; turn++) {
+    const state = present(turn % 2 === 0 ? open.shift() : open.pop());
+    yield state;
+    if (steps < MAX_STEPS) system.successors(state, { step: (next) => add(next, MAX_STEPS), fault: () => false });
+  }
+}
