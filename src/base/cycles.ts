@@ -1,6 +1,6 @@
 /**
- * True if some nodes form a cycle by the edges that remain among them. `edgesAmong` may drop more edges for fewer nodes,
- * so each strongly connected component is examined again.
+ * True if some nodes form a cycle by the edges that remain among them. `edgesAmong` may drop more edges for fewer
+ * nodes, so each strongly connected component is examined again.
  */
 export function hasLastingCycle(
   nodes: readonly number[],
