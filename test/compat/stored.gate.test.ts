@@ -20,6 +20,7 @@ it("there is a release to compare with", () => {
       "c896862c",
       "cb69f6fd",
       "197e6e62",
+      "88e6d12f",
     ]),
   );
 });
@@ -31,20 +32,20 @@ it("a sentence may change, and the message of a channel may not", () => {
 
 describe.each([LATEST])("what is stored in %s", testStoredFiles);
 
-describe("the release 197e6e62", () => {
-  const cwd = join(here, "197e6e62/specs");
+describe("the release 88e6d12f", () => {
+  const cwd = join(here, "88e6d12f/specs");
 
   it.each([
-    ["tso", ["svg"], "wants[1]"],
-    ["sync", ["csv", "--column", "4710 + aprons.permits + size(heated.waiters)"], ",4711"],
+    ["register", ["svg"], "cook 1 knocks"],
+    ["endless", ["csv", "--column", "4708 + board"], ",4711"],
   ])("has a run %s that is shown as %j", (name, format, word) => {
     const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
     expect([status, stdout.includes(word)]).toEqual([0, true]);
   });
 
-  it("has a run under `memory safe` that opens in `step`", () => {
-    const options = { cwd, input: "print 4710 + Gauge.seen\n" };
-    expect(everystep(["step", "meter.steps", "--from", "../runs/safe.run"], options).stdout).toContain("4711");
+  it("has a run that was cut from a lasso, and opens in `step`", () => {
+    const options = { cwd, input: "state 3\nprint 4708 + rung\n" };
+    expect(everystep(["step", "bell.steps", "--from", "../runs/prefix.run"], options).stdout).toContain("4711");
   });
 });
 

@@ -165,6 +165,23 @@ describe("the release cb69f6fd", () => {
   });
 });
 
+describe("the release 197e6e62", () => {
+  const cwd = join(here, "197e6e62/specs");
+
+  it.each([
+    ["tso", ["svg"], "wants[1]"],
+    ["sync", ["csv", "--column", "4710 + aprons.permits + size(heated.waiters)"], ",4711"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run under `memory safe` that opens in `step`", () => {
+    const options = { cwd, input: "print 4710 + Gauge.seen\n" };
+    expect(everystep(["step", "meter.steps", "--from", "../runs/safe.run"], options).stdout).toContain("4711");
+  });
+});
+
 it.each([
   ["121a01e9", "return"],
   ["c896862c", "atomic"],

@@ -149,7 +149,7 @@ export class Session {
     const isAsLinked = !("states" in walk) && replayed === this.#walk.peek() && this.verdict.peek() !== "hidden";
     if (replayed !== undefined) return this.#attachOutcome(spec, outcomes, isAsLinked ? walk : undefined);
     this.notice.value = "The link starts in a state that was not found among the initial states of this spec.";
-    await this.#showResult(spec, outcomes);
+    await this.#showResult(spec, "states" in walk ? outcomes : [...outcomesNamedBy(walk, outcomes), ...outcomes]);
   }
 
   focusEditor(): void {
@@ -367,16 +367,33 @@ export class Session {
    * If the walk is the trace of an outcome, adds its explanation and its loop.
    *
    * @param link the link that gave the walk. If it fits several traces, that of an outcome replaces the walk.
+   * So does the trace of its own outcome, if that has changed.
    */
   async #attachOutcome(spec: SpecInput, all: readonly Outcome[], link?: LinkedWalk): Promise<void> {
     const shown = this.shown.peek();
     if (shown?.spec !== spec) return;
     const { names: fingerprints, details } = link !== undefined && !link.details ? link : this.#checksums.peek();
-    const outcomes = [...all.filter(({ name }) => name === link?.outcome), ...all];
+    const named = link === undefined ? [] : outcomesNamedBy(link, all);
+    const outcomes = named.length > 0 ? named : all;
     const traces = outcomes.map(({ trace }) => (trace?.states.length === fingerprints.length ? trace : undefined));
     const found = await this.workers.stepper.call("findLinkedTrace", { spec, fingerprints, details, traces });
-    if (found === undefined) return;
-    this.enqueue((now) => now.walk === shown.walk && this.#show(spec, found.walk, now.position, outcomes[found.index]));
+    this.enqueue((now) => {
+      if (now.walk !== shown.walk) return;
+      if (found !== undefined) return this.#show(spec, found.walk, now.position, outcomes[found.index]);
+      return link && this.#replaceWalk(now, link, named[0] ?? outcomeCutFrom(link, this.path.peek(), all));
+    });
+  }
+
+  /** Shows today's trace of the outcome that a link was made for. A link to the end of its walk opens at the end. */
+  async #replaceWalk({ spec, walk, position }: Shown, link: LinkedWalk, outcome: Outcome | undefined): Promise<void> {
+    if (outcome?.trace !== undefined) {
+      const present = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
+      if (this.#walk.peek() !== walk) return;
+      const last = present.steps.length;
+      this.notice.value = `This check found another trace for ${outcome.name}. It replaces that of the link.`;
+      await this.#show(spec, present, position === walk.steps.length ? last : Math.min(position, last), outcome);
+    } else if (link.outcome !== undefined && spec.lab === undefined)
+      this.notice.value ??= `The link has a trace for ${link.outcome}, but this check found none.`;
   }
 
   async #show(spec: SpecInput, walk: Walk, position: number, outcome?: Outcome): Promise<void> {
@@ -399,6 +416,19 @@ export class Session {
       if (isCurrent()) this.reportError(error);
     }
   }
+}
+
+function outcomesNamedBy(link: LinkedWalk, outcomes: readonly Outcome[]): readonly Outcome[] {
+  return outcomes.filter(({ name, trace }) => name === link.outcome && trace !== undefined);
+}
+
+/** Links of releases up to 0.3.0 name no outcome. Returns the one whose trace was cut from a lasso along this path. */
+function outcomeCutFrom(link: LinkedWalk, path: readonly StepperState[], outcomes: readonly Outcome[]) {
+  if (link.details !== undefined) return undefined;
+  const isOnPath = ({ values }: StepperState, at: number): boolean => isSameDatum(values, path[at]?.values ?? values);
+  // The step back into a loop counts, and stuttering does not.
+  const isAsLong = (steps: number | undefined): boolean => steps === path.length || steps === path.length - 1;
+  return outcomes.find(({ trace }) => isAsLong(trace?.lassoSteps) && trace?.states.every(isOnPath));
 }
 
 export function messageOf(error: unknown): string {
