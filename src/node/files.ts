@@ -12,7 +12,7 @@ import {
   realpathSync,
   statSync,
 } from "node:fs";
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { basename, dirname, isAbsolute, join, normalize, relative, resolve, sep } from "node:path";
 import { limits } from "../base/limits.js";
 import { UNDECODABLE } from "../base/source.js";
 import type { Read } from "../base/sources/read-log.js";
@@ -36,6 +36,7 @@ import {
   unreadable,
 } from "./errors.js";
 import { hasEnding } from "./file-names.js";
+import { packageFolder } from "./version.js";
 
 /** Bytes of the first read from a pipe. */
 const BLOCK = 2 ** 16;
@@ -116,13 +117,21 @@ export function readError(path: string, error: unknown): unknown {
   return code === "EISDIR" ? folderGiven(path, findLikelyModule(path)) : unreadable(path, code);
 }
 
-/** Returns a spec in the same folder with a name similar to that of the missing file. */
+/** Returns a spec in the same folder with a name similar to that of the missing file, or else a supplied one. */
 function findLikelyFile(path: string): string | undefined {
   const folder = dirname(path);
   const names = (attempt(() => readdirSync(folder)) ?? []).filter((name) => /\.(steps|tla)$/i.test(name));
   const name = basename(path);
   const likely = [`${name}.steps`, `${name}.tla`].find((each) => names.includes(each)) ?? suggest(name, names);
-  return likely === undefined ? undefined : join(folder, likely);
+  return likely === undefined ? findInPackage(path) : join(folder, likely);
+}
+
+/** Returns the installed file for a path of the help or the manual, which name supplied specs as in a clone. */
+export function findInPackage(path: string): string | undefined {
+  const installed = join(packageFolder(), path);
+  if (!/^(examples|specs)[\\/]./.test(normalize(path)) || !existsSync(installed)) return undefined;
+  const near = join("node_modules", "everystep", path);
+  return isSameFile(near, installed) ? near : installed;
 }
 
 /** Returns a TLA+ module of a folder without `.steps` specs, preferably one that has a configuration. */

@@ -14,7 +14,7 @@ import type { FileCompilation, SpecOptions } from "./compile-file.js";
 import { confinedHost } from "./data-files.js";
 import { type CallError, callError, optionOfOtherLanguage, orCallError } from "./errors.js";
 import { filesBeside, withActualEnding } from "./file-names.js";
-import { refuseMissingFolder } from "./files.js";
+import { findInPackage, refuseMissingFolder } from "./files.js";
 import { hasSameStem, listNearConfigs, readSiblings } from "./near-configs.js";
 import type { ReadText } from "./text-memory.js";
 
@@ -191,7 +191,7 @@ function mayMeanOtherConfig(module: string, { claims = [], constants = {} }: Spe
 
 function likelyConfig(path: string): string | undefined {
   const likely = suggest(basename(path), filesBeside(path, ".cfg"));
-  return didYouMean(likely && join(dirname(path), likely));
+  return didYouMean(likely ? join(dirname(path), likely) : findInPackage(path));
 }
 
 /** As in TLC, the ending of a configuration can be left out, and one that is not here can be beside the module. */

@@ -1,8 +1,13 @@
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { attempt } from "./attempt.js";
 
 function readManifest(): { readonly version: string; readonly bugs?: { readonly url?: string } } {
   return JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
+}
+
+export function packageFolder(): string {
+  return fileURLToPath(new URL("../../", import.meta.url));
 }
 
 export function readVersion(): string {
