@@ -23,6 +23,8 @@ export function normalizeUri(uri: string, windows = IS_WINDOWS): string {
 
 /** Returns the path of a document; undefined if it has no file. A query or a fragment names another document. */
 export function pathOf(uri: string, windows = IS_WINDOWS): string | undefined {
+  // RFC 8089, E.3.2: the server of a share may follow four or five slashes.
+  const usual = windows ? uri.replace(/^file:\/{4,5}(?![a-z](:|%3A))/i, "file://") : uri;
   // The URI may have a host, or an encoded slash.
-  return /^file:[^?#]*$/i.test(uri) ? attempt(() => fileURLToPath(uri, { windows })) : undefined;
+  return /^file:[^?#]*$/i.test(uri) ? attempt(() => fileURLToPath(usual, { windows })) : undefined;
 }

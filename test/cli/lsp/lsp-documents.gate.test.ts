@@ -64,6 +64,11 @@ describe("URIs on Windows", () => {
     for (const uri of forms) expect(normalizeUri(uri, true)).toBe("file:///c%3A/a%20b/x%2By.steps");
   });
 
+  it.each(["file://", "file:////", "file://///"])("name a share after %s", (start) => {
+    expect(pathOf(`${start}server/share/x.steps`, true)).toBe("\\\\server\\share\\x.steps");
+    expect(normalizeUri(`${start}server/share/x.steps`, true)).toBe("file://server/share/x.steps");
+  });
+
   it.each(["\\\\server\\share\\a b\\", "c:\\100%\\"])("lead back to the files in %s", (at) => {
     const uri = uriOf(`${at}a.steps`, true);
     expect(pathOf(uri, true)).toBe(`${at}a.steps`);
