@@ -92,6 +92,12 @@ export function force(h: Heap, value: Value): Value {
   return h.forced.get(value) ?? build(h, value, header & TAG);
 }
 
+/** True if the form of a finite set shows that it cannot be built. */
+export function isTooLarge(h: Heap, set: Value): boolean {
+  const tag = h.header(set) & TAG;
+  return tag > SET && tag <= PRODUCT && count(h, set) > MAX_SET_SIZE;
+}
+
 function build(h: Heap, lazy: Value, tag: number): Value {
   const { unrepeatable } = h;
   let result: Value;
@@ -108,10 +114,9 @@ function build(h: Heap, lazy: Value, tag: number): Value {
     result = setOf(h, [...items]);
   } else {
     const items: Value[] = [];
-    const isTooLarge = tag <= PRODUCT && count(h, lazy) > MAX_SET_SIZE;
     const since = h.now;
     const add = (element: Value): boolean => items.push(h.held(element, since)) <= MAX_SET_SIZE;
-    if (isTooLarge || !forEachBriefly(h, lazy, add)) throw tooLarge(h, lazy);
+    if (isTooLarge(h, lazy) || !forEachBriefly(h, lazy, add)) throw tooLarge(h, lazy);
     result = sortedSetOf(h, items);
   }
   if (h.forced.size === MAX_FORCED) h.forced.clear();

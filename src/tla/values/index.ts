@@ -10,6 +10,7 @@ export {
   isEnumerable,
   isInfinite,
   isLarge,
+  isTooLarge,
   randomElement,
 } from "./enumerate.js";
 export {

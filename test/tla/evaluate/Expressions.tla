@@ -41,6 +41,10 @@ ASSUME table[2][3] = 32
 ASSUME \A b \in 2..4 : Power(b, 3) = b * b * b
 ASSUME Nested(2) = 12
 ASSUME [n \in Nat |-> 6 \div n][2] = 3
+ASSUME LET RECURSIVE Again(_, _, _)
+           Again(f, times, v) == IF times = 0 THEN v ELSE Again(f, times - 1, f[v])
+           Plus(d) == [v \in 0..5000000 |-> v + d]
+       IN \A d \in 1..2 : Again(Plus(d), 3, 1) = 1 + 3 * d /\ Again([Plus(d) EXCEPT ![1] = 7], 2, 1) = 7 + d
 ASSUME [n \in 0..2 |-> 6 \div n][2] = 3
 ASSUME \A k \in 1..2 : [[n \in Nat |-> n + k] EXCEPT ![1] = @ * 10][1] = 10 + 10 * k
 ASSUME [a \in 1..2, <<b, c>> \in {<<3, 4>>} |-> a + b + c][2, <<3, 4>>] = 9
