@@ -8,8 +8,8 @@ import { standstills } from "./busy-waits/standstills.js";
 import type { InternalOptions } from "./check.js";
 import { type Clock, startClock } from "./progress.js";
 import { selectClaims } from "./select-claims.js";
-import { isResumable } from "./unfinished.js";
-import type { Check } from "./variant-search.js";
+import { isResumable, isUnfinished } from "./unfinished.js";
+import type { Check, SearchSize } from "./variant-search.js";
 
 /*
  * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A
@@ -18,6 +18,13 @@ import type { Check } from "./variant-search.js";
 
 interface Entry extends EarlierSearch {
   readonly result: CheckResult;
+}
+
+/** A search between two time slices. */
+export interface Pause extends SearchSize {
+  readonly log?: SearchLog | undefined;
+  /** Writes a checkpoint now, if the check has any. */
+  readonly save?: () => void;
 }
 
 const FIRST = "";
@@ -69,6 +76,16 @@ export class SearchLog {
       return { ...known.result, cut: result.cut };
     const standstill = standstills.get(result.counts);
     if (isFinal || isPreview) this.#entries.set(name, { name, result, standstill, isFinal });
+    return result;
+  }
+
+  /** Returns the result of a search that runs in a pause of another. Checkpoints keep it if it is complete. */
+  async runInPause(name: string, search: () => Promise<CheckResult>): Promise<CheckResult> {
+    const known = this.#entries.get(name);
+    if (known !== undefined) return { ...known.result, seconds: 0 };
+    const result = await search();
+    if (result.exact && !isUnfinished(result))
+      this.#entries.set(name, { name, result, standstill: standstills.get(result.counts), isFinal: true });
     return result;
   }
 

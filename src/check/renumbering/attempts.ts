@@ -6,6 +6,7 @@ import { languageOf } from "../../languages.js";
 import type { InternalOptions } from "../check.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import { type Clock, startClock } from "../progress.js";
+import type { Pause } from "../search-log.js";
 import { selectClaims } from "../select-claims.js";
 import { type Check, type SearchSize, withoutListeners } from "../variant-search.js";
 
@@ -25,7 +26,7 @@ export interface Renumbered {
 /** For each state of a budget. A deep and narrow search has a collection or another number that grows. */
 const PER_STATE = { steps: 16, depth: 1 / 4 };
 
-/** The searches that renumbering adds to a check. Checkpoints have nothing of them. */
+/** The searches that renumbering adds to a check. Checkpoints have only the results of complete ones. */
 export class Attempts {
   readonly clock: Clock;
   #made: { readonly variant: StampVariant | undefined } | undefined;
@@ -51,7 +52,7 @@ export class Attempts {
 
   /** Returns undefined unless the spec is shown to be endless. `size`: that of the real search. */
   async searchVariant(
-    size: SearchSize,
+    size: Pause,
     budget: number,
     own: Pick<InternalOptions, "continue" | "seconds">,
     effort: number,
@@ -73,7 +74,7 @@ export class Attempts {
 
   async #search(
     variant: StampVariant | undefined,
-    size: SearchSize,
+    size: Pause,
     budget: number,
     own: Pick<InternalOptions, "continue" | "seconds">,
     effort: number,
@@ -84,26 +85,30 @@ export class Attempts {
       if (variant === undefined || growing === undefined) return undefined;
       const beside = this.#optionsBeside(size);
       let queue = 0;
-      const found = await this.check(variant.model, {
-        ...beside,
-        claims: variant.claims.map((claim) => claimOf(claim, model).name),
-        ...own,
-        reduce: false,
-        examinesFairness: true,
-        maxStates: budget,
-        maxSteps: PER_STATE.steps * budget,
-        maxDepth: Math.ceil(PER_STATE.depth * budget),
-        // Only a complete graph can show that a property holds.
-        isTemporalOnlyIfComplete: true,
-        isTemporalAtEnd: true,
-        // Its last progress has the final queue.
-        isSupervised: true,
-        onProgress: (now) => {
-          queue = now.queue;
-          beside.onProgress?.(now);
-        },
-        mustYield: () => options.mustYield?.(size.counts.states) === true,
-      });
+      const search = () =>
+        this.check(variant.model, {
+          ...beside,
+          claims: variant.claims.map((claim) => claimOf(claim, model).name),
+          ...own,
+          reduce: false,
+          examinesFairness: true,
+          maxStates: budget,
+          maxSteps: PER_STATE.steps * budget,
+          maxDepth: Math.ceil(PER_STATE.depth * budget),
+          // Only a complete graph can show that a property holds.
+          isTemporalOnlyIfComplete: true,
+          isTemporalAtEnd: true,
+          // Its last progress has the final queue.
+          isSupervised: true,
+          onProgress: (now) => {
+            queue = now.queue;
+            beside.onProgress?.(now);
+          },
+          mustYield: () => options.mustYield?.(size.counts.states) === true,
+        });
+      const isFiner = this.#isFiner || variant !== this.variant;
+      const name = `${isFiner ? "finer " : ""}renumbering within ${budget}`;
+      const found = await (size.log?.runInPause(name, search) ?? search());
       if (!found.exact) options.collectGarbage?.();
       return { variant, found, growing, queue };
     } catch (error) {

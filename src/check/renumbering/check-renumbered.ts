@@ -1,8 +1,9 @@
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { InternalOptions } from "../check.js";
+import type { Pause } from "../search-log.js";
 import { isCutByCaller, withUnfinished } from "../unfinished.js";
-import type { Check, SearchSize } from "../variant-search.js";
+import type { Check } from "../variant-search.js";
 import { Attempts, isComplete, type Renumbered } from "./attempts.js";
 import { withDoubts } from "./doubts.js";
 import { isOpen, joinClaims, listGained } from "./join.js";
@@ -45,7 +46,7 @@ const TIME_SHARE = 1 / 2;
 
 const SEARCH = "the search with renumbering";
 
-/** Abandons an endless search, without a checkpoint and without a look at its graph. */
+/** Abandons an endless search, without a look at its graph. */
 class Decided extends Error {
   constructor(
     readonly first: CheckResult,
@@ -76,7 +77,7 @@ export async function checkRenumbered(
 }
 
 /** A resumed search makes up for the earlier attempts, and so has the same result. */
-function pauseFor(attempts: Attempts): (size: SearchSize) => Promise<void> {
+function pauseFor(attempts: Attempts): (size: Pause) => Promise<void> {
   const { options, clock } = attempts;
   const left = [...SCHEDULE];
   let allowed = TIME_SHARE * (options.seconds ?? Infinity);
@@ -97,8 +98,10 @@ function pauseFor(attempts: Attempts): (size: SearchSize) => Promise<void> {
       const needsTraces = found.status !== "holds" || variant.refused.length > 0;
       const states = needsTraces ? Math.min(early, MAX_TRACED_STATES) : REPORTED_STATES;
       const first = await attempts.searchStart(size, states, needsTraces);
-      if (first.cut?.kind === "max-states" && !joinClaims(first, renumbered).some(isOpen))
-        throw new Decided(first, renumbered);
+      if (first.cut?.kind !== "max-states" || joinClaims(first, renumbered).some(isOpen)) continue;
+      // The searches for doubts may be stopped. A resumed check then finds this attempt in its checkpoint.
+      size.save?.();
+      throw new Decided(first, renumbered);
     }
   };
 }

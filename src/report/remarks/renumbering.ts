@@ -4,6 +4,8 @@ import { formatClaimName } from "../claims.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 
+const MAX_NAMES = 5;
+
 /** Returns the counts that the verdict rests on. Those of an endless search say nothing. */
 export function shownCountsOf({ exact, counts, renumbering }: CheckResult): Counts {
   return exact || renumbering === undefined ? counts : renumbering.counts;
@@ -11,8 +13,9 @@ export function shownCountsOf({ exact, counts, renumbering }: CheckResult): Coun
 
 /** "however large `number` grows" */
 export function formatGrowth({ growing }: Renumbering): string {
-  const names = joinWords(growing.map((name) => `\`${sanitize(name)}\``));
-  return `however large ${names} ${growing.length === 1 ? "grows" : "grow"}`;
+  const all = growing.map((name) => `\`${sanitize(name)}\``);
+  const names = all.length > MAX_NAMES ? [...all.slice(0, MAX_NAMES - 1), `${all.length - MAX_NAMES + 1} more`] : all;
+  return `however large ${joinWords(names)} ${growing.length === 1 ? "grows" : "grow"}`;
 }
 
 /** True if no verdict depends on a constraint any longer. */

@@ -22,6 +22,8 @@ import { type Stripped, strip } from "./places.js";
 
 /** In nodes of the interpreter: the budgets, and the cost of trying a step or of ending a branch. */
 const WORK = { proof: 100_000, starts: 50_000, branch: 10 };
+/** With more variables of stamps than these, the budget of a proof grows in proportion. */
+const USUAL_SLOTS = 8;
 /** Further initial states, and further branches of one actor, are ignored. */
 const MAX_BRANCHES = 64;
 /** A run ends after this many states, and gets as many again each time its stamps approach an anchor. */
@@ -78,7 +80,8 @@ export function findRisingSlots(
 ): readonly number[] | undefined {
   if (starts.length === 0) return undefined;
   const walker = new Walker({ ...program }, families);
-  return withinWork(effort * WORK.proof * scaleOf(program), () => {
+  const width = Math.max(1, families.flatMap(({ slots }) => slots).length / USUAL_SLOTS);
+  return withinWork(effort * WORK.proof * scaleOf(program) * width, () => {
     for (let run = 0; ; run++) {
       const slots = walker.run(starts, present(HABITS[run % HABITS.length]));
       if (slots !== undefined) return slots;
