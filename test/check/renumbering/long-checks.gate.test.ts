@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions } from "../../../src/check/check.js";
 import { isUnfinished } from "../../../src/check/unfinished.js";
+import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/index.js";
 import { formatGrowth } from "../../../src/report/remarks/renumbering.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
@@ -26,7 +27,7 @@ it.each(["spin", "no_flag"])(
 
     const marked = present(saved[0]);
     const [attempt] = present(marked.head.log).earlier;
-    Object.assign(present(attempt).result.counts, { steps: 4711 });
+    Object.assign((present(attempt).result as CheckResult).counts, { steps: 4711 });
     expect((await check(model, { from: restored(marked) })).renumbering?.counts.steps).toBe(4711);
   },
 );
