@@ -1,18 +1,22 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
+import type { Outline } from "../../src/engine/outline.js";
 import { check, compile } from "../../src/index.js";
 import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { compileTla } from "../../src/tla/index.js";
 
 /** Returns the blocked steps of the first failure, as the terminal and the picture list them. */
-async function listsOf({ model }: Pick<ReturnType<typeof compile>, "model">) {
+async function listsOf({ model }: { readonly model: Outline | undefined }) {
   const { claims } = await check(present(model));
   const { name, trace, waits, why } = present(claims.find(({ status }) => status === "fails"));
   const idle = trace?.loop?.idle?.flatMap((actor) => actor.waits);
-  const { causality } = storyOf(present(trace), present(model), { violated: idle && name, why });
-  return { lines: formatBlocked(waits ?? present(idle)), clauses: causality.waits?.flat().join("\n") };
+  const { causality, nearest = "" } = storyOf(present(trace), present(model), { violated: name, why });
+  return {
+    lines: formatBlocked(waits ?? present(idle)),
+    clauses: causality.waits?.[causality.columns.indexOf(nearest)],
+  };
 }
 
 describe.each([
@@ -39,7 +43,7 @@ describe.each([
       ${isLive ? "done when true  property Live: eventually token[3, 3]" : ""}`),
     );
     expect(lines[0]).toMatch(/^Serve\(3, 3\)/);
-    expect(clauses).toContain("Serve(3, 3) waits");
+    expect(clauses?.[0]).toContain("Serve(3, 3) waits");
     expect(lines.join().includes("Steal")).toBe(!isLive);
   });
 
@@ -76,4 +80,12 @@ test.each([
   const { lines } = await listsOf(compile(readFileSync("specs/byzantine/bracha.steps", "utf8"), { model }));
   expect(lines[0]?.slice(0, first.length)).toBe(first);
   expect(lines.join()).not.toContain("Misled");
+});
+
+test("a declaration of fairness selects the instances that are listed", async () => {
+  const { lines } = await listsOf(
+    compile(`spec S var x: 0..3 = 0  action A(i in 1..3) { when x == i }  fairness weak(i in 1..2): A(i + 1)
+    done when true  property Live: eventually x == 1`),
+  );
+  expect(lines.join().match(/A\(\d\)/g)).toEqual(["A(2)", "A(3)"]);
 });

@@ -29,6 +29,8 @@ export interface Waiting {
   readonly step?: TraceStep;
   readonly participant: string;
   readonly text: string;
+  /** True for the first blocked step. */
+  readonly isNearest?: boolean;
 }
 
 interface Clause extends Waiting {
@@ -47,6 +49,7 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
   const cycle = cycleOf(trace, (at) => engine.stateOf(states[at]?.values ?? []));
   const idle = loop?.idle ?? findIdleActors(engine, cycle, failure.why).idle ?? [];
   const relevant = idle.filter(({ cause, waits }) => cause !== "blocked" || !waits.every(isOfTranslation));
+  const nearest = relevant.find(({ cause }) => cause === "blocked");
   const participantOf = laneFinder(trace);
   const turns = [...groupBy(relevant, ({ step }) => participantOf(step))].flatMap(([participant, own]) => {
     const byAction = groupBy(own, ({ step, cause }) => `${step.name} ${cause}`);
@@ -55,7 +58,8 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
       const rank = actor.cause === "blocked" ? turn + 0.5 : turn;
       const others = alike.map(({ step }) => formatProcess(step));
       const text = describeActor(actor, participant, trace) + formatOthers("this value also blocks", others);
-      return { step: actor.step, participant, text, rank, subject: actor.waits.map(subjectOf).join() };
+      const subject = actor.waits.map(subjectOf).join();
+      return { step: actor.step, participant, text, rank, subject, isNearest: actor === nearest };
     });
   });
   const clauses = turns.sort((one, other) => one.rank - other.rank);

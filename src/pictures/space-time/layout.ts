@@ -34,6 +34,8 @@ export interface DrawnArrow extends CausalArrow {
 
 export interface Story {
   readonly causality: Omit<Causality, "arrows"> & { readonly arrows: readonly DrawnArrow[] };
+  /** The name of the column whose blocked step is nearest to being enabled. Its waits come first. */
+  readonly nearest?: string | undefined;
   /** One for each event. */
   readonly sentences: readonly string[];
   readonly facts?: readonly (readonly Fact[])[] | undefined;

@@ -137,7 +137,10 @@ function endingOf(story: Story): readonly (readonly Words[])[] {
     stays ? "stays here forever" : "",
     failure === undefined ? "" : `✗\u00a0${failure}`,
   ];
-  const waits = causality.columns.flatMap((name, column) =>
+  const columns = [...causality.columns.entries()].sort(
+    ([, a], [, b]) => Number(b === story.nearest) - Number(a === story.nearest),
+  );
+  const waits = columns.flatMap(([column, name]) =>
     (causality.waits?.[column] ?? []).map((text) => [
       wordsOf(name, STRONG, colourOf(story, column)),
       wordsOf(text, FACT, "text"),

@@ -51,12 +51,14 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const changes = why && findClaimChanges(trace, model, why, causes);
   const crashes = findCrashes(steps);
   const told = found.events.map((event) => factsOf(event, present(accounts[event.state]), changes?.[event.state]));
+  const nearest = waiting?.find(({ isNearest }) => isNearest);
   const story: Story = {
     causality: {
       ...found,
       events: found.events.map((event) => ({ ...event, state: first + event.state })),
       arrows: arrowsOf(found, accounts),
     },
+    nearest: nearest && found.columns[findColumn(nearest.participant) ?? -1],
     start: first > 0 ? "" : trace.arbitrary ? "Arbitrary state" : "Initial state",
     facts: told.map(({ facts }) => facts),
     sentences: found.events.map(({ state, label, text }) => accounts[state]?.sentence ?? label ?? text),

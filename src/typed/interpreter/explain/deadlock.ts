@@ -25,9 +25,8 @@ import {
   transitionSources,
 } from "../semantics/successors.js";
 import { interpretedWork } from "../semantics/work.js";
-import { Actors } from "../temporal/fairness.js";
 import { decidingParts, withoutWhole } from "./predicate.js";
-import { requirementsAt } from "./requirements.js";
+import { lacksFairness, requirementsAt } from "./requirements.js";
 import { bindingsIn, describeStep, type Instance } from "./step.js";
 import { argumentNamer, describeOpenCall } from "./var-arguments.js";
 
@@ -81,8 +80,6 @@ export function blockedIn(
 /** See `StepCode.eachBlocked`. */
 export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => void, maxWork = Infinity): boolean {
   const sources = transitionSources(frame.program.model);
-  const actors = new Actors(frame.program);
-  const hasFairness = frame.program.model.steppers.some((stepper) => actors.mayBeFair(stepper));
   let remaining = MAX_COUNTED_BRANCHES;
   const end = interpretedWork() + maxWork;
   const count = (): boolean => --remaining > 0 && interpretedWork() <= end;
@@ -102,8 +99,7 @@ export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => vo
       const values = (at.trail ?? []).flatMap((event) => (event.kind === "argument" ? [event.value] : []));
       const hasRead = (at.accesses?.all().length ?? 0) > 0 || (at.trail?.length ?? 0) > values.length;
       const isImpossible = !hasRead && point.kind !== "send" && point.kind !== "receive";
-      const groups = actors.groupsOf(actors.actorWhere(actors.actor(source.stepper, values), () => true));
-      const isUnfair = hasFairness && groups.length === 0;
+      const isUnfair = lacksFairness(source.stepper, values, frame.withoutBindings());
       const needs = needsOf(source, point, at, running);
       visit({ step, point: `${transition} ${point.span.start}`, isImpossible, isUnfair, needs, describe });
       return count();

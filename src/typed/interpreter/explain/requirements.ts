@@ -1,7 +1,9 @@
 import { present } from "../../../base/present.js";
 import { FAR, gapBetween, type Requirement } from "../../../engine/nearest-first.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
-import type { Block, Expr } from "../../ir/ir.js";
+import type { Block, Expr, Stepper, StepReference } from "../../ir/ir.js";
+import { same, type Value } from "../../values/value.js";
+import { forEachChoice } from "../semantics/binders.js";
 import type { BlockingPoint } from "../semantics/branches.js";
 import { evaluate, holds } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
@@ -42,4 +44,19 @@ function conjunctsOf(expr: Expr, frame: Frame, isPassed: boolean): readonly Requ
     return [{ text, gap: gapBetween(left, right), isFixed }];
   });
   return Array.isArray(found) ? found : [{ text, gap: FAR, isFixed }];
+}
+
+/** True if the spec has fairness, but none that names this process or action with these arguments. */
+export function lacksFairness(stepper: Stepper, values: readonly Value[], frame: Frame): boolean {
+  if (stepper.kind === "lose") return false;
+  const { actions, processes, fairness } = frame.program.model;
+  const [index, all] = stepper.kind === "action" ? [stepper.action, actions] : [stepper.process, processes];
+  if (all[index]?.fairness !== "none") return false;
+  if (fairness.length === 0) return [...actions, ...processes].some((each) => each.fairness !== "none");
+  const differs = (step: StepReference): boolean =>
+    step.arguments.some((each, at) => each && !same(evaluate(each, frame), present(values[at])));
+  return fairness.every(({ binders, group }) => {
+    const own = group.filter((step) => step.kind === stepper.kind && step.index === index);
+    return own.length === 0 || resultOrFault(() => forEachChoice(binders, frame, () => own.every(differs))) === true;
+  });
 }
