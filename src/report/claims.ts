@@ -58,10 +58,11 @@ function isLeftAtViolation({ status, reason = "" }: ClaimResult): boolean {
   return status === "undecided" && reason.endsWith("first violation");
 }
 
-/** Returns the words that follow the outcome of "no deadlock" if busy waits hide one. */
+/** Returns the words that follow the outcome of "no deadlock" if busy waits or finished processes hide one. */
 export function formatBusyWait(isDeadlock: boolean, remarks: readonly Remark[] = []): string {
-  const isHidden = isDeadlock && remarks.some(({ code }) => code === "busy wait");
-  return isHidden ? ", but a busy wait never ends" : "";
+  const has = (wanted: string): boolean => isDeadlock && remarks.some(({ code }) => code === wanted);
+  if (has("busy wait")) return ", but a busy wait never ends";
+  return has("ends while done when is false") ? ', but a run can end without meeting "done when"' : "";
 }
 
 function formatUndecidedLines(claims: readonly [ClaimResult, ...ClaimResult[]], style: Style): string[] {

@@ -1,6 +1,6 @@
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
-import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import { remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { InternalOptions } from "../check.js";
@@ -18,13 +18,11 @@ const LARGE = { states: 1_000_000, share: 0.125 };
 const WALKS = { runs: 1000, depths: 4 };
 
 const MESSAGE = "all processes can be done, with no step left, while `done when`";
-const UNDECIDED: Remark = {
-  code: "end undecided",
-  level: "note",
+const UNDECIDED = remarkOn("end undecided", {
   claims: ["deadlock"],
   span: NO_PLACE,
   message: "only some states were searched for an end at which `done when` is false",
-};
+});
 
 export function listEndQuestions(first: CheckResult, model: Outline, options: InternalOptions): Question[] {
   const deadlock = first.claims.find(({ kind }) => kind === "deadlock");

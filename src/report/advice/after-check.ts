@@ -22,9 +22,10 @@ export interface AdviceOptions {
   readonly holding?: number | undefined;
 }
 
-/** By the code of a remark. These repairs only add behaviours. */
+/** By the code of a remark. These repairs remove no behaviour. */
 const BUTTONS = new Map([
   ["depends on atomicity", "Show the race"],
+  ["ends while done when is false", "Add this claim"],
   ["local joins an access", "Add the label"],
   ["wait after write", "Add the label"],
 ]);
