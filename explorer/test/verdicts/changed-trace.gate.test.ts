@@ -73,6 +73,7 @@ describe.skipIf(chromium === undefined)("a link whose outcome has another trace 
     expect(await same.locator(".notice").count()).toBe(0);
     const own = await site.open(`explorer.html${await linkOf(DIAL, turns(7), {})}`);
     await waitForVerdict(own);
+    await expectState(own).toContain("State 7 of 7");
     await own.keyboard.press("ArrowLeft");
     await expectState(own).toContain("State 6 of 7");
   });
