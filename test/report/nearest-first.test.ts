@@ -89,3 +89,30 @@ test("a declaration of fairness selects the instances that are listed", async ()
   );
   expect(lines.join().match(/A\(\d\)/g)).toEqual(["A(2)", "A(3)"]);
 });
+
+describe("a conjunct that a false one keeps from taking for ever", () => {
+  test.each(["fib(n) > 1", "exists s in powerset(1..n div 3), t in powerset(s): size(t) > n"])("%s", async (costly) => {
+    const { lines } = await listsOf(
+      compile(`spec S var n: int = 60  def fib(k: int): int = if k < 2 then k else fib(k - 1) + fib(k - 2)
+      action A { when n < 10 and (${costly})  n := 0 }`),
+    );
+    expect(lines[0]).toContain("n < 10 is false");
+  });
+
+  test.each(["Fib(n) > 1", "\\E s \\in SUBSET (1..(n \\div 3)) : \\E t \\in SUBSET s : n \\in t"])(
+    "%s",
+    async (costly) => {
+      const text = `---- MODULE M ----
+EXTENDS Naturals
+VARIABLE n
+RECURSIVE Fib(_)
+Fib(k) == IF k < 2 THEN k ELSE Fib(k - 1) + Fib(k - 2)
+Init == n = 60
+Next == n < 10 /\\ (${costly}) /\\ n' = 0
+====`;
+      const config = { name: "M.cfg", text: "INIT Init NEXT Next" };
+      const { lines } = await listsOf(compileTla(text, { name: "M.tla", config }));
+      expect(lines[0]).toContain("n < 10");
+    },
+  );
+});

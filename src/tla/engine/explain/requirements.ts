@@ -1,5 +1,6 @@
 import { FAR, gapBetween, type Requirement } from "../../../engine/nearest-first.js";
 import { Level, reachedFrom, type Term } from "../../evaluate/index.js";
+import { mayBeEndless } from "../vacuity/endless.js";
 import { attempt, datumOf } from "./parts.js";
 import { oneLine } from "./text.js";
 import type { Node, Trail } from "./walk.js";
@@ -26,7 +27,7 @@ export function requirementsOf({ guards, evaluations, ahead = [] }: Trail, guard
   ];
 }
 
-/** A conjunct after a false one can have an error. It then counts as false. */
+/** A conjunct after a false one can have an error, or be too costly. It then counts as false. */
 function conjunctsOf(node: Node, isPassed: boolean): readonly Requirement[] {
   const { evaluator, term, level } = node;
   const { expr } = term;
@@ -35,6 +36,7 @@ function conjunctsOf(node: Node, isPassed: boolean): readonly Requirement[] {
   if (inner?.term.expr.kind === "and") return conjunctsOf(inner, isPassed);
   if (level > Level.state || evaluator.hasEffect(term)) return [];
   const about = { text: oneLine(evaluator, expr), isFixed: level < Level.state };
+  if (!isPassed && mayBeEndless(evaluator, term)) return [{ text: about.text, gap: FAR }];
   if (isPassed || attempt(() => node.truth())) return [{ ...about, gap: 0 }];
   const sides = expr.kind === "call" && /^[<>]=?$/.test(expr.target.name) ? expr.args : [];
   const [left, right] = sides.map((side) => datumOf(evaluator, node.part(side).term));

@@ -10,6 +10,7 @@ import { SwitchedOff, withoutWarnings } from "../arms/switched-off.js";
 import { oneLine } from "../explain/text.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
+import { mayBeEndless } from "./endless.js";
 import { Meanings } from "./meanings.js";
 import { armOf } from "./probes.js";
 import { type Fork, isBox, type Premise, premisesOf, type Requirement } from "./requirements.js";
@@ -247,7 +248,7 @@ class JudgedClaim {
   /** Evaluates a probe on stuttering steps. */
   #isEverFalse(probe: readonly Term[]): boolean {
     const { machine, sample } = this.judge;
-    if (probe.some((term) => machine.requirements.mayBeEndless(term))) return false;
+    if (probe.some((term) => mayBeEndless(machine.evaluator, term))) return false;
     const code = machine.predicate(probe);
     return withoutWarnings(machine, () =>
       sample.some((state) => {

@@ -2,11 +2,11 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, ExprNode } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
-import { traverse } from "../../evaluate/children.js";
 import { type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { definitionOf, isRecursiveCall } from "../../evaluate/unfold.js";
 import { openBodyOf } from "../arms/constant-flow.js";
 import type { TlaClaim } from "../claims.js";
+import { mayBeEndless } from "./endless.js";
 
 /*
  * Divides a claim into requirements, and the premises under which they apply. `\A m \in sent : ok => (P /\ Q)` has the
@@ -172,7 +172,7 @@ export class Requirements {
     const plain = position.with(failure, isBox);
     const isOfStep = about.kind === "change" || plain.some((term) => this.evaluator.level(term) > Level.state);
     const isBeyondClaim = !isOfStep && this.claims[claim]?.part === "step";
-    if (isBeyondClaim && this.mayBeEndless(present(plain[0]))) return this.#addWhole(body, position);
+    if (isBeyondClaim && mayBeEndless(this.evaluator, present(plain[0]))) return this.#addWhole(body, position);
     const probe = isOfStep ? position.with(failure) : plain;
     const awaited = premisesOf(position).findLast((each) => each.isOfStep === isOfStep);
     const probeWithout = (omits: Omits) => position.with(failure, omits);
@@ -180,20 +180,6 @@ export class Requirements {
     this.premises.push(premise);
     const forbid = this.#add(body, { ...position, premise });
     return (premises) => (premises.has(premise) ? failure : forbid(premises));
-  }
-
-  /** True if the cost of a probe can explode in a last state, where the claim itself is not evaluated. */
-  mayBeEndless(probe: Term): boolean {
-    const { run } = this.evaluator.plainContext();
-    let isFound = false;
-    traverse(probe, run, (term) => {
-      const { expr } = term;
-      if (isFound || this.evaluator.isClosed(term)) return false;
-      const isPower = "operator" in expr && (expr.operator === "subsets" || expr.operator === "functionSet");
-      isFound = isPower || isRecursiveCall(term, run);
-      return true;
-    });
-    return isFound;
   }
 
   #addWithin(term: Term, outer: Position, around: Around): Forbidding {

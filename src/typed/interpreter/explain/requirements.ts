@@ -8,6 +8,9 @@ import type { BlockingPoint } from "../semantics/branches.js";
 import { evaluate, holds } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
 import { bindArguments } from "../semantics/sets.js";
+import { withinWork } from "../semantics/work.js";
+
+const CONJUNCT_WORK = 10_000;
 
 /** Lists the guards and mailboxes that a branch has passed, and the conjuncts of the adjacent guards that follow. */
 export function requirementsAt(point: BlockingPoint, frame: Frame): readonly Requirement[] {
@@ -30,20 +33,21 @@ export function requirementsAt(point: BlockingPoint, frame: Frame): readonly Req
   return [...passed, ...open];
 }
 
-/** A conjunct after a false one can have an error. It then counts as false. */
+/** A conjunct after a false one can have an error, or be too costly. It then counts as false. */
 function conjunctsOf(expr: Expr, frame: Frame, isPassed: boolean): readonly Requirement[] {
   if (expr.kind === "and") return [expr.left, expr.right].flatMap((side) => conjunctsOf(side, frame, isPassed));
   const isFixed = !frame.summaryOf(expr).isFlexible;
   const text = frame.text(expr.span);
-  const found = resultOrFault(() => {
+  const rate = (): readonly Requirement[] => {
     const body = expr.kind === "call" ? present(frame.program.model.definitions[expr.definition]).body : undefined;
     if (expr.kind === "call" && body?.kind === "and" && !isFixed)
       return conjunctsOf(body, isPassed ? frame : bindArguments(expr, frame), isPassed);
     if (isPassed || holds(expr, frame)) return [{ text, gap: 0, isFixed }];
     const [left, right] = expr.kind === "compare" ? [expr.left, expr.right].map((side) => evaluate(side, frame)) : [];
     return [{ text, gap: gapBetween(left, right), isFixed }];
-  });
-  return Array.isArray(found) ? found : [{ text, gap: FAR, isFixed }];
+  };
+  const found = resultOrFault(() => withinWork(CONJUNCT_WORK, rate));
+  return Array.isArray(found) ? found : [{ text, gap: FAR }];
 }
 
 /** True if the spec has fairness, but none that names this process or action with these arguments. */
