@@ -25,6 +25,10 @@ export const overflows = [
   "var q: seq of bool = [true, true]  action A { x := (len(q) + 9007199254740990) mod 7 }",
   "var q: seq of bool = [true, true]  action A { x := (sum(len(q) for _ in 1..N) * 2251799813685248) mod 7 }",
   "var q: seq of bool = [true, true]  action A { x := (fold p = len(q) for _ in 1..60: p + p) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := sum(len(q) + 4000000000000000 for _ in 1..3) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := sum(len(q) + 4000000000000000 for _ in {n, n + 1, n + 2}) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := sum(len(q) + 3000000000000000 for a in bool, b in bool) mod 7 }",
+  "var q: seq of bool = [true, true]  action A { x := (fold p = 0 for _ in 1..60: max(p * 2, len(q))) mod 7 }",
   "channel c of bool  action A { send true to c  send true to c  x := (len(c) * 4503599627370496) mod 7 }",
   "action A { x := (max(x, 1) * -(if n > 0 then 1 else K)) mod 7 }",
 ];

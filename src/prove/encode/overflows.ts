@@ -10,7 +10,9 @@ import {
   type Model,
   type Pattern,
   type Statement,
+  type Type,
 } from "../../typed/ir/ir.js";
+import { sizeOf } from "../../typed/ir/sizes.js";
 import { eachChild, eachStatement, hasPart, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { initialExprOf } from "../../typed/program/program.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
@@ -31,6 +33,10 @@ import { countedBy } from "./message-counts.js";
 
 /** No check stores a longer sequence. */
 const MAX_LENGTH = 2 ** 32;
+/** The summands of a sum of lengths over a set that nothing bounds, like `1..N` with `--every`. */
+const USUAL_SIZE = 256;
+
+const isInteger = ({ kind }: Type): boolean => kind === "int" || kind === "range";
 
 const overflowsByModel = new WeakMap<Model, ReadonlySet<Span>>();
 
@@ -126,7 +132,7 @@ class OverflowFinder {
         ]);
       case "fold": {
         const [initial, counted] = [this.#of(expr.initial), countedBy(expr)];
-        if (counted === undefined) return this.#ofSum(expr, initial) ?? this.#ofFold(expr, initial);
+        if (counted === undefined) return this.#ofSum(expr, initial, join(chosen)) ?? this.#ofFold(expr, initial);
         this.#of(counted.selected);
         // It adds at most the length of the sequence.
         return this.#ofResult(counted, greatestIn(initial) + this.#lengthOf(counted.mailbox));
@@ -144,17 +150,18 @@ class OverflowFinder {
     return type.kind === "seq" && type.max === undefined ? this.length : MAX_STORED_INT;
   }
 
-  /** In the second pass, two iterations stand for a fold that grows evenly. The first pass covers bounded summands. */
-  #ofSum(fold: ExprNode<"fold">, initial: Magnitude): number | undefined {
-    if (this.length === Infinity || typeof initial !== "number" || !["int", "range"].includes(fold.type.kind))
-      return undefined;
-    const after = (before: number): number => {
+  /** In the second pass, bounds a fold whose last iteration adds no more than its first. */
+  #ofSum(fold: ExprNode<"fold">, initial: Magnitude, element: Magnitude): number | undefined {
+    if (this.length === Infinity || typeof initial !== "number" || !isInteger(fold.type)) return undefined;
+    const growthAt = (before: number): number => {
       this.#names.set(fold.accumulator.number, before);
-      return Math.max(before, greatestIn(this.#of(fold.body)));
+      return Math.max(0, greatestIn(this.#of(fold.body)) - before);
     };
-    const once = after(initial);
-    const twice = after(once);
-    return twice - once <= once - initial ? twice : undefined;
+    const { of } = kindOf(unwrapped(fold.binder.set.type), "set");
+    const size = isInteger(of) ? 2 * greatestIn(element) + 1 : sizeOf(of);
+    const growth = growthAt(initial);
+    const total = initial + growth * (Number.isFinite(size) ? size : USUAL_SIZE);
+    return total <= MAX_INT && growthAt(total) <= growth ? total : undefined;
   }
 
   #ofFold(fold: ExprNode<"fold">, before: Magnitude): Magnitude {
