@@ -34,12 +34,26 @@ const PREMISE = "few guesses";
 const OWN = "own member";
 
 export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
-  const { done, memory, renumbering } = model;
+  const { done, renumbering } = model;
   const written = asWritten(renumbering?.original ?? model);
+  if (written.processes.length === 0 || (done?.kind === "literal" && done.value === true)) return undefined;
+  if (renumbering) {
+    const stamps = renumbering.families.flatMap(({ slots }) => slots);
+    return variantBesides(statisticsOf(written, stamps), model, written);
+  }
+  const first = variantBesides([], model, written);
+  const counts = statisticsOf(written);
+  const second = counts.length > 0 ? variantBesides(counts, model, written) : undefined;
+  if (!second?.hasWaitLoop) return first;
+  // A number that goes round may be the work of its loop, as in a clock.
+  const next = { ...second, mayIdle: true };
+  return first ? { ...first, needsStandstill: first.needsStandstill && next.needsStandstill, next } : next;
+}
+
+function variantBesides(statistics: readonly string[], model: Model, written: Model): BusyWaitVariant | undefined {
+  const { memory, renumbering } = model;
   const { processes } = written;
-  if (processes.length === 0 || (done?.kind === "literal" && done.value === true)) return undefined;
   const shared = sharedSlotsOf(written);
-  const statistics = statisticsOf(written);
   const whole = new Set([...shared].filter((slot) => !hasStatistic(`${slot}.`, statistics)));
   const equal: Watched["equal"] = (slot, one, other, t) => equalBesides(statistics, `${slot}.`, one, other, t);
   // A loop can count its tries for ever in a stamp that is local or a statistic.

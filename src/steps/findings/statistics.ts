@@ -13,7 +13,8 @@ function placeOf({ slot, path }: { readonly slot: number; readonly path: readonl
   return `${slot}.${path.map((step) => (step.kind === "field" ? `${step.field}.` : "")).join("")}`;
 }
 
-export function statisticsOf(model: Model): readonly string[] {
+/** Returns the statistics among `stamps`. Without them, returns the computed ones that no `property` reads. */
+export function statisticsOf(model: Model, stamps?: readonly number[]): readonly string[] {
   const places = new Set<string>();
   const names = new Set<number>();
   const walk = new AccessWalk(model, {
@@ -34,6 +35,8 @@ export function statisticsOf(model: Model): readonly string[] {
     return inner.length === 0 || statement.kind === "pick" ? statement.kind !== "assert" : inner.flat().some(steers);
   };
   for (const { set } of model.actions.flatMap(({ parameters }) => parameters)) walk.visitExpr(set);
+  for (const { kind, predicate } of stamps ? [] : model.claims)
+    if (kind === "property" && predicate) walk.visitExpr(predicate);
   const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
   const rest = new Set(steps.flatMap(({ body }) => statementsIn(body)));
   for (let size = 0; size !== rest.size; ) {
@@ -43,11 +46,12 @@ export function statisticsOf(model: Model): readonly string[] {
       for (const expr of ownExpressions(each)) walk.visitExpr(expr);
     }
   }
-  const isNumeric = (value: Expr): boolean =>
-    ["int", "range"].includes(value.type.kind) ||
-    hasPart(value, model.definitions, ({ kind }) => kind === "arithmetic");
+  const isCount = (slot: number, value: Expr): boolean => {
+    const isComputed = hasPart(value, model.definitions, ({ kind }) => kind === "arithmetic");
+    return stamps ? stamps.includes(slot) && (isComputed || ["int", "range"].includes(value.type.kind)) : isComputed;
+  };
   return [...rest].flatMap((each) =>
-    each.kind === "assign" && model.variables[each.slot]?.role.kind === "variable" && isNumeric(each.value)
+    each.kind === "assign" && model.variables[each.slot]?.role.kind === "variable" && isCount(each.slot, each.value)
       ? placeOf(each)
       : [],
   );
