@@ -11,6 +11,7 @@ import { oneLine } from "../explain/text.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { mayBeEndless } from "./endless.js";
+import { KeptValues } from "./kept-values.js";
 import { Meanings } from "./meanings.js";
 import { armOf } from "./probes.js";
 import { type Fork, isBox, type Premise, premisesOf, type Requirement } from "./requirements.js";
@@ -233,7 +234,7 @@ class JudgedClaim {
       causesOf(fork).every((term) => evaluator.level(term) === Level.constant);
     if (isBox(premise) || isConstant(premise) || this.#isTautology(requirement)) return false;
     if (premise.isOfStep && premise.kind !== "element")
-      return evaluator.level(requirement.term) > Level.state && this.#isEverFalse(requirement.probeOfSuccess());
+      return this.#isLeftOpen(requirement) && this.#isEverFalse(requirement.probeOfSuccess());
     const outer = premisesOf({ premise: premise.outer }).map(({ fork }) => fork);
     let isWider = premise.isOfStep;
     const probe = present(requirement.premise).probeWithout((fork, inside) => {
@@ -243,6 +244,16 @@ class JudgedClaim {
       return isOmitted || isBox(fork);
     });
     return isWider && this.#isEverFalse(probe);
+  }
+
+  /** True if the requirement has a prime, and a variable that its premises do not keep. */
+  #isLeftOpen(requirement: Requirement): boolean {
+    const { evaluator } = this.judge.machine;
+    const { term } = requirement;
+    const values = new KeptValues(evaluator);
+    const conditions = premisesOf(requirement).filter(({ kind }) => kind === "true");
+    const kept = conditions.flatMap(({ subject }) => values.variablesKeptBy(subject));
+    return evaluator.level(term) > Level.state && [...evaluator.uses(term)].some((each) => !kept.includes(each));
   }
 
   /** Evaluates a probe on stuttering steps. */

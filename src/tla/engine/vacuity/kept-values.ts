@@ -1,4 +1,4 @@
-import type { Expr, Parameter } from "../../core.js";
+import type { Declaration, Expr, Parameter } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
 import { childrenOf, type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { openBodyOf } from "../arms/constant-flow.js";
@@ -50,6 +50,25 @@ export class KeptValues {
     if (!is(place, "tuple") || !is(value, "tuple")) return this.#isValueOf(place, value, known);
     const [places, values] = [partsOf(place), partsOf(value)];
     return places.length === values.length && places.every((each, at) => this.isKept(each, values[at] as Term, known));
+  }
+
+  /** Returns the variables that the conjuncts of an action keep whole. */
+  variablesKeptBy(written: Term): readonly Declaration[] {
+    if (++this.#terms > MAX_TERMS) return [];
+    const term = this.#meanings.resolve(written);
+    if (is(term, "and")) return partsOf(term).flatMap((item) => this.variablesKeptBy(item));
+    if (is(term, "unary") && term.expr.operator === "unchanged")
+      return this.#variablesIn(part(term, term.expr.operand));
+    if (!is(term, "binary") || term.expr.operator !== "equal") return [];
+    const [one, other] = [part(term, term.expr.left), part(term, term.expr.right)];
+    const place = this.#unprimed(one);
+    return this.#isSame(place, this.#unprimed(other)) ? this.#variablesIn(place) : [];
+  }
+
+  #variablesIn(written: Term): readonly Declaration[] {
+    const term = this.#meanings.resolve(written);
+    if (is(term, "tuple")) return partsOf(term).flatMap((item) => this.#variablesIn(item));
+    return is(term, "call") && term.expr.target.kind === "variable" ? [term.expr.target] : [];
   }
 
   #unprimed(written: Term): Term {
