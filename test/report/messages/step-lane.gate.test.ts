@@ -44,12 +44,15 @@ describe("the lane of an action", () => {
   it.each([
     ["A(c in Client, n in Node) { send Put(c) to inbox[n] }", "ann"],
     ["A(n in Node, c in Client) { when up[n]  Post(n, Put(c)) }", "ann"],
+    ["A(n in Node, c in Client) { asked[n, c] := true  send Put(c) to inbox[n] }", "ann"],
+    ["A(g in Guest, n in Node) { when up[n]  send Hello(g) to inbox[n] }", "A"],
     ["A(j in Job, n in Node) { send Tick to inbox[n] }", "A"],
     ["A(n in Node, k in {2}) { when up[k]  send Tick to inbox[n] }", "Node(2)"],
     ["A(n in Node, c in Client) { up[n] := false  send Put(c) to inbox[n] }", "Node(1)"],
     ["A(n in Node) { when up[n]  send Tick to inbox[n] }", "Node(1)"],
   ])("is not that of a mere addressee: %s", (action, lane) => {
-    const mail = `type Client = ann | bob  type Msg = Put(from: Client) | Tick  channel inbox: Node of Msg
+    const mail = `type Client = ann | bob  type Msg = Put(from: Client) | Hello(who: Guest) | Tick
+      type Guest = cem | dan  channel inbox: Node of Msg  var asked: (Node, Client) -> bool = [_: false]
       def Post(n: Node, m: Msg) { send m to inbox[n] }  action B { skip }`;
     expect(walker(`${SETS}${mail}\naction ${action}`)("A").actors).toEqual([lane]);
   });

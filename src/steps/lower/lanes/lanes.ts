@@ -68,7 +68,13 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
     const action = present(model.actions[at]);
     const candidates = candidatesOf(declaration, action, inVariables, spec);
     const uses = usesIn(declaration);
-    const isOwner = ({ name }: Holder) => uses.some(({ kind, keys }) => kind !== "send" && keys[0] === name);
+    const guests = candidates.filter((each) => each.values === "names" && !isParticipant(each) && !isData(each));
+    const clients = guests.filter((each) => senders.has(setOf(each).id));
+    // `asked[s, c] := true` belongs to a client c as much as to s.
+    const own = uses.filter(({ kind, keys }) =>
+      kind === "assign" ? !clients.some(({ name }) => keys.includes(name, 1)) : kind === "receive",
+    );
+    const isOwner = ({ name }: Holder) => own.some(({ keys }) => keys[0] === name);
     const sendsTo = ({ name }: Holder) => uses.filter(({ kind, keys }) => kind === "send" && keys.join() === name);
     const isAddressee = (each: Holder) => !action.by && sendsTo(each).length > 0 && !isOwner(each);
     const all = candidates.filter(isParticipant);
@@ -82,7 +88,7 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
     return {
       declaration,
       name: action.name,
-      all: others.length > 0 || mentions.length <= sendsTo(first).length ? others : all,
+      all: others.length + guests.length > 0 || mentions.length <= sendsTo(first).length ? others : all,
     };
   });
   const actors = new Map<ast.Declaration, string | undefined>();
