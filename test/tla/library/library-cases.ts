@@ -117,8 +117,6 @@ SubSeq(<<1>>, 1, 2) ==> the indices 1..2 are not all in <<1>>
 Cardinality(Nat) ==> cannot enumerate Nat
 IsFiniteSet({n \in Nat : n < 3}) ==> cannot decide whether
 Permutations(1..20) ==> too many to build
-Len(<<[v \in 0..5000000 |-> v]>>) ==> too many to build
-DOMAIN [a |-> [v \in 0..5000000 |-> v]] ==> too many to build
 Assert(FALSE, <<"why", 1>>) ==> the assertion is false: <<"why", 1>>
 `,
   "IOUtils, Json, CSV, FiniteSetsExt, TLCExt": `

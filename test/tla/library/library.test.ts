@@ -1,5 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
 import { Evaluator } from "../../../src/tla/evaluate/index.js";
+import { compileTla } from "../../../src/tla/index.js";
 import { libraryModule, libraryNames, nativeOf } from "../../../src/tla/library/index.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
 import { type Value, ValueError } from "../../../src/tla/values/index.js";
@@ -70,6 +73,14 @@ describe("built-in modules", () => {
     const rows = linesOf(text).map((line) => line.split(" ==> ") as [string, string]);
     const formulas = rows.map(([expression]) => `{${expression}} # {}`);
     expect(evaluate(modules, formulas)).toEqual(rows.map(([, message]) => expect.stringContaining(message)));
+  });
+
+  test.each(["<<F>>", "[a |-> F]"])("a function that is too large for %s is an error of the spec", async (holder) => {
+    const text = `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nF == [v \\in 0..5000000 |-> v + x]
+Init == x = 0\nNext == x' = x\nInv == ${holder} # <<>>\n====\n`;
+    const config = { name: "M.cfg", text: "INIT Init NEXT Next INVARIANT Inv" };
+    const { faults } = await check(present(compileTla(text, { name: "M.tla", config }).model));
+    expect(faults[0]?.fault.message).toContain("too many to build");
   });
 
   test("Print and PrintT show values as TLC does", () => {
