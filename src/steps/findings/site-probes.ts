@@ -3,10 +3,10 @@ import type { StateSample } from "../../engine/engine.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { holds } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
-import type { Binder, Definition, Expr, Pattern } from "../../typed/ir/ir.js";
+import type { Binder, Definition, Expr, Model, Pattern } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
-import { childrenOf, namesIn, namesOfBinders } from "../../typed/values/evaluation-rules.js";
+import { childrenOf, namesIn, namesOfBinders, summaryOf } from "../../typed/values/evaluation-rules.js";
 
 /** What surrounds a part of a claim, the outermost first. */
 interface Context {
@@ -24,7 +24,7 @@ export function isMetElsewhere(program: Program, site: number, sample: StateSamp
   const visit = (expr: Expr, context: Context): boolean => {
     if (!isSite(expr))
       return hasPart(expr, definitions, isSite) && partsOf(expr, context, definitions).some((each) => visit(...each));
-    const probe = probeOf(expr, context, definitions);
+    const probe = probeOf(expr, context, program.model);
     if (probe === undefined || hasPart(probe, definitions, mayBeEndless)) return false;
     return sample.some((state) => isTrueIn(probe, state));
   };
@@ -67,7 +67,8 @@ function partsOf(expr: Expr, context: Context, definitions: readonly Definition[
 }
 
 /** Returns a condition on a stuttering step that meets the site. Undefined if the search has ruled that out. */
-function probeOf(expr: Expr, { scopes, guards }: Context, definitions: readonly Definition[]): Expr | undefined {
+function probeOf(expr: Expr, { scopes, guards }: Context, model: Model): Expr | undefined {
+  const { definitions, source } = model;
   const node = { type: expr.type, span: expr.span, site: undefined };
   const exists = (binders: readonly Binder[], body: Expr): Expr => ({
     ...node,
@@ -89,29 +90,38 @@ function probeOf(expr: Expr, { scopes, guards }: Context, definitions: readonly 
     if (part.kind === "quantifier") return exists(part.binders, reaching(part.body));
     return part.kind === "implies" ? and(part.left, reaching(part.right)) : { ...node, kind: "literal", value: true };
   };
+  // Only a test of the element alone says that no such element is left. A relation to the state was never tested.
+  const isOfElement = !summaryOf(conclusionOf(expr), model).isFlexible;
   if (expr.kind === "quantifier") {
     const probe = close(reaching(expr));
-    return isWider || guards.length > 0 ? probe : undefined;
+    return isOfElement && (isWider || guards.length > 0) ? probe : undefined;
   }
   const [left, right] = childrenOf(expr);
   const premise = [...guards, present(left)].reduce(and);
   if (!hasPart(premise, definitions, ({ kind }) => kind === "prime")) {
     const probe = close(premise);
-    return isWider ? probe : undefined;
+    return isOfElement && isWider ? probe : undefined;
   }
-  const kept = slotsKeptBy(premise);
-  const mayChange = (part: Expr): boolean => part.kind === "variable" && !kept.includes(part.slot);
-  const isChange = (part: Expr): boolean => part.kind === "prime" && hasPart(part, definitions, mayChange);
+  const kept = placesKeptBy(premise, model);
+  const mayChange = (part: Expr): boolean => part.kind === "variable" && !kept.includes(source.slice(part.span));
+  const isChange = (part: Expr): boolean =>
+    part.kind === "prime" && !kept.includes(source.slice(part.operand.span)) && hasPart(part, definitions, mayChange);
   if (right === undefined || !hasPart(right, definitions, isChange)) return undefined;
   return close(and(premise, right));
 }
 
-/** Returns the slot of each `x' == x` in a conjunction. */
-function slotsKeptBy(expr: Expr): readonly number[] {
-  if (expr.kind === "and") return childrenOf(expr).flatMap(slotsKeptBy);
+function conclusionOf(expr: Expr): Expr {
+  if (expr.kind === "quantifier") return conclusionOf(expr.body);
+  return expr.kind === "implies" ? conclusionOf(expr.right) : expr;
+}
+
+/** Returns the text of x for each `x' == x` in a conjunction. */
+function placesKeptBy(expr: Expr, model: Model): readonly string[] {
+  if (expr.kind === "and") return childrenOf(expr).flatMap((side) => placesKeptBy(side, model));
   if (expr.kind !== "equal" || expr.negated) return [];
-  const [one, other] = childrenOf(expr).map((side) => (side.kind === "prime" ? side.operand : side));
-  return one?.kind === "variable" && other?.kind === "variable" && one.slot === other.slot ? [one.slot] : [];
+  const sides = childrenOf(expr).map((side) => (side.kind === "prime" ? side.operand : side));
+  const [one, other] = sides.map(({ span }) => model.source.slice(span));
+  return one === other ? [present(one)] : [];
 }
 
 /** A guard that the probe lacks may have kept the claim from evaluating such a part. */

@@ -155,6 +155,7 @@ test("stuttering steps and states without a guard tell right claims from empty o
     ["Idle => (box[1] # {} => term = 1)", NEVER],
     ["\\A m \\in box[1] : m = 4 => Idle", NEVER],
     ["Idle => \\A k \\in lost : k = 1", EMPTY],
+    ["Idle => \\A m \\in box[1] : m \\in lost", EMPTY],
     ["Idle => ~\\E m \\in box[2] : m = 1", EMPTY],
     ["Idle => \\A m \\in {k \\in box[1] : k > 3} : m = 1", EMPTY],
     ["Idle => \\A m \\in box[1] : m = 4 => term = 1", EMPTY],

@@ -235,6 +235,8 @@ class JudgedClaim {
     if (isBox(premise) || isConstant(premise) || this.#isTautology(requirement)) return false;
     if (premise.isOfStep && premise.kind !== "element")
       return this.#isLeftOpen(requirement) && this.#isEverFalse(requirement.probeOfSuccess());
+    // Only a test of the element alone says that no such element is left. A relation to the state was never tested.
+    if (evaluator.level(requirement.term) > Level.constant) return false;
     const outer = premisesOf({ premise: premise.outer }).map(({ fork }) => fork);
     let isWider = premise.isOfStep;
     const probe = present(requirement.premise).probeWithout((fork, inside) => {
