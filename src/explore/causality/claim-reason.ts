@@ -16,11 +16,12 @@ const NAME =
   /"[^"]*"|(?<![\p{L}\d_\\]|[^.]\.)(?!(?<=[{([,] ?)[\p{L}\d_]+ ?:)[\p{L}_][\p{L}\d_]*(?![\p{L}\d_]| ?\|->)/gu;
 const QUANTIFIER = /(?:\bforall|\bexists|\\[AE]) /;
 const PATTERN = String.raw`(?:[\p{L}\d_]*\((?:[^()]|\([^()]*\))*\)|\{[^{}]*\}|<<[^>]*>>|[\p{L}\d_]+)`;
+const PATTERNS = `${PATTERN}(?:, ?${PATTERN})*`;
 /** The patterns that a text binds, in both languages. A test of membership can look the same, and keeps its names. */
 const BOUND = new RegExp(
   [
-    String.raw`(?<=(?:\b(?:forall|exists|for|the|pick|CHOOSE)|\\[AE]) |[{[,] ?)${PATTERN}(?:, ?${PATTERN})*(?= ?\\in\b| in\b)`,
-    String.raw`(?<=\{.*: ?)${PATTERN}(?:, ?${PATTERN})*(?= ?\\in\b.*\})`,
+    String.raw`(?<=(?:\b(?:forall|exists|for|the|pick|CHOOSE)|\\[AE]) |[{[,] ?)${PATTERNS}(?= ?\\in\b| in\b)`,
+    String.raw`(?<=\{.*: ?)${PATTERNS}(?= ?\\in\b.*\})`,
     String.raw`(?<=(?:\\[AE]|CHOOSE|LAMBDA) )[\p{L}\d_, ]+(?=:)`,
     String.raw`(?<=\b(?:let|fold) )${PATTERN}(?= ?=)`,
     String.raw`(?<=\bLET\b.* )${PATTERN}(?= ?==)`,
