@@ -82,19 +82,36 @@ export class BlockedBranches {
     this.#all.push({ point, needs, wait, written: wait && written?.(), isSampled });
   }
 
-  /** Returns a wait for each point, with its nearest branches. */
+  /** Returns a wait for each point, with its nearest branches. Both keep the order in which they were added. */
   list(): readonly Wait[] {
     const nearnessOf = nearnessAmong(this.#all.map(({ needs }) => needs));
     const rated = this.#all.map((entry) => ({ entry, nearness: nearnessOf(entry.needs) }));
-    const byPoint = new Map<string, Entry[]>();
-    for (const { entry } of rated.sort((one, other) => other.nearness - one.nearness))
-      cached(byPoint, entry.point, () => []).push(entry);
+    const sorted = rated.sort((one, other) => other.nearness - one.nearness);
+    const ranks = new Map(sorted.map(({ entry }, rank) => [entry, rank]));
+    const byPoint = new Map<string, RankedEntry[]>();
+    for (const entry of this.#all)
+      cached(byPoint, entry.point, () => []).push({ ...entry, rank: present(ranks.get(entry)) });
     return [...byPoint.values()].map(mergeBranches);
   }
 }
 
-function mergeBranches(entries: readonly Entry[]): Wait {
-  const told = entries.slice(0, MAX_BRANCHES).flatMap(({ wait }) => wait ?? []);
+type RankedEntry = Entry & { readonly rank: number };
+
+const byRank = (one: { readonly rank?: number | undefined } = {}, other: typeof one = {}): number =>
+  (one.rank ?? 0) - (other.rank ?? 0);
+
+/** Returns waits and their branches in the order of a report, without ranks. Such lists can be joined. */
+export function nearestFirst(waits: readonly Wait[]): readonly Wait[] {
+  const ordered = waits.map((wait) => ({ ...wait, ways: wait.ways.toSorted(byRank) }));
+  ordered.sort((one, other) => byRank(one.ways[0], other.ways[0]));
+  return ordered.map((wait) => ({ ...wait, ways: wait.ways.map(({ rank, ...way }) => way) }));
+}
+
+function mergeBranches(entries: readonly RankedEntry[]): Wait {
+  const nearest = entries.toSorted(byRank).slice(0, MAX_BRANCHES);
+  const told = entries
+    .filter((entry) => nearest.includes(entry))
+    .flatMap(({ wait, rank }) => (wait ? { ...wait, ways: wait.ways.map((way) => ({ ...way, rank })) } : []));
   const first = present(told[0]);
   const replaced = told.find((wait) => wait.replaced)?.replaced;
   return {

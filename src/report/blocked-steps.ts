@@ -1,5 +1,6 @@
 import { takeVaried } from "../base/take-varied.js";
 import type { Datum } from "../engine/datum.js";
+import { nearestFirst } from "../engine/nearest-first.js";
 import type { Trace, Wait, WaitingWay } from "../engine/result.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
 import { formatOneLine } from "./explain-violation.js";
@@ -79,7 +80,8 @@ export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
   return countBlocked(waits).map(({ text, values }) => ({ text, values }));
 }
 
-function countBlocked(waits: readonly Wait[]): readonly CountedGroup[] {
+function countBlocked(given: readonly Wait[]): readonly CountedGroup[] {
+  const waits = nearestFirst(given);
   const byProcess = groupBy(
     waits.filter(({ process }) => process !== undefined),
     ({ process }) => (process ? `${formatProcess(process)} at ${sanitize(process.from)}` : ""),

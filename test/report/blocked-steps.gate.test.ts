@@ -55,15 +55,16 @@ describe.each(["reference", "generated"] as const)("by the %s engine", (engine) 
       "     Other(2), line 12: receive Ask(r) from road[p] — road[2] is [Ack]",
       "     Picks, line 13: pick y in idle — idle is {}",
     ]);
-    expect(JSON.parse(formatJson(result, undefined)).claims[0].waits[8]).toEqual({
+    const rank = expect.any(Number);
+    expect(JSON.parse(formatJson(result, undefined)).claims[0].waits[2]).toEqual({
       kind: "action",
       name: "Full",
       reason: "full",
       line: 11,
       text: "send Ack to road[p]",
       ways: [
-        { arguments: [1], bindings: [], parts: [{ text: "road[1]", value: { seq: [{ variant: "Ack" }] } }] },
-        { arguments: [2], bindings: [], parts: [{ text: "road[2]", value: { seq: [{ variant: "Ack" }] } }] },
+        { arguments: [1], bindings: [], parts: [{ text: "road[1]", value: { seq: [{ variant: "Ack" }] } }], rank },
+        { arguments: [2], bindings: [], parts: [{ text: "road[2]", value: { seq: [{ variant: "Ack" }] } }], rank },
       ],
       untold: 0,
     });

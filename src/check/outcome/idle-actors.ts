@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import { takeVaried } from "../../base/take-varied.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
-import { BlockedBranches, type Needs, nearnessAmong } from "../../engine/nearest-first.js";
+import { BlockedBranches, type Needs, nearestFirst, nearnessAmong } from "../../engine/nearest-first.js";
 import type { Explanation, IdleActor, Loop, Trace, TraceStep } from "../../engine/result.js";
 import type { BlockedBranch } from "../../engine/step-code.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -62,7 +62,7 @@ export function findIdleActors<S>(
   const listed = takeVaried(firstOfEach(varied, MAX_ALIKE, kindOf), MAX_ACTORS, kindOf);
   const waits = describeWaits(engine, cycle, listed);
   const idle = listed
-    .map(({ actor, ...facts }) => ({ ...facts, waits: waits.get(actor)?.list() ?? [] }))
+    .map(({ actor, ...facts }) => ({ ...facts, waits: nearestFirst(waits.get(actor)?.list() ?? []) }))
     .filter(({ cause, waits }) => waits.length > 0 || (cause !== "blocked" && cause !== "branch"));
   return { idle, ...(listed.length < all.length && { hasMoreIdle: true }) };
 }

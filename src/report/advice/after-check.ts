@@ -1,4 +1,5 @@
 import type { Source } from "../../base/source.js";
+import { nearestFirst } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
@@ -60,7 +61,8 @@ function adviseOnRemark({ code, repair, evidence }: Remark, source: Source): rea
 }
 
 export function adviseOnClaim(claim: ClaimResult, { source, outline, holding }: AdviceOptions): readonly Suggestion[] {
-  const { kind, status, trace, waits = [] } = claim;
+  const { kind, status, trace } = claim;
+  const waits = nearestFirst(claim.waits ?? []);
   if (status !== "fails" || trace === undefined) return [];
   // Only a deadlock of busy waits has a reason. Its processes are neither blocked nor idle.
   if (kind === "deadlock" && claim.reason !== undefined) return [];
