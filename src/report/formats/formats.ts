@@ -27,6 +27,7 @@ const FORMATS = {
   markdown: "table",
   csv: "table",
   svg: "picture",
+  scene: "picture",
 } as const satisfies Record<string, FormatKind>;
 
 export type Format = keyof typeof FORMATS;
