@@ -28,7 +28,8 @@ describe("the manual", () => {
   it("links only to models that exist", () => {
     const links = pages.flatMap(linksOf).filter(({ path, anchor }) => path.endsWith(".steps") && anchor !== undefined);
     expect(links.length).toBeGreaterThan(20);
-    const anchors = (path: string): string[] => declaredModels(read(path)).map((name) => `model=${name}`);
+    const anchors = (path: string): string[] =>
+      declaredModels(read(path)).flatMap((name) => [`model=${name}`, `model=${name}&scene`]);
     // test/specs/lessons.slow.test.ts follows the links to proofs.
     const toModels = links.filter(({ anchor = "" }) => !/^proof(&|$)/.test(anchor));
     expect(toModels.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor))).toEqual([]);

@@ -5,7 +5,8 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 /*
  * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
  * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
- * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof. Links are untrusted data.
+ * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof, and `?model=four&scene` the
+ * scene. Links are untrusted data.
  */
 
 const VERSION = "1";
@@ -80,7 +81,7 @@ export function whyLocal(address: string): string | undefined {
 export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
-  if (/\.(steps|tla)(\?(model=.+|proof(&.+)?))?$/.test(text)) return decodeURIComponent(text);
+  if (/\.(steps|tla)(\?(model=.+|(proof|scene)(&.+)?))?$/.test(text)) return decodeURIComponent(text);
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
@@ -101,6 +102,7 @@ export function parsePath(path: string): Pick<SpecInput, "file" | "model"> & Pic
   const query = new URLSearchParams(text);
   const [every, without, also] = ["every", "without", "also"].map((key) => query.get(key)?.split(",").filter(Boolean));
   const model = query.get("model") ?? undefined;
+  if (query.has("scene")) return { file, model, tab: "Scene" };
   return { file, model, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };
 }
 
