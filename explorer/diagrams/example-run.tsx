@@ -6,6 +6,7 @@ import { isAtExample } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
 import type { SpecInput, Walk } from "../types.js";
 import { SpaceTime } from "./space-time.jsx";
+import { withoutGreyLabels } from "./space-time-fit.js";
 import { useStory } from "./space-time-walk.jsx";
 
 interface ExampleProps {
@@ -38,7 +39,7 @@ function withoutRaces({ causality, ...story }: Story): Story {
 
 function Example({ session, spec, walk }: ExampleProps & { readonly walk: Walk }) {
   const whole = useStory(session, { spec, walk, order: undefined }, 0);
-  const story = useMemo(() => whole && withoutRaces(whole), [whole]);
+  const story = useMemo(() => whole && withoutGreyLabels(withoutRaces(whole)), [whole]);
   useEffect(() => {
     isAtExample.value = true;
     return () => (isAtExample.value = false);

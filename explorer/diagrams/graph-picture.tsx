@@ -1,12 +1,16 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { MAX_LABELLED } from "../../src/pictures/graph-dots.js";
 import { pluralize } from "../../src/report/phrases.js";
 import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import type { DrawnGraph } from "../worker/graph.js";
+import { useRoom } from "./space-time-fit.js";
 
-/* Limits of the initial zoom. Labels need more space than dots to be readable. */
-const MIN_ZOOM = { labels: 0.9, dots: 0.4 };
+/* Limits of the initial zoom. Dots and small graphs are shown whole, and other labels stay readable. */
+const MIN_ZOOM = { labels: 0.9, whole: 0.2 };
 const MAX_ZOOM = 1.4;
+/* Below this zoom, a box has only the sign that a dot would have. */
+const MIN_READABLE = 0.5;
 /* As in the layout. */
 const PADDING = 8;
 const FONT = 12;
@@ -32,7 +36,10 @@ export function Picture({ graph, path, position, go }: PictureProps) {
     const fitting = Math.min((offsetWidth - PADDING) / layout.width, (offsetHeight - PADDING) / layout.height);
     zoom.value = Math.min(MAX_ZOOM, Math.max(least, fitting));
   };
-  useLayoutEffect(() => zoomToFit(hasLabels ? MIN_ZOOM.labels : MIN_ZOOM.dots), [layout]);
+  const isSmall = !hasLabels || states <= MAX_LABELLED;
+  const isFar = hasLabels && zoom.value < MIN_READABLE;
+  const room = useRoom(frame, true);
+  useLayoutEffect(() => zoomToFit(isSmall ? MIN_ZOOM.whole : MIN_ZOOM.labels), [layout, room?.height]);
   const node = path[position];
   useEffect(() => {
     if (node !== undefined) bringIntoView(frame.current, `[data-node="${node}"]`);
@@ -44,7 +51,8 @@ export function Picture({ graph, path, position, go }: PictureProps) {
       <div class="tools">
         <p class="muted">
           {pluralize(states, "state")}
-          {nodes.length < states && ` in ${pluralize(nodes.length, "group")}`}. Choose one to go there.
+          {nodes.length < states && ` in ${pluralize(nodes.length, "group")}`}.{" "}
+          {isFar ? "Zoom in to read them." : "Choose one to go there."}
           {nodes.some(isFailure) && <span class="bad"> Red marks a failure.</span>}
         </p>
         <button type="button" onClick={() => zoomToFit(0)}>
@@ -59,7 +67,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
       </div>
       <div class="picture" ref={frame}>
         <svg
-          class={hasLabels ? "" : "dots"}
+          class={isFar ? "dots far" : hasLabels ? "" : "dots"}
           onKeyDown={moveFocus}
           viewBox={`0 0 ${layout.width} ${layout.height}`}
           width={layout.width * zoom.value}
@@ -92,7 +100,15 @@ export function Picture({ graph, path, position, go }: PictureProps) {
             );
           })}
           {nodes.map((_, at) => (
-            <Node key={at} graph={graph} node={at} visit={before.lastIndexOf(at)} isCurrent={at === node} go={go} />
+            <Node
+              key={at}
+              graph={graph}
+              node={at}
+              visit={before.lastIndexOf(at)}
+              isCurrent={at === node}
+              isFar={isFar}
+              go={go}
+            />
           ))}
         </svg>
       </div>
@@ -118,10 +134,11 @@ interface NodeProps {
   /** Index of the last state of the walk in this node; -1 if there is none. */
   readonly visit: number;
   readonly isCurrent: boolean;
+  readonly isFar: boolean;
   go(node: number): void;
 }
 
-function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurrent, go }: NodeProps) {
+function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurrent, isFar, go }: NodeProps) {
   const [data, box] = [nodes[node], layout.nodes[node]];
   if (data === undefined || box === undefined) return null;
   const { x, y, width, height, lines } = box;
@@ -150,7 +167,7 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
       <title>{labels[node]?.join("\n")}</title>
       {data.isEnd && <rect x={x - 3} y={y - 3} width={width + 6} height={height + 6} rx={radius + 3} />}
       <rect x={x} y={y} width={width} height={height} rx={radius} />
-      {hasLabels ? (
+      {hasLabels && !isFar ? (
         <Lines lines={lines} x={x + PADDING} y={y + PADDING} />
       ) : (
         <text x={x + width / 2} y={y + height / 2}>

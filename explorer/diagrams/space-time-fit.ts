@@ -33,6 +33,14 @@ export function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean
   return room.value;
 }
 
+/** The label of an arrow from a write to a later use takes the height of three steps. */
+export function withoutGreyLabels({ causality, ...story }: Story): Story {
+  const arrows = causality.arrows.map((arrow) =>
+    arrow.kind === "variable" && arrow.access !== "read-write" ? { ...arrow, label: "" } : arrow,
+  );
+  return { ...story, causality: { ...causality, arrows } };
+}
+
 /** Magnifies a short trace if that costs no line. */
 export function fitInto(story: Story, { width, height }: Room): Fit {
   const magnify = (): Fit => ({

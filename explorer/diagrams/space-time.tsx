@@ -5,8 +5,9 @@ import type { Form, Layout, Story } from "../../src/pictures/space-time/layout.j
 import { paragraphsOf } from "../../src/pictures/space-time/row-texts.js";
 import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
 import "./space-time.css";
+import { isLow } from "../page/layout.js";
 import { PALETTE } from "../palette.js";
-import { type Fit, fitInto, useRoom } from "./space-time-fit.js";
+import { type Fit, fitInto, useRoom, withoutGreyLabels } from "./space-time-fit.js";
 import { Lanes } from "./space-time-lanes.jsx";
 import { describeRelations, relationsOf } from "./space-time-relations.js";
 import { render } from "./space-time-shapes.jsx";
@@ -37,7 +38,12 @@ export function SpaceTime(props: SpaceTimeProps) {
   const { sentences, first = 0, states = 0 } = story;
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame, fillsHeight);
-  const fit = useMemo(() => room && fitInto(story, room), [story, room]);
+  const isTight = fillsHeight && isLow.value;
+  const fit = useMemo(() => {
+    if (room === undefined) return undefined;
+    const whole = fitInto(story, room);
+    return isTight && whole.layout.height > (room.height ?? 0) ? fitInto(withoutGreyLabels(story), room) : whole;
+  }, [story, room, isTight]);
   const legend = useMemo(() => listLegend(story, fit?.layout.form), [story, fit]);
   return (
     <>

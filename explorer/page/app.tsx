@@ -31,7 +31,7 @@ export function App({ session }: Props) {
   return (
     <>
       <Header session={session} />
-      <main class={isArbitrary ? "arbitrary" : undefined} data-tab={activeTab.value}>
+      <main class={isArbitrary ? "arbitrary" : undefined} data-tab={activeTab.value} data-details={hasDetails.value}>
         <div class="source-pane" hidden={!isSourceVisible.value} style={sizeOf("source")}>
           <SourcePanel session={session} />
           {isStateBelowSource.value && <StatePanel session={session} pane="state" />}

@@ -22,7 +22,8 @@ export function isVisible(panel: Panel): boolean {
   const tab = activeTab.value;
   const choice = choices.value[panel];
   if (panel === "Next steps") {
-    const isRoomNeeded = tab === "Space-time" && (isAtFailure.value || (isAtExample.value && isLow.value));
+    const isDiagramFull = isAtFailure.value || (isAtExample.value && isLow.value);
+    const isRoomNeeded = tab === "Space-time" ? isDiagramFull : tab === "State graph" && isLow.value;
     return (choice ?? (!isRoomNeeded || hasDetails.value)) === true;
   }
   if (!isNarrow.value) return PANELS.includes(panel) && choice !== false;

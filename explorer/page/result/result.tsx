@@ -165,11 +165,7 @@ function Done({ session, spec, report }: DoneProps) {
         <Proposal session={session} spec={spec} />
         <CrashTraces traces={report.crashTraces} />
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
-        {report.assumed.map((line) => (
-          <p key={line} class="assumed" hidden={isBrief}>
-            <Prose text={line} />
-          </p>
-        ))}
+        <Assumptions lines={report.assumed} isHidden={isBrief} />
         <ComparisonButton session={session} />
       </div>
       <ul class="outcomes" aria-label="Claims" hidden={isBrief}>
@@ -210,6 +206,25 @@ function Done({ session, spec, report }: DoneProps) {
 }
 
 const MAX_OPEN_NOTES = 3;
+
+/** Folded, they take one line, which counts them and begins with the first. */
+function Assumptions({ lines, isHidden }: { readonly lines: readonly string[]; readonly isHidden: boolean }) {
+  const [first, ...others] = lines;
+  if (first === undefined) return null;
+  return (
+    <details class="assumed" hidden={isHidden} open={hasDetails.value}>
+      <summary>
+        {others.length > 0 && <b>{lines.length} assumptions. </b>}
+        <Prose text={first} />
+      </summary>
+      {others.map((line) => (
+        <p key={line}>
+          <Prose text={line} />
+        </p>
+      ))}
+    </details>
+  );
+}
 
 /** About three lines on a phone. */
 const MAX_REQUIREMENT = 120;
