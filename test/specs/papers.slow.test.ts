@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { check, compile } from "../../src/index.js";
+import { check, compile, formatReport } from "../../src/index.js";
 import type { CompileOptions } from "../../src/steps/compile.js";
 import { textOf } from "../support/models.js";
 
@@ -46,9 +46,32 @@ it.each([
   ["clocks", "max(C[i], m.time)", "m.time", "ClockCondition"],
   ["clocks", "max(C[i], m.time)", "C[i]", "ClockCondition"],
   // This fails only if the commander is the traitor.
-  ["byzantine", "2 * attacks(g) > N - 1", "heard[g][Romanos] == attack", "Agreement"],
-  ["byzantine", "2 * attacks(g) > N - 1", "attacks(g) == N - 1", "Obedience"],
+  ["byzantine", "2 * attacks(v) > N - 1", "v[Romanos] == attack", "Agreement"],
+  ["byzantine", "2 * attacks(v) > N - 1", "attacks(v) == N - 1", "Obedience"],
   ["byzantine", "Tell(g, m.order)", "skip", "deadlock"],
 ])("%s, with `%s` changed to `%s`, fails %s", async (name, right, wrong, claim) => {
   expect(await failuresOf(exampleOf(name).replace(right, wrong))).toEqual([claim]);
+});
+
+async function reportOf(text: string, options: CompileOptions = {}): Promise<string> {
+  const model = compile(text, options).model ?? expect.unreachable();
+  return formatReport(await check(model), { model });
+}
+
+it("says of a number in a store buffer what the others see", async () => {
+  const report = await reportOf(`${exampleOf("bakery")}model x86 { memory tso }`, { model: "x86" });
+  expect(report).toMatch(/P\(1\) draws number 1 .*\n.*place\(1\): others see number 0/);
+});
+
+it("reports both orders of a traitor who tells two stories", async () => {
+  const claim = "invariant OneStory: told(John) != Order";
+  expect(await reportOf(exampleOf("byzantine") + claim)).toMatch(
+    /John tells (Zoe|Michael) “attack”, but \w+ “retreat”/,
+  );
+});
+
+it("names the spec for seven generals", () => {
+  const { diagnostics, source } = compile(exampleOf("byzantine"), { constants: { N: "7" } });
+  const lines = diagnostics.map(({ span }) => span && source.line(source.lineOf(span.start)));
+  expect(lines).toEqual([expect.stringContaining("use seven_generals.steps")]);
 });
