@@ -16,9 +16,16 @@ interface ExampleProps {
 
 /** Stands in for the diagram until a step is taken: an example run if the model holds, and otherwise a hint. */
 export function ExampleRun({ session, spec, start }: ExampleProps & { readonly start: StepperState }) {
+  const walk = useExample(session, spec, start);
+  if (walk === undefined) return <p class="muted">Take a step to begin the diagram. Play takes random steps.</p>;
+  return <Example session={session} spec={spec} walk={walk} />;
+}
+
+/** Returns an example run from a state, if the model holds. */
+export function useExample(session: Session, spec: SpecInput, start: StepperState | undefined): Walk | undefined {
   const run = session.run.value;
   const holds = run.kind === "done" && run.report.errors === undefined && run.report.status === "holds";
-  const isWanted = holds && session.verdict.value !== "hidden";
+  const isWanted = start !== undefined && holds && session.verdict.value !== "hidden";
   const example = useSignal<{ readonly spec: SpecInput; readonly walk: Walk | undefined } | undefined>(undefined);
   useEffect(() => {
     if (!isWanted) return;
@@ -26,9 +33,7 @@ export function ExampleRun({ session, spec, start }: ExampleProps & { readonly s
       example.value = { spec, walk };
     }, session.reportError);
   }, [session, spec, start, isWanted, example]);
-  const walk = isWanted && example.value?.spec === spec ? example.value.walk : undefined;
-  if (walk === undefined) return <p class="muted">Take a step to begin the diagram. Play takes random steps.</p>;
-  return <Example session={session} spec={spec} walk={walk} />;
+  return isWanted && example.value?.spec === spec ? example.value.walk : undefined;
 }
 
 /** The races of a model that holds are harmless, and would crowd its picture. */

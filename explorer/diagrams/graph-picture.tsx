@@ -9,7 +9,7 @@ import { useRoom } from "./space-time-fit.js";
 /* Limits of the initial zoom. Dots and small graphs are shown whole, and other labels stay readable. */
 const MIN_ZOOM = { labels: 0.9, whole: 0.2 };
 const MAX_ZOOM = 1.4;
-/* Below this zoom, a box has only the sign that a dot would have. */
+/* Below this zoom, a box has only its first line, in larger letters. */
 const MIN_READABLE = 0.5;
 /* As in the layout. */
 const PADDING = 8;
@@ -52,7 +52,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
         <p class="muted">
           {pluralize(states, "state")}
           {nodes.length < states && ` in ${pluralize(nodes.length, "group")}`}.{" "}
-          {isFar ? "Zoom in to read them." : "Choose one to go there."}
+          {isFar ? "Zoom in to read all lines." : "Choose one to go there."}
           {nodes.some(isFailure) && <span class="bad"> Red marks a failure.</span>}
         </p>
         <button type="button" onClick={() => zoomToFit(0)}>
@@ -67,7 +67,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
       </div>
       <div class="picture" ref={frame}>
         <svg
-          class={isFar ? "dots far" : hasLabels ? "" : "dots"}
+          class={isFar ? "far" : hasLabels ? "" : "dots"}
           onKeyDown={moveFocus}
           viewBox={`0 0 ${layout.width} ${layout.height}`}
           width={layout.width * zoom.value}
@@ -167,7 +167,11 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
       <title>{labels[node]?.join("\n")}</title>
       {data.isEnd && <rect x={x - 3} y={y - 3} width={width + 6} height={height + 6} rx={radius + 3} />}
       <rect x={x} y={y} width={width} height={height} rx={radius} />
-      {hasLabels && !isFar ? (
+      {isFar ? (
+        <text x={x + width / 2} y={y + height / 2} style={{ fontSize: `${sizeToFill(width, lines[0])}px` }}>
+          {lines[0]}
+        </text>
+      ) : hasLabels ? (
         <Lines lines={lines} x={x + PADDING} y={y + PADDING} />
       ) : (
         <text x={x + width / 2} y={y + height / 2}>
@@ -177,6 +181,10 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
       {data.isInitial && <path class="start" d={`M${x - 11} ${y + height / 2 - 6}l9 6l-9 6z`} />}
     </g>
   );
+}
+
+function sizeToFill(width: number, line = ""): number {
+  return Math.min(2 * FONT, (width - PADDING) / (0.61 * line.length));
 }
 
 function isFailure({ isDeadlock, breaks, stepBreaks }: DrawnGraph["nodes"][number]): boolean {

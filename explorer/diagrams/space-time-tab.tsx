@@ -1,7 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { isMessage } from "../../src/pictures/space-time/parts.js";
 import { ShownWeakness } from "../induction/check-result.jsx";
-import { weaknessOf } from "../induction/weakness.js";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import { hasDetails, isAtFailure } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
@@ -12,7 +11,7 @@ import type { DiagramRequest } from "../worker/causal-order.js";
 import "./diagram.css";
 import { ExampleRun } from "./example-run.jsx";
 import { SpaceTime } from "./space-time.jsx";
-import { useStory } from "./space-time-walk.jsx";
+import { requestOf, useStory } from "./space-time-walk.jsx";
 
 /** The space-time diagram of the walk that is shown, beside its run. */
 export function SpaceTimeTab({ session }: { readonly session: Session }) {
@@ -32,16 +31,11 @@ interface CausalPanelProps {
 }
 
 function CausalPanel({ session, shown }: CausalPanelProps) {
-  const { spec, walk, position, outcome } = shown;
+  const { spec, walk, position } = shown;
   const withVariables = useSignal(false);
-  const loop = outcome?.trace?.loop;
   const request: DiagramRequest = {
-    spec,
-    walk,
+    ...requestOf(session, shown),
     order: withVariables.value ? "variables" : undefined,
-    failure: outcome?.failure,
-    arbitrary: outcome?.trace?.arbitrary || weaknessOf(session) !== undefined,
-    stays: loop !== undefined && loop.back === undefined,
   };
   const story = useStory(session, request, position);
   if (story === undefined) return <Loading />;

@@ -1,27 +1,47 @@
 import { useSignal } from "@preact/signals";
-import { useLayoutEffect } from "preact/hooks";
+import { useLayoutEffect, useMemo } from "preact/hooks";
 import type { Story } from "../../src/pictures/space-time/layout.js";
+import { weaknessOf } from "../induction/weakness.js";
 import { MAX_DRAWN_STEPS } from "../page/layout.js";
-import type { Session } from "../page/session/session.js";
+import type { Session, Shown } from "../page/session/session.js";
 import { coloursOfColumns } from "../page/trace/actors.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 
 /** Of a long walk, so many steps around the current state are drawn. */
 const PART = 48;
 
-/** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */
-export function useStory(session: Session, request: DiagramRequest, position: number): Story | undefined {
+export function requestOf(session: Session, { spec, walk, outcome }: Shown): DiagramRequest {
+  const loop = outcome?.trace?.loop;
+  return {
+    spec,
+    walk,
+    order: undefined,
+    failure: outcome?.failure,
+    arbitrary: outcome?.trace?.arbitrary || weaknessOf(session) !== undefined,
+    stays: loop !== undefined && loop.back === undefined,
+  };
+}
+
+/** Returns the request for the part of a walk that is drawn around a state. */
+export function usePart(request: DiagramRequest, position: number): DiagramRequest {
   const { spec, walk: whole, order, failure, stays, arbitrary } = request;
   const size = whole.steps.length > MAX_DRAWN_STEPS ? PART : MAX_DRAWN_STEPS;
   const first = firstStateOf(whole.steps.length, position, size);
-  const story = useSignal<Story | undefined>(undefined);
-  useLayoutEffect(() => {
-    let isCurrent = true;
+  return useMemo(() => {
     const isEnd = first + size >= whole.steps.length;
     const steps = whole.steps.slice(first, first + size);
     const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
-    const end = isEnd ? failure : undefined;
-    const part = { spec, walk, order, failure: end, stays: isEnd && stays, arbitrary, first };
+    return { spec, walk, order, failure: isEnd ? failure : undefined, stays: isEnd && stays, arbitrary, first };
+  }, [spec, whole, first, size, order, failure, stays, arbitrary]);
+}
+
+/** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */
+export function useStory(session: Session, request: DiagramRequest, position: number): Story | undefined {
+  const whole = request.walk;
+  const part = usePart(request, position);
+  const story = useSignal<Story | undefined>(undefined);
+  useLayoutEffect(() => {
+    let isCurrent = true;
     session.workers.stepper.call("diagramStory", part).then((found) => {
       if (!isCurrent) return;
       const view = session.shown.peek()?.view;
@@ -31,7 +51,7 @@ export function useStory(session: Session, request: DiagramRequest, position: nu
     return () => {
       isCurrent = false;
     };
-  }, [session, spec, whole, first, size, order, failure, stays, arbitrary, story]);
+  }, [session, whole, part, story]);
   return story.value;
 }
 

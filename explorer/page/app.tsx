@@ -116,7 +116,7 @@ function ViewPane({ session }: Props) {
             {/* A list that appears scrolls to its current step. */}
             <TraceList key={tab === "Steps"} session={session} />
           </div>
-          <Reasons session={session} />
+          {(tab !== "Scene" || hasDetails.value) && <Reasons session={session} />}
           {isVisible("Next steps") && <Splitter pane="next" />}
           <NextSteps session={session} />
         </>

@@ -1,5 +1,5 @@
 import { checkAndShow } from "./first-view.js";
-import { hasDetails, openTab, showDetails } from "./layout.js";
+import { hasDetails, hasScene, openTab, showDetails } from "./layout.js";
 import { stepNumbers } from "./next-steps/step-keys.js";
 import { isVisible, togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
@@ -43,6 +43,7 @@ export const keys: readonly Key[] = [
   },
   { keys: ["s"], help: "show the steps as a list", run: () => openTab("Steps") },
   { keys: ["t"], help: "show the space-time diagram", run: () => openTab("Space-time") },
+  { keys: ["w"], help: "show the scene, if the spec has one", run: () => hasScene.peek() && openTab("Scene") },
   { keys: ["a"], help: "show the trace as a table", run: () => openTab("Table") },
   { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
   { keys: ["c"], help: "compare two runs", run: () => openTab("Two runs") },

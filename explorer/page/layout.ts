@@ -3,10 +3,10 @@ import { isEmbedded } from "./session/embedded.js";
 
 /* The spec stands beside one view of its run. A narrow screen shows one of the two, so there the spec has a tab too. */
 
-export type View = "Space-time" | "Steps" | "Table" | "State graph" | "Two runs" | "Proof";
+export type View = "Space-time" | "Scene" | "Steps" | "Table" | "State graph" | "Two runs" | "Proof";
 export type Tab = "Spec" | View;
 
-const VIEWS_OF_A_RUN: readonly View[] = ["Space-time", "Steps", "Table", "State graph", "Two runs"];
+const VIEWS_OF_A_RUN: readonly View[] = ["Space-time", "Scene", "Steps", "Table", "State graph", "Two runs"];
 /** A host has its own editor, and runs proofs itself. */
 export const TABS: readonly Tab[] = isEmbedded ? VIEWS_OF_A_RUN : ["Spec", ...VIEWS_OF_A_RUN, "Proof"];
 
@@ -16,13 +16,21 @@ export const MAX_DRAWN_STEPS = 100;
 export const isNarrow = matches("(max-width: 50rem)");
 /** True if there is room for three columns. */
 export const isWide = matches("(min-width: 100rem)");
+/** True if the scene is too small beside the spec. */
+export const isCramped = matches("(max-width: 78rem)");
 export const isLow = matches("(min-width: 50.01rem) and (max-height: 44rem)");
 
 const view = signal<View>("Space-time");
 const isSpecOpen = signal(false);
 
-export const tabs = computed(() => TABS.filter((tab) => tab !== "Spec" || isNarrow.value));
-export const activeTab = computed<Tab>(() => (isNarrow.value && isSpecOpen.value ? "Spec" : view.value));
+/** Whether the spec has a scene; undefined until that is known. Without one, the diagram takes its place. */
+export const hasScene = signal<boolean | undefined>(undefined);
+const offeredView = computed(() => (view.value === "Scene" && hasScene.value === false ? "Space-time" : view.value));
+
+export const tabs = computed(() =>
+  TABS.filter((tab) => (tab === "Scene" ? (hasScene.value ?? view.value === tab) : tab !== "Spec" || isNarrow.value)),
+);
+export const activeTab = computed<Tab>(() => (isNarrow.value && isSpecOpen.value ? "Spec" : offeredView.value));
 /** True while the page shows the trace of a failure. */
 export const isAtFailure = signal(false);
 /** True while the diagram shows an example run. */
@@ -46,6 +54,7 @@ export function openTab(tab: Tab): void {
 /** Opens the tab that a link names, or else the diagram. */
 export function restoreTab(name: string | undefined): void {
   view.value = "Space-time";
+  hasScene.value = undefined;
   openTab(TABS.find((tab) => tab === name) ?? "Space-time");
 }
 

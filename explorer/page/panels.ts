@@ -1,5 +1,15 @@
 import { computed, signal } from "@preact/signals";
-import { activeTab, hasDetails, isAtExample, isAtFailure, isLow, isNarrow, isWide, openTab } from "./layout.js";
+import {
+  activeTab,
+  hasDetails,
+  isAtExample,
+  isAtFailure,
+  isCramped,
+  isLow,
+  isNarrow,
+  isWide,
+  openTab,
+} from "./layout.js";
 import { isEmbedded } from "./session/embedded.js";
 import { readSetting, writeSetting } from "./settings.js";
 
@@ -23,11 +33,14 @@ export function isVisible(panel: Panel): boolean {
   const choice = choices.value[panel];
   if (panel === "Next steps") {
     const isDiagramFull = isAtFailure.value || (isAtExample.value && isLow.value);
-    const isRoomNeeded = tab === "Space-time" ? isDiagramFull : tab === "State graph" && isLow.value;
+    const isRoomNeeded =
+      tab === "Space-time" ? isDiagramFull : (tab === "State graph" || tab === "Scene") && isLow.value;
     return (choice ?? (!isRoomNeeded || hasDetails.value)) === true;
   }
-  if (!isNarrow.value) return PANELS.includes(panel) && choice !== false;
-  if (panel === "Result") return ["Spec", "Space-time", "Steps"].includes(tab);
+  // The scene shows the state itself, and needs the width of a projector.
+  const givesWay = tab === "Scene" && (panel === "State" ? !hasDetails.value : panel === "Spec" && isCramped.value);
+  if (!isNarrow.value) return PANELS.includes(panel) && (choice ?? !givesWay) !== false;
+  if (panel === "Result") return ["Spec", "Space-time", "Scene", "Steps"].includes(tab);
   return tab === (panel === "Spec" ? "Spec" : "Steps");
 }
 

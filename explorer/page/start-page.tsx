@@ -5,6 +5,7 @@ import { App } from "./app.jsx";
 import { stemOf } from "./files/local-files.js";
 import { followResults } from "./first-view.js";
 import { listenToKeys } from "./keys.js";
+import { offerScene } from "./scene-offer.js";
 import { followHost, isEmbedded } from "./session/embedded.js";
 import { startNavigation } from "./session/navigation.js";
 import { Session } from "./session/session.js";
@@ -15,6 +16,7 @@ export function startPage(worker: Worker): void {
   const session = new Session(createWorkers(worker));
   restoreTheme();
   followResults(session);
+  offerScene(session);
   if (isEmbedded) followHost(session);
   else startNavigation(session);
   listenToKeys(session);

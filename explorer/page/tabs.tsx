@@ -20,6 +20,7 @@ type LazyPart = LazyTab | "Calls";
 const loaders: Readonly<Record<LazyPart, () => Promise<ComponentType<TabProps>>>> = {
   Spec: async () => (await import("../editor/editor.jsx")).Editor,
   "Space-time": async () => (await import("../diagrams/space-time-tab.jsx")).SpaceTimeTab,
+  Scene: async () => (await import("../diagrams/scene-tab.jsx")).SceneTab,
   Table: async () => (await import("../table/table-tab.jsx")).TableTab,
   "State graph": async () => (await import("../diagrams/state-graph.jsx")).GraphTab,
   "Two runs": async () => (await import("../diagrams/two-runs-tab.jsx")).TwoRunsTab,

@@ -66,6 +66,8 @@ export const calls = {
   find,
   diagramStory: lazy(async () => (await import("./causal-order.js")).diagramStory),
   spaceTimeSvg: lazy(async () => (await import("./causal-order.js")).spaceTimeSvg),
+  sceneOfWalk: lazy(async () => (await import("./scene.js")).sceneOfWalk),
+  sceneSvg: lazy(async () => (await import("./scene.js")).sceneSvg),
   drawGraph: lazy(async () => (await import("./graph.js")).drawGraph),
   nodesOf: lazy(async () => (await import("./graph.js")).nodesOf),
   projections: lazy(async () => (await import("./graph.js")).projections),

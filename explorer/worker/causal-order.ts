@@ -34,7 +34,12 @@ export async function spaceTimeSvg(request: DiagramRequest): Promise<string> {
   return formatSpaceTimeSvg(await traceOf(request), (await stepperOf(spec)).model, { ...failure, order });
 }
 
-async function traceOf({ spec, walk: { start, steps, back }, stays, arbitrary }: DiagramRequest): Promise<Trace> {
+export async function traceOf({
+  spec,
+  walk: { start, steps, back },
+  stays,
+  arbitrary,
+}: DiagramRequest): Promise<Trace> {
   const loop = back || stays ? { start: back?.to ?? steps.length, back: back?.step.step, fairness: [] } : undefined;
   return { ...(await stepperOf(spec)).trace(start, steps), loop, arbitrary };
 }

@@ -1,0 +1,69 @@
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { type DrawnMessage, drawScene, type Scene, stageOf } from "../../src/pictures/scene/scene.js";
+import { PALETTE } from "../palette.js";
+import { useRoom } from "./space-time-fit.js";
+import { render } from "./space-time-shapes.jsx";
+
+/** Play shows a state for a second. */
+const GLIDE = { duration: 600, easing: "ease-in-out" };
+
+/** One frame of a scene, as large as its room. */
+export function ScenePicture({ scene, index }: { readonly scene: Scene; readonly index: number }) {
+  const frame = useRef<HTMLDivElement>(null);
+  const room = useRoom(frame, true);
+  const stage = useMemo(() => room && stageOf(scene, { width: room.width, height: room.height ?? 0 }), [scene, room]);
+  const drawn = useMemo(() => stage && drawScene(stage, index, PALETTE), [stage, index]);
+  const before = useRef<{ readonly index: number; readonly messages: readonly DrawnMessage[] } | undefined>(undefined);
+  useLayoutEffect(() => {
+    const old = before.current;
+    before.current = drawn && { index, messages: drawn.messages };
+    if (!old || old.index === index || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+    const elements = frame.current?.querySelectorAll(".message");
+    // A message glides from where it lay, or from its sender.
+    for (const [number, { id, at, from }] of drawn?.messages.entries() ?? []) {
+      const lay = old.messages.find((each) => id !== "" && each.id === id)?.at;
+      const start = lay ?? (index > old.index ? from : at);
+      elements?.[number]?.animate({ translate: [`${start.x - at.x}px ${start.y - at.y}px`, "0 0"] }, GLIDE);
+    }
+  }, [drawn, index]);
+  return (
+    <div class="picture" ref={frame}>
+      {stage && drawn && (
+        <svg viewBox={`0 0 ${stage.width} ${stage.height}`} role="img" aria-label={describe(scene, index)}>
+          {drawn.shapes.map(render)}
+          {drawn.messages.map(({ shape }, number) => (
+            <g key={`${index} ${number}`} class="message">
+              {render(shape)}
+            </g>
+          ))}
+        </svg>
+      )}
+      <p class="hidden" role="status">
+        {scene.frames[index]?.caption}
+      </p>
+    </div>
+  );
+}
+
+/** Returns all that a frame shows, in words. */
+function describe({ frames }: Scene, index: number): string {
+  const frame = frames[index];
+  if (frame === undefined) return "";
+  const { number, caption, cards, shared, letters, ending } = frame;
+  const list = (rows: typeof shared): string =>
+    rows
+      .map(({ name, text, cells }) =>
+        `${name} ${cells?.map((cell) => `${cell.key}: ${cell.text}`).join(", ") ?? text}`.trim(),
+      )
+      .join("; ");
+  const nameOf = (card: number): string => cards[card]?.title ?? "the shared variables";
+  return [
+    `State ${number}: ${caption}`,
+    ...cards.map(({ title, rows, isDown }) => `${title}${isDown ? " is down" : ""}: ${list(rows)}`),
+    ...letters.map(({ label, from, to, phase }) => `${label} from ${nameOf(from)} to ${nameOf(to)}, ${phase}`),
+    list(shared),
+    ...ending,
+  ]
+    .filter(Boolean)
+    .join(". ");
+}

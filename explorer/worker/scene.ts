@@ -1,0 +1,26 @@
+import { formatSceneSvg, type Scene, sceneOf } from "../../src/pictures/scene/scene.js";
+import { type DiagramRequest, traceOf } from "./causal-order.js";
+import { stepperOf } from "./compile.js";
+import { exampleWalk } from "./example-walk.js";
+
+/** Returns the scene of a walk; undefined if none is offered. It can have frames after the end of the walk. */
+export async function sceneOfWalk(request: DiagramRequest): Promise<Scene | undefined> {
+  const { spec, walk, failure, first } = request;
+  const stepper = await stepperOf(spec);
+  const { model } = stepper;
+  const last = walk.steps.at(-1);
+  const violated = last?.breaks[0];
+  const ending = failure ?? { violated };
+  // The start of the loop, and the states that an explanation names, can lie before a part of a walk.
+  const part = first ? { ...stepper.trace(walk.start, walk.steps), omitted: first } : undefined;
+  const scene = sceneOf(part ?? (await traceOf(request)), model, part ? { ...ending, why: undefined } : ending);
+  if (scene !== undefined || failure !== undefined || violated !== undefined) return scene;
+  // Before its first message, a walk does not tell who takes part. One way to go on does.
+  const rest = await exampleWalk({ spec, start: last?.state ?? walk.start });
+  return rest && sceneOf({ ...stepper.trace(walk.start, [...walk.steps, ...rest.steps]), omitted: first }, model);
+}
+
+/** Returns one frame as an SVG document. */
+export function sceneSvg({ scene, index }: { readonly scene: Scene; readonly index: number }): string {
+  return formatSceneSvg(scene, index);
+}
