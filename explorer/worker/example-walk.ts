@@ -1,4 +1,5 @@
-import type { StepperState, StepperStep } from "everystep";
+import type { Stepper, StepperState, StepperStep } from "everystep";
+import { present } from "../../src/base/present.js";
 import { uniform } from "../../src/search/walk/policies.js";
 import { Random } from "../../src/search/walk/random-walk.js";
 import { walkFrom } from "../../src/search/walk/take-steps.js";
@@ -8,7 +9,8 @@ import { stepperOf } from "./compile.js";
 /* A model that holds has no counterexample to draw. The most eventful of a few random runs shows how it works. */
 
 const [RUNS, MAX_STEPS] = [16, 26];
-/** Of all runs together. The worker answers nothing else meanwhile. */
+const MAX_STARTS = 100;
+/** Of one series of runs. The worker answers nothing else meanwhile. */
 const MAX_BRANCHES = 3000;
 
 interface ExampleRequest {
@@ -19,9 +21,23 @@ interface ExampleRequest {
 /** Returns the same run for the same request. It has no error, violates no invariant, and repeats no state. */
 export async function exampleWalk({ spec, start }: ExampleRequest): Promise<Walk | undefined> {
   const stepper = await stepperOf(spec);
+  const own = chooseRun(stepper, [start], ({ steps }) => steps.length > 0);
+  if (!/\bmarks\b/.test(spec.text) || (own && hasMark(own))) return own;
+  const starts = stepper.initialStates(MAX_STARTS);
+  const isChosen = JSON.stringify(start.values) !== JSON.stringify(starts[0]?.values);
+  if (isChosen || starts.length < 2) return own;
+  // The first initial state is often the one without faults, such as an empty set of traitors.
+  return chooseRun(stepper, starts.slice(1), hasMark) ?? own;
+}
+
+function chooseRun(
+  stepper: Stepper,
+  starts: readonly StepperState[],
+  isFit: (walk: Walk) => boolean,
+): Walk | undefined {
   const policy = uniform(new Random(1));
   let branches = 0;
-  const takeRun = (isPrompt: boolean): Walk => {
+  const takeRun = (start: StepperState, isPrompt: boolean): Walk => {
     const seen = new Set<string>();
     const stepsAfter = ({ state }: Pick<StepperStep, "state">): StepperStep[] => {
       if (state === undefined || branches >= MAX_BRANCHES) return [];
@@ -35,8 +51,14 @@ export async function exampleWalk({ spec, start }: ExampleRequest): Promise<Walk
     return { start, steps: [...walkFrom({ state: start }, stepsAfter, policy, MAX_STEPS)] };
   };
   // A uniform run leaves most messages in transit, so every second run delivers them at once.
-  const walks = Array.from({ length: RUNS }, (_, run) => takeRun(run % 2 === 1));
-  return walks.filter(({ steps }) => steps.length > 0).sort((one, other) => varietyOf(other) - varietyOf(one))[0];
+  const walks = Array.from({ length: RUNS }, (_, run) =>
+    takeRun(present(starts[Math.floor((run * starts.length) / RUNS)]), run % 2 === 1),
+  );
+  return walks.filter(isFit).sort((one, other) => varietyOf(other) - varietyOf(one))[0];
+}
+
+function hasMark({ steps }: Walk): boolean {
+  return steps.some(({ step }) => step.mark !== undefined);
 }
 
 /** Counts the different steps, sentences and shown values, and the messages that arrive. */

@@ -1,7 +1,7 @@
 import { groupBy } from "../plain-data.js";
 import { padToWidth, widthOf } from "../printable-text.js";
 import type { StepAccount } from "../steps/step-account.js";
-import { formatEnds } from "../steps/step-phrases.js";
+import { formatTransfer } from "../steps/step-phrases.js";
 import type { Style } from "../style.js";
 import { MAX_LANES } from "./diagram-actors.js";
 import { type Arrow, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
@@ -80,11 +80,13 @@ export class Lanes {
     if (actor === undefined || another !== undefined || received?.kind === "lose") return undefined;
     const sent = arrows.filter(isSend);
     const equal = groupBy(sent, ({ label, channel, isInVariable }) => (isInVariable ? `${channel} ${label}` : label));
-    const texts = [...equal.values()].map((each) => `sends ${each[0].label} ${formatEnds(each)}`);
+    const texts = [...equal.values()].map((each) => formatTransfer(each[0].label, each));
     const isObvious = received?.sent !== undefined && this.#routes.get(routeOf(received))?.length === 1;
     if (received !== undefined && (received.isInVariable || !isObvious)) {
       const variable = received.isInVariable ? ` from ${received.mailbox}` : "";
-      texts.unshift(`receives ${received.label}${variable}${this.formatSent(index, arrows.indexOf(received))}`);
+      const { label, isBroadcast } = received;
+      const receipt = isBroadcast ? formatTransfer(label, [received]) : `receives ${label}${variable}`;
+      texts.unshift(`${receipt}${this.formatSent(index, arrows.indexOf(received))}`);
     }
     const heading = this.#drawSigns(received === undefined ? [] : [received]).with(
       this.#column(actor),

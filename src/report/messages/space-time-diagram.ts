@@ -33,6 +33,8 @@ export interface Arrow {
   readonly content: string;
   /** False for a message in a variable that names no receiver. */
   readonly isAddressed: boolean;
+  /** True if it is in its sender's own part of a variable, where others read it and leave it. */
+  readonly isBroadcast: boolean;
   /** Number of the state after the sending step, from 1; undefined for an initial message. */
   readonly sent: number | undefined;
   /** True if a message in a variable is received and stays there. */
@@ -84,14 +86,16 @@ export function drawSpaceTime(
     for (const event of duplicates) messages.duplicate(event);
     return [...step.messages, ...events].map((event) => messages.transfer(event, actors.ofStep[at], state + 1));
   });
+  const removals = transfers.flat().filter(({ kind, isKept }) => kind !== "send" && !isKept);
+  const consumed = new Set(removals.map(({ message }) => message.event.channel));
   const steps: (DiagramStep | undefined)[] = trace.states.map(() => undefined);
   for (const [at, { step, state }] of moves.entries())
     steps[state] = {
       step,
       actor: actors.ofStep[at],
-      arrows: (transfers[at] ?? []).map((each) => arrowOf(each, actors)),
+      arrows: (transfers[at] ?? []).map((each) => arrowOf(each, actors, consumed)),
     };
-  const inTransit = messages.inTransit().map((message) => arrowOf({ kind: "send", message }, actors));
+  const inTransit = messages.inTransit().map((message) => arrowOf({ kind: "send", message }, actors, consumed));
   const taken = steps.filter((step) => step !== undefined);
   const ends = [...taken.flatMap(({ arrows }) => arrows), ...inTransit].flatMap(({ from, to }) => [from, to]);
   const names = new Set([...taken.flatMap(({ actor }) => actor ?? []), ...ends]);
@@ -243,18 +247,22 @@ function isInTransit({ receiver, isLost }: SentMessage): boolean {
   return receiver === undefined && !isLost;
 }
 
+/** `consumed`: the channels and variables from which some step removes a message. */
 function arrowOf(
   { kind, message, receiver = message.receiver, isKept = false }: MessageTransfer,
   actors: Actors,
+  consumed: ReadonlySet<string>,
 ): Arrow {
   const { event, sender, sent } = message;
   const from = sender ?? actors.senderOf(event);
   const to = receiver ?? actors.receiverOf(event, from);
   const isAtEnd: IsAtEnd = (end, name) => actors.isNamedBy(end === "sender" ? from : to, name);
   const isAddressed = !("receiver" in event) || event.receiver !== undefined;
+  const isOwn = event.key !== undefined && sender !== undefined && actors.isNamedBy(sender, event.key);
+  const isBroadcast = isOwn && !isAddressed && !consumed.has(event.channel);
   const label = labelMessage(event.message, isAtEnd);
   const content = formatContent(event.message, isAtEnd);
   const mailbox = formatMailbox(event.channel, event.key);
   const [{ channel }, text] = [event, formatDatum(event.message)];
-  return { kind, from, to, channel, mailbox, message: text, label, content, isAddressed, sent, isKept };
+  return { kind, from, to, channel, mailbox, message: text, label, content, isAddressed, isBroadcast, sent, isKept };
 }

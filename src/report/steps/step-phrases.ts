@@ -192,13 +192,20 @@ export function messagePhrasesOf(
   return [...incoming, ...outgoing.values()].map((equal) => {
     const [{ kind, content, sent, hasCopy, isInVariable }] = equal;
     const since = kind === "send" || sent === undefined ? "" : formatSent(sent - 1);
-    const text = `${kind}s ${content} ${formatEnds(equal)}${since}${hasCopy ? ", and a copy stays" : ""}`;
+    const text = `${formatTransfer(content, equal)}${since}${hasCopy ? ", and a copy stays" : ""}`;
     return { kind, text, arrows: equal.map(({ at }) => at), ...(isInVariable && { isInVariable }) };
   });
 }
 
+/** `sends Ack to 1`, `broadcasts Ready(red)`. `text` stands for a message that is no broadcast. */
+export function formatTransfer(text: string, equal: readonly [StepMessage, ...StepMessage[]]): string {
+  const [{ kind, from, content, isBroadcast }] = equal;
+  if (!isBroadcast) return `${kind}s ${text} ${formatEnds(equal)}`;
+  return kind === "send" ? `broadcasts ${content}` : `receives ${content} from ${from}`;
+}
+
 /** `from 1`, `to A and B in msgs`. The mailbox stands for an end that is no known participant. */
-export function formatEnds(equal: readonly [StepMessage, ...StepMessage[]]): string {
+function formatEnds(equal: readonly [StepMessage, ...StepMessage[]]): string {
   const [first] = equal;
   const { kind, from, mailbox, channel, isInVariable } = first;
   const ends = kind === "send" ? equal.map(receiverOf) : [from !== SYSTEM ? from : mailbox];
