@@ -57,8 +57,11 @@ export function lacksFairness(stepper: Stepper, values: readonly Value[], frame:
   const [index, all] = stepper.kind === "action" ? [stepper.action, actions] : [stepper.process, processes];
   if (all[index]?.fairness !== "none") return false;
   if (fairness.length === 0) return [...actions, ...processes].some((each) => each.fairness !== "none");
+  // A branch that is blocked at an empty set lacks the later arguments.
   const differs = (step: StepReference): boolean =>
-    step.arguments.some((each, at) => each && !same(evaluate(each, frame), present(values[at])));
+    step.arguments
+      .slice(0, values.length)
+      .some((each, at) => each && !same(evaluate(each, frame), present(values[at])));
   return fairness.every(({ binders, group }) => {
     const own = group.filter((step) => step.kind === stepper.kind && step.index === index);
     return own.length === 0 || resultOrFault(() => forEachChoice(binders, frame, () => own.every(differs))) === true;
