@@ -23,6 +23,7 @@ const groups = [
   { title: "Algorithms that TLC checks too", folder: "specs/conformance" },
 ];
 
+const ARC = "docs/algorithms/arc.md";
 const id = "virtual:menu";
 const root = new URL("..", import.meta.url);
 const textOf = (path: string): string => readFileSync(new URL(path, root), "utf8").replaceAll("\r\n", "\n");
@@ -45,7 +46,9 @@ export function menuPlugin(): Plugin {
 
 function listGroups(): readonly MenuGroup[] {
   const main = ALGORITHMS.map(({ spec }) => spec);
-  const pages = tutorialPages();
+  const named = new Set(textOf(ARC).match(/(?<=\.\.\/)examples\/\w+\.steps/g));
+  const topics = [...named].filter((path) => !main.includes(path));
+  const pages = pagesOfExamples();
   const itemOf = (path: string): MenuItem => ({
     path,
     line: lineOf(path),
@@ -53,19 +56,20 @@ function listGroups(): readonly MenuGroup[] {
   });
   return [
     { title: "Four algorithms", items: main.map(itemOf) },
+    { title: "From the generals to gossip", items: topics.map(itemOf) },
     ...groups.map(({ title, folder, ending }) => ({
       title,
       items: pathsIn(folder, ending)
-        .filter((path) => !main.includes(path))
+        .filter((path) => !main.includes(path) && !topics.includes(path))
         .map(itemOf),
     })),
   ];
 }
 
-/** Maps each example to the first page of the tutorial that names it. */
-function tutorialPages(): ReadonlyMap<string, string | undefined> {
-  const pages = pathsIn("docs/tutorial", ".md").filter((page) => !page.endsWith("README.md"));
-  const pageOf = (path: string) => pages.find((page) => textOf(page).includes(path));
+/** Maps each example to the first page that names it, of the tutorial and `ARC`. */
+function pagesOfExamples(): ReadonlyMap<string, string | undefined> {
+  const chapters = pathsIn("docs/tutorial", ".md").filter((page) => !page.endsWith("README.md"));
+  const pageOf = (path: string) => [...chapters, ARC].find((page) => textOf(page).includes(path));
   return new Map(pathsIn("examples").map((path) => [path, pageOf(path)?.replace(/^docs(.*)md$/, "manual$1html")]));
 }
 
