@@ -1,4 +1,4 @@
-import { asLabelStep } from "../engine/label-step.js";
+import { actorKeyOf, asLabelStep } from "../engine/label-step.js";
 import { isFlicker } from "../engine/memory/buffers.js";
 import type { AlgorithmProcess, AvoidedBranch, IdleActor, Loop, LoopFairness, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
@@ -51,7 +51,10 @@ export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS):
     const names = actors.map(formatIdleActor);
     return withWaits(`${joinNames(names)} ${describeCause(actors[0], loop, names.length > 1)}`, actors, maxWaits);
   });
-  const blocked = lacksOnlyFairness(loop) ? [] : idle.filter(({ cause }) => cause === "blocked");
+  const isEnd = loop.isIntendedStop === true && maxWaits !== Infinity;
+  const blocked = lacksOnlyFairness(loop)
+    ? []
+    : idle.filter((actor) => actor.cause === "blocked" && (!isEnd || isHalfway(actor, trace)));
   const where = back === undefined ? `in state ${start}` : "throughout the loop";
   const values = back === undefined ? "" : `, with the values of state ${start}`;
   const steps = [...trace.states.slice(start + 1).map(({ step }) => step), back].filter((step) => !isFlicker(step));
@@ -70,13 +73,21 @@ export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS):
       ...describeBranches(loop),
     ],
     disabled: [
+      ...(isEnd ? [`no step is left in state ${start}, where the spec may end`] : []),
       ...(blocked.length === 0 ? [] : [withWaits(`these steps are blocked ${where}${values}`, blocked, maxWaits)]),
       ...describeAll(namesOf(disabled), `can take no step that changes anything ${where}`),
       ...describeAll(listDone(trace), "is done", "are done"),
-      ...(loop.hasMoreIdle ? ["further processes or actions take no step"] : []),
+      ...(loop.hasMoreIdle && !isEnd ? ["further processes or actions take no step"] : []),
     ],
     taken: describeAll([...new Set(moving)], "takes steps in the loop", "take steps in the loop"),
   };
+}
+
+/** True for a process that waits at another label than its first. That is news even where the spec may end. */
+export function isHalfway(actor: IdleActor, { states }: Trace): boolean {
+  const step = asLabelStep(actor.step);
+  const first = states.find((state) => state.step && actorKeyOf(state.step) === actorKeyOf(step))?.step;
+  return step.kind === "label" && first !== undefined && asLabelStep(first).from !== step.from;
 }
 
 /** True if the behaviour stops although a step is enabled, and the spec has no fairness. */

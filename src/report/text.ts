@@ -245,7 +245,7 @@ export function formatClaimBlock(
   const fair = formatFairnessLines(claim.trace, style, options.full);
   const { choices } = claim;
   const causes = group.flatMap((each) => (each.why ? [each.why, ...each.why.parts] : []));
-  const display = { ...options, marked, choices, causes: claim.why && causes };
+  const display = { ...options, marked, choices, explanation: claim.why, causes: claim.why && causes };
   const [first = claim] = group;
   const traceText =
     first === claim

@@ -89,7 +89,7 @@ it.each([
 
 it("a value that stays is no change", async () => {
   const { brief } = await reportsOf(`var x: 0..1 = 0  var y: 0..1 = 0  var z: bool? = none
-action Go says "goes" { x := 1  y := 0  z := none }  invariant A: x == 0`);
+action Go says "goes" { y := x  x := 1  z := none }  invariant A: x == 0`);
   expect(brief).toContain("Go\n       x: 0 → 1; y: stays 0\n\n");
 });
 

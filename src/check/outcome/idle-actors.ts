@@ -29,7 +29,28 @@ export function withIdleActors<S>(
   why?: Explanation,
 ): Trace {
   if (trace.loop === undefined) return trace;
-  return { ...trace, loop: { ...trace.loop, ...findIdleActors(engine, cycleOf(trace, stateAt), why) } };
+  const found = findIdleActors(engine, cycleOf(trace, stateAt), why);
+  const isIntended = found.idle && isIntendedStop(trace, engine, stateAt, found.idle);
+  return { ...trace, loop: { ...trace.loop, ...found, ...(isIntended && { isIntendedStop: true }) } };
+}
+
+/**
+ * True if no step is left, and `done when` has become true. One that is true from the start only turns off the check
+ * for deadlocks. TLA+ marks its end by an action that leaves all variables unchanged.
+ */
+export function isIntendedStop<S>(
+  { loop, states, language }: Trace,
+  { system }: Engine<S>,
+  stateAt: (index: number) => S,
+  idle: readonly IdleActor[],
+): boolean {
+  const unblocked = idle.filter(({ cause }) => cause !== "blocked");
+  if (loop === undefined || loop.back !== undefined || unblocked.some(({ cause }) => cause !== "stuttering"))
+    return false;
+  if (language === "tla")
+    return unblocked.some(({ step }) => !isOfProcess(step) && !step.accesses?.some(({ kind }) => kind === "write"));
+  const mayEndIn = (at: number) => system.mayTerminate(stateAt(at));
+  return mayEndIn(loop.start) === true && states.some((_, at) => mayEndIn(at) === false);
 }
 
 /** Returns nothing if the states have too many branches to try them all. `why` explains the false property. */

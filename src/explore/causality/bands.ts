@@ -42,20 +42,27 @@ const [MAX_LABELS, MAX_VALUE] = [3, 30];
 /** Bounds the states that are searched for the start of a wait. */
 const MAX_WAITING_STATES = 100;
 
-/** Returns the bands of all lanes. A band of the fault is the last of its lane. */
-export function findBands(scene: Scene, causes: readonly Cause[], starved: Band | undefined): readonly Band[] {
+/** Returns the bands of all lanes. A band of the fault is the last of its lane. If there are `witnesses`, only they have one. */
+export function findBands(
+  scene: Scene,
+  causes: readonly Cause[],
+  starved: Band | undefined,
+  witnesses: readonly string[],
+): readonly Band[] {
   const { trace, causality, findColumn } = scene;
   const owners = (trace.states[0]?.shows ?? []).map(({ name, key }) =>
     key === undefined ? -1 : findColumn(name, key),
   );
   const drawn = causes.flatMap((cause) => splitShared(scene, cause));
-  return causality.columns.flatMap((_, column) => {
+  return causality.columns.flatMap((name, column) => {
     const lines = [...owners.keys()].filter((at) => owners[at] === column);
     const own = drawn
       .filter((cause) => (ownerOf(scene, cause) ?? causality.events[cause.since - 1]?.column) === column)
       .sort((one, other) => other.since - one.since);
     const bands = lines.length > 0 ? bandsOfShows(scene, column, lines) : bandsOfCause(scene, column, own);
-    const fault = starved?.column === column ? starved : faultOf(scene, column, own, lines);
+    const caused = witnesses.length === 0 || witnesses.includes(name) ? faultOf(scene, column, own, lines) : undefined;
+    const witnessed = witnesses.includes(name) ? witnessBandOf(scene, column, lines) : undefined;
+    const fault = starved?.column === column ? starved : (caused ?? witnessed);
     if (fault === undefined) return bands;
     const earlier = bands.filter(({ from }) => from < fault.from);
     return [...earlier.map((band) => ({ ...band, to: Math.min(band.to ?? fault.from, fault.from) })), fault];
@@ -151,13 +158,23 @@ function faultOf(scene: Scene, column: number, all: readonly Cause[], lines: rea
   if (parts.length > 0) return { column, from, to: undefined, labels: parts.slice(0, MAX_LABELS), isFault: true };
   const labelsOf = (cause: Cause): readonly string[] => {
     const own = cause.shows.filter((line) => lines.includes(line));
-    const shown = shownIn(scene.trace, from, own);
+    // No trial has found the lines that depend on a value that never changes.
+    const shown = shownIn(scene.trace, from, from === 0 ? lines : own);
     return shown.length > 0 ? shown : [formatterOf(scene, cause)(cause.history[from] ?? null)];
   };
   const labels = [...new Set((plain.length > 0 ? plain : causes).flatMap(labelsOf))].slice(0, MAX_LABELS);
   const latest = causes.filter(({ since }) => since === from).flatMap(labelsOf);
   const earlierLabels = labels.filter((label) => !latest.includes(label));
   return { column, from, to: undefined, labels, earlierLabels, isFault: true };
+}
+
+/** A witness without a cause of its own is red in the last state. A `show` that has changed says most about it. */
+function witnessBandOf({ trace }: Scene, column: number, lines: readonly number[]): Band {
+  const from = trace.states.length - 1;
+  const texts = shownIn(trace, from, lines).filter(({ length }) => length <= MAX_VALUE);
+  const changed = texts.filter((text) => !shownIn(trace, 0, lines).includes(text));
+  const labels = (changed.length > 0 ? changed : texts).slice(0, MAX_LABELS);
+  return { column, from, to: undefined, labels, isFault: true };
 }
 
 /** Returns the band of the participant for which something never happens. */

@@ -92,10 +92,19 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
   return inLanguage(trace.language, () => orderSteps(trace, model, options).causality);
 }
 
-/** Like `causality`, in the current language, with what a picture needs besides. Each of `drawn` gets a column. */
-export function orderSteps(trace: Trace, model: Outline, options: CausalityOptions, drawn?: readonly Waiting[]) {
+/**
+ * Like `causality`, in the current language, with what a picture needs besides. Each of `drawn` and `others` gets a
+ * column.
+ */
+export function orderSteps(
+  trace: Trace,
+  model: Outline,
+  options: CausalityOptions,
+  drawn?: readonly Waiting[],
+  others: readonly string[] = [],
+) {
   const waiting = drawn ?? listWaiting(trace, model, {});
-  const idle = drawn?.map(({ participant }) => participant);
+  const idle = [...(drawn ?? []).map(({ participant }) => participant), ...others];
   const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
   const { participants: columns, steps, inTransit } = diagram;
   const accounts = accountsOf(trace, diagram);

@@ -1,4 +1,4 @@
-import { findIdleActors } from "../../check/outcome/idle-actors.js";
+import { findIdleActors, isIntendedStop } from "../../check/outcome/idle-actors.js";
 import { cycleOf } from "../../check/outcome/loop-survey.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
@@ -6,7 +6,7 @@ import type { IdleActor, NamedValue, Trace, TraceStep, Wait } from "../../engine
 import type { Part } from "../../engine/transition-system.js";
 import { formatProcess } from "../../report/algorithm-state.js";
 import { isAtOtherLabel, isTermination, listDone, subjectOf } from "../../report/blocked-steps.js";
-import { describeAvoided, describeCause } from "../../report/loop-fairness.js";
+import { describeAvoided, describeCause, isHalfway } from "../../report/loop-fairness.js";
 import { laneFinder } from "../../report/messages/space-time-diagram.js";
 import { joinWords } from "../../report/phrases.js";
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
@@ -46,9 +46,12 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
   const { loop, states } = trace;
   if (loop === undefined ? !endsInDeadlock(trace, model) : failure.violated === undefined) return undefined;
   const engine = engineOf(model);
-  const cycle = cycleOf(trace, (at) => engine.stateOf(states[at]?.values ?? []));
+  const stateAt = (at: number) => engine.stateOf(states[at]?.values ?? []);
+  const cycle = cycleOf(trace, stateAt);
   const idle = loop?.idle ?? findIdleActors(engine, cycle, failure.why).idle ?? [];
-  const relevant = idle.filter(({ cause, waits }) => cause !== "blocked" || !waits.every(isOfTranslation));
+  const isEnd = isIntendedStop(trace, engine, stateAt, idle);
+  const isNews = (actor: IdleActor) => !actor.waits.every(isOfTranslation) && (!isEnd || isHalfway(actor, trace));
+  const relevant = idle.filter((actor) => actor.cause !== "blocked" || isNews(actor));
   const nearest = relevant.find(({ cause }) => cause === "blocked");
   const participantOf = laneFinder(trace);
   const turns = [...groupBy(relevant, ({ step }) => participantOf(step))].flatMap(([participant, own]) => {

@@ -8,7 +8,9 @@ import { findClaimChanges } from "../../explore/causality/claim-changes.js";
 import { formatErrorReason, formatReason } from "../../explore/causality/claim-reason.js";
 import { listWaiting } from "../../explore/causality/waits.js";
 import { type Failure, formatFailure } from "../../explore/failure.js";
+import { drawSpaceTime } from "../../report/messages/space-time-diagram.js";
 import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
+import { findWitnesses } from "../../report/messages/witnesses.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import { arrowsOf, factsOf } from "./facts.js";
@@ -46,7 +48,9 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const { loop, omitted: first = 0 } = trace;
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
   const waiting = loop || options.violated === "deadlock" ? listWaiting(trace, model, options) : undefined;
-  const { causality: found, findColumn, steps, accounts } = orderSteps(trace, model, options, waiting);
+  const active = why && drawSpaceTime(trace, options.failing, [], model.receivers);
+  const witnesses = why && active ? findWitnesses(trace, active, why, model.source.text) : [];
+  const { causality: found, findColumn, steps, accounts } = orderSteps(trace, model, options, waiting, witnesses);
   const starved = why && findStarvedBand({ trace, causality: found, findColumn }, why, waiting);
   const changes = why && findClaimChanges(trace, model, why, causes);
   const crashes = findCrashes(steps);
@@ -68,7 +72,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     failure: trace.arbitrary && options.violated ? `${options.violated} is not inductive` : formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),
     bands: [
-      ...findBands({ trace, causality: found, findColumn, changes }, causes, starved),
+      ...findBands({ trace, causality: found, findColumn, changes }, causes, starved, loop ? [] : witnesses),
       ...(options.violated === "deadlock" ? findWaitingBands({ trace, causality: found, findColumn }, model) : []),
     ],
     marks: found.events.map(({ state }) => (steps[state] && tagsOf(steps[state].step).join(", ")) || undefined),
