@@ -4,6 +4,7 @@ import type { Outline } from "../engine/outline.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
 import type { Run } from "../node/saved-run.js";
 import { formatFigure, needsModel } from "../pictures/figures.js";
+import { NoSceneError } from "../pictures/scene/scene.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import type { FigureFormat } from "../report/formats/formats.js";
 import { type Figure, figureOf } from "../report/titled-traces.js";
@@ -15,7 +16,7 @@ export interface ColumnOptions {
 
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
 export function acceptColumns(model: Outline, { column = [] }: ColumnOptions): boolean {
-  return model.dataError !== undefined || reportColumnError(() => refuseWrongColumns(model, column));
+  return model.dataError !== undefined || reportRefusal(() => refuseWrongColumns(model, column));
 }
 
 interface RunFigure {
@@ -42,26 +43,28 @@ export async function figureOfRun(run: Run, format: FigureFormat, { column = [] 
   return { figure: undefined };
 }
 
-/** Prints a trace, or the errors in `--column`. Returns true if there are none. */
+/** Prints a trace, or else the errors in `--column` or why it has no scene. Returns false after such an error. */
 export function printFigure(
   figure: Figure | undefined,
   format: FigureFormat,
   { column = [] }: ColumnOptions,
   loadModel: () => Outline,
 ): boolean {
-  return reportColumnError(() => {
+  return reportRefusal(() => {
     if (figure === undefined) writeError("There is no trace to show.\n");
     else writeOut(formatFigure(figure, format, column, loadModel));
   });
 }
 
-function reportColumnError(act: () => void): boolean {
+function reportRefusal(act: () => void): boolean {
   try {
     act();
     return true;
   } catch (error) {
-    if (!(error instanceof ColumnError)) throw error;
-    writeError(formatDiagnostics(error.diagnostics, undefined, styleFor(process.stderr)));
+    if (error instanceof NoSceneError) writeError(`${error.message}\n`);
+    else if (error instanceof ColumnError)
+      writeError(formatDiagnostics(error.diagnostics, undefined, styleFor(process.stderr)));
+    else throw error;
     return false;
   }
 }

@@ -4,7 +4,7 @@ import { type FigureFormat, isOfKind } from "../report/formats/formats.js";
 import { formatCsv } from "../report/formats/table-csv.js";
 import { formatMarkdown } from "../report/formats/table-markdown.js";
 import type { Figure } from "../report/titled-traces.js";
-import { formatSceneSvg, sceneOf } from "./scene/scene.js";
+import { formatLastScene } from "./scene/scene.js";
 import { formatSpaceTimeSvg } from "./space-time/space-time-svg.js";
 
 /** True if `formatFigure` may call `loadModel`. */
@@ -32,14 +32,8 @@ export function formatFigure(
     case "svg":
       return formatPicture(figure, loadModel());
     case "scene":
-      return formatLastScene(figure, loadModel());
+      return formatLastScene(figure.trace, loadModel(), figure);
   }
-}
-
-function formatLastScene(figure: Figure, model: Outline): string {
-  const scene = sceneOf(figure.trace, model, figure);
-  if (scene === undefined) throw new RangeError("this trace has no scene");
-  return formatSceneSvg(scene);
 }
 
 function formatPicture(

@@ -102,15 +102,21 @@ function layOutForFile(story: Story): Layout {
 }
 
 /** Returns an SVG document with a margin around shapes of this size. */
-export function formatDocument(shapes: readonly Shape[], width: number, height: number, title: string): string {
-  const [wide, high] = [width + 2 * MARGIN, height + 2 * MARGIN];
+export function formatDocument(
+  shapes: readonly Shape[],
+  width: number,
+  height: number,
+  title: string,
+  margin = MARGIN,
+): string {
+  const [wide, high] = [width + 2 * margin, height + 2 * margin];
   const size = `width="${wide}" height="${high}"`;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${wide} ${high}" ${size} role="img"`,
     `  font-family="${FAMILY}" text-rendering="geometricPrecision">`,
     `<title>${escapeXml(title)}</title>`,
     `<rect ${size} fill="${PALETTE.panel}"/>`,
-    formatShape(moved("picture", MARGIN, MARGIN, shapes)),
+    formatShape(moved("picture", margin, margin, shapes)),
     "</svg>\n",
   ].join("\n");
 }

@@ -1,60 +1,67 @@
+import { present } from "../../base/present.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Trace } from "../../engine/result.js";
 import type { Failure } from "../../explore/failure.js";
-import type { Point, Size } from "../geometry.js";
-import type { Palette, Shape } from "../space-time/shapes.js";
+import { SYSTEM } from "../../report/messages/space-time-diagram.js";
+import { inLanguage } from "../../report/values.js";
+import type { Size } from "../geometry.js";
 import { formatDocument, PALETTE } from "../svg-file.js";
-import { framesOf, type Scene } from "./frames.js";
-import { drawFrame } from "./shapes.js";
+import { composeScene, type Scene } from "./frames.js";
+import { type DrawnMessage, type DrawnScene, drawScene } from "./shapes.js";
 import { fitStage, type Stage } from "./stage.js";
 
 /* The scene is the picture of one state. All that other folders need of it is in this file. */
 
-export type { Scene, Stage };
+export { type DrawnMessage, type DrawnScene, drawScene, type Scene, type Stage };
 
-export interface DrawnMessage {
-  /** The same in each state that shows this message. */
-  readonly id: string;
-  /** The centre of `shape`, which already lies there. */
-  readonly at: Point;
-  /** Where its road begins. A message that the previous state lacks comes from here. */
-  readonly from: Point;
-  readonly shape: Shape;
-}
+const SLIDE: Size = { width: 960, height: 540 };
+const MAX_ACTORS = 7;
 
-export interface DrawnScene {
-  /** All that lies behind the messages. */
-  readonly shapes: readonly Shape[];
-  readonly messages: readonly DrawnMessage[];
-}
+/** The trace is fine, but a scene would not help. */
+export class NoSceneError extends RangeError {}
 
 /**
  * Returns plain data with a frame for each state, and one more for a step back to the loop or one that fails. Returns
  * undefined if no scene is offered.
  */
 export function sceneOf(trace: Trace, model: Outline, failure: Failure = {}): Scene | undefined {
-  const scene = framesOf(trace, model, failure);
-  const count = scene.frames[0]?.cards.length ?? 0;
-  return scene.hasTalk && count >= 2 && count <= 7 && fitStage(scene) ? scene : undefined;
+  const scene = offer(trace, model, failure);
+  return typeof scene === "string" ? undefined : scene;
+}
+
+/** Returns the scene, or why there is none. */
+function offer(trace: Trace, model: Outline, failure: Failure): Scene | string {
+  const scene = inLanguage(trace.language, () => composeScene(trace, model, failure));
+  if (scene === undefined) return "it has no messages";
+  const count = scene.cards.filter(({ name }) => name !== SYSTEM).length;
+  if (count < 2 || count > MAX_ACTORS) return `a scene needs 2 to ${MAX_ACTORS} participants, and it has ${count}`;
+  return fitStage(scene, SLIDE) === undefined ? "its variables do not fit a slide" : scene;
 }
 
 /**
  * Places the cards, once for all frames. The stage's `width` and `height` are its view box: they exceed a room that is
  * too small, and the picture is then to be scaled down.
  */
-export function stageOf(scene: Scene, _room: Size): Stage {
-  return fitStage(scene) as Stage;
+export function stageOf(scene: Scene, room: Size): Stage {
+  const [width, height] = [Math.max(320, room.width), Math.max(240, room.height)];
+  for (const scale of [1, 1.15, 1.35, 1.7, 2.2]) {
+    const size = { width: Math.round(scale * width), height: Math.round(scale * Math.min(height, 1.2 * width)) };
+    const stage = fitStage(scene, size, size.width >= SLIDE.width && size.height >= SLIDE.height ? 0 : 14);
+    if (stage !== undefined) return stage;
+  }
+  return present(fitStage(scene, SLIDE));
 }
 
-/** Draws the frame with this index, or else the last. */
-export function drawScene(stage: Stage, index: number, palette: Palette): DrawnScene {
-  const { frames } = stage.scene;
-  return drawFrame(stage.scene, stage, frames[index] ?? (frames.at(-1) as Scene["frames"][number]), palette);
-}
-
-/** Returns an SVG document of 960 × 540 with one frame, by default the last. */
+/** Returns an SVG document of 960 × 540 with one frame, by default the last. It has no script, style sheet or link. */
 export function formatSceneSvg(scene: Scene, index = scene.frames.length - 1): string {
-  const stage = stageOf(scene, { width: 960, height: 540 });
+  const stage = stageOf(scene, SLIDE);
   const { shapes, messages } = drawScene(stage, index, PALETTE);
-  return formatDocument([...shapes, ...messages.map(({ shape }) => shape)], stage.width, stage.height, "Scene");
+  return formatDocument([...shapes, ...messages.map(({ shape }) => shape)], stage.width, stage.height, scene.title, 0);
+}
+
+/** @throws NoSceneError */
+export function formatLastScene(trace: Trace, model: Outline, failure: Failure): string {
+  const scene = offer(trace, model, failure);
+  if (typeof scene !== "string") return formatSceneSvg(scene);
+  throw new NoSceneError(`This trace has no scene: ${scene}. The format svg draws its steps.`);
 }

@@ -1,0 +1,90 @@
+import type { Datum } from "../../engine/datum.js";
+import type { Trace } from "../../engine/result.js";
+import type { Causality } from "../../explore/causality/causality.js";
+import { groupBy, hasForm, isEqual } from "../../report/plain-data.js";
+import { accessesOf, namePlace, type Place, valueAt, valuesAround } from "../../report/steps/places.js";
+import type { StepAccount } from "../../report/steps/step-account.js";
+import { isCompound } from "../../report/untyped-values.js";
+import { formatBrief } from "../../report/values.js";
+import type { Cast } from "./cast.js";
+
+/* Lists what travels between the actors of a trace. */
+
+/** A message, or an access to the variable of another actor. */
+export interface Letter {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  readonly label: string;
+  readonly kind: "message" | "lost" | "telling" | "read";
+  /** The first frame that shows it. */
+  readonly start: number;
+  /** The frame in which it is received or lost; undefined if it stays in transit. */
+  readonly end: number | undefined;
+}
+
+const MAX_LABEL = 40;
+/** A step that reads the variables of more actors surveys the whole state, which no message could do. */
+const MAX_READS = 2;
+
+/** Returns the messages, the oldest first. */
+export function messagesOf({ arrows, columns }: Causality, accounts: readonly (StepAccount | undefined)[]): Letter[] {
+  // The arrows begin with these, in this order.
+  const taken = accounts.flatMap((account) => account?.messages.filter(({ kind }) => kind !== "send") ?? []);
+  const kept = new Map<string, Letter>();
+  const copies = new Map<string, Letter>();
+  const letters = arrows.map(({ kind, from = -1, to, fromColumn, toColumn, label, text }, at): Letter => {
+    const key = `${from} ${toColumn} ${text}`;
+    const letter: Letter = {
+      id: `m${at}`,
+      from: columns[fromColumn] ?? "",
+      to: columns[toColumn] ?? "",
+      label: label ?? text,
+      kind: kind === "lost" ? "lost" : "message",
+      // A message that stays after it is received sets out again.
+      start: kept.get(key)?.end ?? from + 1,
+      end: to === undefined ? undefined : to + 1,
+    };
+    if (taken[at]?.hasCopy || taken[at]?.isKept) kept.set(key, letter);
+    if (taken[at]?.hasCopy) copies.set(key, { ...letter, id: `c${at}`, start: letter.end ?? 0, end: undefined });
+    else copies.delete(key);
+    return letter;
+  });
+  return [...letters, ...copies.values()].sort((one, other) => one.start - other.start);
+}
+
+/** Returns the writes of the step into this state to other actors, also idle ones, or else its reads from them. */
+export function accessesIn(trace: Trace, cast: Cast, state: number, account: StepAccount | undefined): Letter[] {
+  const [before, after] = valuesAround(trace, state);
+  if (account?.participant === undefined || after === undefined) return [];
+  const { step, participant: actor } = account;
+  const accesses = accessesOf(trace, step).flatMap((access) => {
+    const owner = cast.ownerOf(access.slot, access.keys) ?? actor;
+    const isHeld = cast.holdings.some(({ slot }) => slot === access.slot) && cast.actors.includes(owner);
+    return isHeld && owner !== actor && !access.isAssumed ? { ...access, owner } : [];
+  });
+  const others = [...groupBy(accesses, ({ owner }) => owner)];
+  const letter = (kind: Letter["kind"], from: string, to: string, label: string): Letter => {
+    return { id: `${kind} ${state} ${from} ${to}`, from, to, label, kind, start: state, end: state };
+  };
+  // A step that reads a table of another actor and clears it, as a vote does, works for that actor.
+  const isUsedUp = (place: Place): boolean => {
+    const [old = null, now] = [valueAt(before, place), valueAt(after, place)];
+    return isCompound(old) && !isEqual(old, now) && isEqual(now, valueAt(trace.states[0]?.values ?? [], place));
+  };
+  const nameOf = ({ slot, keys }: Place): string => namePlace(trace, step, { slot, keys: keys.slice(1) }).place;
+  const tellings = others.flatMap(([owner, own]) => {
+    const write = own.find((each) => each.kind === "write" && (valueAt(after, each) ?? null) !== null);
+    if (write === undefined || own.some((each) => each.kind === "read" && isUsedUp(each))) return [];
+    const value = valueAt(after, write);
+    return letter("telling", actor, owner, (hasForm(value, "variant") ? "" : `${nameOf(write)} := `) + brief(value));
+  });
+  if (accesses.some(({ kind }) => kind === "write") || others.length > MAX_READS) return tellings;
+  return others.map(([owner, [read]]) => {
+    return letter("read", owner, actor, `${namePlace(trace, step, read).place} = ${brief(valueAt(before, read))}`);
+  });
+}
+
+function brief(value: Datum = null): string {
+  return formatBrief(value, MAX_LABEL);
+}

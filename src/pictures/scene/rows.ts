@@ -1,0 +1,126 @@
+import type { Shown, Trace } from "../../engine/result.js";
+import { textOf } from "../../explore/causality/participant-labels.js";
+import { groupBy, hasForm } from "../../report/plain-data.js";
+import { entriesOf, isCompound } from "../../report/untyped-values.js";
+import { formatBrief, formatDatum } from "../../report/values.js";
+import type { Cast, Holding } from "./cast.js";
+
+/* Chooses the rows of the cards, and those that the actors share. */
+
+/** A `show`, a variable, or one actor's part of it. */
+export interface Row {
+  /** Undefined if it is shared. */
+  readonly owner: string | undefined;
+  readonly name: string;
+  /** True if the texts need no name. */
+  readonly isWords: boolean;
+  /** One for each state. */
+  readonly texts: readonly string[];
+  /** Present for a short function, such as a vector clock: its keys, and their values in each state. */
+  readonly strip?: { readonly keys: readonly string[]; readonly cells: readonly (readonly string[])[] } | undefined;
+  /** The text with which most actors start. */
+  readonly usual?: string | undefined;
+  /** True if it gives way when room is short. */
+  readonly isOptional: boolean;
+}
+
+/** A row before it is compared with those of the other actors. */
+interface Draft extends Row {
+  readonly values: readonly (Shown | undefined)[];
+}
+
+const [MAX_CELLS, MAX_CELL, MAX_ROLE, LONG_VALUE, MAX_VALUE] = [8, 9, 24, 60, 200];
+
+/** Returns the rows, and the words that never change. These join the name of their actor. */
+export function rowsOf({ states }: Trace, cast: Cast): { readonly rows: Row[]; readonly roles: Row[] } {
+  const lines = (states[0]?.shows ?? []).map((line, at): Draft => {
+    const values = states.map(({ shows }) => shows[at]?.value);
+    const owner = cast.actorOf(line.name, line.key);
+    const isSaid = values.some((value) => hasForm(value, "said"));
+    const isWords = isSaid || (owner !== undefined && typeof line.value === "boolean");
+    const texts = values.map((value) => (isWords && value !== undefined ? textOf({ ...line, value }) : format(value)));
+    const name = owner === undefined ? line.name : line.name.replace(/\(.*/, "");
+    // A sentence about something that has no card must say about what.
+    const isNamed = owner === undefined && line.key !== undefined;
+    return { owner, name, isWords: isWords && !isNamed, texts, values, isOptional: false };
+  });
+  const shows = [...groupBy(lines, ({ name }) => name).values()];
+  const told = shows.map(rhythmOf);
+  const hasWords = lines.some(({ owner }) => owner !== undefined);
+  const variables = [...groupBy(cast.holdings, ({ slot }) => String(slot)).values()].map((holdings) => {
+    const all = holdings
+      .flatMap((each) => asMembers(each, cast))
+      .map(({ owner, name, history: values }) => ({ owner, name, values, texts: values.map(format) }));
+    const rhythm = rhythmOf(all);
+    const isBulky = all.some(({ values }) => values.some(isBulkyValue));
+    // A variable that changes exactly when a `show` does says nothing new.
+    if ((rhythm !== "" && !holdings[0].isLabel && told.includes(rhythm)) || (hasWords && isBulky)) return [];
+    return all.map((each): Draft => {
+      return { ...each, isWords: false, isOptional: rhythm === "" || (hasWords && each.owner !== undefined) };
+    });
+  });
+  const isRole = (all: readonly Draft[]): boolean =>
+    rhythmOf(all) === "" &&
+    all.every(
+      ({ owner, values, texts: [text = ""] }) => owner && hasForm(values[0], "said") && text.length <= MAX_ROLE,
+    );
+  const rows = [...shows.filter((all) => !isRole(all)), ...variables].flatMap(finish);
+  return { rows, roles: shows.filter(isRole).flatMap(finish) };
+}
+
+/** Gives the rows of one name the same keys, and drops those that are always blank. */
+function finish(all: readonly Draft[]): Row[] {
+  const tables = all.map(({ values }) => values.map(cellsOf));
+  const used = tables.flat().flatMap((cells) => [...(cells ?? [])].flatMap(([key, text]) => (text ? key : [])));
+  const known = [...new Set(tables.flat().flatMap((cells) => [...(cells?.keys() ?? [])]))];
+  const keys = known.filter((key) => used.includes(key)).sort((one, other) => Number(one) - Number(other) || 0);
+  const isStrip = keys.length <= MAX_CELLS && !tables.flat().includes(undefined);
+  const starts = [...groupBy(all, ({ texts }) => texts[0] ?? "")];
+  const [usual] = starts.find(([, { length }]) => length > 1 && 2 * length > all.length) ?? [];
+  return all.flatMap(({ values: _, ...row }, at) => {
+    if (!isStrip) return row.texts.some(Boolean) ? { ...row, usual } : [];
+    const cells = (tables[at] ?? []).map((table) => keys.map((key) => table?.get(key) ?? ""));
+    return cells.flat().some(Boolean) ? { ...row, usual, strip: { keys, cells } } : [];
+  });
+}
+
+/** Returns undefined unless the value is a short function, a sentence that only quotes one, or absent. */
+function cellsOf(value: Shown | undefined): ReadonlyMap<string, string> | undefined {
+  if (value === undefined || value === null) return new Map();
+  if (hasForm(value, "said")) {
+    if (!/^(\[\w{1,9}: \w{1,9}(, \w{1,9}: \w{1,9})*\])?$/.test(value.said)) return undefined;
+    return new Map([...value.said.matchAll(/(\w+): (\w+)/g)].map(([, key = "", text = ""]) => [key, text]));
+  }
+  if (!hasForm(value, "function")) return undefined;
+  if (value.function.flat().some((each) => isCompound(each) || formatDatum(each).length > MAX_CELL)) return undefined;
+  return new Map(value.function.map(([key, cell]) => [formatDatum(key), cell === null ? "" : formatDatum(cell)]));
+}
+
+function format(value: Shown | undefined): string {
+  if (value === undefined || hasForm(value, "said")) return "";
+  return hasForm(value, "fault") ? "?" : formatBrief(value, MAX_VALUE);
+}
+
+function isBulkyValue(value: Holding["history"][number] = null): boolean {
+  if (cellsOf(value) !== undefined) return false;
+  return formatDatum(value).length > LONG_VALUE || entriesOf(value).some(([, each]) => isCompound(each));
+}
+
+/** Says who changes in which states. */
+function rhythmOf(all: readonly Pick<Row, "owner" | "texts">[]): string {
+  const changes = all.flatMap(({ owner, texts }) =>
+    texts.flatMap((text, at) => (at > 0 && text !== texts[at - 1] ? `${owner} ${at}` : [])),
+  );
+  return changes.sort().join();
+}
+
+/** A shared set of actors, such as `inside`, becomes a boolean of each. */
+function asMembers(holding: Holding, { actors, actorOf }: Cast): readonly Holding[] {
+  if (holding.owner !== undefined) return [holding];
+  const members = holding.history.map((value) =>
+    hasForm(value, "set") ? value.set.map((each) => actorOf(holding.name, each)) : [undefined],
+  );
+  if (new Set(members.map(String)).size < 2 || members.flat().includes(undefined)) return [holding];
+  const owners = actors.filter((actor) => members.some((each) => each.includes(actor)));
+  return owners.map((owner) => ({ ...holding, owner, history: members.map((each) => each.includes(owner)) }));
+}
