@@ -60,7 +60,8 @@ export function accessesIn(trace: Trace, cast: Cast, state: number, account: Ste
   const { step, participant: actor } = account;
   const accesses = accessesOf(trace, step).flatMap((access) => {
     const owner = cast.ownerOf(access.slot, access.keys) ?? actor;
-    const isHeld = cast.holdings.some(({ slot }) => slot === access.slot) && cast.actors.includes(owner);
+    const isHeld =
+      cast.holdings.some(({ slot, isLabel }) => slot === access.slot && !isLabel) && cast.actors.includes(owner);
     return isHeld && owner !== actor && !access.isAssumed ? { ...access, owner } : [];
   });
   const others = [...groupBy(accesses, ({ owner }) => owner)];

@@ -22,6 +22,8 @@ export interface Row {
   readonly usual?: string | undefined;
   /** True if it gives way when room is short. */
   readonly isOptional: boolean;
+  /** True for the label at which a process is. */
+  readonly isLabel?: boolean;
 }
 
 /** A row before it is compared with those of the other actors. */
@@ -36,13 +38,12 @@ export function rowsOf({ states }: Trace, cast: Cast): { readonly rows: Row[]; r
   const lines = (states[0]?.shows ?? []).map((line, at): Draft => {
     const values = states.map(({ shows }) => shows[at]?.value);
     const owner = cast.actorOf(line.name, line.key);
-    const isSaid = values.some((value) => hasForm(value, "said"));
-    const isWords = isSaid || (owner !== undefined && typeof line.value === "boolean");
-    const texts = values.map((value) => (isWords && value !== undefined ? textOf({ ...line, value }) : format(value)));
+    const isPhrase =
+      values.some((value) => hasForm(value, "said")) || (owner !== undefined && typeof line.value === "boolean");
+    const texts = values.map((value) => (isPhrase && value !== undefined ? textOf({ ...line, value }) : format(value)));
     const name = owner === undefined ? line.name : line.name.replace(/\(.*/, "");
-    // A sentence about something that has no card must say about what.
-    const isNamed = owner === undefined && line.key !== undefined;
-    return { owner, name, isWords: isWords && !isNamed, texts, values, isOptional: false };
+    // Outside a card, only its name says what a sentence is about.
+    return { owner, name, isWords: isPhrase && owner !== undefined, texts, values, isOptional: false };
   });
   const shows = [...groupBy(lines, ({ name }) => name).values()];
   const told = shows.map(rhythmOf);
@@ -50,7 +51,13 @@ export function rowsOf({ states }: Trace, cast: Cast): { readonly rows: Row[]; r
   const variables = [...groupBy(cast.holdings, ({ slot }) => String(slot)).values()].map((holdings) => {
     const all = holdings
       .flatMap((each) => asMembers(each, cast))
-      .map(({ owner, name, history: values }) => ({ owner, name, values, texts: values.map(format) }));
+      .map(({ owner, name, isLabel, history: values }) => ({
+        owner,
+        name,
+        isLabel,
+        values,
+        texts: values.map(format),
+      }));
     const rhythm = rhythmOf(all);
     const isBulky = all.some(({ values }) => values.some(isBulkyValue));
     // A variable that changes exactly when a `show` does says nothing new.

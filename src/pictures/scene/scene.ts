@@ -9,10 +9,11 @@ import { formatDocument, PALETTE } from "../svg-file.js";
 import { composeScene, type Scene } from "./frames.js";
 import { type DrawnMessage, type DrawnScene, drawScene } from "./shapes.js";
 import { fitStage, type Stage } from "./stage.js";
+import { type DescribedScene, withWords } from "./words.js";
 
 /* The scene is the picture of one state. All that other folders need of it is in this file. */
 
-export { type DrawnMessage, type DrawnScene, drawScene, type Scene, type Stage };
+export { type DescribedScene as Scene, type DrawnMessage, type DrawnScene, drawScene, type Stage };
 
 const SLIDE: Size = { width: 960, height: 540 };
 const MAX_ACTORS = 7;
@@ -24,9 +25,9 @@ export class NoSceneError extends RangeError {}
  * Returns plain data with a frame for each state, and one more for a step back to the loop or one that fails. Returns
  * undefined if no scene is offered.
  */
-export function sceneOf(trace: Trace, model: Outline, failure: Failure = {}): Scene | undefined {
+export function sceneOf(trace: Trace, model: Outline, failure: Failure = {}): DescribedScene | undefined {
   const scene = offer(trace, model, failure);
-  return typeof scene === "string" ? undefined : scene;
+  return typeof scene === "string" ? undefined : withWords(scene);
 }
 
 /** Returns the scene, or why there is none. */
