@@ -6,9 +6,11 @@ import { isEmbedded } from "./session/embedded.js";
 export type View = "Space-time" | "Scene" | "Steps" | "Table" | "State graph" | "Two runs" | "Proof";
 export type Tab = "Spec" | View;
 
-const VIEWS_OF_A_RUN: readonly View[] = ["Space-time", "Scene", "Steps", "Table", "State graph", "Two runs"];
-/** A host has its own editor, and runs proofs itself. */
-export const TABS: readonly Tab[] = isEmbedded ? VIEWS_OF_A_RUN : ["Spec", ...VIEWS_OF_A_RUN, "Proof"];
+const VIEWS_OF_A_RUN: readonly View[] = ["Space-time", "Steps", "Table", "State graph", "Two runs"];
+/** A host has its own editor, and runs proofs itself. The scene comes and goes, so it is last. */
+export const TABS: readonly Tab[] = isEmbedded
+  ? [...VIEWS_OF_A_RUN, "Scene"]
+  : ["Spec", ...VIEWS_OF_A_RUN, "Proof", "Scene"];
 
 /** A longer walk is drawn in part. With 100, a step takes over 50 ms. */
 export const MAX_DRAWN_STEPS = 100;
@@ -27,9 +29,7 @@ const isSpecOpen = signal(false);
 export const hasScene = signal<boolean | undefined>(undefined);
 const offeredView = computed(() => (view.value === "Scene" && hasScene.value === false ? "Space-time" : view.value));
 
-export const tabs = computed(() =>
-  TABS.filter((tab) => (tab === "Scene" ? (hasScene.value ?? view.value === tab) : tab !== "Spec" || isNarrow.value)),
-);
+export const tabs = computed(() => TABS.filter((tab) => tab !== "Spec" || isNarrow.value));
 export const activeTab = computed<Tab>(() => (isNarrow.value && isSpecOpen.value ? "Spec" : offeredView.value));
 /** True while the page shows the trace of a failure. */
 export const isAtFailure = signal(false);

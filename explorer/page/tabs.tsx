@@ -3,7 +3,7 @@ import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { textOf } from "../spec-texts.js";
 import { FileTabs } from "./files/file-tabs.jsx";
-import { activeTab, openTab, type Tab, tabs } from "./layout.js";
+import { activeTab, hasScene, openTab, type Tab, tabs } from "./layout.js";
 import { Constants } from "./result/constants.jsx";
 import { LabTask } from "./result/lab-task.jsx";
 import { isEmbedded } from "./session/embedded.js";
@@ -35,7 +35,13 @@ export function TabBar() {
   return (
     <nav class="tabs" aria-label="Views">
       {tabs.value.map((tab) => (
-        <button key={tab} type="button" aria-pressed={activeTab.value === tab} onClick={() => openTab(tab)}>
+        <button
+          key={tab}
+          type="button"
+          class={tab === "Scene" && !hasScene.value && activeTab.value !== tab ? "absent" : undefined}
+          aria-pressed={activeTab.value === tab}
+          onClick={() => openTab(tab)}
+        >
           {tab}
         </button>
       ))}

@@ -44,8 +44,10 @@ describe.skipIf(chromium === undefined)("the layout", () => {
   it("leads from an error over a failure to `holds` in one view, and moves no button", async () => {
     const page = await opened.open("explorer.html", { viewport });
     await expectState(page).toBe("State 4 of 4");
-    // The menus of specs and of models share one place, and the second comes and goes with the models.
-    const controls = page.locator(":is(header, .view-tools) :is(a, button):not(.menu)").filter({ visible: true });
+    // The menus of specs and of models share one place, and the second comes and goes with the models. So does the scene.
+    const controls = page
+      .locator(":is(header, .view-tools) :is(a, button):not(.menu)")
+      .filter({ visible: true, hasNotText: "Scene" });
     const places = await placesOf(controls);
     expect(places).toHaveLength(19);
 
