@@ -101,6 +101,11 @@ function StateGraph({ session, shown: { spec, position } }: { readonly session: 
           constraint.
         </p>
       )}
+      {drawing?.kind === "done" && drawing.note && (
+        <p class="muted">
+          <Prose text={drawing.note} />
+        </p>
+      )}
       {graph && (
         <Picture
           graph={graph}

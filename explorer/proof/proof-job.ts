@@ -55,6 +55,8 @@ export class ProofJob {
       const invariants = await workers.service.call("readInvariants", spec);
       this.invariants.value = invariants;
       if (invariants.errors.length > 0) return { kind: "refused", errors: invariants.errors };
+      // This needs no download of the solver.
+      if (invariants.whole !== undefined) return { kind: "refused", errors: [] };
       const { names: variable, preferred } = await workers.service.call("everyChoices", spec);
       this.preferred = preferred;
       this.every = this.every.filter((name) => invariants.words.includes(name) || variable.includes(name));

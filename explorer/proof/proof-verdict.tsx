@@ -1,3 +1,4 @@
+import { describeWholeModel } from "../../src/base/whole-steps.js";
 import { joinWords } from "../../src/report/phrases.js";
 import { SpecErrors } from "../page/result/spec-errors.jsx";
 import type { Session } from "../page/session/session.js";
@@ -20,6 +21,21 @@ export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
   const [table, failure] = [job.table.value, job.failure.value];
   const size = job.preferred.length === 0 ? undefined : joinWords(job.preferred);
   const link = <ProofLink session={session} text="Open the finished proof" />;
+  const whole = job.invariants.value?.whole;
+  if (whole !== undefined)
+    return (
+      <div class="verdict" role="status">
+        <strong>A proof takes each step as a whole</strong>
+        <p>
+          This model splits steps into reads and writes. The model <code>{whole.name}</code> {describeWholeModel(whole)}
+          .{" "}
+          <button type="button" onClick={() => session.configure({ model: whole.name })}>
+            Prove the model {whole.name}
+          </button>
+        </p>
+        {link}
+      </div>
+    );
   if (failure?.kind === "refused")
     return (
       <div class="verdict warn" role="status">

@@ -9,9 +9,10 @@ import {
   type StepperState,
 } from "everystep";
 import { cached } from "../../src/base/cached.js";
-import { stampVariantOf } from "../../src/check/renumbering/attempts.js";
+import { present } from "../../src/base/present.js";
 import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
 import { engineOf } from "../../src/explore/engine-of.js";
+import { describeRenumbered, type FiniteGraph, finiteGraphOf } from "../../src/explore/finite-graph.js";
 import { stateGraph } from "../../src/explore/state-graph.js";
 import { layoutDots, MAX_LABELLED } from "../../src/pictures/graph-dots.js";
 import { formatNodeLines } from "../../src/pictures/graph-text.js";
@@ -37,7 +38,7 @@ export interface DrawnGraph extends Pick<StateGraph, "nodes" | "edges" | "states
 }
 
 export type GraphDrawing =
-  | { readonly kind: "done"; readonly graph: DrawnGraph }
+  | { readonly kind: "done"; readonly graph: DrawnGraph; readonly note: string | undefined }
   | { readonly kind: "too large" }
   | { readonly kind: "endless"; readonly growing: string }
   | { readonly kind: "error"; readonly message: string };
@@ -58,25 +59,22 @@ interface DrawRequest extends GraphRequest {
 const MAX_NODES = 300;
 const MAX_EDGES = 800;
 
+/** A walk has real numbers, so it may never reach a renumbered node. */
+const MAX_WALKED_STATES = 20_000;
+
 let latest: { readonly key: string; readonly places: GraphPlaces } | undefined;
 
-const growth = new WeakMap<Outline, readonly string[]>();
-
-/** Returns the variables that are shown to grow for ever inside the constraints. */
-function findGrowing(model: Outline): readonly string[] {
-  const variant = stampVariantOf(model, []);
-  return (variant?.real === model && variant.proveEndless()) || [];
-}
+const finiteGraphs = new WeakMap<Outline, Promise<FiniteGraph>>();
 
 export async function drawGraph(
   { spec, by, withLabels, isAutomatic }: DrawRequest,
   { signal }: Context,
 ): Promise<GraphDrawing> {
   const model = await modelOf(spec);
-  // A projection visits all states, however few nodes it has.
-  const growing = by.length === 0 ? undefined : cached(growth, model, () => findGrowing(model))[0];
-  if (growing !== undefined) return { kind: "endless", growing };
-  const { graph, diagnostics } = await stateGraph(model, {
+  const { model: drawn, growing } = await cached(finiteGraphs, model, () => finiteGraphOf(model));
+  if (drawn === undefined) return { kind: "endless", growing: present(growing[0]) };
+  const isRenumbered = drawn !== model;
+  const { graph, diagnostics } = await stateGraph(drawn, {
     by,
     maxNodes: isAutomatic ? MAX_LABELLED : MAX_NODES,
     signal,
@@ -84,13 +82,15 @@ export async function drawGraph(
   if (graph === undefined) return { kind: "error", message: diagnostics.map(diagnosticText).join("; ") };
   const { nodes, edges, states, isComplete } = graph;
   if (!isComplete || edges.length > MAX_EDGES) return { kind: "too large" };
-  if (!signal.aborted) latest = { key: keyOf({ spec, by }), places: graphPlaces(model, graph) };
+  const places = graphPlaces(model, graph, isRenumbered ? MAX_WALKED_STATES : undefined);
+  if (!signal.aborted) latest = { key: keyOf({ spec, by }), places };
   // The types of dagre omit the fields that a layout adds to nodes and edges.
   const dagre = (await import("@dagrejs/dagre")).default as unknown as LayoutEngine;
   const hasLabels = withLabels ?? (by.length > 0 || nodes.length <= MAX_LABELLED);
   const label = (node: GraphNode) => linesOf(node, graph, model);
   const layout = hasLabels ? layoutGraph(graph, dagre, label) : layoutDots(graph, dagre);
-  return { kind: "done", graph: { nodes, edges, states, layout, labels: nodes.map(label), hasLabels } };
+  const note = isRenumbered ? describeRenumbered(growing) : undefined;
+  return { kind: "done", graph: { nodes, edges, states, layout, labels: nodes.map(label), hasLabels }, note };
 }
 
 /** Returns the nodes of the latest graph that these states belong to. */

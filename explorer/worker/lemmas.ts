@@ -1,7 +1,9 @@
 /* Reads and edits the invariants in the text of a `.steps` spec, for the proof tab. */
 
 import { Source, type Span } from "../../src/base/source.js";
+import type { WholeModel } from "../../src/base/whole-steps.js";
 import type { ClaimDeclaration, Spec, VarDeclaration } from "../../src/steps/syntax/ast.js";
+import { findWholeModel } from "../../src/steps/syntax/memory.js";
 import { parse } from "../../src/steps/syntax/parse.js";
 import { declarationsOf, labelsIn, localsOf } from "../../src/steps/syntax/visit.js";
 import { isTla } from "../spec-texts.js";
@@ -27,6 +29,8 @@ export interface Invariants {
   readonly words: readonly string[];
   /** The spec without the word `inductive`, which forbids lemmas. All offsets stay. */
   readonly plainText?: string;
+  /** The model to offer, if the chosen one has `memory`. */
+  readonly whole?: WholeModel | undefined;
 }
 
 export async function readInvariants(spec: SpecInput): Promise<Invariants> {
@@ -51,6 +55,7 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
       return { name, formula: quote(predicate.span), doc, isAnswer, isLemma };
     }),
     plainText: spec.text.replace(/\binductive(?=\s+invariant\b)/g, (word) => " ".repeat(word.length)),
+    whole: model && findWholeModel(tree, spec.text, spec.model),
     examples: examplesOf(tree, quote),
     words: [...new Set([...named.map(({ name }) => name.text), "forall", "exists"])],
   };

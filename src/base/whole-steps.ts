@@ -11,8 +11,21 @@ export function requireWholeSteps(model: { readonly memory?: object }, user: str
   if (model.memory !== undefined) throw callError("E0621", `${user} needs a model without \`memory\``, hint);
 }
 
-export function proofWithMemory(span: Span): Diagnostic {
+/** A model of the spec without `memory`. */
+export interface WholeModel {
+  readonly name: string;
+  readonly hasOtherConstants: boolean;
+}
+
+/** Says how the model differs from the one with `memory`. A verb begins the text. */
+export function describeWholeModel({ hasOtherConstants }: WholeModel): string {
+  return `assumes that each step is atomic${hasOtherConstants ? ", and has other constants" : ""}`;
+}
+
+export function proofWithMemory(span: Span, file: string, whole: WholeModel | undefined): Diagnostic {
+  const path = /\s/.test(file) ? `"${file}"` : file;
+  const command = whole && `run \`everystep prove ${path} --model ${whole.name}\`, which ${describeWholeModel(whole)}`;
   return error("E0621", span, "a proof needs a model without `memory`", {
-    hint: `${USE_WHOLE_STEPS}. For a proof about single accesses, give each access a label of its own`,
+    hint: `${command ?? USE_WHOLE_STEPS}. For a proof about single accesses, give each access a label of its own`,
   });
 }

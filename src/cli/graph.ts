@@ -1,7 +1,8 @@
 import { createRequire } from "node:module";
+import { describeRenumbered, finiteGraphOf } from "../explore/finite-graph.js";
 import { type StateGraph, stateGraph } from "../explore/state-graph.js";
 import type { SpecOptions } from "../node/compile-file.js";
-import { tooManyNodes } from "../node/errors.js";
+import { infiniteGraph, tooManyNodes } from "../node/errors.js";
 import { countCores } from "../node/free-memory.js";
 import { NodeThreads } from "../node/search-threads.js";
 import { MAX_LABELLED } from "../pictures/graph-dots.js";
@@ -31,8 +32,10 @@ const MAX_NODES = { drawn: 300, data: 10_000 };
 export async function runGraph(path: string, command: GraphCommand): Promise<ExitStatus> {
   // The main thread has ended the computation, and there is nothing to report.
   if (termination() !== undefined) return status.incomplete;
-  const { model } = await loadFile(path, command);
-  if (model === undefined) return status.wrong;
+  const { model: written } = await loadFile(path, command);
+  if (written === undefined) return status.wrong;
+  const { model, growing } = await finiteGraphOf(written);
+  if (model === undefined) throw infiniteGraph(growing);
   const { by = [], format } = command;
   if (command.labels === false && format !== "svg")
     writeError("warning: `--no-labels` has no effect without `--format svg`\n");
@@ -54,6 +57,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
     if (!graph.isComplete) throw tooManyNodes(maxNodes, by.length > 0, format !== "json");
     const text = formatGraph(graph, command);
     writeOut(text);
+    if (model !== written) writeError(`${describeRenumbered(growing)}\n`);
     const excess = format === "mermaid" ? excessForMermaid(graph, text) : undefined;
     if (excess !== undefined)
       writeError(`warning: ${excess}\nhint: group states with \`--by\`, or use \`--format svg\`\n`);

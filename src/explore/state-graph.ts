@@ -104,12 +104,16 @@ export async function stateGraph(model: Outline, options: GraphOptions = {}): Pr
 export interface GraphPlaces {
   /** Returns the index of the node of a state; -1 if the graph has none. */
   nodeOf(state: StepperState): number;
-  /** Returns a shortest path from an initial state to a state of this node; undefined if the search was aborted. */
+  /** Returns a shortest path from an initial state to a state of this node; undefined if the search ended early. */
   pathTo(node: number, signal?: Signal): Promise<readonly StepperState[] | undefined>;
 }
 
-/** `model` is that of the graph. */
-export function graphPlaces(model: Outline, graph: Pick<StateGraph, "nodes" | "by">): GraphPlaces {
+/** `model` is that of the graph. `maxStates` limits the search for a path. */
+export function graphPlaces(
+  model: Outline,
+  graph: Pick<StateGraph, "nodes" | "by">,
+  maxStates = Number.POSITIVE_INFINITY,
+): GraphPlaces {
   const grouping = groupingOf(model, graph.by);
   if ("diagnostics" in grouping) throw new RangeError("the graph does not belong to this model");
   const engine = engineOf(model);
@@ -123,7 +127,7 @@ export function graphPlaces(model: Outline, graph: Pick<StateGraph, "nodes" | "b
       const wanted = JSON.stringify(graph.nodes[node]?.label);
       const query = { valueIn: (state: unknown) => ({ value: JSON.stringify(labelOf(state)) === wanted }) };
       const starts = initialStates(engine.system);
-      const found = await findNearest(engine.system, starts, query, Number.POSITIVE_INFINITY, signal);
+      const found = await findNearest(engine.system, starts, query, maxStates, signal);
       if (found.kind !== "found") return undefined;
       return found.path.map(({ state }) => plainState(engine, state));
     },

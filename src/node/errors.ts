@@ -1,5 +1,5 @@
 import { CallError, callError, FILE_NOT_FOUND } from "../base/call-error.js";
-import { type Diagnostic, didYouMean } from "../base/diagnostic.js";
+import { type Diagnostic, didYouMean, joinCode } from "../base/diagnostic.js";
 import { NOT_UTF8 } from "../base/source.js";
 import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
@@ -250,6 +250,11 @@ export function tooManyNodes(max: number, isProjected: boolean, isDrawn: boolean
   const data = isDrawn ? "; `--format json` allows more" : "";
   const hint = `${isProjected ? coarser : project}${data}, and \`--max-nodes\` raises the limit`;
   return callError("E0742", `the graph has more than ${max.toLocaleString("en-US")} nodes`, hint);
+}
+
+export function infiniteGraph(growing: readonly string[]): CallError {
+  const message = `the graph is infinite: the values of ${joinCode(growing)} grow for ever`;
+  return callError("E0742", message, "to draw a part of it, add a `constraint`");
 }
 
 export function portUnavailable(port: number, reason: string): CallError {

@@ -19,7 +19,7 @@ import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
-import { memoryChoiceOf } from "./syntax/memory.js";
+import { findWholeModel, memoryChoiceOf } from "./syntax/memory.js";
 import { parse } from "./syntax/parse.js";
 import { isInProgressBlock } from "./syntax/progress.js";
 import { findSwallowedLines, withDivisionHints } from "./syntax/recovery/swallowed-code.js";
@@ -189,10 +189,12 @@ function constantEndingAt(end: number, model: Model | undefined): unknown {
 }
 
 /** An error that the spec has with fixed constants comes before those that only symbolic constants cause. */
-function lowerChosen(typed: TypedSpec, { model }: Chosen, source: Source, every?: readonly string[]): Lowered {
+function lowerChosen(typed: TypedSpec, { spec, model }: Chosen, source: Source, every?: readonly string[]): Lowered {
   const memory = memoryChoiceOf(model);
-  if (memory !== undefined && every !== undefined)
-    return { model: undefined, diagnostics: [proofWithMemory(memory.span)] };
+  if (memory !== undefined && every !== undefined) {
+    const whole = findWholeModel(spec, source.text, model?.name.text);
+    return { model: undefined, diagnostics: [proofWithMemory(memory.span, source.name, whole)] };
+  }
   const lowered = lowerToIr(typed, model, source, evaluateConstants, every);
   if (lowered.model !== undefined || every === undefined) return lowered;
   const fixed = lowerToIr(typed, model, source, evaluateConstants);

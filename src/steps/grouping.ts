@@ -6,6 +6,7 @@ import { programOf } from "../typed/interpreter/semantics/program.js";
 import { compileQueries, type Queries } from "./compile-queries.js";
 import type { Model } from "./model.js";
 import { queryOf } from "./queries.js";
+import { separatedStampVariant } from "./stamps/separate-reads.js";
 
 /*
  * What the states of a graph are grouped by. A process is no value of the language, but here `P(1)` stands for its
@@ -15,19 +16,29 @@ import { queryOf } from "./queries.js";
 type Process = Model["processes"][number];
 
 export function compileGrouping(
-  model: Model,
+  given: Model,
   by: readonly string[],
   hasMarks = false,
 ): CompiledGrouping<Model> | { readonly diagnostics: readonly Diagnostic[] } {
+  const model = given.renumbering?.original ?? given;
   const invariants = model.claims.filter(isStateInvariant);
   const marks = [...[...invariants, ...model.constraints].map(({ name }) => name), terminationText(model)];
-  const { model: copy, expressions, diagnostics } = compileTexts(model, by, hasMarks ? marks : []);
-  if (copy === undefined) return { diagnostics };
+  const { model: compiled, expressions, diagnostics } = compileTexts(model, by, hasMarks ? marks : []);
+  if (compiled === undefined) return { diagnostics };
+  const copy = given.renumbering === undefined ? compiled : renumber(compiled);
   return {
     model: copy,
     queries: expressions.slice(0, by.length).map((expr) => queryOf(expr, programOf(copy))),
     parts: expressions.map((expr) => ({ expr, names: [] })),
   };
+}
+
+/** A copy is compiled from the text, so that of a variant has to be renumbered again. */
+function renumber(copy: Model): Model {
+  const invariants = copy.claims.flatMap(({ kind }, at) => (kind.endsWith("invariant") ? at : []));
+  const variant = separatedStampVariant(copy, invariants);
+  if (variant === undefined || !("model" in variant)) throw new Error("internal error: the copy has no stamps");
+  return variant.model;
 }
 
 export function labelsIn(text: string, model: Model): readonly string[] | undefined {

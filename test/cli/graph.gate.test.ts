@@ -1,5 +1,6 @@
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { everystep } from "../support/command.js";
+import { everystep, root } from "../support/command.js";
 import { folderWith } from "./specs.js";
 
 describe("everystep graph --format mermaid", () => {
@@ -28,5 +29,44 @@ describe("everystep graph --format svg", () => {
     const cwd = folderWith({ "a.steps": `spec A\nvar x: 1..${states} = 1\naction Up { x := x mod ${states} + 1 }` });
     const { status, stdout } = everystep(["graph", "a.steps", "-f", "svg", ...options], { cwd });
     expect([status, stdout.includes('viewBox="0 0 1280 720"')]).toEqual([0, isSlide]);
+  });
+});
+
+describe("everystep graph of a spec whose numbers grow for ever", () => {
+  const shop = `spec Shop
+var drawn: int = 0
+var served: int = 0
+action Draw { when drawn < served + 2  drawn += 1 }
+action Serve { when served < drawn  served += 1 }
+`;
+  const graph = (more: string, ...options: readonly string[]) =>
+    everystep(["graph", "a.steps", "-f", "json", ...options], { cwd: folderWith({ "a.steps": shop + more }) });
+
+  it("draws the renumbered states, marks a violation, and says so", () => {
+    const { status, stdout, stderr } = graph("invariant Near: drawn < served + 2", "--by", "drawn - served");
+    expect([status, stderr]).toEqual([0, expect.stringContaining("`drawn` and `served` are renumbered")]);
+    expect(JSON.parse(stdout).nodes).toMatchObject([
+      { label: ["drawn - served: 0"], breaks: [] },
+      { label: ["drawn - served: 1"], breaks: [] },
+      { label: ["drawn - served: 2"], breaks: ["Near"] },
+    ]);
+  });
+
+  it("keeps the real numbers within a constraint", () => {
+    const { status, stdout, stderr } = graph("constraint Few: drawn <= 40", "--by", "drawn");
+    expect([status, stderr, JSON.parse(stdout).nodes.length]).toEqual([0, "", 42]);
+  });
+
+  it.each([
+    ["an invariant needs the true values", "invariant Odd: drawn mod 50 != 49"],
+    ["a log grows too", "var log: seq of bool = []\naction Note { when drawn > served + 1  log := append(log, true) }"],
+  ])("refuses at once if %s", (_, more) => {
+    const { status, stderr } = graph(more, "--max-nodes", "20");
+    expect([status, stderr]).toEqual([2, expect.stringMatching(/E0742: the graph (is infinite|has more)/)]);
+  });
+
+  it("has as many nodes for the bakery as a check has states", () => {
+    const { status, stdout } = everystep(["graph", join(root, "examples/bakery.steps"), "-f", "json"]);
+    expect([status, JSON.parse(stdout).nodes.length]).toEqual([0, 288]);
   });
 });

@@ -36,7 +36,7 @@ describe.skipIf(chromium === undefined)("an endless spec in the page", () => {
     return page;
   }
 
-  it("holds, has real numbers in its states, and gets no graph", async () => {
+  it("holds, has real numbers in its states, and gets a renumbered graph", async () => {
     const page = await check(SHOP);
     await expectVerdict(page).toBe("Holds however large drawn and served grow.");
     await page.locator(".example").waitFor();
@@ -48,7 +48,7 @@ describe.skipIf(chromium === undefined)("an endless spec in the page", () => {
     await page.press("#condition", "Enter");
     await expectText(page, ".find-state .answer").toContain("Not found among the nearest");
     await showTab(page, "State graph");
-    await expectText(page, ".state-graph").toContain("This graph is infinite");
+    await expectText(page, ".state-graph").toContain("drawn and served are renumbered");
   });
 
   it("names what grows once, during the search and after it", async () => {

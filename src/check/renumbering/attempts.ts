@@ -155,3 +155,13 @@ export function stampVariantOf(model: Outline, claims: readonly string[] | undef
     return undefined;
   }
 }
+
+/** Returns undefined unless some variables are shown to grow for ever inside the constraints. */
+export function endlessVariantOf(
+  model: Outline,
+  claims: readonly string[] | undefined,
+): { readonly variant: StampVariant; readonly growing: readonly string[] } | undefined {
+  const variant = stampVariantOf(model, claims);
+  const growing = variant?.real === model ? variant.proveEndless() : undefined;
+  return variant && growing && { variant, growing };
+}

@@ -1,6 +1,7 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { Source } from "../../base/source.js";
 import { storedReader } from "../../base/sources/read-log.js";
+import { endlessVariantOf } from "../../check/renumbering/attempts.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Model } from "../../index.js";
@@ -26,6 +27,8 @@ export interface PlanOptions extends SpecOptions {
 export interface Plan extends Pick<MutationReport, "source" | "isLab" | "tla"> {
   readonly setup: MutateSetup;
   readonly mutants: readonly Mutant[];
+  /** The variables that are shown to grow for ever in the original. */
+  readonly growing?: readonly string[] | undefined;
 }
 
 /** Returns undefined after printing the errors of the file. */
@@ -49,7 +52,8 @@ function planSteps(source: Source, model: Model, options: PlanOptions): Plan | u
   const { files } = model.tree;
   const setup = { name, text, files, isLab: isLab(text), model: options.model, constants, claims, checksDeadlock };
   const mutants = setup.isLab ? mutantsOfLab(setup, options) : mutantsOfSpec(source, model, claims);
-  return mutants && { source, isLab: setup.isLab, setup, mutants };
+  const growing = setup.isLab ? undefined : endlessVariantOf(model, [])?.growing;
+  return mutants && { source, isLab: setup.isLab, setup, mutants, growing };
 }
 
 async function planTla(model: Outline, options: PlanOptions): Promise<Plan> {

@@ -1,3 +1,4 @@
+import { joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { type Budget, budgetsOf, FACTOR, LEAST_SECONDS } from "../../mutate/budget.js";
 import type { Mutant } from "../../mutate/mutant.js";
@@ -38,7 +39,11 @@ type Pool = ProcessPool<MutateJob, MutateResult>;
 export async function runMutate(path: string, command: MutateCommand): Promise<ExitStatus> {
   const plan = await planMutants(path, command);
   if (plan === undefined) return status.wrong;
-  const { setup, mutants } = plan;
+  const { setup, mutants, growing } = plan;
+  if (growing !== undefined && command.time === undefined) {
+    writeError(describeEndless(growing));
+    return status.incomplete;
+  }
 
   const pool = startPool(setup, command);
   const interrupt = new Interrupt();
@@ -89,6 +94,13 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
     pool.close();
     interrupt.release();
   }
+}
+
+/** Mutants are searched without renumbering, so each that keeps the claims would use up its limits. */
+function describeEndless(growing: readonly string[]): string {
+  const reason = `The values of ${joinCode(growing)} grow for ever, so the search of a harmless change cannot end.`;
+  const bound = "add a `constraint` on them, which leaves larger values untested";
+  return `${reason} No change was tried.\nhint: ${bound}, or limit each search, as in \`--time 1s\`\n`;
 }
 
 function startPool(setup: MutateSetup, command: MutateCommand): Pool {

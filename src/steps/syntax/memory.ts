@@ -1,3 +1,4 @@
+import type { WholeModel } from "../../base/whole-steps.js";
 import type * as ast from "./ast.js";
 
 /** The first words of the lines of a model that describe the machine. */
@@ -33,4 +34,23 @@ export function ghostsOf(model: ast.ModelDeclaration): readonly ast.Name[] {
 
 export function labelListsOf({ memory = [] }: ast.ModelDeclaration): readonly ast.LabelList[] {
   return memory.filter((line) => line.kind !== "memory");
+}
+
+/**
+ * Returns a model that a proof can use in place of one with `memory`, if possible with the same constants.
+ * `chosen`: undefined for the first model.
+ */
+export function findWholeModel(spec: ast.Spec, text: string, chosen: string | undefined): WholeModel | undefined {
+  const models = (spec.original ?? spec.declarations).filter((each) => each.kind === "model");
+  const model = models.find(({ name }) => name.text === chosen) ?? models[0];
+  if (model === undefined || memoryChoiceOf(model) === undefined) return undefined;
+  const constantsOf = ({ constants }: ast.ModelDeclaration): string =>
+    constants
+      .map(({ name, value: { span } }) => `${name.text}=${text.slice(span.start, span.end)}`)
+      .sort()
+      .join();
+  const whole = models.filter((each) => memoryChoiceOf(each) === undefined);
+  const same = whole.find((each) => constantsOf(each) === constantsOf(model));
+  const found = same ?? whole[0];
+  return found && { name: found.name.text, hasOtherConstants: same === undefined };
 }

@@ -132,6 +132,18 @@ describe("the spec's own names", () => {
 describe("a model with memory", () => {
   const text = withLines("memory sequential");
 
+  test.each([
+    ["", "choose or add one"],
+    [
+      "model b with K = 2 { } model c { }",
+      "`everystep prove a.steps --model c`, which assumes that each step is atomic.",
+    ],
+    ["model b with K = 2 { }", "--model b`, which assumes that each step is atomic, and has other constants."],
+  ])("gets a hint for proofs beside `%s`", (models, hint) => {
+    const { diagnostics } = compile(`${text}const K = 1 ${models}`, { name: "a.steps", every: [] });
+    expect(diagnostics[0]?.hint).toContain(hint);
+  });
+
   test("is refused by proofs, inductions and drivers", async () => {
     const refusal = "needs a model without `memory`";
     expect(compile(text, { every: [] }).diagnostics).toMatchObject([{ code: "E0621" }]);
