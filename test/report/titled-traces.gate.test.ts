@@ -147,16 +147,12 @@ Fair: no enabled action or process is declared \`fair\`, so a behaviour may stop
 
   it("is reported when fairness cannot push it on", async () => {
     const lines = (await printedFor(lamp("eventually always on", "strongly fair"))).split("\n");
-    expect(lines.slice(-7)).toEqual(
-      [
-        "       eventually always on",
-        "     in state 2 `on` is false, and stays so",
-        "Fair: these steps are blocked in state 2:",
-        "        On, line 4: when not on and not blown — blown is true",
-        "        Off, line 5: when on — on is false",
-        "        Blow, line 6: when on — on is false",
-      ].toSpliced(0, 0, "Why: Claim is false of this behaviour"),
-    );
+    expect(lines.slice(-4)).toEqual([
+      "Why: Claim is false of this behaviour",
+      "       eventually always on",
+      "     in state 2 `on` is false, and stays so",
+      "Fair: no step is left in state 2, where the spec may end",
+    ]);
   });
 
   it.each([
