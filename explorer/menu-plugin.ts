@@ -100,5 +100,5 @@ function lineOf(path: string): string {
 /** Leaves out the paper that a sentence names after a colon. A full stop after one letter belongs to a name. */
 function firstSentence(text: string): string {
   const sentence = /^.*?[^\s.]{2}(?<! al)[.?!](?=\s|$)/.exec(text)?.[0] ?? text;
-  return /^(.{8,}?): (?:[A-Z]\. )+[A-Z]/.exec(sentence)?.[1] ?? sentence;
+  return /^(.{3,}?): (?:[A-Z]\. )+[A-Z]/.exec(sentence)?.[1] ?? sentence;
 }

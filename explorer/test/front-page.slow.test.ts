@@ -112,7 +112,7 @@ describe.skipIf(chromium === undefined)("the front page", () => {
     const page = await opened.open("");
     await page.getByRole("link", { name: "Open your files" }).click();
     await poll(async () => (await page.locator(".specs .file").allTextContents()).slice(0, 5).join(" ")).toBe(
-      "dijkstra bakery clocks byzantine seven_generals",
+      "dijkstra bakery clocks byzantine last_letter",
     );
     await closeDialog(page);
     await expectVerdict(page).toBe("Fails: NoLostUpdate.");
