@@ -23,16 +23,21 @@ export function requestOf(session: Session, { spec, walk, outcome }: Shown): Dia
 }
 
 /** Returns the request for the part of a walk that is drawn around a state. */
-export function usePart(request: DiagramRequest, position: number): DiagramRequest {
+export function partOf(request: DiagramRequest, position: number): DiagramRequest {
   const { spec, walk: whole, order, failure, stays, arbitrary } = request;
   const size = whole.steps.length > MAX_DRAWN_STEPS ? PART : MAX_DRAWN_STEPS;
   const first = firstStateOf(whole.steps.length, position, size);
-  return useMemo(() => {
-    const isEnd = first + size >= whole.steps.length;
-    const steps = whole.steps.slice(first, first + size);
-    const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
-    return { spec, walk, order, failure: isEnd ? failure : undefined, stays: isEnd && stays, arbitrary, first };
-  }, [spec, whole, first, size, order, failure, stays, arbitrary]);
+  const isEnd = first + size >= whole.steps.length;
+  const steps = whole.steps.slice(first, first + size);
+  const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
+  return { spec, walk, order, failure: isEnd ? failure : undefined, stays: isEnd && stays, arbitrary, first };
+}
+
+/** Like `partOf`, but returns the same object while the part is the same. */
+export function usePart(request: DiagramRequest, position: number): DiagramRequest {
+  const { spec, walk, order, failure, stays, arbitrary } = request;
+  const part = partOf(request, position);
+  return useMemo(() => part, [spec, walk, part.first, order, failure, stays, arbitrary]);
 }
 
 /** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */

@@ -33,8 +33,8 @@ export function isVisible(panel: Panel): boolean {
   const choice = choices.value[panel];
   if (panel === "Next steps") {
     const isDiagramFull = isAtFailure.value || (isAtExample.value && isLow.value);
-    const isRoomNeeded =
-      tab === "Space-time" ? isDiagramFull : (tab === "State graph" || tab === "Scene") && isLow.value;
+    const isPictureFull = tab === "Scene" ? isAtFailure.value || isLow.value : tab === "State graph" && isLow.value;
+    const isRoomNeeded = tab === "Space-time" ? isDiagramFull : isPictureFull;
     return (choice ?? (!isRoomNeeded || hasDetails.value)) === true;
   }
   // The scene shows the state itself, and needs the width of a projector.

@@ -1,21 +1,20 @@
-import { computed, effect } from "@preact/signals";
-import { hasScene, MAX_DRAWN_STEPS } from "./layout.js";
+import { computed, effect, untracked } from "@preact/signals";
+import { partOf, requestOf } from "../diagrams/space-time-walk.jsx";
+import { hasScene } from "./layout.js";
 import type { Session } from "./session/session.js";
 
 /** Offers the scene if the trace of the check has one, or else an example run. A user's steps do not take it away. */
-export function offerScene({ shown, workers, reportError }: Session): void {
-  const spec = computed(() => shown.value?.spec);
-  const outcome = computed(() => shown.value?.outcome);
+export function offerScene(session: Session): void {
+  const { shown, workers } = session;
+  const subject = computed(() => shown.value?.outcome ?? shown.value?.spec);
   let asked: unknown;
   effect(() => {
-    const subject = outcome.value ?? spec.value;
-    const now = shown.peek();
-    if (now === undefined || (subject === now.spec && hasScene.peek() && asked === now.spec)) return;
+    const [about, now] = [subject.value, shown.peek()];
+    if (now === undefined || (about === asked && hasScene.peek())) return;
     asked = now.spec;
-    const walk = { start: now.walk.start, steps: now.walk.steps.slice(0, MAX_DRAWN_STEPS) };
-    const request = { spec: now.spec, walk, order: undefined, failure: now.outcome?.failure };
+    const request = untracked(() => partOf(requestOf(session, now), now.position));
     workers.stepper.call("sceneOfWalk", request).then((scene) => {
-      if (subject === (outcome.peek() ?? spec.peek())) hasScene.value = scene !== undefined && !now.outcome?.weakness;
-    }, reportError);
+      if (about === subject.peek()) hasScene.value = scene !== undefined && !request.arbitrary;
+    }, session.reportError);
   });
 }

@@ -1,10 +1,19 @@
 import { formatSceneSvg, type Scene, sceneOf } from "../../src/pictures/scene/scene.js";
+import { isSameDatum } from "../../src/report/plain-data.js";
 import { type DiagramRequest, traceOf } from "./causal-order.js";
 import { stepperOf } from "./compile.js";
 import { exampleWalk } from "./example-walk.js";
 
+/** The page asks twice: to offer the scene, and to draw it. */
+let latest: { readonly request: DiagramRequest; readonly scene: Promise<Scene | undefined> } | undefined;
+
 /** Returns the scene of a walk; undefined if none is offered. It can have frames after the end of the walk. */
-export async function sceneOfWalk(request: DiagramRequest): Promise<Scene | undefined> {
+export function sceneOfWalk(request: DiagramRequest): Promise<Scene | undefined> {
+  if (latest === undefined || !isSameDatum(latest.request, request)) latest = { request, scene: compose(request) };
+  return latest.scene;
+}
+
+async function compose(request: DiagramRequest): Promise<Scene | undefined> {
   const { spec, walk, failure, first } = request;
   const stepper = await stepperOf(spec);
   const { model } = stepper;
