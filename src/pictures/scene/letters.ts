@@ -58,11 +58,19 @@ export function accessesIn(trace: Trace, cast: Cast, state: number, account: Ste
   const [before, after] = valuesAround(trace, state);
   if (account?.participant === undefined || after === undefined) return [];
   const { step, participant: actor } = account;
-  const accesses = accessesOf(trace, step).flatMap((access) => {
+  const all = accessesOf(trace, step);
+  const ownersOf = (slot: number, kind: string) =>
+    new Set(all.flatMap((each) => (each.slot === slot && each.kind === kind ? cast.ownerOf(slot, each.keys) : [])));
+  // A step that reads and rewrites everybody's cell, as to keep numbers small, tells nothing.
+  const isSweep = ({ slot }: Place): boolean => {
+    const { length } = cast.holdings.filter((each) => each.slot === slot);
+    return length > 2 && ownersOf(slot, "write").size === length && ownersOf(slot, "read").size >= length - 1;
+  };
+  const accesses = all.flatMap((access) => {
     const owner = cast.ownerOf(access.slot, access.keys) ?? actor;
     const isHeld =
       cast.holdings.some(({ slot, isLabel }) => slot === access.slot && !isLabel) && cast.actors.includes(owner);
-    return isHeld && owner !== actor && !access.isAssumed ? { ...access, owner } : [];
+    return isHeld && owner !== actor && !access.isAssumed && !isSweep(access) ? { ...access, owner } : [];
   });
   const others = [...groupBy(accesses, ({ owner }) => owner)];
   const letter = (kind: Letter["kind"], from: string, to: string, label: string): Letter => {
