@@ -10,7 +10,6 @@ import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./repo
 import { formatForTool, formatResult, formatSimulationResult, selectionOf } from "./report/formats/format-result.js";
 import {
   type FigureFormat,
-  type FormatOfKind,
   isFigureFormat,
   isOfKind,
   type ReportFormat,
@@ -34,8 +33,7 @@ export interface FormatOptions<Format> extends WarningOptions {
   readonly color?: boolean | undefined;
 }
 
-export interface FormatTraceOptions<Format = "text" | FormatOfKind<"trace"> | FigureFormat>
-  extends FormatOptions<Format> {
+export interface FormatTraceOptions<Format = Exclude<ReportFormat, "json">> extends FormatOptions<Format> {
   /** Whole states in place of their changes. */
   readonly full?: boolean | undefined;
   /** One column for each participant. Default: if there are messages. */
@@ -85,7 +83,8 @@ function displayOf({ color, full = false, lanes, model }: FormatTraceOptions<unk
   return { style: color ? coloured : plain, full, lanes, receivers: model?.receivers };
 }
 
-function formatOf<Format extends string>({ format }: FormatOptions<string>, known: readonly Format[]): Format | "text" {
+function formatOf<Format extends string>({ format }: FormatOptions<string>, all: readonly Format[]): Format | "text" {
+  const known = all.filter((name) => name !== "scene");
   const chosen = format === undefined ? "text" : known.find((name) => name === format);
   if (chosen !== undefined) return chosen;
   throw new RangeError(`the format must be one of ${known.join(", ")}, not ${format}`);

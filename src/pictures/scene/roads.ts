@@ -10,6 +10,7 @@ import {
   type Line,
   lengthOf,
   overlaps,
+  type Point,
   pointAt,
   type Size,
 } from "../geometry.js";
@@ -50,10 +51,12 @@ const SHARES = { sent: 0.3, waiting: 0.55, ending: 0.75, past: 0.5 } as const;
 const FOLDS = [
   { count: 6, width: 260, lines: 4, size: 20 },
   { count: 6, width: 170, lines: 5, size: 14 },
-  { count: 2, width: 170, lines: 3, size: 14 },
-  { count: 1, width: 130, lines: 2, size: 12 },
-  { count: 0, width: 130, lines: 1, size: 12 },
-] as const;
+  { count: 2, width: 130, lines: 5, size: 14 },
+  { count: 1, width: 110, lines: 5, size: 12 },
+  { count: 1, width: 110, lines: 1, size: 12 },
+  { count: 0, width: 110, lines: 1, size: 12 },
+];
+type Fold = (typeof FOLDS)[number];
 const SHIFTS = [0, -1, 1].flatMap((dx) => [0, -1, 1].map((dy) => ({ dx, dy })));
 /** More used roads than this would be a web. */
 const MAX_PAST = 12;
@@ -70,26 +73,18 @@ export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[
     const trim = (line: Line): Line =>
       cutOut(line, grow(start, 3)).flatMap((piece) => cutOut(piece, grow(end, 5)))[0] ?? [];
     // A message to oneself, or to nobody yet, goes out and comes back.
-    const loops = [-1, 1].flatMap((side) => {
-      const y = start.y + side * (start.height / 2 + 130);
-      const x = start.x + side * 0.5 * (start.width - 20);
-      const below = curve(
-        { ...start, x: start.x - 60 },
-        { x: start.x, y: y + (side * start.height) / 2 },
-        { ...start, x: start.x + 60 },
-        24,
-      );
-      const beside = curve({ x, y: start.y - 14 }, { x: x + side * 200, y: start.y }, { x, y: start.y + 14 }, 24);
-      return [below, beside];
+    const loops = [-1, 1].map((side) => {
+      const control = { x: start.x, y: start.y + side * (start.height + 130) };
+      return curve({ ...start, x: start.x - 60 }, control, { ...start, x: start.x + 60 }, 24);
     });
     const [half, length] = [between(start, end, 0.5), distance(start, end)];
     const bent = (bend: number): Line => {
       const [dx, dy] = [((start.y - end.y) * bend) / length, ((end.x - start.x) * bend) / length];
       return curve(start, { x: half.x + dx, y: half.y + dy }, end, 24);
     };
-    const lines = start === end ? loops : (cards.length === 2 ? BENDS.slice(2) : BENDS).map(bent);
+    const lines = start === end ? loops : (cards.length === 2 ? BENDS.slice(4) : BENDS).map(bent);
     const costOf = (road: Line): number =>
-      (road.every((point) => overlaps({ ...point, width: 0, height: 0 }, area)) ? 0 : 900) +
+      (road.every((point) => isInside(point, area)) ? 0 : 900) +
       (others.some((box) => crosses(road, grow(box, 8))) ? 300 : 0) +
       Math.max(0, 100 - lengthOf(road));
     return lines.map(trim).reduce((best, road) => (costOf(road) < costOf(best) ? road : best));
@@ -110,27 +105,49 @@ export function lettersAt({ letters }: Scene, frame: number): readonly Travellin
   return [...now, ...(last.size > MAX_PAST ? [] : past).map((each) => ({ ...each, phase: "past" as const }))];
 }
 
-/** Places the messages in the largest form in which all find room. `folding` is 0 for the largest of all. */
+/** Places the messages of each road in the largest form that finds room. `folding` is 0 if that is the first for all. */
 export function placeLetters(ground: Ground, frame: number) {
   const letters = lettersAt(ground.scene, frame);
   const ways = [...groupBy(letters, wayOf).values()];
-  let placed: PlacedLetter[] = [];
-  for (const [folding, { count, width, lines, size }] of FOLDS.entries()) {
-    const font = fontOf(Math.min(size, Math.max(14, ground.style.size)));
-    placed = [];
-    const wanted = ways.flatMap((own) => fold(own, count));
-    for (const letter of wanted) {
-      const isPast = letter.phase === "past";
-      const isLost = letter.kind === "lost" && (isPast || letter.phase === "ending");
-      const label = `${isLost ? "lost: " : isPast ? "✓ " : ""}${letter.label}`;
-      const text = clamp(label, isPast ? fontOf(Math.min(font.size, 17)) : font, width, lines);
-      const box = findSpot(ground, letter, { width: text.width + 10, height: text.height + 4 }, placed, ways);
-      if (box !== undefined) placed.push({ ...letter, text, box });
+  const roads = ways.map(([first]) => ground.roads.get(wayOf(first)) ?? []);
+  const placed: (readonly PlacedLetter[])[] = [];
+  /** Returns the index of the first of these forms that fits; -1 if none does. */
+  const place = (way: number, forms: readonly Fold[]): number =>
+    forms.findIndex(({ count, width, lines, size }) => {
+      const own: PlacedLetter[] = [];
+      const taken = placed.flatMap((each, at) => (at === way ? [] : each));
+      const queue = fold(ways[way] ?? [], count);
+      for (const letter of queue) {
+        const isPast = letter.phase === "past";
+        const isLost = letter.kind === "lost" && (isPast || letter.phase === "ending");
+        const font = fontOf(Math.min(size, isPast ? 17 : size, Math.max(14, ground.style.size)));
+        const text = clamp(`${isLost ? "lost: " : isPast ? "✓ " : ""}${letter.label}`, font, width, lines);
+        const wish = {
+          share: queue.length > 2 ? 1 : SHARES[letter.phase],
+          ahead: own.at(-1)?.box,
+          isShy: isPast && !isLost,
+        };
+        const box = findSpot(ground, roads, way, text, [...taken, ...own], wish);
+        if (box === undefined) return false;
+        own.push({ ...letter, text, box });
+      }
+      placed[way] = own;
+      return true;
+    });
+  const present = [...ways.keys()].filter((way) => ways[way]?.[0].phase !== "past");
+  let folding = 0;
+  if (present.some((way) => place(way, FOLDS.slice(0, 1)) < 0)) {
+    // Each road first gets a number, so that no other takes all its room. That of the last step then grows first.
+    placed.length = 0;
+    for (const way of present) place(way, FOLDS.slice(-1));
+    const isOld = (way: number): number => Number(ways[way]?.every(({ phase }) => phase === "waiting"));
+    for (const way of present.toSorted((one, other) => isOld(one) - isOld(other))) {
+      const index = place(way, FOLDS);
+      folding += (index < 0 ? 10 * FOLDS.length : index) / present.length;
     }
-    const isComplete = wanted.every(({ id, phase }) => phase === "past" || placed.some((each) => each.id === id));
-    if (isComplete) return { letters, placed, folding };
   }
-  return { letters, placed, folding: 2 * FOLDS.length };
+  for (const way of ways.keys()) if (!present.includes(way)) place(way, FOLDS.slice(0, 2));
+  return { letters, placed: placed.flat(), folding };
 }
 
 /** Equal messages in a row become one, and those beyond `count` a number. The one that arrives comes first. */
@@ -147,42 +164,49 @@ function fold(letters: readonly Travelling[], count: number): readonly Travellin
     return run.length === 1 ? run[0] : { ...run[0], label: `${run.length} × ${run[0].label}` };
   });
   const rest = runs.slice(count).flat();
-  if (rest[0] === undefined || rest[0].phase === "past") return shown;
-  return [...shown, { ...rest[0], label: count === 0 ? `${rest.length} ×` : `${rest.length} more` }];
+  if (rest[0] === undefined) return shown;
+  return [...shown, { ...rest[0], label: count === 0 ? String(rest.length) : `${rest.length} more` }];
 }
 
-/** A message touches its road, and keeps behind the older ones. A past one must leave the other roads free. */
+interface Wish {
+  readonly share: number;
+  /** The older message on its road, which it must not overtake. */
+  readonly ahead: Box | undefined;
+  /** True if it must leave the other roads free. */
+  readonly isShy: boolean;
+}
+
+/** Returns the best free box that touches a road. */
 function findSpot(
-  { roads, cards, area }: Ground,
-  letter: Travelling,
-  size: Size,
+  { cards, area }: Ground,
+  roads: readonly Line[],
+  way: number,
+  text: Size,
   placed: readonly PlacedLetter[],
-  ways: readonly (readonly [Travelling, ...Travelling[]])[],
+  { share: ideal, ahead, isShy }: Wish,
 ): Box | undefined {
-  const road = roads.get(wayOf(letter)) ?? [];
-  const others = ways.map(([first]) => roads.get(wayOf(first)) ?? []).filter((each) => each !== road);
-  const heads = [road, ...others].map((each) => ({ ...pointAt(each.toReversed(), 5), width: 12, height: 12 }));
+  const [road = [], width, height] = [roads[way], text.width + 10, text.height + 4];
+  const heads = roads.map((each) => ({ ...pointAt(each.toReversed(), 5), width: 12, height: 12 }));
   const obstacles = [...cards, ...heads, ...placed.map(({ box }) => box)].map((box) => grow(box, 3));
-  const queue = ways.find(([first]) => wayOf(first) === wayOf(letter)) ?? [];
-  const ahead = placed.findLast((each) => wayOf(each) === wayOf(letter))?.box;
   const [length, goal] = [lengthOf(road), pointAt(road, Infinity)];
-  const ideal = queue.length > 2 ? 1 : SHARES[letter.phase];
+  const centres = { ...area, width: area.width - width, height: area.height - height };
   let best: { readonly box: Box; readonly cost: number } | undefined;
   for (let share = 0.05; share < 1; share += 0.05) {
     const { x, y } = pointAt(road, share * length);
     for (const { dx, dy } of SHIFTS) {
-      const box = { x: x + dx * (size.width / 2 - 3), y: y + dy * (size.height / 2 - 2), ...size };
-      const isInside =
-        2 * Math.abs(box.x - area.x) + box.width <= area.width &&
-        2 * Math.abs(box.y - area.y) + box.height <= area.height;
-      const overtakes = ahead !== undefined && distance(box, goal) < distance(ahead, goal);
-      if (!isInside || overtakes || obstacles.some((other) => overlaps(box, other))) continue;
       const near = Math.abs(share - ideal) + 0.3 * (Math.abs(dx) + Math.abs(dy));
-      if (best !== undefined && near >= best.cost) continue;
-      const crossings = others.filter((other) => crosses(other, box)).length;
+      const box = { x: x + dx * (width / 2 - 3), y: y + dy * (height / 2 - 2), width, height };
+      if (near >= (best?.cost ?? Infinity) || !isInside(box, centres)) continue;
+      const overtakes = ahead !== undefined && distance(box, goal) < distance(ahead, goal);
+      if (overtakes || obstacles.some((other) => overlaps(box, other))) continue;
+      const crossings = roads.filter((other) => other !== road && crosses(other, box)).length;
       const cost = near + 0.7 * crossings;
-      if (cost < (best?.cost ?? Infinity) && (letter.phase !== "past" || crossings === 0)) best = { box, cost };
+      if (cost < (best?.cost ?? Infinity) && !(isShy && crossings > 0)) best = { box, cost };
     }
   }
   return best?.box;
+}
+
+function isInside({ x, y }: Point, box: Box): boolean {
+  return overlaps({ x, y, width: 0, height: 0 }, box);
 }

@@ -8,7 +8,7 @@ import type { Size } from "../geometry.js";
 import { formatDocument, PALETTE } from "../svg-file.js";
 import { composeScene, type Scene } from "./frames.js";
 import { type DrawnMessage, type DrawnScene, drawScene } from "./shapes.js";
-import { fitStage, type Stage } from "./stage.js";
+import { fitStage, listStages, type Stage } from "./stage.js";
 import { type DescribedScene, withWords } from "./words.js";
 
 /* The scene is the picture of one state. All that other folders need of it is in this file. */
@@ -36,7 +36,7 @@ function offer(trace: Trace, model: Outline, failure: Failure): Scene | string {
   if (scene === undefined) return "it has no messages";
   const count = scene.cards.filter(({ name }) => name !== SYSTEM).length;
   if (count < 2 || count > MAX_ACTORS) return `a scene needs 2 to ${MAX_ACTORS} participants, and it has ${count}`;
-  return fitStage(scene, SLIDE) === undefined ? "its variables do not fit a slide" : scene;
+  return listStages(scene, SLIDE).next().done ? "its variables do not fit a slide" : scene;
 }
 
 /**

@@ -37,7 +37,8 @@ export type FormatOfKind<Kind extends FormatKind> = {
 
 /** The formats of a trace that may need the model. `formatFigure` writes them. */
 export type FigureFormat = FormatOfKind<"table" | "picture">;
-export type ReportFormat = FormatOfKind<"result" | "trace"> | FigureFormat;
+/** Only the command writes a scene, because an exported type must not get wider. */
+export type ReportFormat = Exclude<FormatOfKind<"result" | "trace"> | FigureFormat, "scene">;
 
 export const formats = Object.keys(FORMATS) as readonly Format[];
 export const tableFormats = formatsOfKind("table");

@@ -1,0 +1,127 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { compile } from "../../../src/index.js";
+import { drawScene, formatSceneSvg, type Scene, stageOf } from "../../../src/pictures/scene/scene.js";
+import { PALETTE } from "../../../src/pictures/svg-file.js";
+import { compileTla } from "../../../src/tla/index.js";
+import { sceneOfFailure, sceneOfSteps } from "./scenes.js";
+
+const lettersOf = ({ letters }: Scene) =>
+  letters.map(({ kind, from, to, label, start, end }) => `${kind} ${from}>${to} ${label} ${start}-${end ?? ""}`);
+const cardsOf = ({ frames }: Scene) =>
+  present(frames.at(-1)).cards.map(({ title, rows }) => [title, ...rows.map(({ name, text }) => `${name} ${text}`)]);
+
+const post = (channel: string, claim: string, more = "") => `
+type P = Anna | John | Zoe
+type M = Hello | Bye
+var got: P -> 0..2 = [_: 0]
+var sent: bool = false
+channel mail: P of M${channel}
+action Write(p in {Anna}) { when not sent  sent := true  send Hello to mail[John] }
+action Read(p in P) { receive m from mail[p]  when got[p] < 2  got[p] += 1 }
+done when true
+invariant Claim: ${claim}
+${more}`;
+
+describe("a scene", () => {
+  it("has a card for an idle peer, and is plain data", async () => {
+    const scene = await sceneOfSteps(post("", "forall p in P: got[p] == 0"));
+    expect(cardsOf(scene)).toEqual([
+      ["Anna", "got 0"],
+      ["John", "got 1"],
+      ["Zoe", "got 0"],
+    ]);
+    expect(scene.cards.filter(({ isFault }) => isFault).map(({ name }) => name)).toEqual(["John"]);
+    expect(structuredClone(scene)).toEqual(scene);
+  });
+
+  it("moves a message towards its receiver, under one identity", async () => {
+    const stage = stageOf(await sceneOfSteps(post("", "got[John] == 0")), { width: 960, height: 540 });
+    const [before, sent, received] = [0, 1, 2].map((at) => drawScene(stage, at, PALETTE).messages[0]);
+    expect(before).toBeUndefined();
+    expect(received?.id).toBe(present(sent).id);
+    expect(present(received).at.y).toBeGreaterThan(present(sent).at.y);
+  });
+
+  it("shows one copy of a duplicated message at a time", async () => {
+    expect(lettersOf(await sceneOfSteps(post(", duplicating", "got[John] < 2")))).toEqual([
+      "message Anna>John Hello 1-2",
+      "message Anna>John Hello 2-3",
+    ]);
+    const kept = await sceneOfSteps(post(", duplicating", "got[John] == 0 or mail[John] == []"));
+    expect(lettersOf(kept)).toEqual(["message Anna>John Hello 1-2", "message Anna>John Hello 2-"]);
+  });
+
+  it("says that a message is lost", async () => {
+    const scene = await sceneOfSteps(post(", lossy", "sent => mail[John] != [] or got[John] > 0"));
+    expect(scene.frames.at(-1)?.caption).toBe("The message from Anna to John is lost");
+    expect(formatSceneSvg(scene)).toContain(">lost: Hello<");
+  });
+
+  it("keeps markup as text", async () => {
+    const narration = `narration { Read says "<script>a & b</script>" by "<b>{p}</b>" }
+      show word(p in P) says "<img src=x>" if got[p] > 0`;
+    const svg = formatSceneSvg(await sceneOfSteps(post("", "got[John] == 0", narration)));
+    for (const text of ["&#60;script&#62;a &#38; b", "&#60;b&#62;John", "&#60;img src=x&#62;"])
+      expect(svg).toContain(text);
+    expect(new Set(svg.match(/(?<=<)\w+/g))).toEqual(new Set(["svg", "title", "rect", "g", "text", "tspan", "path"]));
+  });
+
+  it("draws a read in a spec with messages", async () => {
+    const peek = "var seen: P -> 0..2 = [_: 0]\naction Peek(p in {Zoe}) { seen[p] := got[John] }";
+    expect(lettersOf(await sceneOfSteps(post("", "seen[Zoe] == 0", peek)))).toContain(
+      "read John>Zoe got[John] = 1 3-3",
+    );
+  });
+
+  it("draws a telling that changes nothing", async () => {
+    const scene = await sceneOfSteps(`
+      var knows: 1..2 -> bool = [_: true]
+      var told: bool = false
+      action Tell(p in 1..2, q in 1..2) { when p != q and knows[p]  knows[q] := true  told := true }
+      invariant Claim: not told`);
+    expect(lettersOf(scene)).toEqual(["telling 1>2 knows := true 1-1"]);
+  });
+
+  it("draws no telling for a vote on another's table", async () => {
+    const scene = await sceneOfSteps(`
+      var box: 1..2 -> set of int = [_: {}]
+      var count: 1..2 -> int = [_: 0]
+      action Tell(p in 1..2) { when count[p] == 0  box[3 - p] := {7} }
+      action Vote(p in 1..2) { when count[p] == 0  count[3 - p] := size(box[3 - p])  box[3 - p] := {} }
+      invariant Claim: count[2] == 0`);
+    expect(lettersOf(scene)).toEqual(["telling 1>2 box := {7} 1-1"]);
+  });
+
+  it("takes no keys of a table for actors in TLA+", async () => {
+    const text = `---- MODULE M ----
+EXTENDS Naturals
+VARIABLES state, price, msgs
+Init == state = [n \\in 1..2 |-> 0] /\\ price = [k \\in 1..5 |-> 0] /\\ msgs = {}
+Send(n) == /\\ state[n] = 0 /\\ price[n] + price[3] + price[4] + price[5] = 0 /\\ UNCHANGED price
+           /\\ state' = [state EXCEPT ![n] = 1] /\\ msgs' = msgs \\cup {[from |-> n, to |-> 3 - n, type |-> "hi"]}
+Get(n) == \\E m \\in msgs : /\\ m.to = n /\\ msgs' = msgs \\ {m}
+                          /\\ state' = [state EXCEPT ![n] = 2] /\\ UNCHANGED price
+Next == \\E n \\in 1..2 : Send(n) \\/ Get(n)
+Claim == state[2] # 2
+====`;
+    const scene = present(
+      await sceneOfFailure(
+        compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Next INVARIANT Claim" } }),
+      ),
+    );
+    expect(cardsOf(scene)).toEqual([
+      ["1", "state 1"],
+      ["2", "state 2"],
+    ]);
+    expect(scene.frames[0]?.shared.map(({ name }) => name)).toEqual(["price"]);
+  });
+
+  it("is not offered for processes that share memory", async () => {
+    const text = `spec S
+      var flag: 1..2 -> bool = [_: false]
+      process P(i in 1..2) { raise: flag[3 - i] := true }
+      invariant Claim: not (flag[1] and flag[2])`;
+    expect(await sceneOfFailure(compile(text))).toBeUndefined();
+  });
+});

@@ -1,0 +1,16 @@
+import { present } from "../../../src/base/present.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import { check, compile } from "../../../src/index.js";
+import { sceneOf } from "../../../src/pictures/scene/scene.js";
+import { figureOf } from "../../../src/report/titled-traces.js";
+
+/** Returns the scene of the first failure of a model, if one is offered. */
+export async function sceneOfFailure(compiled: { readonly model: Outline | undefined }) {
+  const model = present(compiled.model);
+  const figure = present(figureOf(await check(model, { engine: "reference" })));
+  return sceneOf(figure.trace, model, figure);
+}
+
+export async function sceneOfSteps(text: string) {
+  return present(await sceneOfFailure(compile(`spec S\n${text}`)));
+}
