@@ -60,6 +60,8 @@ type Fold = (typeof FOLDS)[number];
 const SHIFTS = [0, -1, 1].flatMap((dx) => [0, -1, 1].map((dy) => ({ dx, dy })));
 /** More used roads than this would be a web. */
 const MAX_PAST = 12;
+/** On more crowded roads than this, a waiting message has only its first words. */
+const MAX_WORDY = 6;
 
 export function wayOf({ from, to }: Letter): string {
   return `${from}\n${to}`;
@@ -142,7 +144,8 @@ export function placeLetters(ground: Ground, frame: number) {
     for (const way of present) place(way, FOLDS.slice(-1));
     const isOld = (way: number): number => Number(ways[way]?.every(({ phase }) => phase === "waiting"));
     for (const way of present.toSorted((one, other) => isOld(one) - isOld(other))) {
-      const index = place(way, FOLDS);
+      const first = isOld(way) && present.length > MAX_WORDY ? FOLDS.length - 2 : 0;
+      const index = place(way, FOLDS.slice(first));
       folding += (index < 0 ? 10 * FOLDS.length : index) / present.length;
     }
   }

@@ -72,7 +72,9 @@ export function rowsOf({ states }: Trace, cast: Cast): { readonly rows: Row[]; r
       ({ owner, values, texts: [text = ""] }) => owner && hasForm(values[0], "said") && text.length <= MAX_ROLE,
     );
   const rows = [...shows.filter((all) => !isRole(all)), ...variables].flatMap(finish);
-  return { rows, roles: shows.filter(isRole).flatMap(finish) };
+  // A row that is sometimes blank leaves its gap at the bottom.
+  const hasGap = ({ texts, strip }: Row): number => Number(strip === undefined && texts.includes(""));
+  return { rows: rows.sort((one, other) => hasGap(one) - hasGap(other)), roles: shows.filter(isRole).flatMap(finish) };
 }
 
 /** Gives the rows of one name the same keys, and drops those that are always blank. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { compile } from "../../../src/index.js";
+import { distance } from "../../../src/pictures/geometry.js";
 import { drawScene, formatSceneSvg, type Scene, stageOf } from "../../../src/pictures/scene/scene.js";
 import { PALETTE } from "../../../src/pictures/svg-file.js";
 import { compileTla } from "../../../src/tla/index.js";
@@ -40,7 +41,8 @@ describe("a scene", () => {
     const [before, sent, received] = [0, 1, 2].map((at) => drawScene(stage, at, PALETTE).messages[0]);
     expect(before).toBeUndefined();
     expect(received?.id).toBe(present(sent).id);
-    expect(present(received).at.y).toBeGreaterThan(present(sent).at.y);
+    const john = present(stage.cards[1]);
+    expect(distance(present(received).at, john)).toBeLessThan(distance(present(sent).at, john));
   });
 
   it("shows one copy of a duplicated message at a time", async () => {
