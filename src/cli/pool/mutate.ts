@@ -40,7 +40,7 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
   const plan = await planMutants(path, command);
   if (plan === undefined) return status.wrong;
   const { setup, mutants, growing } = plan;
-  if (growing !== undefined && command.time === undefined) {
+  if (growing !== undefined && command.maxStates === undefined) {
     writeError(describeEndless(growing));
     return status.incomplete;
   }
@@ -96,11 +96,11 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
   }
 }
 
-/** Mutants are searched without renumbering, so each that keeps the claims would use up its limits. */
+/** The searches of `mutate` do not renumber, so that of the original would never end. */
 function describeEndless(growing: readonly string[]): string {
-  const reason = `The values of ${joinCode(growing)} grow for ever, so the search of a harmless change cannot end.`;
-  const bound = "add a `constraint` on them, which leaves larger values untested";
-  return `${reason} No change was tried.\nhint: ${bound}, or limit each search, as in \`--time 1s\`\n`;
+  const reason = `The values of ${joinCode(growing)} grow for ever, and \`mutate\` needs finitely many states.`;
+  const hint = "add a `constraint` on them, which leaves larger values untested";
+  return `${reason} No change was tried.\nhint: ${hint}\n`;
 }
 
 function startPool(setup: MutateSetup, command: MutateCommand): Pool {

@@ -36,14 +36,14 @@ describe("everystep mutate", () => {
     expect(changes["drop `cars := 0`"]).toMatchObject({ effect: "same counts", difference: { lost: 2, added: 0 } });
   });
 
-  it("tries no change of an endless spec, unless it has a limit or a constraint", () => {
+  it("tries no change of an endless spec, unless it has a constraint", () => {
     const text = "spec M\nvar n: int = 0\naction Add { n += 1 }\ninvariant Natural: n >= 0\n";
     const file = join(temporaryFolder(), "m.steps");
     writeFileSync(file, text);
-    const stderr = expect.stringMatching(/`n` grow for ever.*\nhint: add a `constraint`.*`--time 1s`/);
+    const stderr = expect.stringMatching(/`n` grow for ever.*\nhint: add a `constraint`/);
     expect(everystep(["mutate", file])).toMatchObject({ status: 3, stdout: "", stderr });
-    for (const { changes } of [mutate(text, "--time", "1s"), mutate(`${text}constraint Few: n < 5`)])
-      expect(Object.values(changes)).toContainEqual(expect.objectContaining({ status: "noticed" }));
+    const { changes } = mutate(`${text}constraint Few: n < 5`);
+    expect(Object.values(changes)).toContainEqual(expect.objectContaining({ status: "noticed" }));
   });
 
   it("notices an expected failure that disappears", () => {
