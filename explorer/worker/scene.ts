@@ -25,8 +25,11 @@ async function compose(request: DiagramRequest): Promise<Scene | undefined> {
   const scene = sceneOf(part ?? (await traceOf(request)), model, part ? { ...ending, why: undefined } : ending);
   if (scene !== undefined || failure !== undefined || violated !== undefined) return scene;
   // Before its first message, a walk does not tell who takes part. One way to go on does.
-  const rest = await exampleWalk({ spec, start: last?.state ?? walk.start });
-  return rest && sceneOf({ ...stepper.trace(walk.start, [...walk.steps, ...rest.steps]), omitted: first }, model);
+  // That begins after one more step, because the example of an initial state may start in another one.
+  const next = stepper.steps(last?.state ?? walk.start).find(({ state }) => state !== undefined);
+  if (next?.state === undefined) return undefined;
+  const rest = (await exampleWalk({ spec, start: next.state }))?.steps ?? [];
+  return sceneOf({ ...stepper.trace(walk.start, [...walk.steps, next, ...rest]), omitted: first }, model);
 }
 
 /** Returns one frame as an SVG document. */
