@@ -1,5 +1,6 @@
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { everystep } from "../support/command.js";
+import { everystep, root } from "../support/command.js";
 import { folderWith, light, long, race } from "./specs.js";
 
 describe("tables and pictures", () => {
@@ -34,6 +35,24 @@ describe("tables and pictures", () => {
       status: 2,
       stdout: "",
       stderr: expect.stringContaining(message),
+    });
+  });
+});
+
+describe("--format scene", () => {
+  it("draws the last state of a check, and the same of its saved run", () => {
+    const cwd = folderWith({});
+    const check = ["check", join(root, "examples/byzantine.steps"), "-m", "three", "--workers", "1"];
+    const { stdout } = everystep([...check, "--out", "a.run", "--format", "scene"], { cwd });
+    expect(stdout).toMatch(/^<svg[^>]* width="960" height="540".*✗ Zoe.*Obedience is violated/s);
+    expect(everystep(["trace", "a.run", "--format", "scene"], { cwd })).toMatchObject({ status: 0, stdout });
+  });
+
+  it("says why a trace has no scene", () => {
+    expect(everystep(["check", join(root, "examples/01-counter.steps"), "--format", "scene"])).toMatchObject({
+      status: 2,
+      stdout: "",
+      stderr: expect.stringContaining("This trace has no scene: its diagram has no messages."),
     });
   });
 });

@@ -85,7 +85,13 @@ export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[
       return curve(start, { x: half.x + dx, y: half.y + dy }, end, 24);
     };
     const lines = start === end ? loops : (cards.length === 2 ? BENDS.slice(4) : BENDS).map(bent);
+    const hasRoom = (road: Line): boolean =>
+      road.some(
+        (point) =>
+          distance(point, pointAt(road, Infinity)) > 30 && !cards.some((card) => isInside(point, grow(card, 16))),
+      );
     const costOf = (road: Line): number =>
+      (hasRoom(road) ? 0 : 600) +
       (road.every((point) => isInside(point, area)) ? 0 : 900) +
       (others.some((box) => crosses(road, grow(box, 8))) ? 300 : 0) +
       Math.max(0, 100 - lengthOf(road));

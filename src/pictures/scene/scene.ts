@@ -33,7 +33,7 @@ export function sceneOf(trace: Trace, model: Outline, failure: Failure = {}): De
 /** Returns the scene, or why there is none. */
 function offer(trace: Trace, model: Outline, failure: Failure): Scene | string {
   const scene = inLanguage(trace.language, () => composeScene(trace, model, failure));
-  if (scene === undefined) return "it has no messages";
+  if (scene === undefined) return "its diagram has no messages";
   const count = scene.cards.filter(({ name }) => name !== SYSTEM).length;
   if (count < 2 || count > MAX_ACTORS) return `a scene needs 2 to ${MAX_ACTORS} participants, and it has ${count}`;
   return listStages(scene, SLIDE).next().done ? "its variables do not fit a slide" : scene;
