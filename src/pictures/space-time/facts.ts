@@ -2,7 +2,6 @@ import { isOfMemory } from "../../engine/memory/buffers.js";
 import type { CausalArrow, CausalEvent, Causality } from "../../explore/causality/causality.js";
 import type { ClaimChange } from "../../explore/causality/claim-changes.js";
 import { groupBy } from "../../report/plain-data.js";
-import { withBriefChanges } from "../../report/steps/brief-changes.js";
 import { isShort } from "../../report/steps/differences.js";
 import type { Race } from "../../report/steps/races.js";
 import type { StepAccount } from "../../report/steps/step-account.js";
@@ -15,9 +14,7 @@ import type { Fact } from "./layout.js";
 /** Returns the facts of a row, and the changed parts of the claim that none of them names. */
 export function factsOf({ labels = [] }: CausalEvent, account: StepAccount, claim: readonly ClaimChange[] = []) {
   // A crash matters because of the locals that it resets.
-  const phrases = account.step.isCrash
-    ? phrasesOf(account)
-    : rowPhrasesOf(withShortMessages(withBriefChanges(account)));
+  const phrases = account.step.isCrash ? phrasesOf(account) : rowPhrasesOf(withShortMessages(account));
   const isShown = account.sentence !== undefined && labels.length > 0;
   const facts = phrases.map(
     (phrase): Fact => ({

@@ -4,6 +4,7 @@ import { groupBy, hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatCalls, formatKnown, formatWaitingWrites } from "../step.js";
 import { formatBrief, formatDatum } from "../values.js";
+import { withBriefChanges } from "./brief-changes.js";
 import { formatDifference, formatSelector, isShort } from "./differences.js";
 import { isWithin } from "./places.js";
 import type { StepAccount, StepChange, StepMessage, StepRead } from "./step-account.js";
@@ -49,13 +50,7 @@ export function phrasesOf(account: StepAccount): readonly Phrase[] {
 /** Returns the phrases of a step's row. A sentence stands for locals and calls, and without `memory` for reads. */
 export function rowPhrasesOf(account: StepAccount): readonly Phrase[] {
   if (!account.sentence) return phrasesOf(account);
-  const changes = account.changes.filter((change) => !addsNothing(change, account));
-  return phrasesOf({ ...account, changes }).filter((phrase) => isBesideSentence(phrase, account));
-}
-
-/** True for a write that changes nothing, if the sentence names its place. A copy or a race may be a lost update. */
-export function addsNothing({ isIdle, source, place }: StepChange, { sentence, races }: StepAccount): boolean {
-  return isIdle && source === undefined && races.length === 0 && ` ${sentence} `.includes(` ${place} `);
+  return phrasesOf(withBriefChanges(account)).filter((phrase) => isBesideSentence(phrase, account));
 }
 
 function isBesideSentence({ kind }: Phrase, { step }: StepAccount): boolean {
