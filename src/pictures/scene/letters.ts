@@ -88,7 +88,9 @@ export function accessesIn(trace: Trace, cast: Cast, state: number, account: Ste
     const value = valueAt(after, write);
     return letter("telling", actor, owner, (hasForm(value, "variant") ? "" : `${nameOf(write)} := `) + brief(value));
   });
-  if (accesses.some(({ kind }) => kind === "write") || others.length > MAX_READS) return tellings;
+  // What a receiver looks up at another actor, such as the stamp of an event, stands for a part of the message.
+  const isReceipt = account.messages.some(({ kind }) => kind === "receive");
+  if (isReceipt || accesses.some(({ kind }) => kind === "write") || others.length > MAX_READS) return tellings;
   return others.map(([owner, [read]]) => {
     return letter("read", owner, actor, `${namePlace(trace, step, read).place} = ${brief(valueAt(before, read))}`);
   });

@@ -76,6 +76,47 @@ describe("a scene", () => {
     );
   });
 
+  it("draws no read beside the message that a step receives", async () => {
+    const look = `var stamp: P -> 0..2 = [_: 1]
+      action Look(p in {John}) { receive Hello from mail[p]  stamp[p] := stamp[Anna] + 1 }`;
+    const scene = await sceneOfSteps(post("", "stamp[John] == 1", look));
+    expect(lettersOf(scene)).toEqual(["message Anna>John Hello 1-2"]);
+  });
+
+  it("says in full what each of three waits for", async () => {
+    const scene = await sceneOfSteps(`
+      type M = Request(source: 1..3) | Grant
+      channel box: 1..3 of M
+      process Node(i in 1..3) {
+        ask: send Request(i) to box[i mod 3 + 1]
+        wait: receive Grant from box[i]
+      }`);
+    const svg = formatSceneSvg(scene);
+    expect(svg).toContain("[Request(2)]");
+    expect(svg).not.toContain("…");
+  });
+
+  it("gives each process of PlusCal its label", async () => {
+    const text = `---- MODULE M ----
+EXTENDS Naturals, Sequences
+(* --algorithm M
+variables q = [p \\in 0..2 |-> <<>>];
+process Server = 0
+begin Serve: await q[0] # <<>>; q[0] := Tail(q[0]);
+end process;
+process Client \\in 1..2
+begin Ask: q[0] := Append(q[0], [from |-> self, type |-> "hi"]);
+end process;
+end algorithm *)
+Claim == pc[0] # "Done"
+====`;
+    const config = { name: "M.cfg", text: "SPECIFICATION Spec INVARIANT Claim" };
+    const scene = present(await sceneOfFailure(compileTla(text, { name: "M.tla", config })));
+    expect(cardsOf(scene)).toContainEqual(["Server", "at Done"]);
+    expect(cardsOf(scene)).toContainEqual(["Client(1)", "at Done"]);
+    expect(scene.frames[0]?.shared).toEqual([]);
+  });
+
   it("draws a telling that changes nothing", async () => {
     const scene = await sceneOfSteps(`
       var knows: 1..2 -> bool = [_: true]
