@@ -247,7 +247,10 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await expectState(page).toBe("State 2 of 2");
     const link = await copyLink(page);
     const packed = inflateRawSync(Buffer.from(link.slice("#1.".length), "base64url")).toString();
-    const changed = deflateRawSync(packed.replace("inside - 1", "0").replace(/\d+(?=\],)/, "1"));
+    // A link that names an outcome would get the present trace of that outcome.
+    const walk = packed.replace(/,"outcome":"[^"]*"/, "");
+    expect(walk).not.toBe(packed);
+    const changed = deflateRawSync(walk.replace("inside - 1", "0").replace(/\d+(?=\],)/, "1"));
     const other = await open(`#1.${changed.toString("base64url")}`);
     await poll(() => other.getByRole("alert").textContent()).toContain("no such step after state 1");
     await expectState(other).toBe("State 1 of 1");

@@ -1,5 +1,6 @@
 import type { Stepper, StepperState, StepperStep } from "everystep";
 import { present } from "../../src/base/present.js";
+import type { Outline } from "../../src/engine/outline.js";
 import { uniform } from "../../src/search/walk/policies.js";
 import { Random } from "../../src/search/walk/random-walk.js";
 import { walkFrom } from "../../src/search/walk/take-steps.js";
@@ -31,7 +32,7 @@ export async function exampleWalk({ spec, start }: ExampleRequest): Promise<Walk
 }
 
 function chooseRun(
-  stepper: Stepper,
+  stepper: Stepper<Outline>,
   starts: readonly StepperState[],
   isFit: (walk: Walk) => boolean,
 ): Walk | undefined {
