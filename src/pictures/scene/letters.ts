@@ -1,6 +1,7 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace } from "../../engine/result.js";
 import type { Causality } from "../../explore/causality/causality.js";
+import type { Arrow } from "../../report/messages/space-time-diagram.js";
 import { groupBy, hasForm, isEqual } from "../../report/plain-data.js";
 import { accessesOf, namePlace, type Place, valueAt, valuesAround } from "../../report/steps/places.js";
 import type { StepAccount } from "../../report/steps/step-account.js";
@@ -23,23 +24,32 @@ export interface Letter {
   readonly end: number | undefined;
 }
 
+/** The receiver of a message that names none, and that nobody has read. */
+export const NOBODY = "";
+
 const MAX_LABEL = 40;
 /** A step that reads the variables of more actors surveys the whole state, which no message could do. */
 const MAX_READS = 2;
 
 /** Returns the messages, the oldest first. */
-export function messagesOf({ arrows, columns }: Causality, accounts: readonly (StepAccount | undefined)[]): Letter[] {
-  // The arrows begin with these, in this order.
+export function messagesOf(
+  { arrows, columns }: Causality,
+  accounts: readonly (StepAccount | undefined)[],
+  inTransit: readonly Arrow[],
+): Letter[] {
+  // The arrows are these, and then those in transit.
   const taken = accounts.flatMap((account) => account?.messages.filter(({ kind }) => kind !== "send") ?? []);
   const kept = new Map<string, Letter>();
   const copies = new Map<string, Letter>();
   const letters = arrows.map(({ kind, from = -1, to, fromColumn, toColumn, label, text }, at): Letter => {
     const key = `${from} ${toColumn} ${text}`;
+    const isOpen =
+      kind !== "received" && fromColumn === toColumn && !(taken[at] ?? inTransit[at - taken.length])?.isAddressed;
     const letter: Letter = {
       id: `m${at}`,
       from: columns[fromColumn] ?? "",
-      to: columns[toColumn] ?? "",
-      label: label ?? text,
+      to: isOpen ? NOBODY : (columns[toColumn] ?? ""),
+      label: `${label ?? text}${isOpen ? " (to anyone)" : ""}`,
       kind: kind === "lost" ? "lost" : "message",
       // A message that stays after it is received sets out again.
       start: kept.get(key)?.end ?? from + 1,

@@ -16,7 +16,7 @@ import {
 } from "../geometry.js";
 import type { Text } from "../text.js";
 import type { Scene } from "./frames.js";
-import type { Letter } from "./letters.js";
+import { type Letter, NOBODY } from "./letters.js";
 import { clamp, fontOf, type Style } from "./texts.js";
 
 /* Lays the roads between the cards, and puts the messages of a frame on them. No message covers another, or a card. */
@@ -70,11 +70,11 @@ export function wayOf({ from, to }: Letter): string {
 /** A road keeps to the right. It bends further to pass a card, or to have room for a message. */
 export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[], area: Box): Ground["roads"] {
   const roadOf = ({ from, to }: Letter): Line => {
-    const [start = area, end = area] = [from, to].map((name) => cards[actors.findIndex((each) => each.name === name)]);
+    const [start = area, end = start] = [from, to].map((name) => cards[actors.findIndex((each) => each.name === name)]);
     const others = cards.filter((box) => box !== start && box !== end);
     const trim = (line: Line): Line =>
       cutOut(line, grow(start, 3)).flatMap((piece) => cutOut(piece, grow(end, 5)))[0] ?? [];
-    // A message to oneself, or to nobody yet, goes out and comes back.
+    // A message to oneself goes out and comes back. One to nobody yet only goes out.
     const loops = [-1, 1].map((side) => {
       const control = { x: start.x, y: start.y + side * (start.height + 130) };
       return curve({ ...start, x: start.x - 60 }, control, { ...start, x: start.x + 60 }, 24);
@@ -84,7 +84,8 @@ export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[
       const [dx, dy] = [((start.y - end.y) * bend) / length, ((end.x - start.x) * bend) / length];
       return curve(start, { x: half.x + dx, y: half.y + dy }, end, 24);
     };
-    const lines = start === end ? loops : (cards.length === 2 ? BENDS.slice(4) : BENDS).map(bent);
+    const own = to === NOBODY ? exitsOf(start, others) : loops;
+    const lines = start === end ? own : (cards.length === 2 ? BENDS.slice(4) : BENDS).map(bent);
     const hasRoom = (road: Line): boolean =>
       road.some(
         (point) =>
@@ -98,6 +99,17 @@ export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[
     return lines.map(trim).reduce((best, road) => (costOf(road) < costOf(best) ? road : best));
   };
   return new Map([...groupBy(letters, wayOf)].map(([way, [first]]) => [way, roadOf(first)]));
+}
+
+/** Returns short lines out of a card, first those that end farthest from the other cards. */
+function exitsOf(card: Box, others: readonly Box[]): readonly Line[] {
+  const tips = SHIFTS.filter(({ dy }) => dy !== 0).map(({ dx, dy }) => {
+    return { x: card.x + dx * 90, y: card.y + dy * (card.height / 2 + 105) };
+  });
+  const gapAt = (tip: Point): number => Math.min(...others.map((other) => distance(tip, other)));
+  return tips
+    .sort((one, other) => gapAt(other) - gapAt(one))
+    .map((tip) => curve(card, between(card, tip, 0.5), tip, 24));
 }
 
 /** Returns what lies on the roads in a frame, the oldest first. */
@@ -174,7 +186,7 @@ function fold(letters: readonly Travelling[], count: number): readonly Travellin
   });
   const rest = runs.slice(count).flat();
   if (rest[0] === undefined) return shown;
-  return [...shown, { ...rest[0], label: count === 0 ? String(rest.length) : `${rest.length} more` }];
+  return [...shown, { ...rest[0], label: count === 0 ? `${rest.length}×` : `${rest.length} more` }];
 }
 
 interface Wish {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { compile } from "../../../src/index.js";
-import { distance } from "../../../src/pictures/geometry.js";
+import { distance, grow, overlaps } from "../../../src/pictures/geometry.js";
+import { placeLetters } from "../../../src/pictures/scene/roads.js";
 import { drawScene, formatSceneSvg, type Scene, stageOf } from "../../../src/pictures/scene/scene.js";
 import { PALETTE } from "../../../src/pictures/svg-file.js";
 import { compileTla } from "../../../src/tla/index.js";
@@ -54,10 +55,26 @@ describe("a scene", () => {
     expect(lettersOf(kept)).toEqual(["message Anna>John Hello 1-2", "message Anna>John Hello 2-"]);
   });
 
+  it("writes a number of messages so that it is no message", async () => {
+    const stage = stageOf(await sceneOfSteps(post("", "not sent")), { width: 960, height: 540 });
+    const roomy = [...Array(60).keys()].map((width) => ({ ...stage, area: { ...stage.area, width } }));
+    const tightest = present(roomy.find((each) => placeLetters(each, 1).placed.length > 0));
+    expect(placeLetters(tightest, 1).placed.map(({ label }) => label)).toEqual(["1×"]);
+  });
+
   it("says that a message is lost", async () => {
     const scene = await sceneOfSteps(post(", lossy", "sent => mail[John] != [] or got[John] > 0"));
     expect(scene.frames.at(-1)?.caption).toBe("The message from Anna to John is lost");
     expect(formatSceneSvg(scene)).toContain(">lost: Hello<");
+  });
+
+  it("keeps the steps of a loop apart from the arrows between labels", async () => {
+    const { ending } = await sceneOfSteps(`
+      channel mail of bool max 1, lossy
+      fair process Client { ask: while true { send true to mail } }
+      fair process Server { wait: receive _ from mail }
+      property Claim: eventually mail == [false]`);
+    expect(ending.steps).toBe("Repeats forever: Client: ask → ask; The message from Client to Server is lost");
   });
 
   it("keeps markup as text", async () => {
@@ -115,6 +132,24 @@ Claim == pc[0] # "Done"
     expect(cardsOf(scene)).toContainEqual(["Server", "at Done"]);
     expect(cardsOf(scene)).toContainEqual(["Client(1)", "at Done"]);
     expect(scene.frames[0]?.shared).toEqual([]);
+  });
+
+  it("sends a message that names no receiver to nobody, and not back to its sender", async () => {
+    const text = `---- MODULE M ----
+VARIABLES seen, msgs
+Init == seen = [n \\in {"a", "b"} |-> FALSE] /\\ msgs = {}
+Ask(n) == n = "a" /\\ msgs' = msgs \\cup {[type |-> "ask"]} /\\ UNCHANGED seen
+Reply(n) == \\E m \\in msgs : /\\ m.type = "ask" /\\ seen' = [seen EXCEPT ![n] = TRUE]
+                            /\\ msgs' = msgs \\cup {[type |-> "reply"]}
+Next == \\E n \\in {"a", "b"} : Ask(n) \\/ Reply(n)
+Claim == ~seen["b"]
+====`;
+    const config = { name: "M.cfg", text: "INIT Init NEXT Next INVARIANT Claim" };
+    const scene = present(await sceneOfFailure(compileTla(text, { name: "M.tla", config })));
+    expect(lettersOf(scene)).toEqual(['message "a">"b" "ask" 1-2', 'message "b"> "reply" (to anyone) 2-']);
+    const { roads, cards } = stageOf(scene, { width: 960, height: 540 });
+    const tip = present([...roads.values()].at(-1)?.at(-1));
+    expect(cards.filter((card) => overlaps(grow(card, 60), { ...tip, width: 1, height: 1 }))).toEqual([]);
   });
 
   it("draws a telling that changes nothing", async () => {
