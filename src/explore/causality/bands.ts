@@ -117,8 +117,9 @@ function splitShared(scene: Scene, cause: Cause): readonly Cause[] {
 function bandsOfShows({ trace, causality }: Scene, column: number, lines: readonly number[]): readonly Band[] {
   const changing = lines.filter((line) => new Set(trace.states.map((_, at) => shownIn(trace, at, [line])[0])).size > 1);
   const own = causality.events.filter((event) => event.column === column && !event.isLoss);
-  const starts = [{ state: 0, labels: [] }, ...own.filter(({ state }) => state < trace.states.length)]
-    .map(({ state, labels = [] }) => ({ state, labels, text: shownIn(trace, state, changing).join() }))
+  const reached = (state: number): number => (state < trace.states.length ? state : (trace.loop?.start ?? state - 1));
+  const starts = [{ state: 0, labels: [] }, ...own]
+    .map(({ state, labels = [] }) => ({ state, labels, text: shownIn(trace, reached(state), changing).join() }))
     .filter(({ text }, at, all) => text !== all[at - 1]?.text);
   return starts.flatMap(({ state, labels, text }, at) =>
     text === "" ? [] : [{ column, from: state, to: starts[at + 1]?.state, labels, isFault: false }],

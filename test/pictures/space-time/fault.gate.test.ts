@@ -55,6 +55,11 @@ describe("the bands of a diagram", () => {
     expect(bandsOf(await failureOf(door(`invariant Alone: ${claim}`)))).toEqual(bands);
   });
 
+  it("end at the step that closes a loop, if that changes the `show`", async () => {
+    const bands = bandsOf(await failureOf(compileSpec("examples/partial_cut.steps", "cut")));
+    expect(bands.findLast((band) => band.startsWith("East"))).toBe("East 8..11 leader");
+  });
+
   it("follow a function of TLA+", async () => {
     const text = `---- MODULE Vote ----
 VARIABLE role
