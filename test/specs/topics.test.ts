@@ -52,7 +52,7 @@ it("lets a write wait for ever at the cut", async () => {
 
 it("gives one timestamp to two concurrent events", async () => {
   const { sentences, shown } = await storyOf("ties", "no_names", "TotalOrder");
-  expect(sentences.at(-1)).toBe("John reads at 9: a tie. By name, Anna is first");
+  expect(sentences.at(-1)).toBe("John reads at 9: a tie, and neither is first");
   expect(shown).toMatchObject({
     "clock(Anna)": "time 9",
     "clock(John)": "time 9",
