@@ -42,14 +42,17 @@ it.each(levels)("a proof table shows an unknown remark of the level %s", (level)
   });
 });
 
-it("an endless spec gets its verdict, and its graph is refused at once", async () => {
+it("an endless spec gets its verdict, and a graph unless a claim needs its true numbers", async () => {
   const endless = { ...spec, text: "spec S  var n: int = 0  action A { n += 1 }  invariant Natural: n >= 0" };
   expect(await checkSpec({ spec: endless }, context)).toMatchObject({
     headline: "Holds however large `n` grows.",
     assumed: [expect.stringContaining("overflow")],
   });
   const draw = (by: string[]) => drawGraph({ spec: endless, by, withLabels: undefined, isAutomatic: false }, context);
-  expect([await draw([]), await draw(["Natural"])]).toEqual([{ kind: "too large" }, { kind: "endless", growing: "n" }]);
+  expect([await draw([]), await draw(["Natural"])]).toMatchObject([{ kind: "done" }, { kind: "done" }]);
+  const even = { ...endless, text: "spec S  var n: int = 0  action A { n += 2 }  invariant Even: n mod 2 == 0" };
+  const refused = await drawGraph({ spec: even, by: [], withLabels: undefined, isAutomatic: false }, context);
+  expect(refused).toEqual({ kind: "endless", growing: "n" });
 });
 
 it("a claim of another model gets no button, and its failure is no surprise", async () => {

@@ -42,7 +42,10 @@ const [MAX_LABELS, MAX_VALUE] = [3, 30];
 /** Bounds the states that are searched for the start of a wait. */
 const MAX_WAITING_STATES = 100;
 
-/** Returns the bands of all lanes. A band of the fault is the last of its lane. If there are `witnesses`, only they have one. */
+/**
+ * Returns the bands of all lanes. A band of the fault is the last of its lane. If there are `witnesses`, only they have
+ * one.
+ */
 export function findBands(
   scene: Scene,
   causes: readonly Cause[],

@@ -125,7 +125,9 @@ export function lettersAt({ letters }: Scene, frame: number): readonly Travellin
   return [...now, ...(last.size > MAX_PAST ? [] : past).map((each) => ({ ...each, phase: "past" as const }))];
 }
 
-/** Places the messages of each road in the largest form that finds room. `folding` is 0 if that is the first for all. */
+/**
+ * Places the messages of each road in the largest form that finds room. `folding` is 0 if that is the first for all.
+ */
 export function placeLetters(ground: Ground, frame: number) {
   const letters = lettersAt(ground.scene, frame);
   const ways = [...groupBy(letters, wayOf).values()];
