@@ -1,7 +1,7 @@
-/* The words for a verdict by renumbering. */
+/* The words for a verdict by renumbering, and for an attempt that gave none. */
 import type { CheckResult, ClaimResult, Counts, Renumbering } from "../../engine/result.js";
 import { formatClaimName } from "../claims.js";
-import { joinWords } from "../phrases.js";
+import { joinWords, pluralize } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 
 const MAX_NAMES = 5;
@@ -12,10 +12,50 @@ export function shownCountsOf({ exact, counts, renumbering }: CheckResult): Coun
 }
 
 /** "however large `number` grows" */
-export function formatGrowth({ growing }: Renumbering): string {
-  const all = growing.map((name) => `\`${sanitize(name)}\``);
+export function formatGrowth({ growing }: Pick<Renumbering, "growing">): string {
+  return `however large ${formatNames(growing)} ${growing.length === 1 ? "grows" : "grow"}`;
+}
+
+function formatNames(variables: readonly string[]): string {
+  const all = variables.map((name) => `\`${sanitize(name)}\``);
   const names = all.length > MAX_NAMES ? [...all.slice(0, MAX_NAMES - 1), `${all.length - MAX_NAMES + 1} more`] : all;
-  return `however large ${joinWords(names)} ${growing.length === 1 ? "grows" : "grow"}`;
+  return joinWords(names);
+}
+
+/**
+ * Says why renumbering has given no verdict, and what to change if an option or the time is the cause.
+ *
+ * @param hasFlags false for the page
+ */
+export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, hasFlags = true): readonly string[] {
+  if (attempt === undefined) return [];
+  const { outcome, variables, obstacle, option, states = 0, claims = [], seconds } = attempt;
+  const names = formatNames(variables);
+  const promise = `may decide the claims ${formatGrowth({ growing: variables })}`;
+  switch (outcome) {
+    case "refused": {
+      const line = `line ${obstacle?.line}${obstacle?.file === undefined ? "" : ` of ${obstacle.file}`}`;
+      return [sanitize(`${names} cannot be renumbered because of ${line}: ${obstacle?.reason}.`)];
+    }
+    case "switched off":
+      return option === "expected count"
+        ? [`The count that the model expects switches off renumbering, which ${promise}. Remove that count.`]
+        : [`\`--${option}\` switches off renumbering, which ${promise}. Use \`--time\` in its place.`];
+    case "not endless":
+      return [`Renumbering of ${names} was not tried: it needs a short run that can repeat for ever, and found none.`];
+    case "too large":
+      return [`Even with ${names} renumbered, the spec has more than ${pluralize(states, "state")}.`];
+    case "failed": {
+      const failure = claims.length === 0 ? "an error" : `a violation of ${sanitize(joinWords(claims))}`;
+      return [`With ${names} renumbered, there is ${failure}. That decides nothing: renumbering can add behaviours.`];
+    }
+    case "out of time": {
+      const remedy = hasFlags && seconds !== undefined ? `Try \`--time ${seconds}s\`` : "Let the check run longer";
+      return [`The time was too short for renumbering, which ${promise}. ${remedy}.`];
+    }
+    case "running":
+      return [`Renumbering has not finished, and ${promise}.`];
+  }
 }
 
 /** True if no verdict depends on a constraint any longer. */
