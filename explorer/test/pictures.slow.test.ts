@@ -6,7 +6,6 @@ import type { Story } from "../../src/pictures/space-time/layout.js";
 import { selectArrows } from "../../src/pictures/space-time/narrow-form.js";
 import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import { formatStorySvg } from "../../src/pictures/svg-file.js";
-import type {} from "../../test/support/build.js";
 import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/models.js";
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
 import { axeViolations, chromium, expectState, linkTo, nextFrame, openBrowser, poll, resize } from "./open-browser.js";

@@ -3,7 +3,7 @@ import { present } from "../../src/base/present.js";
 import type { Source, Span } from "../../src/base/source.js";
 import { checkBothVersions } from "../../src/check/both-versions.js";
 import type { Progress } from "../../src/check/check.js";
-import { checkThenWalk } from "../../src/check/cut-off/walks.js";
+import { checkThenWalk } from "../../src/check/check.js";
 import { selectClaims } from "../../src/check/select-claims.js";
 import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";

@@ -1,11 +1,16 @@
 import { EXIT_REQUESTED } from "../engine/search-counters.js";
-import type { InternalOptions, Search, StartSearch } from "./check.js";
+import { isReplacement, type Replacement } from "./further/pauses.js";
+import type { InternalOptions } from "./options.js";
 import type { PreparedCheck } from "./prepare.js";
 import { runSearch, type SearchedCheck, type SearchPlan } from "./run-search.js";
+import type { Search, StartSearch } from "./search.js";
 import { graphClaims } from "./temporal/graph-claims.js";
 
 /** Runs a search within the bounds that no engine observes: `timeBound`, `mustYield` and the interpreter's memory. */
-export async function runBoundedSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<SearchedCheck<S>> {
+export async function runBoundedSearch<S>(
+  check: PreparedCheck<S>,
+  plan: SearchPlan<S>,
+): Promise<SearchedCheck<S> | Replacement> {
   const { model, options, selected, clock, memory, stop } = check;
   const { timeBound } = model;
   let search: Search<S> | undefined;
@@ -24,6 +29,7 @@ export async function runBoundedSearch<S>(check: PreparedCheck<S>, plan: SearchP
     return stop() || isLate() || hasYielded;
   };
   const searched = await runSearch({ ...check, stop: stopSearch }, { ...plan, startSearch });
+  if (isReplacement(searched)) return searched;
   const { counters } = searched.search;
   if (counters.end === "stopped" && memory.wasFull) counters.end = "memory";
   if (counters.end === "stopped" && counters.failure === undefined && timeBound && isLate() && !stop()) {

@@ -6,28 +6,40 @@ import type { CheckResult } from "../engine/result.js";
 import { listLocalQuestions } from "./atomicity/joined-locals.js";
 import { listAtomicityQuestions } from "./atomicity/question.js";
 import { listBusyWaitQuestions } from "./busy-waits/question.js";
-import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, isUnrefuted, unanswered } from "./call-caveat.js";
-import type { InternalOptions } from "./check.js";
-import { listCrashQuestions } from "./crash-caveats.js";
+import { checkClaims } from "./check-claims.js";
+import {
+  type CallAnswer,
+  callQuestionOf,
+  findCallCaveat,
+  hasPassed,
+  isUnrefuted,
+  unanswered,
+} from "./further/call-caveat.js";
+import { listCrashQuestions } from "./further/crash-caveats.js";
+import { SearchLog } from "./further/search-log.js";
+import { withSmallStack } from "./further/unfinished.js";
+import { type Amendment, answerAll, type Question } from "./further/variant-search.js";
+import type { Check, InternalOptions } from "./options.js";
 import { type Clock, startClock } from "./progress.js";
-import { SearchLog } from "./search-log.js";
-import { withSmallStack } from "./unfinished.js";
 import { listEndQuestions } from "./vacuity/false-ends.js";
 import { listChangeQuestions } from "./vacuity/unseen-changes.js";
-import { type Amendment, answerAll, type Check, type Question } from "./variant-search.js";
 import { listWaitQuestions } from "./waits/late-waits.js";
+
+/** Returns the options of the first search of a check that has caveats. */
+export function optionsOfFirst(model: Outline, given: InternalOptions): InternalOptions {
+  return { ...given, log: new SearchLog(model, given), examinesFairness: given.induct === undefined };
+}
 
 /** Runs `checkFirst`, and then `check` on the variants of the model. */
 export async function checkWithCaveats(
   model: Outline,
   given: InternalOptions,
   checkFirst: (options: InternalOptions) => Promise<CheckResult>,
-  check: Check,
+  check: Check = checkClaims,
 ): Promise<CheckResult> {
   const clock = startClock(given);
-  const options = { ...given, log: new SearchLog(model, given) };
-  const result = await checkFirst({ ...options, examinesFairness: options.induct === undefined });
-  return withCaveats(result, model, options, check, clock);
+  const options = optionsOfFirst(model, given);
+  return withCaveats(await checkFirst(options), model, options, clock, check);
 }
 
 /** Adds what variants of the model show about the claims of a result. That changes no status and no count. */
@@ -35,13 +47,15 @@ export async function withCaveats(
   result: CheckResult,
   model: Outline,
   options: InternalOptions,
-  check: Check,
   clock: Clock,
+  check: Check = checkClaims,
 ): Promise<CheckResult> {
   const isAtLimit = result.cut !== undefined && result.counts.states > 0 && !options.signal?.aborted;
   if (options.induct !== undefined || !(result.exact || isAtLimit)) return result;
-  const questions = listQuestions(result, model, options, clock);
-  return questions.length === 0 ? result : answerAll(questions, result, options, check, clock);
+  // Only the claims of the spec itself are examined for forced branches.
+  const later = { ...options, examinesFairness: undefined };
+  const questions = listQuestions(result, model, later, clock);
+  return questions.length === 0 ? result : answerAll(questions, result, later, check, clock);
 }
 
 export function listQuestions(result: CheckResult, model: Outline, options: InternalOptions, clock: Clock): Question[] {

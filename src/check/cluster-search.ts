@@ -14,15 +14,16 @@ import { Tracer } from "../search/cluster/trace.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { Arrival, PathState } from "../search/path.js";
 import { withCaveats } from "./caveats.js";
-import { type CheckOptions, checkAsItIs, checkClaims, checkWith, type Search, type SearchOptions } from "./check.js";
+import { checkClaims } from "./check-claims.js";
+import { checkWith } from "./check-once.js";
 import { decideAfterDeadlock } from "./cut-off/after-deadlock.js";
-import { checkMonitored } from "./monitor/check-monitored.js";
+import type { Check, CheckOptions, InternalOptions } from "./options.js";
 import { startClock } from "./progress.js";
 import { ReplayedEvents } from "./replayed-events.js";
+import type { Search, SearchOptions } from "./search.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { reductionOf } from "./symmetry-reduction.js";
 import { refinementChecks } from "./temporal/refinement.js";
-import type { Check } from "./variant-search.js";
 
 /* A check whose searches run in other processes. This one follows their manifests, and then finds the traces. */
 
@@ -59,12 +60,14 @@ export async function checkOnCluster(model: Outline, options: CheckOptions, begi
       },
     );
   const memory = options.memory ?? LOCAL_MEMORY;
-  const checkLocally: Check = (searched, later) => checkAsItIs(searched, { ...later, memory });
+  const local: InternalOptions = {
+    ...options,
+    wrapFurther: (check) => (searched, later) => check(searched, { ...later, memory }),
+  };
   const clock = startClock(options);
-  const result = await checkMonitored(model, options, checkRemotely, checkLocally);
-  const checkFurther: Check = (variant, later) => checkClaims(variant, { ...later, memory });
-  const first = await withCaveats(result, model, options, checkFurther, clock);
-  return decideAfterDeadlock(first, model, options, checkFurther, clock);
+  const searched = await checkClaims(model, local, checkRemotely);
+  const doubted = await withCaveats(searched, model, local, clock);
+  return decideAfterDeadlock(doubted, model, local, clock);
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */

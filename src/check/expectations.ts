@@ -1,7 +1,7 @@
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
-import type { CheckOptions } from "./check.js";
+import type { CheckOptions } from "./options.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { isFromLasso, lengthOf } from "./outcome/trace.js";
 import { DISABLED, isAboutSteps } from "./symmetry-reduction.js";

@@ -4,9 +4,10 @@ import type { Engine, Refused } from "../engine/engine.js";
 import { NO_PLACE, type Slowdown, WIDE_STEP } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { WideStep } from "../engine/search-counters.js";
-import type { InternalOptions, StartedSearch } from "./check.js";
+import type { InternalOptions } from "./options.js";
 import type { PreparedCheck } from "./prepare.js";
 import type { SearchPlan } from "./run-search.js";
+import type { StartedSearch } from "./search.js";
 import { DISABLED } from "./symmetry-reduction.js";
 
 const MAX_QUOTED = 60;

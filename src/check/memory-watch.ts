@@ -1,4 +1,4 @@
-import type { InternalOptions } from "./check.js";
+import type { InternalOptions } from "./options.js";
 
 const INTERVAL_MS = 2;
 

@@ -2,8 +2,8 @@ import { present } from "../base/present.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import type { SearchCounters } from "../engine/search-counters.js";
-import type { CheckOptions, InternalOptions, Progress } from "./check.js";
 import { describeWideStep } from "./find-slowdowns.js";
+import type { CheckOptions, InternalOptions, Progress } from "./options.js";
 import type { PreparedCheck } from "./prepare.js";
 import type { SearchedCheck } from "./run-search.js";
 

@@ -1,8 +1,8 @@
 import { Unsupported } from "../engine/abi/unsupported.js";
 import { SearchCounters } from "../engine/search-counters.js";
 import { runBoundedSearch } from "./bounded-search.js";
-import type { StartSearch } from "./check.js";
 import { isCompiledEngineRequired, startReferenceFor } from "./choose-engine.js";
+import { isReplacement, type Replacement } from "./further/pauses.js";
 import { isBaseCaseCut } from "./induction.js";
 import { reasonOf } from "./lowered/move.js";
 import type { PreparedCheck } from "./prepare.js";
@@ -13,6 +13,7 @@ import {
   type SearchPlan,
   saveSnapshot,
 } from "./run-search.js";
+import type { StartSearch } from "./search.js";
 import { reductionOf } from "./symmetry-reduction.js";
 import { graphClaims } from "./temporal/graph-claims.js";
 
@@ -29,13 +30,17 @@ import { graphClaims } from "./temporal/graph-claims.js";
  * Only the first search continues from a checkpoint.
  */
 
+type Explored<S> = ExploredCheck<S> | Replacement;
+
 /** Searches and decides the temporal claims, as often as it takes to get valid results. */
-export async function explore<S>(check: PreparedCheck<S>, startSearch: StartSearch<S>): Promise<ExploredCheck<S>> {
+export async function explore<S>(check: PreparedCheck<S>, startSearch: StartSearch<S>): Promise<Explored<S>> {
   const explored = await exploreUntilValid(check, firstPlan(check, startSearch));
+  if (isReplacement(explored)) return explored;
   if (check.options.induct === undefined || !isBaseCaseCut(check.engine, explored.search)) return explored;
   const baseCase = await exploreUntilValid(check, baseCasePlan(explored));
   // The result names the limit that the caller set.
-  if (baseCase.search.counters.end === "max-depth") baseCase.search.counters.end = "max-states";
+  if (!isReplacement(baseCase) && baseCase.search.counters.end === "max-depth")
+    baseCase.search.counters.end = "max-states";
   return baseCase;
 }
 
@@ -55,7 +60,7 @@ function restart<S>(plan: SearchPlan<S>, change: Partial<SearchPlan<S>>): Search
   return { ...plan, ...change, from: undefined };
 }
 
-async function exploreUntilValid<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<ExploredCheck<S>> {
+async function exploreUntilValid<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<Explored<S>> {
   let attempt = await exploreOnce(check, plan);
   while ("next" in attempt) {
     check.progress.announce(new SearchCounters(), "starting the search again");
@@ -66,7 +71,7 @@ async function exploreUntilValid<S>(check: PreparedCheck<S>, plan: SearchPlan<S>
 }
 
 /** Valid results, or the plan of the next search. A plan refers to no search, so a discarded one can be freed. */
-type Attempt<S> = { readonly valid: ExploredCheck<S> } | { readonly next: SearchPlan<S> };
+type Attempt<S> = { readonly valid: Explored<S> } | { readonly next: SearchPlan<S> };
 
 async function exploreOnce<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<Attempt<S>> {
   try {
@@ -79,6 +84,7 @@ async function exploreOnce<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Pro
 
 async function searchAndDecide<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<Attempt<S>> {
   const searched = await runBoundedSearch(check, plan);
+  if (isReplacement(searched)) return { valid: searched };
   const next = restartAfterSearch(searched);
   if (next !== undefined) return { next };
   if (searched.search.counters.end === "stopped" || isWorthSaving(searched)) saveSnapshot(check, searched.search);

@@ -1,6 +1,6 @@
 import { dataFilesMember, languageMember, type Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
-import type { Progress } from "./check.js";
+import type { Progress } from "./options.js";
 import { selectClaims } from "./select-claims.js";
 
 /** Returns the result of a check whose search is lost, or has not begun. */

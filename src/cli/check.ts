@@ -1,8 +1,8 @@
 import { present } from "../base/present.js";
 import type { Checked } from "../check/both-versions.js";
-import { checkThenWalk } from "../check/cut-off/walks.js";
+import { checkThenWalk } from "../check/check.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
-import { isUnfinished } from "../check/unfinished.js";
+import { isUnfinished } from "../check/further/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Profile, Progress } from "../index.js";

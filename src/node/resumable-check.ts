@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
-import { isResumable, isUnfinished } from "../check/unfinished.js";
+import { isResumable, isUnfinished } from "../check/further/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { CheckResult } from "../index.js";
 import { sanitize } from "../report/printable-text.js";

@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
-import { stepsOf } from "../check/crash-caveats.js";
+import { stepsOf } from "../check/further/crash-caveats.js";
 import { applyEdits, type CrashEdit, spanBefore } from "../engine/crash-caveat.js";
 import { expressionText } from "../engine/datum-text.js";
 import type { ClaimResult, CrashCaveat, FaultResult } from "../engine/result.js";

@@ -1,7 +1,7 @@
 import { splitVariantsOf } from "../check/atomicity/question.js";
-import { callQuestionOf, unanswered } from "../check/call-caveat.js";
 import { checkRealStates } from "../check/check.js";
-import { listUnrefuted } from "../check/unfinished.js";
+import { callQuestionOf, unanswered } from "../check/further/call-caveat.js";
+import { listUnrefuted } from "../check/further/unfinished.js";
 import { listUndoneChanges } from "../check/vacuity/unseen-changes.js";
 import { listLateWaits, remarksOnUndecidedWaits } from "../check/waits/late-waits.js";
 import { withRemarks } from "../engine/remark.js";

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
-import { checkThenWalk } from "../../src/check/cut-off/walks.js";
+import { check, checkThenWalk } from "../../src/check/check.js";
 import { inTimeSlices } from "../../src/engine/time-slices.js";
 import { adviseOnSize, describeGrowth, describeInterim } from "../../src/report/advice/large-search.js";
 import { modelOf } from "../support/spec.js";

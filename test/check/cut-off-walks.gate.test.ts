@@ -1,7 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check, type InternalOptions, type Progress } from "../../src/check/check.js";
-import { checkThenWalk } from "../../src/check/cut-off/walks.js";
+import { check, checkThenWalk, type InternalOptions, type Progress } from "../../src/check/check.js";
 import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
 import { checkClaims, type InternalOptions } from "../../src/check/check.js";
-import type { Check } from "../../src/check/variant-search.js";
+import type { Check } from "../../src/check/options.js";
 import { withoutNeedlessLabels } from "../../src/check/waits/needed-labels.js";
 import { findUndoneChanges } from "../../src/steps/findings/undone-changes.js";
 import type { Model } from "../../src/steps/model.js";

@@ -27,6 +27,11 @@ describe("imports", () => {
     expect(edges.flatMap((edge) => forbidden(edge) ?? [])).toEqual([]);
   });
 
+  it("lead from no file of check/ to the list of its layers", () => {
+    const isImporter = (path: string): boolean => importedFiles(path, read(path)).includes("src/check/check.ts");
+    expect(source.filter((path) => path.startsWith("src/check/") && isImporter(path))).toEqual([]);
+  });
+
   it("lead from no folder back to itself", () => {
     expect(cycle(rows)).toBeUndefined();
     expect(cycle({ a: { folders: ["b"] }, b: { folders: ["c"] }, c: { folders: ["b"] } })).toEqual(["b", "c", "b"]);
@@ -162,8 +167,8 @@ describe("by any chain of imports", () => {
   });
 
   it("a whole check does load the compiler", () => {
-    const chain = "src/check/check.ts → src/languages.ts → src/steps/language.ts → src/typed/compiler/compile.ts";
-    expect(chainsTo(compiler, "src/check/check.ts", loaded)).toContain(chain);
+    const chain = "src/check/check-once.ts → src/languages.ts → src/steps/language.ts → src/typed/compiler/compile.ts";
+    expect(chainsTo(compiler, "src/check/check-once.ts", loaded)).toContain(chain);
   });
 
   it("a file is loaded unless the whole statement is about types", () => {

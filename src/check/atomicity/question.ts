@@ -6,8 +6,8 @@ import type { Outline } from "../../engine/outline.js";
 import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
+import type { Question } from "../further/variant-search.js";
 import { isGranted } from "../outcome/grant-holds.js";
-import type { Question } from "../variant-search.js";
 import { type Limits, type Race, RaceSearch } from "./race-search.js";
 
 /*

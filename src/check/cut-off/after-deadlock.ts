@@ -2,9 +2,11 @@ import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { withCaveats } from "../caveats.js";
-import type { InternalOptions } from "../check.js";
+import { checkClaims } from "../check-claims.js";
+import { searchBeside } from "../further/search-beside.js";
+import { budgetAfter } from "../further/variant-search.js";
+import type { InternalOptions } from "../options.js";
 import type { Clock } from "../progress.js";
-import { type Check, optionsAfter } from "../variant-search.js";
 
 /*
  * A deadlock is often only the end of the work. So a further search continues past it, and decides the other claims.
@@ -19,7 +21,6 @@ export async function decideAfterDeadlock(
   first: CheckResult,
   model: Outline,
   options: InternalOptions,
-  check: Check,
   clock: Clock,
 ): Promise<CheckResult> {
   const language = languageOf(model);
@@ -29,26 +30,22 @@ export async function decideAfterDeadlock(
 
   if (!options.hasOtherVersion) options.onProvisional?.(first);
   await options.reclaimMemory?.();
-  const { states, steps, depth } = first.counts;
-  const activity = "checking the other claims";
-  const unsaved = { ...options, keeper: undefined, from: undefined, log: undefined, onProvisional: undefined };
-  const limited = optionsAfter(first, unsaved);
-  const found = await check(model, {
+  const unsaved = { ...options, from: undefined, onProvisional: undefined };
+  const beside = { options, clock, size: first, activity: "checking the other claims" };
+  const limited = budgetAfter(first, options);
+  const found = await searchBeside(checkClaims, model, beside, {
     ...limited,
     why: options.why,
     workers: 1,
     maxStates: Math.min(budget, limited.maxStates ?? budget),
     maxSteps: STEPS_PER_STATE * budget,
-    seconds: clock.secondsLeft(),
     examinesFairness: true,
     // The look at a partial graph has a limit of time, not of work.
     isTemporalAtEnd: true,
     isTemporalOnlyIfComplete: true,
-    onProgress: ({ queue }) =>
-      options.onProgress?.({ states, steps, depth, queue, activity, seconds: clock.totalSeconds() }),
   });
   const isComplete = found.exact && found.cut === undefined;
-  const doubted = isComplete ? await withCaveats(found, model, unsaved, check, clock) : undefined;
+  const doubted = isComplete ? await withCaveats(found, model, unsaved, clock) : undefined;
   const joined = doubted ? withCountsOf(first, doubted) : withTracesOf(found, first);
   return { ...joined, countsAfterDeadlock: found.counts, seconds: clock.totalSeconds() };
 }

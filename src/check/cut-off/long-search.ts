@@ -2,17 +2,13 @@ import { withNotes } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { isExhaustion } from "../../engine/time-slices.js";
-import type { InternalOptions, Progress } from "../check.js";
+import { withPause } from "../further/pauses.js";
+import type { InternalOptions, Pause, Progress } from "../options.js";
 import { undecidedResult } from "../undecided-result.js";
 import { type Walked, withSurvey } from "./survey.js";
 
 /** A search pauses after this many states, and again whenever it has four times as many. The walks cost about 0.2 s. */
 const FIRST_PAUSE = { generated: 2_000_000, reference: 100_000 };
-
-export interface LongSearchOptions extends InternalOptions {
-  /** Called in each pause. The result has only the notes on growth, and the failures of random runs. */
-  readonly onInterim?: ((interim: CheckResult, model: Outline) => void) | undefined;
-}
 
 export interface LongSearch {
   /** The options of the check that pauses. */
@@ -23,7 +19,7 @@ export interface LongSearch {
 
 export function watchSearch(
   model: Outline,
-  options: LongSearchOptions,
+  options: InternalOptions,
   walk?: (paused: CheckResult) => Promise<Walked>,
 ): LongSearch {
   const { claims, maxStates = Infinity, signal } = options;
@@ -34,10 +30,10 @@ export function watchSearch(
     progress = now;
     options.onProgress?.(now);
   };
-  const onSlice: InternalOptions["onSlice"] = async ({ counts, engine }, findGrowth) => {
+  const pause: Pause = async ({ counts, engine, findGrowth }) => {
     const due = Math.max(FIRST_PAUSE[engine.name], 4 * pausedAt);
     // Close to the limit, the speed of the machine would decide whether a slice ends in time.
-    if (counts.states < due || maxStates < 2 * due || signal?.aborted) return;
+    if (counts.states < due || maxStates < 2 * due || signal?.aborted) return undefined;
     pausedAt = counts.states;
     const paused = undecidedResult(model, claims, { kind: "interrupted" }, progress?.seconds ?? 0, progress);
     walked ??= await walk?.(paused).catch((error) => {
@@ -54,6 +50,7 @@ export function watchSearch(
           );
     if (interim.status === "fails") options.onProvisional?.(interim);
     options.onInterim?.(interim, model);
+    return undefined;
   };
-  return { options: { ...options, onProgress, onSlice }, walked: () => walked };
+  return { options: withPause({ ...options, onProgress }, pause), walked: () => walked };
 }

@@ -8,18 +8,19 @@ import { walkerIfSupported } from "../../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
 import { walkCode } from "../../search/walk/walk-code.js";
-import { check, type InternalOptions } from "../check.js";
 import { describeWalks } from "../describe-walks.js";
+import { optionsBeside } from "../further/search-beside.js";
 import { withoutGrowth } from "../growth.js";
 import { type Failures, monitor, restateFailures, withoutLinearizable } from "../monitor/monitored.js";
+import type { InternalOptions } from "../options.js";
 import { listStanding } from "../outcome/assumed.js";
 import { claimOf } from "../outcome/claim-outcome.js";
-import { startClock } from "../progress.js";
+import { type Clock, startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { finish, SIMULATED, simulatedClaims } from "../simulate.js";
 import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
 import { refutable } from "../temporal/early-refutation.js";
-import { type LongSearchOptions, watchSearch } from "./long-search.js";
+import { type LongSearch, watchSearch } from "./long-search.js";
 import { restateProperties, withAlwaysInvariants } from "./properties.js";
 import { type Round, surveyRuns, type Walked, withSurvey } from "./survey.js";
 
@@ -65,14 +66,17 @@ interface WalkOptions extends InternalOptions {
   readonly isInPause?: boolean;
 }
 
-/**
- * Like `check`, with random walks of a `.steps` spec: once during a long search, and after a large one that states,
- * time or memory have ended.
- */
-export async function checkThenWalk(model: Outline, options: LongSearchOptions = {}): Promise<CheckResult> {
-  if (languageOf(model).name === "tla") return check(model, watchSearch(model, options).options);
+export interface WalkPlan extends LongSearch {
+  readonly clock: Clock;
+  /** False if no walks follow the search. */
+  readonly isWanted: boolean;
+}
+
+/** Adds the pause in which a long search takes random walks, and saves time for those after a cut-off. */
+export function planWalks(model: Outline, options: InternalOptions, clock: Clock): WalkPlan {
+  if (!options.hasRandomRuns) return { options, walked: () => undefined, clock, isWanted: false };
+  if (languageOf(model).name === "tla") return { ...watchSearch(model, options), clock, isWanted: false };
   const { seconds = Infinity } = options;
-  const clock = startClock(options);
   // A stopped search still looks for violations of these claims.
   const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
   const searchSeconds = (1 - SHARE) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, SHARE * seconds) : 0);
@@ -80,13 +84,17 @@ export async function checkThenWalk(model: Outline, options: LongSearchOptions =
   // Walks that an earlier slice has mostly taken get only the time of grace.
   const hasNewWalks = seconds >= SLICE_GROWTH * (options.from?.seconds ?? 0);
   const long = watchSearch(model, options, (paused) => {
-    // The search keeps its threads, and the guards of its time and memory.
-    const { claims, engine, maxDepth, signal, onProgress } = options;
-    const own = { claims, engine, maxDepth, signal, onProgress, isInPause: true };
-    return walkAll(model, paused, own, seconds - clock.elapsed());
+    const own = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
+    return walkAll(model, paused, { ...own, isInPause: true }, seconds - clock.elapsed());
   });
-  const searched: InternalOptions = hasNewWalks ? { ...long.options, mustYield } : long.options;
-  const result = await check(model, searched);
+  return { ...long, options: hasNewWalks ? { ...long.options, mustYield } : long.options, clock, isWanted: true };
+}
+
+/** Takes random walks after a large search that states, time or memory have ended. */
+export async function walkAfterCut(result: CheckResult, model: Outline, long: WalkPlan): Promise<CheckResult> {
+  if (!long.isWanted) return result;
+  const { options, clock } = long;
+  const { seconds = Infinity } = options;
   const known = withWalksOfPause(result, long.walked(), model);
   if (!isWorthWalking(result) || options.signal?.aborted || (known.status === "fails" && !options.continue))
     return known;

@@ -2,7 +2,8 @@ import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
-import type { InternalOptions, Progress } from "../check.js";
+import { isReplacement } from "../further/pauses.js";
+import type { InternalOptions, Progress } from "../options.js";
 import { withoutRemarksOn, withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import type { Profile } from "../outcome/profile.js";
@@ -59,6 +60,7 @@ export async function checkPartialOrders(
 async function firstValid(models: readonly Outline[], options: InternalOptions, check: Check): Promise<CheckResult> {
   for (const reduced of models) {
     const found = await check({ reduced });
+    if (isReplacement(found)) return found;
     const result = reduced.claims.at(-1)?.isProviso ? withoutProviso(found) : found;
     options.collectGarbage?.();
     if (result === undefined) continue;

@@ -3,12 +3,12 @@ import type { StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
-import type { InternalOptions } from "../check.js";
+import { checkClaims } from "../check-claims.js";
+import { searchBeside } from "../further/search-beside.js";
+import type { InternalOptions, PausedSearch, SearchSize } from "../options.js";
 import { claimOf } from "../outcome/claim-outcome.js";
-import { type Clock, startClock } from "../progress.js";
-import type { Pause } from "../search-log.js";
+import type { Clock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
-import { type Check, type SearchSize, withoutListeners } from "../variant-search.js";
 
 /** A search of the variant of an endless spec. */
 export interface Renumbered {
@@ -23,22 +23,23 @@ export interface Renumbered {
   readonly finer?: CheckResult;
 }
 
+type RealSearch = Pick<PausedSearch, "counts" | "engine" | "log">;
+
 /** For each state of a budget. A deep and narrow search has a collection or another number that grows. */
 const PER_STATE = { steps: 16, depth: 1 / 4 };
 
 /** The searches that renumbering adds to a check. Checkpoints have only the results of complete ones. */
 export class Attempts {
-  readonly clock: Clock;
+  /** The attempt with which a pause has ended the real search. */
+  decisive: Renumbered | undefined;
   #made: { readonly variant: StampVariant | undefined } | undefined;
   #isFiner = false;
 
   constructor(
     readonly model: Outline,
     readonly options: InternalOptions,
-    readonly check: Check,
-  ) {
-    this.clock = startClock(options);
-  }
+    readonly clock: Clock,
+  ) {}
 
   /** Most checks end without it, so it is made on demand. */
   get variant(): StampVariant | undefined {
@@ -52,7 +53,7 @@ export class Attempts {
 
   /** Returns undefined unless the spec is shown to be endless. `size`: that of the real search. */
   async searchVariant(
-    size: Pause,
+    size: RealSearch,
     budget: number,
     own: Pick<InternalOptions, "continue" | "seconds">,
     effort: number,
@@ -74,7 +75,7 @@ export class Attempts {
 
   async #search(
     variant: StampVariant | undefined,
-    size: Pause,
+    size: RealSearch,
     budget: number,
     own: Pick<InternalOptions, "continue" | "seconds">,
     effort: number,
@@ -83,11 +84,9 @@ export class Attempts {
     try {
       const growing = this.isStopped ? undefined : variant?.proveEndless(effort);
       if (variant === undefined || growing === undefined) return undefined;
-      const beside = this.#optionsBeside(size);
       let queue = 0;
       const search = () =>
-        this.check(variant.model, {
-          ...beside,
+        this.#searchBeside(variant.model, size, {
           claims: variant.claims.map((claim) => claimOf(claim, model).name),
           ...own,
           reduce: false,
@@ -102,7 +101,6 @@ export class Attempts {
           isSupervised: true,
           onProgress: (now) => {
             queue = now.queue;
-            beside.onProgress?.(now);
           },
           mustYield: () => options.mustYield?.(size.counts.states) === true,
         });
@@ -122,23 +120,13 @@ export class Attempts {
   searchStart(size: SearchSize, maxStates: number, needsTraces: boolean): Promise<CheckResult> {
     const { engine, why, onProfile } = this.options;
     const own = { engine, why, onProfile, maxStates, isTemporalOnlyIfComplete: !needsTraces };
-    return this.check(this.model, { ...this.#optionsBeside(size), ...own });
+    return this.#searchBeside(this.model, size, own);
   }
 
-  /** The real search may be in a pause. It keeps its threads and its disk, and the progress shows its counts. */
-  #optionsBeside({ counts: { states, steps, depth }, engine }: SearchSize): InternalOptions {
+  #searchBeside(model: Outline, size: SearchSize, own: InternalOptions): Promise<CheckResult> {
     const { clock, options } = this;
-    const { threads, wantedWorkers, disk, onProvisional, onMemoryLimit, ...kept } = withoutListeners(options);
-    const activity = "checking with renumbering";
-    return {
-      ...kept,
-      engine: engine.name,
-      workers: 1,
-      isVariant: true,
-      seconds: clock.secondsLeft(),
-      onProgress: ({ queue }) =>
-        options.onProgress?.({ states, steps, depth, queue, activity, seconds: clock.totalSeconds() }),
-    };
+    const beside = { options, clock, size, activity: "checking with renumbering", isInPause: true };
+    return searchBeside(checkClaims, model, beside, { engine: size.engine.name, workers: 1, isVariant: true, ...own });
   }
 }
 

@@ -1,10 +1,7 @@
-import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
-import type { InternalOptions } from "../check.js";
-import type { Pause } from "../search-log.js";
-import { isCutByCaller, withUnfinished } from "../unfinished.js";
-import type { Check } from "../variant-search.js";
-import { Attempts, isComplete, type Renumbered } from "./attempts.js";
+import { isCutByCaller, withUnfinished } from "../further/unfinished.js";
+import type { InternalOptions, Pause } from "../options.js";
+import { type Attempts, isComplete, type Renumbered } from "./attempts.js";
 import { withDoubts } from "./doubts.js";
 import { isOpen, joinClaims, listGained } from "./join.js";
 
@@ -46,47 +43,28 @@ const TIME_SHARE = 1 / 2;
 
 const SEARCH = "the search with renumbering";
 
-/** Abandons an endless search, without a look at its graph. */
-class Decided extends Error {
-  constructor(
-    readonly first: CheckResult,
-    readonly renumbered: Renumbered,
-  ) {
-    super("renumbering has decided all claims");
-  }
+/** Adds what renumbering has decided in a pause, or else what it decides beyond the constraints. */
+export async function withRenumbering(first: CheckResult, attempts: Attempts): Promise<CheckResult> {
+  if (attempts.decisive !== undefined) return withDoubts(first, attempts.decisive, attempts);
+  return isSwitchedOff(attempts.options) ? first : decideBeyondConstraints(first, attempts);
 }
 
-/** Runs `checkFirst` on the model, and `check` for all other searches. */
-export async function checkRenumbered(
-  model: Outline,
-  options: InternalOptions,
-  checkFirst: Check,
-  check: Check,
-): Promise<CheckResult> {
-  const isLimited = Number.isFinite(options.maxStates) || Number.isFinite(options.maxDepth);
-  if (isLimited || options.induct !== undefined) return checkFirst(model, options);
-  const attempts = new Attempts(model, options, check);
-  const expectsCounts = model.chosen?.expectations.some((each) => "count" in each);
-  try {
-    const first = await checkFirst(model, expectsCounts ? options : { ...options, onPause: pauseFor(attempts) });
-    return await decideBeyondConstraints(first, attempts);
-  } catch (error) {
-    if (!(error instanceof Decided)) throw error;
-    return withDoubts(error.first, error.renumbered, attempts);
-  }
+function isSwitchedOff({ maxStates, maxDepth, induct }: InternalOptions): boolean {
+  return Number.isFinite(maxStates) || Number.isFinite(maxDepth) || induct !== undefined;
 }
 
 /** A resumed search makes up for the earlier attempts, and so has the same result. */
-function pauseFor(attempts: Attempts): (size: Pause) => Promise<void> {
-  const { options, clock } = attempts;
+export function renumberInPauses(attempts: Attempts): Pause | undefined {
+  const { model, options, clock } = attempts;
+  if (isSwitchedOff(options) || model.chosen?.expectations.some((each) => "count" in each)) return undefined;
   const left = [...SCHEDULE];
   let allowed = TIME_SHARE * (options.seconds ?? Infinity);
   let renumbered: Renumbered | undefined;
   return async (size) => {
     for (const { early, late, budget, effort } of [...left]) {
-      if (size.counts.states < (isPromising(renumbered) ? early : late)) return;
+      if (size.counts.states < (isPromising(renumbered) ? early : late)) break;
       left.shift();
-      if (!mayEndSearch(attempts)) return;
+      if (!mayEndSearch(attempts)) break;
       if (allowed > 0 && (renumbered === undefined || isAtBudget(renumbered.finer ?? renumbered.found))) {
         const seconds = options.seconds && Math.min(allowed, clock.secondsLeft() ?? 0);
         renumbered = await attempts.searchVariant(size, budget, { continue: options.continue, seconds }, effort);
@@ -100,9 +78,11 @@ function pauseFor(attempts: Attempts): (size: Pause) => Promise<void> {
       const first = await attempts.searchStart(size, states, needsTraces);
       if (first.cut?.kind !== "max-states" || joinClaims(first, renumbered).some(isOpen)) continue;
       // The searches for doubts may be stopped. A resumed check then finds this attempt in its checkpoint.
-      size.save?.();
-      throw new Decided(first, renumbered);
+      size.save();
+      attempts.decisive = renumbered;
+      return first;
     }
+    return undefined;
   };
 }
 

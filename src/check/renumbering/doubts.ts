@@ -6,9 +6,10 @@ import type { CheckResult } from "../../engine/result.js";
 import { splitVariantsOf } from "../atomicity/question.js";
 import { listBusyWaitQuestions } from "../busy-waits/question.js";
 import { listQuestions, listWithinStack } from "../caveats.js";
-import type { InternalOptions } from "../check.js";
+import { checkClaims } from "../check-claims.js";
+import { answerAll, type CheckVariant, type Question } from "../further/variant-search.js";
+import type { Check, InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
-import { answerAll, type Check, type CheckVariant, type Question } from "../variant-search.js";
 import { type Attempts, type Renumbered, stampVariantOf } from "./attempts.js";
 import { joinResults } from "./join.js";
 
@@ -23,7 +24,7 @@ const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: renumbering ca
 
 /** Returns the result of the whole check. */
 export async function withDoubts(first: CheckResult, renumbered: Renumbered, attempts: Attempts): Promise<CheckResult> {
-  const { model, clock, check } = attempts;
+  const { model, clock } = attempts;
   const { real } = renumbered.variant;
   const finish = (doubts: CheckResult): CheckResult =>
     joinResults(first, renumbered, withAssumptions(doubts, first, real));
@@ -45,7 +46,7 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
   if (screen && !ofReal.some(({ name }) => name === screen.name)) questions.push(screenBusyWaits(screen, base));
   // A variant that is compiled from the text has all constraints again.
   const dropped = model.constraints.filter((each) => !hasConstraint(real, each.name)).map(({ name }) => name);
-  const checkWithout: Check = (variant, own) => check(withoutConstraints(variant, dropped), own);
+  const checkWithout: Check = (variant, own) => checkClaims(withoutConstraints(variant, dropped), own);
   return finish(await answerAll(questions, base, options, checkWithout, clock));
 }
 

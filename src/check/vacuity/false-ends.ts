@@ -3,10 +3,10 @@ import type { Outline } from "../../engine/outline.js";
 import { remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
-import type { InternalOptions } from "../check.js";
+import type { Amendment, Question, VariantOptions } from "../further/variant-search.js";
+import type { InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { simulate } from "../simulate.js";
-import type { Amendment, Question, VariantOptions } from "../variant-search.js";
 
 /* Looks for a stop that is allowed only because all processes are done, although `done when` is false. */
 

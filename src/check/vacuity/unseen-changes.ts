@@ -4,9 +4,9 @@ import { excerptOf, type Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
-import type { InternalOptions } from "../check.js";
-import { isCutByCaller, STOPPED, withUnfinished } from "../unfinished.js";
-import type { Amendment, CheckVariant, Question } from "../variant-search.js";
+import { isCutByCaller, STOPPED, withUnfinished } from "../further/unfinished.js";
+import type { Amendment, CheckVariant, Question } from "../further/variant-search.js";
+import type { InternalOptions } from "../options.js";
 
 const UNCHANGED: Amendment = (result) => result;
 

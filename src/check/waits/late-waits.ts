@@ -3,9 +3,9 @@ import { present } from "../../base/present.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
-import { NEEDS_CHANGES, type Trial, tryLabels } from "../call-caveat.js";
+import { NEEDS_CHANGES, type Trial, tryLabels } from "../further/call-caveat.js";
+import type { Amendment, CheckVariant, Question } from "../further/variant-search.js";
 import { isFromLasso } from "../outcome/trace.js";
-import type { Amendment, CheckVariant, Question } from "../variant-search.js";
 import { withoutNeedlessLabels } from "./needed-labels.js";
 
 /*

@@ -1,4 +1,4 @@
-import type { CheckVariant } from "../variant-search.js";
+import type { CheckVariant } from "../further/variant-search.js";
 
 /*
  * Some claims fail once a spec has new labels. A label is needless if they still fail without it and without the

@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check, checkClaims, checkRealStates, type InternalOptions } from "../../../src/check/check.js";
-import { checkRenumbered } from "../../../src/check/renumbering/check-renumbered.js";
+import { check, checkClaims, type InternalOptions } from "../../../src/check/check.js";
 import { withSeparateReads } from "../../../src/steps/memory/memory.js";
 import { useCountingClock } from "../../support/clock.js";
 import { textOf } from "../../support/models.js";
@@ -15,22 +14,25 @@ const withCounter = (rest = "") =>
 async function listBudgets(text: string) {
   const controller = new AbortController();
   const budgets: (number | undefined)[] = [];
-  const checkFirst: typeof check = (model, options: InternalOptions = {}) => {
-    const watched: InternalOptions = {
-      ...options,
-      isTemporalAtEnd: true,
-      isTemporalOnlyIfComplete: true,
-      async onPause(size) {
-        await options.onPause?.(size);
-        if (size.counts.states > 100_000) controller.abort();
+  let isBeyond = false;
+  const options: InternalOptions = {
+    signal: controller.signal,
+    isTemporalAtEnd: true,
+    isTemporalOnlyIfComplete: true,
+    pauses: [
+      async ({ counts }) => {
+        // This pause precedes that of renumbering, which gets one more turn.
+        if (isBeyond) controller.abort();
+        isBeyond = counts.states > 100_000;
+        return undefined;
       },
-    };
-    return checkRealStates(model, watched);
+    ],
+    wrapFurther: (search) => (model, own) => {
+      budgets.push(own.maxStates);
+      return search(model, own);
+    },
   };
-  await checkRenumbered(modelOf(text), { signal: controller.signal }, checkFirst, (model, options) => {
-    budgets.push(options.maxStates);
-    return checkClaims(model, options);
-  });
+  await check(modelOf(text), options);
   return budgets;
 }
 
@@ -56,7 +58,7 @@ it("separate reads change no count", async () => {
 it.each([undefined, 1e6])("a search with a monitor keeps the pauses of its caller: %s s", async (seconds) => {
   useCountingClock(10);
   let pauses = 0;
-  const options: InternalOptions = { seconds, maxStates: 5000, onPause: async () => void pauses++ };
+  const options: InternalOptions = { seconds, maxStates: 5000, pauses: [async () => void pauses++] };
   await checkClaims(modelOf(textOf("specs/applied_twice.steps")), options);
   expect(pauses).toBeGreaterThan(0);
 });

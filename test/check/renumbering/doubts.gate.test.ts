@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check, checkClaims, checkRealStates } from "../../../src/check/check.js";
-import { checkRenumbered } from "../../../src/check/renumbering/check-renumbered.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { modelOf } from "../../support/spec.js";
 import { codesOf, specNamed } from "./support.js";
@@ -148,15 +147,14 @@ it.each(["spin", "undone"])("the doubt of %s survives a stop in each search", as
   for (let search = 1; ; search++) {
     const controller = new AbortController();
     let begun = 0;
-    const result = await checkRenumbered(
-      specNamed(name),
-      { signal: controller.signal },
-      checkRealStates,
-      (model, options) => {
+    const options: InternalOptions = {
+      signal: controller.signal,
+      wrapFurther: (further) => (model, own) => {
         if (++begun === search) controller.abort();
-        return checkClaims(model, options);
+        return further(model, own);
       },
-    );
+    };
+    const result = await check(specNamed(name), options);
     expect(strictStatusOfCheck(result, [])).not.toBe("holds");
     if (begun < search) return expect(search).toBeGreaterThan(3);
   }

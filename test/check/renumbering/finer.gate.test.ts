@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { check, checkClaims } from "../../../src/check/check.js";
-import { checkRenumbered } from "../../../src/check/renumbering/check-renumbered.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
 import { modelOf } from "../../support/spec.js";
 
 /** The writer gets three ahead, and then waits. With a cap of 2, that gap could shrink for ever. */
@@ -67,10 +66,14 @@ test("a finer variant beyond the first budget gets the next one, also with `cont
 test("a check that is stopped in the finer variant is unfinished", async () => {
   const stop = new AbortController();
   let variants = 0;
-  const options = { workers: 1, signal: stop.signal };
-  const result = await checkRenumbered(modelOf(BATCHES + BOUND), options, checkClaims, (variant, own) => {
-    if (++variants === 2) stop.abort();
-    return checkClaims(variant, own);
-  });
+  const options: InternalOptions = {
+    workers: 1,
+    signal: stop.signal,
+    wrapFurther: (search) => (variant, own) => {
+      if (own.examinesFairness && ++variants === 2) stop.abort();
+      return search(variant, own);
+    },
+  };
+  const result = await check(modelOf(BATCHES + BOUND), options);
   expect(result.ownRemarks).toContainEqual(expect.objectContaining({ level: "open", claims: ["GoesOn"] }));
 });

@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
-import { checkThenWalk } from "../../../src/check/cut-off/walks.js";
+import { type CheckOptions, check, checkThenWalk } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
 import type { CheckResult, Trace } from "../../../src/engine/result.js";
 import { Verdicts } from "../../../src/prove/verdicts.js";

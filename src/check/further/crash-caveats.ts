@@ -1,10 +1,10 @@
-import type { CrashCaveatKind } from "../engine/crash-caveat.js";
-import type { CrashVariant } from "../engine/language.js";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult, ClaimResult, CrashCaveat, FaultResult, TraceStep } from "../engine/result.js";
-import { languageOf } from "../languages.js";
-import { locationOf } from "../search/verdicts.js";
-import { isGranted } from "./outcome/grant-holds.js";
+import type { CrashCaveatKind } from "../../engine/crash-caveat.js";
+import type { CrashVariant } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult, ClaimResult, CrashCaveat, FaultResult, TraceStep } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { locationOf } from "../../search/verdicts.js";
+import { isGranted } from "../outcome/grant-holds.js";
 import { type Amendment, type Question, undecidedIn } from "./variant-search.js";
 
 /*

@@ -1,20 +1,23 @@
-import { present } from "../../base/present.js";
-import { FEW_ORDERS, PENDING } from "../../engine/history.js";
-import type { Monitored } from "../../engine/language.js";
-import type { ClaimOutline, Outline } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
-import type { InternalOptions } from "../check.js";
-import { mapEvidence } from "../outcome/carry-remarks.js";
-import { isGranted } from "../outcome/grant-holds.js";
-import { type Clock, startClock, withTimeLimit } from "../progress.js";
-import { SearchLog } from "../search-log.js";
-import { selectClaims } from "../select-claims.js";
-import { isCutByCaller, isResumable, listUnrefuted, withUnfinished } from "../unfinished.js";
-import { type Check, optionsAfter, type SearchSize, withoutListeners } from "../variant-search.js";
-import { withGrowthNotes, withoutLimitOnOrders } from "./growth.js";
-import { joinResults, withBoundNoted, withUndecided } from "./join-results.js";
-import { keepClaims, monitor, restateFailures, restateTrace, withoutLinearizable } from "./monitored.js";
+import { present } from "../base/present.js";
+import { FEW_ORDERS, PENDING } from "../engine/history.js";
+import type { Monitored } from "../engine/language.js";
+import type { ClaimOutline, Outline } from "../engine/outline.js";
+import { withRemarks } from "../engine/remark.js";
+import type { CheckResult } from "../engine/result.js";
+import { checkAsItIs } from "./check-once.js";
+import { isReplacement, withPause } from "./further/pauses.js";
+import { searchBeside } from "./further/search-beside.js";
+import { SearchLog } from "./further/search-log.js";
+import { isCutByCaller, isResumable, listUnrefuted, withUnfinished } from "./further/unfinished.js";
+import { budgetAfter } from "./further/variant-search.js";
+import { withGrowthNotes, withoutLimitOnOrders } from "./monitor/growth.js";
+import { joinResults, withBoundNoted, withUndecided } from "./monitor/join-results.js";
+import { keepClaims, monitor, restateFailures, restateTrace, withoutLinearizable } from "./monitor/monitored.js";
+import type { Check, InternalOptions, Pause, SearchSize } from "./options.js";
+import { mapEvidence } from "./outcome/carry-remarks.js";
+import { isGranted } from "./outcome/grant-holds.js";
+import { type Clock, startClock, withTimeLimit } from "./progress.js";
+import { selectClaims } from "./select-claims.js";
 
 /*
  * A `linearizable` claim must not change the verdict of another claim. So if the search with the monitors leaves
@@ -29,12 +32,17 @@ const PREVIEW = { alone: { from: 0.75, to: 0.9 }, shared: { from: 0.5, to: 1 } }
 
 const LATER_SEARCH = "the search for the other claims";
 
-/** Runs `checkFirst`, with monitors if the claims need them, and then `check` for what these have left open. */
-export async function checkMonitored(
+type CheckLater = (model: Outline, first: SearchSize, own: InternalOptions) => Promise<CheckResult>;
+
+/**
+ * Searches the states of a model, with monitors if its claims need them, and then for what these have left open.
+ *
+ * @param checkFirst a cluster runs the first search elsewhere
+ */
+export async function checkClaims(
   model: Outline,
-  options: InternalOptions,
-  checkFirst: Check,
-  check = checkFirst,
+  options: InternalOptions = {},
+  checkFirst: Check = checkAsItIs,
 ): Promise<CheckResult> {
   const clock = startClock(options);
   const log = options.log ?? new SearchLog(model, options);
@@ -50,18 +58,17 @@ export async function checkMonitored(
   const alone = (object: ClaimOutline): Outline => keepClaims(model, (claim) => claim === object);
   const others = [...(objects.length > 1 ? objects.map(alone) : []), plain];
   const nameOf = (next: Outline): string => `${options.searchName ?? ""}/monitors ${others.indexOf(next)}`;
-  const checkLater: Check = async (next, later) => {
+  const checkLater: CheckLater = async (next, size, later) => {
     const own = monitor(next, options.claims);
-    const found = await log.run(check, own?.model ?? next, { ...later, searchName: nameOf(next) });
+    const beside = { options, clock, size, activity: "checking the other claims" };
+    const checkLogged: Check = (searched, each) => log.run(checkAsItIs, searched, each);
+    const found = await searchBeside(checkLogged, own?.model ?? next, beside, { ...later, searchName: nameOf(next) });
     return own ? restate(found, own) : found;
   };
 
   const preview = previewOf(others, PREVIEW[hasLeftOut ? "shared" : "alone"], options, clock, checkLater);
-  const onPause = async (size: SearchSize): Promise<void> => {
-    await options.onPause?.(size);
-    await preview?.(size);
-  };
-  const first = await log.run(checkFirst, monitored.model, { ...options, onPause });
+  const first = await log.run(checkFirst, monitored.model, withPause(options, preview));
+  if (isReplacement(first)) return first;
   const isAtViolation = !first.exact && first.cut === undefined;
   const reason = isAtViolation ? "the search stopped at the first violation" : "not every state was visited";
   let result = withUndecided(restate(first, monitored), selected, reason);
@@ -75,8 +82,8 @@ export async function checkMonitored(
     if (options.signal?.aborted && result.cut !== undefined && !log.has(nameOf(next))) continue;
     options.onProvisional?.(withUnfinished(finished(), LATER_SEARCH, first.cut ? [] : listUnrefuted(result)));
     await options.reclaimMemory?.();
-    const later = laterOptions(next, first, options, clock);
-    const found = await checkLater(next, later);
+    const later = limitsOfLater(next, first, options);
+    const found = await checkLater(next, first, later);
     if (isOverBudget(found, later, options)) {
       result = withBoundNoted(result);
       continue;
@@ -91,28 +98,29 @@ export async function checkMonitored(
   return withUnfinished(finished(), LATER_SEARCH, [...open]);
 }
 
-/** Returns `onPause` for the first search. The log keeps what the others find. */
+/** Returns the pause for the first search. The log keeps what the others find. */
 function previewOf(
   others: readonly Outline[],
   { from, to }: typeof PREVIEW.alone,
   options: InternalOptions,
   clock: Clock,
-  check: Check,
-): InternalOptions["onPause"] {
+  check: CheckLater,
+): Pause | undefined {
   const { seconds: limit } = options;
   if (limit === undefined) return undefined;
   let hasPaused = false;
   return async (first) => {
-    if (hasPaused || clock.elapsed() < from * limit) return;
+    if (hasPaused || clock.elapsed() < from * limit) return undefined;
     hasPaused = true;
     // The first search keeps its threads, and the guard of its memory.
     const beside = { isPreview: true, threads: options.threads?.fork?.(), onMemoryLimit: undefined };
     for (const next of others.toReversed()) {
       const seconds = to * limit - clock.elapsed();
-      if (seconds <= 0) return;
-      await check(next, { ...laterOptions(next, first, options, clock), ...beside, seconds });
+      if (seconds <= 0) break;
+      await check(next, first, { ...limitsOfLater(next, first, options), ...beside, seconds });
       await options.reclaimMemory?.();
     }
+    return undefined;
   };
 }
 
@@ -124,19 +132,11 @@ function isOverBudget({ status, cut, counts }: CheckResult, later: InternalOptio
 }
 
 /** The bound may be all that makes the spec finite. So a search only for deadlocks and errors has a budget. */
-function laterOptions(model: Outline, first: SearchSize, options: InternalOptions, clock: Clock): InternalOptions {
+function limitsOfLater(model: Outline, first: SearchSize, options: InternalOptions): InternalOptions {
+  const { maxStates, maxSteps, maxDepth, why } = options;
   const hasClaims = selectClaims(model, options.claims).length > 0;
-  const { states, steps, depth } = first.counts;
-  const activity = "checking the other claims";
-  return {
-    ...(hasClaims ? withoutListeners(options) : optionsAfter(first, options)),
-    maxDepth: options.maxDepth,
-    continue: options.continue,
-    why: options.why,
-    seconds: clock.secondsLeft(),
-    onProgress: ({ queue }) =>
-      options.onProgress?.({ states, steps, depth, queue, activity, seconds: clock.totalSeconds() }),
-  };
+  const budget = hasClaims ? { maxStates, maxSteps } : budgetAfter(first, options);
+  return { ...budget, maxDepth, continue: options.continue, why };
 }
 
 function restate(result: CheckResult, monitored: Monitored): CheckResult {

@@ -1,10 +1,11 @@
-import { isStackOverflow } from "../base/limits.js";
-import { asUnsupported } from "../engine/abi/unsupported.js";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult, Counts, CrashCaveat } from "../engine/result.js";
-import type { InternalOptions } from "./check.js";
-import { isGranted } from "./outcome/grant-holds.js";
-import { type Clock, startClock, withTimeLimit } from "./progress.js";
+import { isStackOverflow } from "../../base/limits.js";
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult, CrashCaveat } from "../../engine/result.js";
+import type { Check, InternalOptions, SearchSize } from "../options.js";
+import { isGranted } from "../outcome/grant-holds.js";
+import { type Clock, startClock } from "../progress.js";
+import { searchBeside } from "./search-beside.js";
 import { isCutByCaller, STOPPED, withSmallStack, withUnfinished } from "./unfinished.js";
 
 /* Searches variants of a model after its check, each within a budget of work. */
@@ -35,12 +36,6 @@ export interface Question {
   answer(check: CheckVariant): Promise<Amendment>;
   /** @param reason a clause */
   leaveOpen(reason: string): Amendment;
-}
-
-export type Check = (model: Outline, options: InternalOptions) => Promise<CheckResult>;
-
-export interface SearchSize extends Pick<CheckResult, "engine"> {
-  readonly counts: Pick<Counts, "states" | "steps" | "depth">;
 }
 
 /** A variant may have this many times the states, steps and depth of its model, and the spare ones. */
@@ -91,7 +86,6 @@ function withStopped(result: CheckResult, { leaveOpen, doubt }: Question): Check
 }
 
 function variantChecker(result: CheckResult, options: InternalOptions, check: Check, clock: Clock): Check {
-  const { states, steps, depth } = result.counts;
   const activity = "checking a variant of the spec";
   // An earlier slice of a resumed check may have reported a failure that it found in this time.
   const hasGrace = !result.exact || options.from !== undefined;
@@ -101,19 +95,20 @@ function variantChecker(result: CheckResult, options: InternalOptions, check: Ch
     await options.reclaimMemory?.();
     // The interpreter would take minutes for the spare states of the compiled engine.
     const size = { counts: result.counts, engine: { ...result.engine, name: own.engine ?? result.engine.name } };
-    const found = await check(variant, {
-      ...optionsAfter(size, options),
-      // After a cut-off, the checkpoint remains that of the model.
-      ...(!result.exact && { ...limitsAfterCut(result, options), log: undefined }),
-      ...own,
-      isVariant: true,
-      seconds: rest.secondsLeft(),
-      onProvisional: undefined,
-      onProgress: ({ queue }) =>
-        options.onProgress?.({ states, steps, depth, queue, activity, seconds: clock.totalSeconds() }),
-    });
-    if (found.cut && found.counts.steps > maxStepsAfter(size)) return cutAtSteps(found, maxStepsAfter(size));
-    return withTimeLimit(found, options.seconds);
+    const found = await searchBeside(
+      check,
+      variant,
+      { options, clock, size, activity },
+      {
+        ...budgetAfter(size, options),
+        // After a cut-off, the checkpoint remains that of the model.
+        ...(!result.exact && { ...limitsAfterCut(result, options), log: undefined }),
+        ...own,
+        isVariant: true,
+        seconds: rest.secondsLeft(),
+      },
+    );
+    return found.cut && found.counts.steps > maxStepsAfter(size) ? cutAtSteps(found, maxStepsAfter(size)) : found;
   };
 }
 
@@ -135,18 +130,11 @@ async function answerIfSupported(question: Question, check: CheckVariant): Promi
   }
 }
 
-/** Keeps the resources and reductions of a check, but not its listeners. `SearchLog` adds the checkpoints. */
-export function withoutListeners(options: InternalOptions): InternalOptions {
-  const { keeper, from, why, onRestart, onProfile, onDecided, onSlowdown, mustYield, onPause, ...kept } = options;
-  return kept;
-}
-
 /** Returns the options of a search with a budget. */
-export function optionsAfter(result: SearchSize, options: InternalOptions): InternalOptions {
+export function budgetAfter(result: SearchSize, options: InternalOptions): InternalOptions {
   const { counts, engine } = result;
   const { spare, max } = STATES[engine.name];
   return {
-    ...withoutListeners(options),
     engine: engine.name,
     continue: true,
     maxStates: Math.min(GROWTH * counts.states + spare, max, options.maxStates ?? max),

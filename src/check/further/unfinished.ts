@@ -1,7 +1,7 @@
-import { NO_PLACE } from "../engine/note.js";
-import { remarkOn, remarkOnStack, withRemarks } from "../engine/remark.js";
-import type { CheckResult, Cut } from "../engine/result.js";
-import type { CheckOptions } from "./check.js";
+import { NO_PLACE } from "../../engine/note.js";
+import { remarkOn, remarkOnStack, withRemarks } from "../../engine/remark.js";
+import type { CheckResult, Cut } from "../../engine/result.js";
+import type { CheckOptions } from "../options.js";
 
 /* A limit can end a later search of a check, although the result has no `cut`. */
 

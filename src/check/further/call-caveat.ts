@@ -1,15 +1,15 @@
-import { type AddedLabels, editsOf, type JoinedCode, placeOf } from "../base/joined-code.js";
-import { present } from "../base/present.js";
-import type { Span } from "../base/source.js";
-import { spanBefore } from "../engine/crash-caveat.js";
-import type { CheckNote } from "../engine/note.js";
-import type { Outline } from "../engine/outline.js";
-import { type Remark, remarkOn } from "../engine/remark.js";
-import type { CallCaveat, CheckResult, ClaimResult, FaultResult, Finding } from "../engine/result.js";
-import { languageOf } from "../languages.js";
-import { isGranted } from "./outcome/grant-holds.js";
+import { type AddedLabels, editsOf, type JoinedCode, placeOf } from "../../base/joined-code.js";
+import { present } from "../../base/present.js";
+import type { Span } from "../../base/source.js";
+import { spanBefore } from "../../engine/crash-caveat.js";
+import type { CheckNote } from "../../engine/note.js";
+import type { Outline } from "../../engine/outline.js";
+import { type Remark, remarkOn } from "../../engine/remark.js";
+import type { CallCaveat, CheckResult, ClaimResult, FaultResult, Finding } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { isGranted } from "../outcome/grant-holds.js";
+import { type FailsWith, withoutNeedlessLabels } from "../waits/needed-labels.js";
 import { type CheckVariant, undecidedIn } from "./variant-search.js";
-import { type FailsWith, withoutNeedlessLabels } from "./waits/needed-labels.js";
 
 /*
  * A claim can hold only because the code after a call, or before a procedure's first label, has no step of its own. So

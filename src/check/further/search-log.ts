@@ -1,15 +1,15 @@
-import { asUnsupported } from "../engine/abi/unsupported.js";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
-import { engineFactoryOf } from "../languages.js";
-import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../search/packed/checkpoint.js";
-import { specChecksum } from "../search/packed/snapshot.js";
-import { standstills } from "./busy-waits/standstills.js";
-import type { InternalOptions } from "./check.js";
-import { type Clock, startClock } from "./progress.js";
-import { selectClaims } from "./select-claims.js";
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
+import { engineFactoryOf } from "../../languages.js";
+import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
+import { specChecksum } from "../../search/packed/snapshot.js";
+import { standstills } from "../busy-waits/standstills.js";
+import type { Check, InternalOptions } from "../options.js";
+import { type Clock, startClock } from "../progress.js";
+import { selectClaims } from "../select-claims.js";
+import { isReplacement } from "./pauses.js";
 import { isResumable, isUnfinished } from "./unfinished.js";
-import type { Check, SearchSize } from "./variant-search.js";
 
 /*
  * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A
@@ -18,13 +18,6 @@ import type { Check, SearchSize } from "./variant-search.js";
 
 interface Entry extends EarlierSearch {
   readonly result: CheckResult;
-}
-
-/** A search between two time slices. */
-export interface Pause extends SearchSize {
-  readonly log?: SearchLog | undefined;
-  /** Writes a checkpoint now, if the check has any. */
-  readonly save?: () => void;
 }
 
 const FIRST = "";
@@ -67,6 +60,7 @@ export class SearchLog {
     if (known && isUnsaved && seconds <= PREVIEW_GROWTH * known.result.seconds) return known.result;
 
     const result = await (isUnsaved ? check(model, options) : this.#runSaved(name, check, model, options));
+    if (isReplacement(result)) return result;
     // A preview has a smaller budget.
     const isFinal = isPreview
       ? !result.cut && !isResumable(result)

@@ -1,0 +1,60 @@
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
+import type { Check, InternalOptions, SearchSize } from "../options.js";
+import { type Clock, withTimeLimit } from "../progress.js";
+
+/** The check to which a further search belongs. */
+export interface Beside {
+  readonly options: InternalOptions;
+  readonly clock: Clock;
+  /** The first search. The progress keeps showing its counts. */
+  readonly size: SearchSize;
+  /** Replaces the activities of the further search in the progress. */
+  readonly activity?: string;
+  /** True if the first search may still hold its threads, its disk and the guard of its memory. */
+  readonly isInPause?: boolean;
+}
+
+/** What a further search inherits. It gets no other listener, no pause, and checkpoints only through `log`. */
+const KEPT = [
+  // What is asked.
+  ...(["claims", "continue", "engine", "symmetry", "reduce", "induct", "listing", "examinesFairness"] as const),
+  ...(["isTemporalAtEnd", "isTemporalOnlyIfComplete", "maxLookMs"] as const),
+  // Limits and resources.
+  ...(["maxStates", "maxDepth", "maxSteps", "signal", "workers"] as const),
+  ...(["memory", "interpreterMemory", "resident", "available", "reclaimMemory", "collectGarbage"] as const),
+  // Its place in the check.
+  ...(["log", "searchName", "isPreview", "isSavedAtEnd", "isVariant", "isSupervised", "hasOtherVersion"] as const),
+];
+const KEPT_AFTER_SEARCH = ["threads", "wantedWorkers", "disk", "onMemoryLimit"] as const;
+
+/** Runs a further search of a check, within the time that the check has left. `own` overrides what it inherits. */
+export async function searchBeside(
+  check: Check,
+  model: Outline,
+  beside: Beside,
+  own: InternalOptions,
+): Promise<CheckResult> {
+  const { wrapFurther, seconds } = beside.options;
+  const found = await (wrapFurther?.(check) ?? check)(model, optionsBeside(beside, own));
+  return withTimeLimit(found, seconds);
+}
+
+/** Returns the options of a further search, or of random runs in its place. */
+export function optionsBeside(
+  { options, clock, size, activity, isInPause }: Beside,
+  own: InternalOptions,
+): InternalOptions {
+  const names = isInPause ? KEPT : [...KEPT, ...KEPT_AFTER_SEARCH];
+  const { states, steps, depth } = size.counts;
+  return {
+    ...Object.fromEntries(names.map((name) => [name, options[name]])),
+    seconds: clock.secondsLeft(),
+    ...own,
+    onProgress: (now) => {
+      own.onProgress?.(now);
+      const seconds = clock.totalSeconds();
+      options.onProgress?.({ states, steps, depth, queue: now.queue, activity: activity ?? now.activity, seconds });
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import type { Span } from "../base/source.js";
+import type { Engine } from "../engine/engine.js";
+import type { LoweredModel, Lowering, LoweringLimits } from "../engine/language.js";
+import type { EngineUsed } from "../engine/result.js";
+import type { BreadthOptions } from "../search/breadth-first.js";
+import type { Checkpoint, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
+import type { TeamGrowth } from "../search/runtime/team-growth.js";
+import type { SearchResult } from "./outcome/search-result.js";
+import type { PausableSearch } from "./temporal/early-refutation.js";
+
+/** A running search. `advance` does a number of pieces of it and returns false at the end. */
+export interface Search<S> extends SearchResult<S> {
+  advance(pieces: number): boolean;
+  /** Returns a snapshot between two pieces; undefined if the search cannot be continued. */
+  snapshot?(): Snapshot | undefined;
+  /** If defined, other processes search, and this waits for them in place of `advance`. */
+  follow?(onProgress: (workers: number) => unknown): Promise<void>;
+  /** Ends the threads of a search that will not go on. */
+  abandon?(): void;
+  /** The search itself, if it can pause. */
+  readonly pausable?: PausableSearch<S>;
+}
+
+export interface StartedSearch<S> {
+  readonly search: Search<S>;
+  readonly engine: EngineUsed;
+  /** The place of `engine.refused`. */
+  readonly refusedAt?: Span | undefined;
+  /** Defined if the language can lower the model. */
+  readonly lowerable?: Lowerable<S> | undefined;
+}
+
+export interface Lowerable<S> {
+  readonly growth: TeamGrowth;
+  lowering(limits: LoweringLimits): Lowering<S>;
+  /** Starts the same search with lowered code. */
+  start(lowered: LoweredModel, changes: Pick<SearchOptions, "from" | "stop">): StartedSearch<S>;
+}
+
+export interface SearchOptions extends BreadthOptions {
+  /** All claims of the check, as indices into `Outline.claims`. */
+  readonly selected: readonly number[];
+  readonly symmetryNote?: SymmetryNote | undefined;
+  readonly from?: Checkpoint | undefined;
+  /** See `CompileModelOptions`. */
+  readonly isUnmemoised?: boolean | undefined;
+}
+
+/** Starts a search. `claims` are those of the engine. `isReduced`: states stand for their orbits. */
+export type StartSearch<S> = (
+  engine: Engine<S>,
+  options: SearchOptions,
+  claims: readonly number[],
+  isReduced: boolean,
+) => StartedSearch<S>;
