@@ -71,15 +71,10 @@ export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): C
       const note = { kind: "variable grows", name, span } as const;
       if (language.name !== "tla" && !isGrowing(series, EVIDENT_RECORDS[measure]))
         return [{ ...note, message: `${name} grows so far, ${growth}, as it may in a finite model`, isEarly: true }];
-      return [{ ...note, message: `${name} grows so far, ${growth}. ${adviseOnGrowth(engine.model)}` }];
+      return [{ ...note, message: `${name} grows so far, ${growth}. That may be a bug` }];
     });
     return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);
   });
-}
-
-function adviseOnGrowth(model: Outline): string {
-  const constraint = languageOf(model).name === "tla" ? "CONSTRAINT" : "constraint";
-  return `If that is no bug, bound it with a \`${constraint}\`, which assumes that the real system stays inside`;
 }
 
 export interface RunGrowth {
@@ -113,7 +108,7 @@ export function growthInRun<S>(engine: Engine<S>, sample: Sample): RunGrowth & {
     gains.push({ name, first: gainIn(0, states.length >> 1), second: gainIn(states.length >> 1) });
     if (lastRise < states.length / 2) settled.push(name);
     else if (isGrowing(numbers, EVIDENT_RECORDS.number)) {
-      const message = `${name} grows so far, ${describeGrowth(numbers, UNITS.number)}. ${adviseOnGrowth(engine.model)}`;
+      const message = `${name} grows so far, ${describeGrowth(numbers, UNITS.number)}. That may be a bug`;
       rising.push({ kind: "variable grows", name, span, message });
     }
   }

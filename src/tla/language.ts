@@ -17,6 +17,7 @@ import { frozenReads } from "./engine/vacuity/frozen.js";
 import { partsOfProperty } from "./engine/vacuity/property-parts.js";
 import { mayListViews } from "./engine/view.js";
 import { createTlaEvaluator } from "./hosted.js";
+import { instanceOf } from "./instance.js";
 import { TlaLowering } from "./lower/lowering.js";
 import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
@@ -32,6 +33,7 @@ export const tla: Language<TlaModel, State> = {
   withTimeBound,
   busyWaitVariant,
   maySearchAgain,
+  instance: instanceOf,
   partsOfProperty: ({ machine }, name) => partsOfProperty(machine, name),
   frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),

@@ -177,10 +177,10 @@ describe("no advice offers the edit that only removes the failure", () => {
     expect(button).toBeUndefined();
   });
 
-  it("a `max` for a mailbox that grows", async () => {
+  it("a `max` for a mailbox that grows, before a constraint or without its assumption", async () => {
     const { report } = await run(specOf("reorder.steps", [/invariant.*/, ""]), 100);
     expect(report).toContain("updates grows so far");
-    expect(report).not.toContain("`max`");
+    expect(report).toMatch(/1\. Bound the search.*`max 2`.*The real system must wait there too/);
   });
 });
 

@@ -21,6 +21,10 @@ async function adviceFor(files: Files, options: CheckOptions = {}, constants = {
   return adviseOnSize(result, model);
 }
 
+async function symmetryFor(...given: Parameters<typeof adviceFor>) {
+  return (await adviceFor(...given)).find((line) => line.includes("symmetric"));
+}
+
 async function outcomeOf(files: Files, symmetry = true) {
   const { result } = await run(files, { continue: true, symmetry });
   return { verdicts: result.claims.map(({ status }) => status), states: result.counts.states };
@@ -68,8 +72,8 @@ describe("a proposed symmetric type keeps the bug, and saves states", () => {
 it("a loop that only lacks a label says so", async () => {
   const loop = (label: string) =>
     spec(RANGE, "channel c: T of bool max 1", `process P { a: for t in T { ${label} send true to c[t]  b: skip } }`);
-  expect((await adviceFor(loop("")))[0]).toMatch(/line 5: .* put a label at the start .* adds behaviours/);
-  expect((await adviceFor(loop("each:")))[0]).toMatch(/can be symmetric.*more states than symmetry saves/);
+  expect(await symmetryFor(loop(""))).toMatch(/line 5: .* put a label at the start .* adds behaviours/);
+  expect(await symmetryFor(loop("each:"))).toMatch(/can be symmetric.*more states than symmetry saves/);
 });
 
 it("a loop that gains orders is named, because a verdict can change", async () => {
@@ -80,7 +84,7 @@ it("a loop that gains orders is named, because a verdict can change", async () =
     "free: held := {} }",
   );
   const advice = await adviceFor(files);
-  expect(advice[0]).toMatch(/The `for` in line 5 then runs in every order.*adds behaviours/);
+  expect(advice.join("\n")).toMatch(/The `for` in line 5 then runs in every order.*adds behaviours/);
   expect((await outcomeOf(files)).verdicts).toEqual(["holds"]);
   expect((await outcomeOf(obeySymmetry(advice, files))).verdicts).toEqual(["fails"]);
 });
@@ -91,12 +95,12 @@ it.each([
   "def hasFirst = 1 in inside\nreachable First: hasFirst",
   "model other with Down = {1} {}\nconst Down: set of T = {}",
 ])("a line that the check does not need has to change too: %s", async (line) => {
-  const [first] = await adviceFor(spec(RANGE, race(), "model usual { fails One }", line));
+  const first = await symmetryFor(spec(RANGE, race(), "model usual { fails One }", line));
   expect(first).toMatch(/can be symmetric.* Also change or remove line 8,/);
 });
 
 it("so does a model without members", async () => {
-  const [first] = await adviceFor(spec("process P(p in 1..N) { a: skip }", "model m {}", "model e with N = 0 {}"));
+  const first = await symmetryFor(spec("process P(p in 1..N) { a: skip }", "model m {}", "model e with N = 0 {}"));
   expect(first).toContain("Also change or remove line 5,");
 });
 
@@ -115,17 +119,17 @@ describe("no symmetry is proposed", () => {
     ["inductive invariant I: true", "would save no states, because the inductive step"],
     ["channel c of T  invariant I: c == [] or c[1] in inside", "would save no states, because the messages"],
   ])("with %s", async (line, text, others) => {
-    const [first] = await adviceFor({ ...spec(RANGE, line, race()), ...others });
+    const first = await symmetryFor({ ...spec(RANGE, line, race()), ...others });
     expect(first).toContain(text);
   });
 
   it("if a variant in a pattern would become a name", async () => {
-    const [first] = await adviceFor(spec("type T = a | b", "channel c of T  action A { receive a from c }", race()));
+    const first = await symmetryFor(spec("type T = a | b", "channel c of T  action A { receive a from c }", race()));
     expect(first).toContain(silent);
   });
 
   it("if --const names a value", async () => {
-    const [first] = await adviceFor(spec(RANGE, "const Down: set of T = {}", race()), {}, { Down: "{1}" });
+    const first = await symmetryFor(spec(RANGE, "const Down: set of T = {}", race()), {}, { Down: "{1}" });
     expect(first).toMatch(/cannot be symmetric.*`Down=\{1\}`/);
   });
 
@@ -144,7 +148,9 @@ describe("no symmetry is proposed", () => {
       "channel c: T of bool, fifo",
       "process A(t in T) { a: send true to c[t] }  process B(t in T) { b: receive _ from c[t] }",
     );
-    expect((await adviceFor(files))[0]).toContain("Try `--reduce`");
+    const advice = (await adviceFor(files)).join();
+    expect(advice).toContain("Try `everystep check spec --reduce`");
+    expect(advice).not.toContain("symmetric");
     expect((await adviceFor(files, { reduce: true })).join()).toMatch(/can be symmetric.*may cost more/);
   });
 });
@@ -153,9 +159,11 @@ it("the advice depends on how the search ended", async () => {
   const files = spec(RANGE, race(), "property Busy: eventually inside != {}  fairness weak: P(_)");
   const { model, result } = await run(files, { maxStates: 1 });
   expect(JSON.stringify(listAdvice(result, model))).toMatch(/can be symmetric.*a model that names only/);
-  expect(adviseOnSize(result, model).join()).toMatch(/can be symmetric.*`--claim One`.*simulate.*Large models/);
-  expect(adviseOnSize(result, model, false).join()).not.toContain("symmetric");
-  expect(adviseOnSize({ ...result, cut: { kind: "interrupted" } }, model).join()).not.toContain("`T`");
+  expect(adviseOnSize(result, model).join()).toMatch(
+    /Large models.*1\. .*N=2.*2\. .*can be symmetric.*3\. .*--claim One`/,
+  );
+  expect(adviseOnSize(result, model, { symmetry: false }).join()).not.toContain("symmetric");
+  expect(adviseOnSize({ ...result, cut: { kind: "interrupted" } }, model)).toEqual(adviseOnSize(result, model));
   expect(adviseOnSize({ ...result, status: "fails" }, model)).toEqual([]);
   const complete = { ...result, status: "holds", cut: undefined } as const;
   expect(adviseOnSize(complete, model)).toEqual([]);

@@ -44,12 +44,13 @@ describe("a long search", () => {
   it("names what grows, and the line that prevents renumbering", async () => {
     const { said, advice } = await listen(wide("action Even { when n mod 2 == 0  noise := 0 }"));
     expect(said).toMatch(/^n grows so far.*\n`n` cannot be renumbered because of line 5/);
+    expect(said).toContain("add `constraint Small: n <= 3`");
     expect(advice).toContain("because of line 5");
     expect(advice).not.toContain("symmetric");
   });
 
   it.each([
-    ["done when true", "n < 40", "Lower the constants, "],
+    ["done when true", "n < 40", "Lower the numbers that size the spec. "],
     ["constraint Small: n * n < 1600", "true", "the bound of Small"],
   ])("is silent if all runs end: %s", async (rest, guard, remedy) => {
     const { said, advice } = await listen(wide(rest, guard));
@@ -69,21 +70,22 @@ it("runs that end because processes may quit leave the note on growth", async ()
 it.each([
   ["when coins[p] > 0  coins[p] -= 1", false],
   ["", true],
-])("mailboxes that fill near the start hide the advice only if they go on: `%s`", async (guard, isEndless) => {
+])("mailboxes that fill near the start get a bound only if they go on: `%s`", async (guard, isEndless) => {
   const model = modelOf(`spec Coins  type Node = 1..4
     channel link: Node of bool, fifo
     var coins: Node -> 0..4 = [_: 4]
     action Pay(p in Node, side in bool) { ${guard}  send side to link[p] }
     action Take(p in Node) { receive _ from link[p]  coins[p] := min(4, coins[p] + 1) }`);
   const result = await checkThenWalk(model, { maxStates: 100_001 });
-  expect(adviseOnSize(result, model).join().includes("symmetric")).toBe(!isEndless);
+  const advice = adviseOnSize(result, model).join();
+  expect(advice).toContain("can be symmetric");
+  expect(advice.includes("len(link[k1]) <= 2")).toBe(isEndless);
 });
 
-it("an endless search hears nothing of symmetry, even before its growth shows", async () => {
+it("an option that switches off renumbering comes first, even before the growth shows", async () => {
   const model = modelOf("spec S  type P = 1..9  var n: P -> int = [_: 0]  action Up(p in P) { n[p] += 1 }");
   const advice = adviseOnSize(await check(model, { maxStates: 100 }), model).join();
-  expect(advice).toContain("`n` grows for ever");
-  expect(advice).not.toContain("symmetric");
+  expect(advice).toContain("1. `--max-states` switches off renumbering");
 });
 
 it("cheap pieces of one phase do not delay the next pause", async () => {

@@ -40,7 +40,7 @@ export function listAdvice(result: CheckResult, outline: Outline): readonly Sugg
     ...inOrderOfTraces(result).flatMap((claim) => adviseOnClaim(claim, options)),
     ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
     ...(result.ownRemarks ?? []).flatMap((remark) => adviseOnRemark(remark, outline.source)),
-    ...[...describeGrowth(result), ...adviseOnSize(result, outline, true, false)].map((text) => ({ text })),
+    ...[...describeGrowth(result), ...adviseOnSize(result, outline, "page")].map((text) => ({ text })),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];
 }

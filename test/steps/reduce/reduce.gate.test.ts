@@ -138,7 +138,7 @@ test.each([
   ["of a spec with its own reset", false, copying().replace("t > 0", "t > 0; t := 0"), { maxStates: 3 }],
 ])("a search %s gets the hint: %s", async (_, hasHint, text, options) => {
   const { report } = await checkFile(fileOf(text), { ...options, workers: 1 });
-  expect(report.includes("`t` keeps a value that is never read again. Try `--reduce`.")).toBe(hasHint);
+  expect(/`t` keeps a value that is never read again\. Try `everystep check .* --reduce`/.test(report)).toBe(hasHint);
 });
 
 test.each([

@@ -1,0 +1,55 @@
+import type { Datum } from "../../engine/datum.js";
+import type { GivenConstants, Instance } from "../../engine/instance.js";
+import type { Outline } from "../../engine/outline.js";
+import type { NamedValue } from "../../engine/result.js";
+import { formatValue } from "../values.js";
+
+/** Most bugs of majorities show with three processes, and most races with two. One process shows neither. */
+const SIZES = [3, 2];
+/** An assumption like `N > 3 * F` may need a larger size. */
+const LARGER_TRIES = 2;
+const MAX_CONSTANTS = 6;
+
+/** Lowers each constant that sizes the model to three. If none is larger, it lowers them to two. */
+export function findSmallerConstants(model: Outline, instance: Instance): GivenConstants {
+  const texts = [model.source, ...model.source.others.map(({ source }) => source)].map(({ text }) => text).join("\n");
+  const sizing = instance.free.filter((each) => isSizing(each, texts, model)).slice(0, MAX_CONSTANTS);
+  for (const least of SIZES) {
+    const lowered: Record<string, string> = {};
+    for (const { name, value } of sizing) {
+      const sizes = Array.from({ length: 1 + LARGER_TRIES }, (_, more) => least + more);
+      for (const size of sizes.filter((each) => each < sizeOf(value))) {
+        const smaller = typeof value === "number" ? size : { set: elementsOf(value).slice(0, size) };
+        const text = formatValue(smaller, { language: model.language?.name ?? "steps" });
+        const values = instance.evaluate({ ...instance.given, ...lowered, [name]: text });
+        // Another constant, like a set of quorums, may still have an element that is gone.
+        const gone = elementsOf(value).filter((each, at) => at >= size && typeof each !== "number");
+        if (values === undefined || gone.some((each) => JSON.stringify(values).includes(JSON.stringify(each))))
+          continue;
+        lowered[name] = text;
+        break;
+      }
+    }
+    if (Object.keys(lowered).length > 0) return lowered;
+  }
+  return {};
+}
+
+/** True for a set that something ranges over, and for a number that ends a range or limits a counter. */
+function isSizing({ name, value }: NamedValue, texts: string, { constraints }: Outline): boolean {
+  const follows = (before: RegExp) => /^\w+$/.test(name) && new RegExp(`(${before.source})\\s*${name}\\b`).test(texts);
+  if (typeof value !== "number") return follows(/\bin\b|\[/);
+  // A number that has to be reached is a threshold, like a quorum. Without a constraint, `<=` is mostly in a claim.
+  const isLimit = follows(constraints.length > 0 ? /[^<]<=?|\\leq/ : /[^<]</) && !follows(/[^-=~]>=?|\\geq/);
+  return isLimit || follows(/\.\.[\s(]*|\b(symmetric|max)\b/);
+}
+
+function sizeOf(value: Datum): number {
+  return typeof value === "number" ? value : elementsOf(value).length;
+}
+
+/** Returns none for a set of collections or records. */
+function elementsOf(value: Datum): readonly Datum[] {
+  const isAtom = (each: Datum) => typeof each !== "object" || each === null || "variant" in each || "string" in each;
+  return typeof value === "object" && value !== null && "set" in value && value.set.every(isAtom) ? value.set : [];
+}

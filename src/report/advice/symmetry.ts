@@ -1,0 +1,77 @@
+import type { Line } from "../../base/sources/locate.js";
+import { monitoredModel } from "../../check/monitor/monitored.js";
+import { selectClaims } from "../../check/select-claims.js";
+import { whyUnreduced } from "../../check/symmetry-reduction.js";
+import type { Outline } from "../../engine/outline.js";
+import type { SymmetricType, SymmetryProposal } from "../../engine/symmetric-types.js";
+import { languageOf } from "../../languages.js";
+import { joinWords } from "../phrases.js";
+
+const MAX_QUOTED_LENGTH = 100;
+
+export function findSymmetricTypes(model: Outline, claims: readonly string[]): readonly SymmetricType[] {
+  const language = languageOf(model);
+  const explain = (written: Outline) => {
+    const trial = monitoredModel(written, claims);
+    const selected = selectClaims(trial, claims);
+    const engine = language.engine(trial, []);
+    const symmetry = engine.symmetry(selected);
+    return symmetry ? whyUnreduced(engine, selected, {}, symmetry) : "because it has one value";
+  };
+  return language.symmetricTypes?.(model, { claims, whyUnreduced: explain }) ?? [];
+}
+
+export function describeType(type: SymmetricType): string {
+  const subject = `\`${type.subject}\``;
+  switch (type.kind) {
+    case "proposal":
+      return `${subject} can be symmetric: ${describeEdits(type)}.${describeCaveats(type)}`;
+    case "unreduced":
+      return `As a symmetric type, ${subject} would save no states, ${type.reason}.`;
+    case "blocked": {
+      const { text, isSilent, hint } = type.obstacle;
+      const quoted = text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
+      const line = `${formatLines([type.obstacle])}${isSilent ? ", whose meaning could change" : ""}`;
+      const remedy =
+        hint === undefined
+          ? "Change that only if the real system treats all these values alike."
+          : `Hint: ${hint}. That splits a step, and so adds behaviours.`;
+      return `${subject} cannot be symmetric because of ${line}: \`${quoted}\`. ${remedy}`;
+    }
+  }
+}
+
+function describeEdits({ name, declaration, replaced, values, repeats }: SymmetryProposal): string {
+  const places = replaced.map((each) =>
+    each.lastLine === each.line ? formatLines([each]) : `lines ${each.line} to ${each.lastLine}${ofFile(each.file)}`,
+  );
+  const declare = places.length === 0 ? `add \`${declaration}\`` : `write \`${declaration}\` in ${joinWords(places)}`;
+  if (repeats.length === 0) return declare;
+  return `${declare}, and replace \`${values}\` by \`${name}\` in ${formatLines(repeats)}`;
+}
+
+function describeCaveats({ replaced, loops, incidental }: SymmetryProposal): string {
+  const sentences = [
+    loops.length > 0 &&
+      ` The \`for\` in ${formatLines(loops)} then runs in every order. ` +
+        "That adds behaviours, so verdicts can change if the design relies on ascending order. " +
+        "If several processes run such a loop, it can add more states than symmetry saves.",
+    incidental.length > 0 && ` Also change or remove ${formatLines(incidental)}, which this check does not need.`,
+    replaced.some(({ file }) => file !== undefined) && " Other specs that use these files were not tried.",
+  ];
+  return sentences.filter(Boolean).join("");
+}
+
+/** `lines 3 and 7 and line 2 of ids.steps` */
+export function formatLines(lines: readonly Line[]): string {
+  const groups = [...new Set(lines.map(({ file }) => file))].map((file) => {
+    const own = new Set(lines.flatMap((each) => (each.file === file ? each.line : [])));
+    const numbers = [...own].sort((one, other) => one - other).map(String);
+    return `${own.size === 1 ? "line" : "lines"} ${joinWords(numbers)}${ofFile(file)}`;
+  });
+  return joinWords(groups);
+}
+
+function ofFile(file: string | undefined): string {
+  return file === undefined ? "" : ` of ${file}`;
+}
