@@ -1,3 +1,4 @@
+import type { Datum } from "../engine/datum.js";
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Counts } from "../engine/result.js";
@@ -140,6 +141,8 @@ export interface PausedSearch extends SearchSize {
   save(): void;
   /** Returns the notes on the variables that grow. */
   findGrowth(): readonly CheckNote[];
+  /** Returns functions that make the values of some states, in the order of their depth. */
+  sample(): readonly (() => readonly Datum[])[];
 }
 
 /** Runs other searches while the first one waits. A result ends that search, and takes the place of its own. */

@@ -6,9 +6,6 @@ export type CheckNote = UnplacedNote & { readonly span: Span };
 /** The span of a note about the whole spec. */
 export const NO_PLACE: Span = { start: 0, end: 0 };
 
-/** Up to this depth of a search, the variables of many finite models grow too. */
-export const MIN_DEPTH_OF_GROWTH = 30;
-
 export interface UnplacedNote {
   readonly kind:
     | "branch never taken"
@@ -22,7 +19,7 @@ export interface UnplacedNote {
   readonly message: string;
   /** For a predicate that is not checked, the line of a configuration that checks it. */
   readonly entry?: string | undefined;
-  /** True if a variable of a `.steps` spec has grown only a few times, as it does in a finite model too. */
+  /** True if a variable has grown only a few times, as it does in a finite model too. */
   readonly isEarly?: boolean | undefined;
   /** Present if `name` is a claim that tests less than it seems to. `kind` is then `branch never taken`. */
   readonly weakness?: "idle part" | "unchanged variables" | undefined;

@@ -1,4 +1,4 @@
-import { type CheckNote, isRepeatedBy, MIN_DEPTH_OF_GROWTH } from "../engine/note.js";
+import { type CheckNote, isRepeatedBy } from "../engine/note.js";
 import type { CheckResult } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { joinWords } from "./phrases.js";
@@ -12,17 +12,10 @@ function checksClaim(result: CheckResult | SimulationResult): boolean {
   return hasClaim || result.postconditions !== undefined;
 }
 
-/** Near its start, a finite model grows too, and TLA+ has no types that tell it from an infinite one. */
-function isShallow(result: CheckResult | SimulationResult): boolean {
-  if ("checked" in result || result.language !== "tla") return false;
-  return result.counts.depth < MIN_DEPTH_OF_GROWTH && result.cut?.kind !== "memory";
-}
-
 /** A brief report omits the guesses that are mostly wrong: further claims beside the chosen ones, and early growth. */
 export function listShownNotes(result: CheckResult | SimulationResult, isFull = false): readonly CheckNote[] {
   const isUnlikely = ({ kind, isEarly }: CheckNote): boolean =>
-    (kind === "predicate not checked" && checksClaim(result)) ||
-    (kind === "variable grows" && (isEarly || isShallow(result)));
+    (kind === "predicate not checked" && checksClaim(result)) || (kind === "variable grows" && isEarly === true);
   const { notes = [], ownRemarks = [] } = result;
   return notes.filter((note) => !isRepeatedBy(ownRemarks, note) && (isFull || !isUnlikely(note)));
 }

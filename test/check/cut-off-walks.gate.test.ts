@@ -5,7 +5,6 @@ import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
-import { compileTla } from "../../src/tla/index.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
@@ -110,14 +109,6 @@ describe("walks after a cut-off", () => {
       done when true`);
     const { notes = [] } = await checkThenWalk(model, LIMIT);
     expect(notes.map(({ message }) => message)).toEqual(messages);
-  });
-
-  it("do not follow a search of TLA+", async () => {
-    const text =
-      "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 1\nNext == n' \\in {2 * n, 2 * n + 1}\n====";
-    const { model } = compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Next" } });
-    const { status, walks } = await checkThenWalk(present(model), LIMIT);
-    expect([status, walks]).toEqual(["incomplete", undefined]);
   });
 
   it("leave their initial state, however many there are", async () => {

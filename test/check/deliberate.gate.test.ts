@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
+import { check, checkThenWalk } from "../../src/check/check.js";
 import { simulate } from "../../src/check/simulate.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { compileAnyFile } from "../../src/node/compile-file.js";
@@ -252,9 +252,8 @@ describe("a brief report of TLA+", () => {
 
   it("does not take the start of a search for endless growth", async () => {
     const model = moduleOf(tla("VARIABLE x Init == x = 0 Next == x < 50 & x' = x + 1"));
-    const result = await check(model, { maxStates: 20 });
-    expect(formatCheck(result, REPORT)).not.toContain("grows");
-    expect(formatCheck(result, { ...REPORT, full: true })).toContain("x grows so far");
+    const result = await checkThenWalk(model, { maxStates: 20 });
+    expect(formatCheck(result, { ...REPORT, full: true })).not.toContain("grows");
   });
 
   it("has one line for the labels of PlusCal that are never taken", async () => {

@@ -1,12 +1,13 @@
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { noNodes } from "../../engine/abi/stored-layout.js";
 import type { Engine } from "../../engine/engine.js";
-import { type CheckNote, MIN_DEPTH_OF_GROWTH, withNotes } from "../../engine/note.js";
+import { type CheckNote, withNotes } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
 import type { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Walk } from "../../search/walk/random-walk.js";
 import type { Simulation, SimulationSettings } from "../../search/walk/simulation.js";
 import { type Gain, growthInRun, type RunGrowth, withoutGrowth } from "../growth.js";
@@ -19,7 +20,14 @@ const MAX_SPREAD = 4;
 /** The states of a run that are measured. */
 const SAMPLE_SIZE = 24;
 
-type Survey = RunGrowth | { readonly endWithin: number };
+/** A bounded variable can by chance gain this much more in the second half of a run than in the first. */
+const MAX_STEADY_GAIN = 1.25;
+
+/** Runs outweigh the growth in a search only if they are this many times as deep. */
+const MIN_LEAD = 2;
+
+/** `depth`: the states of the longest run. */
+type Survey = (RunGrowth & { readonly depth: number }) | { readonly endWithin: number };
 
 export interface Walked {
   readonly result: CheckResult;
@@ -31,7 +39,7 @@ export interface Round {
   readonly settings: SimulationSettings;
 }
 
-/** The last round allows the longest runs. Compiled code repeats some, because the interpreter can take minutes. */
+/** The last round allows the longest runs. The engine that has taken them repeats some. */
 export function* surveyRuns<S>(
   engine: Engine<S>,
   rounds: readonly Round[],
@@ -45,53 +53,70 @@ export function* surveyRuns<S>(
   const endWithin = Math.max(...rounds.map(({ simulation }) => simulation.longest[0]?.draws ?? 0)) - 1;
   if (endings.done + endings.constraint === runs && endWithin <= (MAX_SPREAD * steps) / runs) return { endWithin };
   const storage = compiled?.storage?.();
-  if (!walker || !storage || !languageOf(engine.model).unbounded?.(engine.model).length) return undefined;
-  const nodes = { ...noNodes, words: (node: number) => walker.wordsOfNode(node) };
-  const rising = new Map<string, CheckNote>();
+  if (!languageOf(engine.model).unbounded?.(engine.model).length) return undefined;
+  const interpreted = new InterpretedWalker(engine.system);
+  const values = () =>
+    walker && storage
+      ? storage.values(walker.wordsOf(), { ...noNodes, words: (node) => walker.wordsOfNode(node) })
+      : engine.values(interpreted.state);
+  const risen: CheckNote[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
   const { longest } = last.simulation;
   for (const { start, draws, ending } of longest) {
     if (stop()) return undefined;
-    const walk = new Walk(walker, last.settings, start);
+    const walk = new Walk(walker ?? interpreted, last.settings, start);
     const sample = Array.from({ length: SAMPLE_SIZE }, (_, at) => () => {
-      walk.advance(1 + Math.floor((at * draws) / SAMPLE_SIZE) - walk.draws);
-      return storage.values(walker.wordsOf(), nodes);
+      // The first half is denser at its start, where a mailbox may fill and drain.
+      const share = Math.min(at / SAMPLE_SIZE, 2 * (at / SAMPLE_SIZE) ** 2);
+      walk.advance(1 + Math.floor(share * draws) - walk.draws);
+      return values();
     });
     try {
       const growth = growthInRun(engine, sample);
-      for (const note of growth.rising) rising.set(note.name, note);
+      risen.push(...growth.rising);
       if (ending === "length") settled.push(...growth.settled);
       gains.push(...growth.gains);
     } catch (error) {
+      if (walker === undefined) throw error;
       walker.recoverFrom(error);
     }
     yield undefined;
   }
   const isUsual = (name: string) => settled.filter((each) => each === name).length > longest.length / 2;
   const steady = longest.every(({ ending }) => ending === "length") ? listSteady(gains) : [];
-  const bounded = [...settled.filter(isUsual), ...steady];
-  return { rising: [...rising.values()], settled: bounded.filter((name) => !rising.has(name)) };
+  // A counter that wraps around can seem to rise in one run.
+  const isChance = (name: string) => steady.includes(name) && risen.filter((each) => each.name === name).length === 1;
+  const rising = new Map(risen.filter(({ name }) => !isChance(name)).map((note) => [note.name, note]));
+  // Runs say nothing about a variable that only a rare order of steps raises.
+  const isRaised = (name: string) => gains.some((each) => each.name === name && each.first > 0);
+  const bounded = [...settled.filter(isUsual), ...steady].filter((name) => isRaised(name) && !rising.has(name));
+  return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0 };
 }
 
 /** Returns the variables that go up and down below one size in all runs, as a mailbox with few messages does. */
 function listSteady(gains: readonly Gain[]): readonly string[] {
   const mostOf = (name: string, half: "first" | "second"): number =>
     Math.max(...gains.filter((each) => each.name === name).map((each) => each[half]));
-  return gains.map(({ name }) => name).filter((name) => mostOf(name, "second") <= mostOf(name, "first"));
+  return gains
+    .map(({ name }) => name)
+    .filter((name) => mostOf(name, "second") <= MAX_STEADY_GAIN * mostOf(name, "first"));
 }
 
 export function withSurvey(result: CheckResult, survey: Survey | undefined, model: Outline): CheckResult {
   const { notes = [], ...rest } = result;
   const { walks, counts, status } = result;
-  if (survey === undefined || walks === undefined || status === "fails") return result;
+  if (survey === undefined || status === "fails") return result;
   if ("endWithin" in survey)
     return counts.depth > survey.endWithin + 1
       ? result
-      : { ...withoutGrowth(result, model), walks: { ...walks, ...survey } };
+      : { ...withoutGrowth(result, model), ...(walks && { walks: { ...walks, ...survey } }) };
   const evident = notes.filter(({ kind, isEarly }) => kind === "variable grows" && !isEarly);
   const added = survey.rising.filter(({ name }) => !evident.some((each) => each.name === name));
-  const dropped = [...added.map(({ name }) => name), ...(counts.depth < MIN_DEPTH_OF_GROWTH ? survey.settled : [])];
+  const dropped = [
+    ...added.map(({ name }) => name),
+    ...(survey.depth >= MIN_LEAD * counts.depth ? survey.settled : []),
+  ];
   const kept = notes.filter(({ kind, name }) => kind !== "variable grows" || !dropped.includes(name));
   const shown = [...kept.filter(({ isEarly }) => !isEarly), ...added];
   const early = kept.filter(({ isEarly }) => isEarly);

@@ -1,4 +1,5 @@
 import type { CompiledModel } from "../../engine/abi/abi.js";
+import type { Engine } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
 import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -41,6 +42,9 @@ const SLICE_GROWTH = 2;
 /** The end of a search takes time, so that the limit may have passed before the walks or their shortening begin. */
 const GRACE_SECONDS = 0.5;
 
+/** If the loops of a walk are not counted, the clock ends it. It leaves a quick search this much time. */
+const MIN_GUARD_SECONDS = 2;
+
 /** Most of the work goes to short walks. A length counts in multiples of `baseLength`. */
 const ROUNDS = [
   { seed: 1, length: 1, share: 3 / 4 },
@@ -64,6 +68,8 @@ const PAUSE_SHORTENING_SECONDS = 1;
 
 interface WalkOptions extends InternalOptions {
   readonly isInPause?: boolean;
+  /** True if a failing walk is not described. */
+  readonly isSurvey?: boolean;
 }
 
 export interface WalkPlan extends LongSearch {
@@ -75,7 +81,8 @@ export interface WalkPlan extends LongSearch {
 /** Adds the pause in which a long search takes random walks, and saves time for those after a cut-off. */
 export function planWalks(model: Outline, options: InternalOptions, clock: Clock): WalkPlan {
   if (!options.hasRandomRuns) return { options, walked: () => undefined, clock, isWanted: false };
-  if (languageOf(model).name === "tla") return { ...watchSearch(model, options), clock, isWanted: false };
+  if (hasEffects(model))
+    return { ...watchSearch(model, options, async (result) => ({ result })), clock, isWanted: false };
   const { seconds = Infinity } = options;
   // A stopped search still looks for violations of these claims.
   const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
@@ -90,14 +97,21 @@ export function planWalks(model: Outline, options: InternalOptions, clock: Clock
   return { ...long, options: hasNewWalks ? { ...long.options, mustYield } : long.options, clock, isWanted: true };
 }
 
+/** True if a step may use registers, counters or random values, or write a file. Mere output is muted. */
+function hasEffects(model: Outline): boolean {
+  const language = languageOf(model);
+  return language.maySearchAgain?.(model) === false && language.engine(model, []).system.hasEffects === true;
+}
+
 /** Takes random walks after a large search that states, time or memory have ended. */
 export async function walkAfterCut(result: CheckResult, model: Outline, long: WalkPlan): Promise<CheckResult> {
   if (!long.isWanted) return result;
   const { options, clock } = long;
   const { seconds = Infinity } = options;
   const known = withWalksOfPause(result, long.walked(), model);
-  if (!isWorthWalking(result) || options.signal?.aborted || (known.status === "fails" && !options.continue))
-    return known;
+  if (known.status === "fails" && !options.continue) return known;
+  if (!isWorthWalking(result) || options.signal?.aborted)
+    return long.walked() === undefined ? withGrowthSurveyed(known, model, options) : known;
   options.onProvisional?.(known);
   await options.reclaimMemory?.();
   options.onMemoryLimit?.(options.memory);
@@ -105,6 +119,16 @@ export async function walkAfterCut(result: CheckResult, model: Outline, long: Wa
   const walked = await walkAll(model, result, options, left);
   const last = known.status === "fails" ? withWalksOfPause(walked.result, long.walked(), model) : walked.result;
   return { ...withSurvey(last, walked.survey ?? long.walked()?.survey, model), seconds: clock.totalSeconds() };
+}
+
+/** After a small or interrupted search, walks check no claim. They only correct its notes on growth. */
+async function withGrowthSurveyed(result: CheckResult, model: Outline, options: InternalOptions): Promise<CheckResult> {
+  if (!result.notes?.some(({ kind, code }) => kind === "variable grows" && code === undefined)) return result;
+  if (result.status === "fails" || result.cut?.kind === "memory") return result;
+  options.onProvisional?.(result);
+  const seconds = result.cut?.kind === "max-states" ? MIN_GUARD_SECONDS : GRACE_SECONDS;
+  const own = { claims: [], engine: options.engine, seconds, isInPause: true, isSurvey: true };
+  return withSurvey(result, (await walk(model, result, own)).survey, model);
 }
 
 /** A search that has ended by itself keeps its result, and so does each failure that a search has found. */
@@ -160,8 +184,9 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     code = languageOf(model).compile(model, claims, {});
     return walkCode(code, true, true, MAX_ITERATIONS);
   });
-  // The interpreter does not count its loops, so only the clock notices that its states have grown.
-  const limit = compiled === undefined ? Math.min(seconds, (options.isInPause ? SHARE : 1) * result.seconds) : seconds;
+  // Interpreters do not count their loops, so only the clock notices that their states have grown.
+  const guard = Math.max(MIN_GUARD_SECONDS, (options.isInPause ? SHARE : 1) * result.seconds);
+  const limit = compiled === undefined || code?.isHosted ? Math.min(seconds, guard) : seconds;
   const { states, steps, depth } = result.counts;
   const report = (activity: string) => (): void =>
     options.onProgress?.({
@@ -182,11 +207,14 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     const settings = settingsOf(round, result, options);
     const simulation = new Simulation(new InterpretedWalker(engine.system), compiled, settings);
     const advance = (draws: number): boolean => !isOver(end) && simulation.advance(draws);
-    await inTimeSlices({ advance }, report("taking random runs")).finally(() => simulation.endThreads());
+    await muted(engine, () => inTimeSlices({ advance }, report("taking random runs"))).finally(() =>
+      simulation.endThreads(),
+    );
     walks.runs += simulation.runs;
     walks.steps += simulation.steps;
     if (simulation.runs > 0) rounds.push({ simulation, settings });
     if (simulation.failing.length === 0) continue;
+    if (options.isSurvey) return { result };
     options.onProvisional?.({ ...result, walks: { ...walks, isUnconfirmed: true } });
     // As after a violation in the search, the replay has no time limit.
     options.onDecided?.([]);
@@ -204,18 +232,25 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     return { result: { ...withRemarks(failed, remarks), walks } };
   }
   if (walks.steps === (result.walks?.steps ?? 0)) return { result };
-  const survey = await finish(surveyRuns(engine, rounds, compiled, code, () => isOver(seconds + GRACE_SECONDS)));
+  const stop = () => isOver(seconds + GRACE_SECONDS);
+  const survey = await muted(engine, () => finish(surveyRuns(engine, rounds, compiled, code, stop)));
   return { result: { ...result, walks }, survey };
+}
+
+/** Keeps the spec from printing. */
+function muted<S, T>(engine: Engine<S>, work: () => Promise<T>): Promise<T> {
+  engine.setReplaying?.(true);
+  return work().finally(() => engine.setReplaying?.(false));
 }
 
 function settingsOf(
   { seed, length, share }: (typeof ROUNDS)[number],
   result: CheckResult,
-  { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, isInPause }: WalkOptions,
+  { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, isInPause, isSurvey }: WalkOptions,
 ): SimulationSettings {
   const counts = isInPause ? PAUSE_SIZE : result.counts;
   const work = ((counts.states + counts.steps) * share * SHARE) / (1 - SHARE);
-  const baseLength = Math.max(100, 3 * counts.depth);
+  const baseLength = Math.max(100, 3 * (isSurvey ? result.counts : counts).depth);
   const count = Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
   return {
     seed,
@@ -223,7 +258,7 @@ function settingsOf(
     length: Math.min(length * baseLength, maxDepth - 1),
     runs: Infinity,
     // The search has left that time to the walks.
-    maxWork: result.cut?.kind === "time" ? Infinity : work,
+    maxWork: result.cut?.kind === "time" && !isInPause ? Infinity : work,
     maxWalkWork: work / MIN_WALKS,
     isEndedByViolation: !mayContinue,
     isEndedByExhaustion: true,

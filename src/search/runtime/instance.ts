@@ -79,6 +79,10 @@ export class Instance {
     return this.views.get(heap.next) >>> 0;
   }
 
+  get store(): NodeStore | undefined {
+    return this.#store;
+  }
+
   /** Bytes of the values of hosted code, which are outside the memory. */
   get storeBytes(): number {
     return this.#store === undefined ? 0 : bytesIn(this.#store);

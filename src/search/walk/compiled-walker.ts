@@ -6,6 +6,7 @@ import { asUnsupported, Unsupported } from "../../engine/abi/unsupported.js";
 import { type BranchOrigin, ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
 import { type Drawing, Draws } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
+import { storedNodes } from "../packed/interned-nodes.js";
 import { FlatState } from "../runtime/flat-state.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import type { Ending, Walker } from "./random-walk.js";
@@ -79,7 +80,8 @@ export class CompiledWalker implements Walker {
 
   /** Returns a copy of an interned value. */
   wordsOfNode(node: number): Uint32Array {
-    const { views } = this.#loaded.instance;
+    const { views, store } = this.#loaded.instance;
+    if (store !== undefined) return storedNodes(store).words(node).slice();
     return new Uint32Array(views.words.buffer, 4 * node + NODE_HEADER, views.get(4 * node + WORD_COUNT)).slice();
   }
 

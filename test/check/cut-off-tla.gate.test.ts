@@ -1,0 +1,157 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { check, checkThenWalk } from "../../src/check/check.js";
+import type { Outline } from "../../src/engine/outline.js";
+import type { CheckResult } from "../../src/engine/result.js";
+import { listShownNotes } from "../../src/report/unchecked-claims.js";
+import { compileTla } from "../../src/tla/compile.js";
+import { useSmallBatches } from "../support/small-batches.js";
+import { modelOf } from "../support/spec.js";
+
+useSmallBatches();
+
+function tlaModel(body: string, entries = "", onPrint?: (text: string) => void): Outline {
+  const text = `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n${body}\n====`;
+  const config = { name: "M.cfg", text: `INIT Init NEXT Next ${entries}` };
+  return present(compileTla(text, { name: "M.tla", config, onPrint }).model);
+}
+
+function listGrowing(result: CheckResult): string {
+  return listShownNotes(result)
+    .flatMap(({ kind, name }) => (kind === "variable grows" ? name : []))
+    .join(" ");
+}
+
+const LIMIT = { maxStates: 100_001 };
+
+/** The search drowns in the values of `noise` before `n` is 10. */
+const deep = (guard = "TRUE") => `VARIABLES noise, n
+Init == noise = 0 /\\ n = 0
+Next == (${guard}) /\\ n' = n + 1 /\\ \\E d \\in 1..5 : noise' = (7 * noise + d) % 99999989
+Type == noise \\in 0..99999989
+Noise == noise
+Small == n < 30
+Slow == [][n' < 30]_n
+Inside == n < 25
+Short == n' < 25`;
+
+describe("runs after a cut-off of TLA+", () => {
+  it.each([
+    ["INVARIANT Small", "Small"],
+    ["PROPERTY Slow", "Slow"],
+    ["INVARIANT Small VIEW Noise", "Small"],
+  ])("find a deep violation, with its trace: %s", async (entries, failing) => {
+    const { status, claims, walks } = await checkThenWalk(tlaModel(deep(), entries), LIMIT);
+    expect([status, walks?.checked]).toEqual(["fails", [failing]]);
+    expect(claims.find(({ name }) => name === failing)?.trace?.states).toHaveLength(31);
+  });
+
+  it("find a deadlock", async () => {
+    const { claims } = await checkThenWalk(tlaModel(deep("n < 25")), LIMIT);
+    expect(claims[0]).toMatchObject({ kind: "deadlock", status: "fails" });
+  });
+
+  it.each([
+    ["TRUE", "CONSTRAINT Inside"],
+    ["TRUE", "ACTION_CONSTRAINT Short"],
+    ["n < 25", "CHECK_DEADLOCK FALSE"],
+  ])("end where the model does: %s, %s", async (guard, entries) => {
+    const { status, walks } = await checkThenWalk(tlaModel(deep(guard), `INVARIANT Small ${entries}`), LIMIT);
+    expect([status, walks?.endWithin]).toEqual(["incomplete", 25]);
+  });
+
+  it.each(["INVARIANT Small", "INVARIANT Type"])("print nothing: %s", async (entries) => {
+    const lines: string[] = [];
+    const model = tlaModel(deep("n \\notin {1, 20} \\/ PrintT(n)"), entries, (line) => lines.push(line));
+    const { walks } = await checkThenWalk(model, LIMIT);
+    expect(walks?.steps).toBeGreaterThan(20);
+    expect(lines).toEqual(["1", "1", "1", "1", "1"]);
+  });
+
+  it.each(["n < 20 \\/ TLCSet(1, n)", "n < 20 \\/ RandomElement({1, 2}) > 0"])("leave out %s", async (guard) => {
+    const { status, walks } = await checkThenWalk(tlaModel(deep(guard), "INVARIANT Small"), LIMIT);
+    expect([status, walks]).toEqual(["incomplete", undefined]);
+  });
+
+  it("check no claim after a small search", async () => {
+    const result = await checkThenWalk(tlaModel(deep(), "INVARIANTS Small Type"), { maxStates: 50_000 });
+    expect([result.status, result.walks, listGrowing(result)]).toEqual(["incomplete", undefined, "n"]);
+  });
+});
+
+describe("the note on growth", () => {
+  const batch = `VARIABLES made, phase, work
+Init == made = 0 /\\ phase = 0 /\\ work = [w \\in 1..5 |-> 0]
+Make == made < 8 /\\ phase' = (phase + 1) % 5 /\\ made' = (IF phase = 4 THEN made + 1 ELSE made) /\\ UNCHANGED work
+Next == Make \\/ \\E w \\in 1..5 : work' = [work EXCEPT ![w] = (@ + 1) % 3] /\\ UNCHANGED <<made, phase>>`;
+  const queue = (guard: string) => `(* --algorithm A { variable q = <<>>;
+process (P \\in 1..4) variable i = 0; { a: while (${guard}) { q := Append(q, self); i := (i + 1) % 10 } }
+process (C = 0) { c: while (TRUE) { either skip or { await q # <<>>; q := Tail(q) } } } } *)`;
+  const ladder = `VARIABLES rung, laps
+Init == rung = 0 /\\ laps = 0
+Next == \\/ rung' = (rung + 1) % 60 /\\ laps' = (IF rung = 59 THEN laps + 1 ELSE laps)
+        \\/ \\E d \\in 1..9 : rung' = rung \\div (d + 1) /\\ laps' = laps`;
+  const late = `VARIABLES t, y
+Init == t = 0 /\\ y = 0
+Next == t' = (t + 1) % 20 /\\ y' = (IF t = 19 /\\ y < 300 THEN y + 1 ELSE y)`;
+
+  it.each([
+    ["a finite, deep model", batch, 9000, ""],
+    ["a finite, wide algorithm", queue("i < 9"), 100_001, ""],
+    ["an infinite, wide algorithm", queue("TRUE"), 100_001, "q"],
+    ["the same after a small search", queue("TRUE"), 20_000, "q"],
+    ["a counter that runs never raise", ladder, 1200, "laps"],
+    ["a counter that rises at a low rate", late.replace("y < 300", "TRUE"), 1000, "y"],
+    ["the same with a bound far beyond the search", late.replace("300", "20"), 300, ""],
+  ])("of %s", async (_, body, maxStates, names) => {
+    const result = await checkThenWalk(tlaModel(body), { maxStates });
+    expect([result.cut?.kind, listGrowing(result)]).toEqual(["max-states", names]);
+  });
+
+  it.each([
+    ["<<noise, n>>", "n"],
+    ["noise", ""],
+    ["<<noise, n % 4>>", ""],
+  ])("follows the view %s", async (view, names) => {
+    const model = tlaModel(`${deep()}\nView == ${view}`, "INVARIANT Type VIEW View");
+    expect(listGrowing(await checkThenWalk(model, LIMIT))).toBe(names);
+  });
+});
+
+describe("the first pause", () => {
+  const logOf = (guard: string) =>
+    tlaModel(
+      `VARIABLE log Init == log = <<>> Next == ${guard} /\\ log' = Append(log, 1) Odd == log = <<2>> => FALSE`,
+      "INVARIANT Odd CHECK_DEADLOCK FALSE",
+    );
+  const history = modelOf("spec History  var log: seq of int = []  action Send { log := append(log, len(log)) }");
+
+  it.each([
+    [".steps", history],
+    ["TLA+", logOf("TRUE")],
+  ])("comes early if the states of %s grow", async (_, model) => {
+    const controller = new AbortController();
+    const named: string[] = [];
+    const onInterim = (interim: CheckResult): void => {
+      named.push(listGrowing(interim));
+      controller.abort();
+    };
+    await checkThenWalk(model, { maxStates: 50_000, signal: controller.signal, onInterim });
+    expect(named).toEqual(["log"]);
+  });
+
+  it("leaves the result of a search that ends", async () => {
+    const pauses: CheckResult[] = [];
+    const options = { engine: "reference", onInterim: (interim: CheckResult) => pauses.push(interim) } as const;
+    const result = await checkThenWalk(logOf("Len(log) < 8000"), options);
+    expect(pauses[0]?.walks?.steps).toBeGreaterThan(0);
+    expect({ ...result, seconds: 0 }).toEqual({ ...(await check(logOf("Len(log) < 8000"), options)), seconds: 0 });
+  });
+
+  it("does not come in a deep search of small states", async () => {
+    const pauses: CheckResult[] = [];
+    const model = modelOf("spec Count  var n: int = 0  action Up { when n < 100000  n += 1 }  done when true");
+    const { status } = await checkThenWalk(model, { onInterim: (interim) => pauses.push(interim) });
+    expect([status, pauses]).toEqual(["holds", []]);
+  });
+});
