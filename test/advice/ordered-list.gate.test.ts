@@ -35,6 +35,7 @@ describe("smaller constants keep the bug", () => {
   it.each<[string, object]>([
     ["const N = 9", { N: "3" }],
     ["const N = 3", { N: "2" }],
+    ["const N = 3  const M = 3  var n: 0..M = 0", { M: "2" }],
     ["const N = 2", {}],
     ["const N = 7  const F = 1  assume N > 3 * F", { N: "4" }],
     ["const N = 3  assume N mod 2 == 1", {}],

@@ -4,19 +4,27 @@ import type { Outline } from "../../engine/outline.js";
 import type { NamedValue } from "../../engine/result.js";
 import { formatValue } from "../values.js";
 
-/** Most bugs of majorities show with three processes, and most races with two. One process shows neither. */
-const SIZES = [3, 2];
 /** An assumption like `N > 3 * F` may need a larger size. */
 const LARGER_TRIES = 2;
 const MAX_CONSTANTS = 6;
 
-/** Lowers each constant that sizes the model to three. If none is larger, it lowers them to two. */
+/**
+ * Lowers the constants that size the model: all to three, or else all but the first to two, or else the first too.
+ * Most bugs of majorities show with three processes, and most races with two. One process shows neither.
+ */
 export function findSmallerConstants(model: Outline, instance: Instance): GivenConstants {
   const texts = [model.source, ...model.source.others.map(({ source }) => source)].map(({ text }) => text).join("\n");
-  const sizing = instance.free.filter((each) => isSizing(each, texts, model)).slice(0, MAX_CONSTANTS);
-  for (const least of SIZES) {
+  const sizing = instance.free
+    .filter((each) => sizeOf(each.value) > 2 && isSizing(each, texts, model))
+    .slice(0, MAX_CONSTANTS);
+  const rounds = [
+    { least: 3, among: sizing },
+    { least: 2, among: sizing.slice(1) },
+    { least: 2, among: sizing },
+  ];
+  for (const { least, among } of rounds) {
     const lowered: Record<string, string> = {};
-    for (const { name, value } of sizing) {
+    for (const { name, value } of among) {
       const sizes = Array.from({ length: 1 + LARGER_TRIES }, (_, more) => least + more);
       for (const size of sizes.filter((each) => each < sizeOf(value))) {
         const smaller = typeof value === "number" ? size : { set: elementsOf(value).slice(0, size) };
