@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
 import { storedReader } from "../base/sources/read-log.js";
-import type { Instance } from "../engine/instance.js";
+import type { Instance } from "../engine/language.js";
 import type { NamedValue } from "../engine/result.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { compile } from "./compile.js";

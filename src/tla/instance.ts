@@ -1,5 +1,5 @@
 import { CallError } from "../base/call-error.js";
-import type { Instance } from "../engine/instance.js";
+import type { Instance } from "../engine/language.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { Machine } from "./engine/machine.js";
 import { modelOf, type TlaModel } from "./engine/model.js";

@@ -1,5 +1,5 @@
 import { selectClaims } from "../../check/select-claims.js";
-import type { GivenConstants } from "../../engine/instance.js";
+import type { GivenConstants } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { languageOf } from "../../languages.js";
 

@@ -153,9 +153,10 @@ function adviseOnConstraint({ model, temporal }: Search, bounds: readonly Bound[
   const conditions = bounds.map(({ condition }) => condition);
   const name = ["Small", "Smaller"].find((each) => !model.source.text.includes(each)) ?? "Smallest";
   const sets = bounds.some(({ kind }) => kind === "set") ? ", which must extend `FiniteSets`" : "";
+  const entry = `\`CONSTRAINT ${name}\` to the configuration`;
   const edit =
     languageOf(model).name === "tla"
-      ? `\`${name} == ${conditions.join(" /\\ ")}\` to the module${sets}, and \`CONSTRAINT ${name}\` to the configuration`
+      ? `\`${name} == ${conditions.join(" /\\ ")}\` to the module${sets}, and ${entry}`
       : `\`constraint ${name}: ${conditions.join(" and ")}\``;
   const open = temporal.length > 0 ? ", and can leave liveness undecided" : "";
   return [`Bound the search: add ${edit}. That assumes that the real system stays inside${open}.`];
@@ -209,7 +210,7 @@ function findSavings(search: Search): { readonly savings: Entry; readonly obstac
   };
 }
 
-/** Returns what `--reduce` would do, if it is off. A cycle proviso takes longer to check than the states that it saves. */
+/** Returns what `--reduce` would do, if it is off. A cycle proviso would cost more than it saves. */
 function findReduction({ result, model, claims }: Search): ReductionUsed | undefined {
   if (result.reduction !== undefined || result.claims.some(({ induction }) => induction)) return undefined;
   const options = { reduce: true, claims, maxDepth: result.cut?.kind === "max-depth" ? result.cut.limit : undefined };

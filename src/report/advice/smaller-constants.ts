@@ -1,5 +1,5 @@
 import type { Datum } from "../../engine/datum.js";
-import type { GivenConstants, Instance } from "../../engine/instance.js";
+import type { GivenConstants, Instance } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { NamedValue } from "../../engine/result.js";
 import { formatValue } from "../values.js";
