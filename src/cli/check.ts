@@ -21,6 +21,7 @@ import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
 import { VERDICTS } from "../report/remarks/of-pluscal.js";
 import { type Warning, withoutAccepted } from "../report/remarks/of-warnings.js";
+import { describeResuming } from "../report/remarks/renumbering.js";
 import { strictStatusOfCheck } from "../report/strict.js";
 import { describeFigure } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
@@ -168,7 +169,10 @@ function printResumeHint(
   const access = lists.flatMap(([name, list]) => list.map((each) => ` ${name} ${quoteForShell(each)}`)).join("");
   if (isSaved && result.status === "fails" && result.walks !== undefined)
     writeError("The checkpoint lacks what the random runs found, so a resumed check may not report this failure.\n");
-  if (isSaved) writeError(`To resume the search: everystep check --resume ${quoteForShell(path)}${access}\n`);
+  for (const line of isSaved ? describeResuming(result) : []) writeError(`${line}\n`);
+  const seconds = result.renumberingAttempt?.seconds;
+  const time = seconds === undefined ? "" : ` --time ${seconds}s`;
+  if (isSaved) writeError(`To resume the search: everystep check --resume ${quoteForShell(path)}${time}${access}\n`);
   else if (!writer.hasFailed) writeError(`${writer.describeUnsaved()}\n`);
 }
 

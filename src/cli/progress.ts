@@ -37,13 +37,14 @@ export function onSlowdown(note: CheckNote, { source }: Outline): void {
   writeError(`${formatSlowdown(note, source, styleFor(process.stderr))}\n`);
 }
 
-/** Returns a listener that prints the first news of a long search. */
+/** Returns a listener that prints the first news of a long search, and the next if renumbering has not ended. */
 export function interimPrinter(): (interim: CheckResult, model: Outline) => void {
-  let hasPrinted = false;
+  let printed: "nothing" | "running" | "all" = "nothing";
   return (interim, model) => {
-    const lines = hasPrinted ? [] : describeInterim(interim, model, "Ctrl-C");
+    const news = interim.renumberingAttempt?.outcome === "running" ? "running" : "all";
+    const lines = printed === "all" || printed === news ? [] : describeInterim(interim, model, "Ctrl-C");
     if (lines.length === 0) return;
-    hasPrinted = true;
+    printed = news;
     writeError(`${styleFor(process.stderr).caution("Long search:")} ${lines.join("\n")}\n`);
   };
 }

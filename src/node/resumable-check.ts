@@ -141,7 +141,7 @@ export function openResumableCheck(
 }
 
 function explainStall(result: CheckResult, from: OpenCheckpoint, position: string | undefined): string {
-  if (!isResumable(result)) return "";
+  if (!isResumable(result) || result.renumberingAttempt?.seconds !== undefined) return "";
   const cut = result.cut ?? result.callCaveat?.undecided?.cut;
   const start = positionOf(from.head);
   if ((cut !== undefined && cut.kind !== "time") || (position ?? start) !== start) return "";

@@ -9,7 +9,7 @@ import type { Check, InternalOptions } from "../options.js";
 import { type Clock, startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { isReplacement } from "./pauses.js";
-import { isResumable, isUnfinished } from "./unfinished.js";
+import { isResumable } from "./unfinished.js";
 
 /*
  * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A
@@ -24,6 +24,8 @@ const FIRST = "";
 
 /** An unfinished preview is repeated only with this many times its seconds. */
 const PREVIEW_GROWTH = 2;
+/** The same for a search in a pause. It has half of a first slice, and a later one less the time of loading. */
+const PAUSE_GROWTH = 1.25;
 
 export class SearchLog {
   readonly #model: Outline;
@@ -73,13 +75,15 @@ export class SearchLog {
     return result;
   }
 
-  /** Returns the result of a search that runs in a pause of another. Checkpoints keep it if it is complete. */
-  async runInPause(name: string, search: () => Promise<CheckResult>): Promise<CheckResult> {
+  /** Returns the result of a search that runs in a pause of another. Only more time is a reason to repeat it. */
+  async runInPause(name: string, search: () => Promise<CheckResult>, seconds = Infinity): Promise<CheckResult> {
     const known = this.#entries.get(name);
-    if (known !== undefined) return { ...known.result, seconds: 0 };
+    if (known && (known.isFinal || seconds <= PAUSE_GROWTH * known.result.seconds))
+      return { ...known.result, seconds: 0 };
     const result = await search();
-    if (result.exact && !isUnfinished(result))
-      this.#entries.set(name, { name, result, standstill: standstills.get(result.counts), isFinal: true });
+    const isFinal = !isResumable(result);
+    if (isFinal || result.cut?.kind === "time")
+      this.#entries.set(name, { name, result, standstill: standstills.get(result.counts), isFinal });
     return result;
   }
 

@@ -1,5 +1,5 @@
 import { asUnsupported } from "../../engine/abi/unsupported.js";
-import type { StampVariant } from "../../engine/language.js";
+import type { StampRefusal, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
@@ -17,8 +17,6 @@ export interface Renumbered {
   readonly found: CheckResult;
   /** The variables that are shown to grow for ever. */
   readonly growing: readonly string[];
-  /** The number of states that it has found, but not expanded. */
-  readonly queue: number;
   /** A search of the finer variant that has followed, but is not complete. Its seconds include those of `found`. */
   readonly finer?: CheckResult;
 }
@@ -28,11 +26,16 @@ type RealSearch = Pick<PausedSearch, "counts" | "engine" | "log">;
 /** For each state of a budget. A deep and narrow search has a collection or another number that grows. */
 const PER_STATE = { steps: 16, depth: 1 / 4 };
 
-/** The searches that renumbering adds to a check. Checkpoints have only the results of complete ones. */
+/** The searches that renumbering adds to a check. Checkpoints have their results, but not their states. */
 export class Attempts {
   /** The attempt with which a pause has ended the real search. */
   decisive: Renumbered | undefined;
-  #made: { readonly variant: StampVariant | undefined } | undefined;
+  /** The latest attempt in a pause, and the latest search for the traces that it needs. */
+  last: Renumbered | undefined;
+  start: CheckResult | undefined;
+  /** True if the variant has outgrown a budget, and has not come near its end since. */
+  isFar = false;
+  #made: { readonly variant: StampVariant | StampRefusal | undefined } | undefined;
   #isFiner = false;
 
   constructor(
@@ -42,9 +45,13 @@ export class Attempts {
   ) {}
 
   /** Most checks end without it, so it is made on demand. */
-  get variant(): StampVariant | undefined {
-    this.#made ??= { variant: stampVariantOf(this.model, this.options.claims) };
+  get made(): StampVariant | StampRefusal | undefined {
+    this.#made ??= { variant: makeVariant(this.model, this.options.claims) };
     return this.#made.variant;
+  }
+
+  get variant(): StampVariant | undefined {
+    return unlessRefused(this.made);
   }
 
   get isStopped(): boolean {
@@ -84,7 +91,7 @@ export class Attempts {
     try {
       const growing = this.isStopped ? undefined : variant?.proveEndless(effort);
       if (variant === undefined || growing === undefined) return undefined;
-      let queue = 0;
+      const maxSteps = PER_STATE.steps * budget;
       const search = () =>
         this.#searchBeside(variant.model, size, {
           claims: variant.claims.map((claim) => claimOf(claim, model).name),
@@ -92,23 +99,18 @@ export class Attempts {
           reduce: false,
           examinesFairness: true,
           maxStates: budget,
-          maxSteps: PER_STATE.steps * budget,
+          maxSteps,
           maxDepth: Math.ceil(PER_STATE.depth * budget),
           // Only a complete graph can show that a property holds.
           isTemporalOnlyIfComplete: true,
           isTemporalAtEnd: true,
-          // Its last progress has the final queue.
-          isSupervised: true,
-          onProgress: (now) => {
-            queue = now.queue;
-          },
           mustYield: () => options.mustYield?.(size.counts.states) === true,
-        });
+        }).then((found) => withCutAtSteps(found, maxSteps));
       const isFiner = this.#isFiner || variant !== this.variant;
       const name = `${isFiner ? "finer " : ""}renumbering within ${budget}`;
-      const found = await (size.log?.runInPause(name, search) ?? search());
+      const found = await (size.log?.runInPause(name, search, own.seconds) ?? search());
       if (!found.exact) options.collectGarbage?.();
-      return { variant, found, growing, queue };
+      return { variant, found, growing };
     } catch (error) {
       if (asUnsupported(error) === undefined) throw error;
       this.#made = { variant: undefined };
@@ -130,14 +132,28 @@ export class Attempts {
   }
 }
 
+/** Too many steps stop a search as a time limit does. But more time would not help. */
+function withCutAtSteps(found: CheckResult, maxSteps: number): CheckResult {
+  const { cut, exact, counts } = found;
+  const isAtSteps = cut !== undefined && cut.kind !== "memory" && !exact && counts.steps > maxSteps;
+  return isAtSteps ? { ...found, cut: { kind: "max-states", limit: counts.states } } : found;
+}
+
 export function isComplete({ exact, cut, faults, constraints }: CheckResult): boolean {
   return exact && cut === undefined && faults.length + constraints.length === 0;
 }
 
 export function stampVariantOf(model: Outline, claims: readonly string[] | undefined): StampVariant | undefined {
+  return unlessRefused(makeVariant(model, claims));
+}
+
+function unlessRefused(made: StampVariant | StampRefusal | undefined): StampVariant | undefined {
+  return made !== undefined && "model" in made ? made : undefined;
+}
+
+function makeVariant(model: Outline, claims: readonly string[] | undefined): StampVariant | StampRefusal | undefined {
   try {
-    const made = languageOf(model).stampVariant?.(model, selectClaims(model, claims));
-    return made !== undefined && "model" in made ? made : undefined;
+    return languageOf(model).stampVariant?.(model, selectClaims(model, claims));
   } catch (error) {
     if (asUnsupported(error) === undefined) throw error;
     return undefined;

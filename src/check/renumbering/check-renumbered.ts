@@ -1,4 +1,4 @@
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
 import { isCutByCaller, withUnfinished } from "../further/unfinished.js";
 import type { InternalOptions, Pause } from "../options.js";
 import { type Attempts, isComplete, type Renumbered } from "./attempts.js";
@@ -53,12 +53,22 @@ function isSwitchedOff({ maxStates, maxDepth, induct }: InternalOptions): boolea
   return Number.isFinite(maxStates) || Number.isFinite(maxDepth) || induct !== undefined;
 }
 
-/** A resumed search makes up for the earlier attempts, and so has the same result. */
+/** Returns what rules out attempts in pauses. */
+export function switchOf({ model, options }: Attempts): RenumberingAttempt["option"] {
+  if (Number.isFinite(options.maxStates)) return "max-states";
+  if (Number.isFinite(options.maxDepth)) return "max-depth";
+  return model.chosen?.expectations.some((each) => "count" in each) ? "expected count" : undefined;
+}
+
+/**
+ * A resumed search makes up for the earlier attempts, and so has the same result. One that ran out of time may then
+ * take the whole slice. The checkpoint remembers that too, so later slices of that length go to the real search.
+ */
 export function renumberInPauses(attempts: Attempts): Pause | undefined {
-  const { model, options, clock } = attempts;
-  if (isSwitchedOff(options) || model.chosen?.expectations.some((each) => "count" in each)) return undefined;
+  const { options, clock } = attempts;
+  if (isSwitchedOff(options) || switchOf(attempts) !== undefined) return undefined;
   const left = [...SCHEDULE];
-  let allowed = TIME_SHARE * (options.seconds ?? Infinity);
+  let allowed = (options.from ? 1 : TIME_SHARE) * (options.seconds ?? Infinity);
   let renumbered: Renumbered | undefined;
   return async (size) => {
     for (const { early, late, budget, effort } of [...left]) {
@@ -68,7 +78,12 @@ export function renumberInPauses(attempts: Attempts): Pause | undefined {
       if (allowed > 0 && (renumbered === undefined || isAtBudget(renumbered.finer ?? renumbered.found))) {
         const seconds = options.seconds && Math.min(allowed, clock.secondsLeft() ?? 0);
         renumbered = await attempts.searchVariant(size, budget, { continue: options.continue, seconds }, effort);
-        allowed -= (renumbered?.finer ?? renumbered?.found)?.seconds ?? 0;
+        if (renumbered === undefined) continue;
+        const ended = renumbered.finer ?? renumbered.found;
+        const isCutShort = ended.cut?.kind === "time" || attempts.isStopped;
+        allowed = isCutShort ? 0 : allowed - ended.seconds;
+        attempts.last = renumbered;
+        attempts.isFar = !isPromising(renumbered) && (attempts.isFar || !isCutShort);
       }
       if (renumbered === undefined || !isComplete(renumbered.found)) continue;
       const { found, variant } = renumbered;
@@ -76,6 +91,7 @@ export function renumberInPauses(attempts: Attempts): Pause | undefined {
       const needsTraces = found.status !== "holds" || variant.refused.length > 0;
       const states = needsTraces ? Math.min(early, MAX_TRACED_STATES) : REPORTED_STATES;
       const first = await attempts.searchStart(size, states, needsTraces);
+      attempts.start = first;
       if (first.cut?.kind !== "max-states" || joinClaims(first, renumbered).some(isOpen)) continue;
       // The searches for doubts may be stopped. A resumed check then finds this attempt in its checkpoint.
       size.save();
@@ -93,7 +109,8 @@ function mayEndSearch({ model, options, variant }: Attempts): boolean {
 }
 
 function isPromising(last: Renumbered | undefined): boolean {
-  return last !== undefined && (last.found.exact || last.queue <= MAX_QUEUED_SHARE * last.found.counts.states);
+  const found = last?.found;
+  return found !== undefined && (found.exact || found.unexplored <= MAX_QUEUED_SHARE * found.counts.states);
 }
 
 function isAtBudget({ cut, faults, constraints }: CheckResult): boolean {

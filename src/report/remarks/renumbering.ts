@@ -58,6 +58,13 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
   }
 }
 
+/** Says what a further run from the checkpoint cannot do. */
+export function describeResuming({ renumberingAttempt: attempt }: CheckResult): readonly string[] {
+  if (attempt?.seconds !== undefined) return ["A run of this length is too short for renumbering."];
+  if (attempt === undefined || ["out of time", "too large"].includes(attempt.outcome)) return [];
+  return [`While nothing bounds ${formatNames(attempt.variables)}, a resumed search can only find a violation.`];
+}
+
 /** True if no verdict depends on a constraint any longer. */
 export function holdsWithoutConstraints({ status, claims, renumbering }: CheckResult): boolean {
   return renumbering !== undefined && status === "holds" && !claims.some(isOnlyWithin);

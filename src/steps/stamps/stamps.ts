@@ -1,3 +1,4 @@
+import { joinList } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { StampObstacle, StampRefusal, StampVariant } from "../../engine/language.js";
 import { isInternal, shownName } from "../../engine/scopes.js";
@@ -156,8 +157,14 @@ function admitClaim(claim: Claim, stamps: readonly Family[], inference: Inferenc
     addFairness(inference);
   }
   const obstacle = obstacleOf(stamps);
-  if (obstacle) restore();
-  return obstacle;
+  if (obstacle === undefined) return undefined;
+  const spoiled = rootsOf(stamps).filter((each) => !isFree(each));
+  const slots = stamps.some(isFree) ? spoiled.flatMap((each) => slotsOf(each, inference)) : [];
+  restore();
+  // Without these numbers, the claim would be no obstacle to the others.
+  const names = namesOf(slots, inference.model).map((name) => `\`${name}\``);
+  const remedy = `, so give ${joinList(names)} a closed range if small values suffice`;
+  return names.length === 0 ? obstacle : { ...obstacle, reason: obstacle.reason + remedy };
 }
 
 function refusePrimes(expr: Expr, { model, stored }: Inference): void {

@@ -1,0 +1,90 @@
+import type { Span } from "../../base/source.js";
+import { lineAt } from "../../base/sources/locate.js";
+import type { StampRefusal } from "../../engine/language.js";
+import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
+import type { InternalOptions } from "../options.js";
+import type { Attempts } from "./attempts.js";
+import { switchOf } from "./check-renumbered.js";
+
+/* Records why renumbering has not ended a search. */
+
+/** The time limit to try. A check that starts anew gives only half of it to the attempts. */
+const MORE_TIME = { factor: 4, minSeconds: 10 };
+
+type Outcome = Omit<RenumberingAttempt, "variables">;
+
+/** Gives the record also to the results that a check reports before its end. */
+export function recordingAttempts(options: InternalOptions, attempts: () => Attempts): InternalOptions {
+  const { onInterim, onProvisional } = options;
+  return {
+    ...options,
+    onInterim: onInterim && ((interim, model) => onInterim(withAttempt(interim, attempts(), true), model)),
+    onProvisional: onProvisional && ((result) => onProvisional(withAttempt(result, attempts()))),
+  };
+}
+
+/** Requires the notes on growth as random runs have corrected them. */
+export function withAttempt(result: CheckResult, attempts: Attempts, isRunning = false): CheckResult {
+  const { cut, exact, status, walks } = result;
+  if (cut === undefined || exact || status === "fails" || walks?.endWithin !== undefined) return result;
+  const renumberingAttempt = recordOf(result, attempts, isRunning);
+  return renumberingAttempt ? { ...result, renumberingAttempt } : result;
+}
+
+function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): RenumberingAttempt | undefined {
+  const { model, options } = attempts;
+  const noted = (result.notes ?? []).flatMap(({ kind, code, isEarly, name }) =>
+    kind === "variable grows" && code === undefined && !isEarly ? name : [],
+  );
+  // A search that may yet end by itself does not pay for a proof.
+  if (options.induct !== undefined || (isRunning && noted.length === 0 && !attempts.last)) return undefined;
+  const variant = attempts.variant?.real === model ? attempts.variant : undefined;
+  const endless = variant?.proveEndless();
+  const growing = (among: readonly string[] = []) =>
+    among.filter((name) => noted.includes(name) || endless?.includes(name));
+  for (const { variables, reason, span } of listRefusals(attempts))
+    if (growing(variables).length > 0) return { ...refusedAt(span, reason, attempts), variables: growing(variables) };
+  if (endless === undefined) {
+    const variables = growing(variant?.variables);
+    // Without random runs, a finite spec seems to grow too.
+    return variables.length > 0 && result.walks ? { outcome: "not endless", variables } : undefined;
+  }
+  const outcome = outcomeOf(result, attempts, isRunning);
+  return outcome && { ...outcome, variables: endless };
+}
+
+function listRefusals({ model, made, start }: Attempts): readonly Omit<StampRefusal, "variable">[] {
+  if (made === undefined) return [];
+  if ("reason" in made) return [made, ...(made.others ?? [])];
+  // A `reachable` prevents nothing if it has a trace among the first states.
+  const isObstacle = ({ claim }: { claim: number }): boolean =>
+    model.claims[claim]?.kind !== "reachable" ||
+    (start?.cut?.kind === "max-states" && start.claims[claim + 1]?.status === "undecided");
+  return [...made.kept, ...made.refused.filter(isObstacle).map((each) => ({ ...each, variables: made.variables }))];
+}
+
+function refusedAt({ start }: Span, reason: string, { model }: Attempts): Outcome {
+  return { outcome: "refused", obstacle: { ...lineAt(model.source, start), reason } };
+}
+
+/** Requires a spec that is shown to be endless. */
+function outcomeOf({ cut }: CheckResult, attempts: Attempts, isRunning: boolean): Outcome | undefined {
+  const { model, last, isFar } = attempts;
+  const option = switchOf(attempts);
+  if (option !== undefined) return { outcome: "switched off", option };
+  const found = last?.finer ?? last?.found;
+  const states = found?.counts.states;
+  if (found?.status === "fails")
+    return { outcome: "failed", claims: found.claims.flatMap(({ name, status }) => (status === "fails" ? name : [])) };
+  const cutting = model.constraints.find(({ name }) => found?.constraints.some((each) => each.name === name));
+  if (cutting) return refusedAt(cutting.span, "this bound cuts off states", attempts);
+  if (found?.constraints.length || found?.cut?.kind === "memory") return { outcome: "too large", states };
+  if (isRunning) return { outcome: "running", states };
+  // An attempt from a checkpoint may have had a longer limit.
+  const had = found?.cut?.kind === "time" ? found.cut.seconds : undefined;
+  const limit = Math.max(had ?? 0, cut?.kind === "time" ? cut.seconds : 0);
+  const seconds = Math.max(MORE_TIME.minSeconds, Math.ceil(MORE_TIME.factor * limit));
+  if (isFar) return { outcome: "too large", states, ...(had !== undefined && { seconds }) };
+  if (cut?.kind === "time") return { outcome: "out of time", states, seconds };
+  return cut?.kind === "interrupted" ? { outcome: "out of time", states } : undefined;
+}
