@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, checkThenWalk, type InternalOptions } from "../../../src/check/check.js";
+import type { Pause } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { describeAttempt, describeResuming } from "../../../src/report/remarks/renumbering.js";
@@ -30,16 +31,14 @@ const MINUTES = `spec Minutes  var second: 0..199 = 0  var minute: int = 0
   action Tick { if second == 199 { second := 0  minute += 1 } else { second += 1 } }`;
 const BAKERY = textOf("bench/models/renumbering/as_printed.steps").replace("N = 2", "N = 3");
 
-/** Ends the search as a time limit does, after the attempts that are due by then. */
-function checkUpTo(text: string, states: number): Promise<CheckResult> {
-  let reports = 0;
-  const options: InternalOptions = {
-    seconds: 1000,
-    mustYield: () => reports > 1,
-    onProgress: (now) => {
-      if (now.states > states && now.activity === undefined) reports++;
-    },
+/** Ends the search as a time limit does, after the pause with the first attempt. */
+function checkOneAttempt(text: string): Promise<CheckResult> {
+  let limit = Infinity;
+  const notePause: Pause = async ({ counts }) => {
+    if (counts.states >= 10_000) limit = Math.min(limit, counts.states);
+    return undefined;
   };
+  const options: InternalOptions = { seconds: 1000, pauses: [notePause], mustYield: (states) => states > limit };
   return check(modelOf(text), options);
 }
 
@@ -63,7 +62,7 @@ describe("a search that is cut off records that renumbering", () => {
     ["reachable Far: drawn == 900000", "`reachable` needs the true values"],
     ["var n: 0..9 = 0  action Up { when n < 9  n += 1 }  constraint Low: n < 2", "this bound cuts off states"],
   ])("is refused after an attempt: %s", async (more, reason) => {
-    const { renumberingAttempt } = await checkUpTo(SHOP + more, 10_000);
+    const { renumberingAttempt } = await checkOneAttempt(SHOP + more);
     expect(renumberingAttempt).toMatchObject({ outcome: "refused", obstacle: { line: 7, reason } });
   });
 
@@ -82,12 +81,12 @@ describe("a search that is cut off records that renumbering", () => {
   });
 
   it("has too large a variant", async () => {
-    const { renumberingAttempt } = await checkUpTo(CLOCKS, 10_000);
+    const { renumberingAttempt } = await checkOneAttempt(CLOCKS);
     expect(renumberingAttempt).toEqual({ outcome: "too large", states: 16_000, variables: ["clock"] });
   });
 
   it("has a failure in the variant", async () => {
-    const result = await checkUpTo(GAP, 10_000);
+    const result = await checkOneAttempt(GAP);
     expect(result.status).toBe("incomplete");
     expect(result.renumberingAttempt).toEqual({ outcome: "failed", claims: ["Apart"], variables: ["a", "b"] });
   });
