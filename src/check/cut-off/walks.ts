@@ -57,6 +57,9 @@ const MIN_WALKS = 4;
 /** Of the loops in one step. More end the round. */
 const MAX_ITERATIONS = 1 << 26;
 
+/** In TLA+, a step of a walk costs more than one of a large search, which has caches and may be lowered. */
+const STEP_COST = { steps: 1, tla: 4 };
+
 /** Starting a thread pays only for this much work. */
 const WORK_PER_THREAD = 2_000_000;
 
@@ -249,7 +252,9 @@ function settingsOf(
   { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, isInPause, isSurvey }: WalkOptions,
 ): SimulationSettings {
   const counts = isInPause ? PAUSE_SIZE : result.counts;
-  const work = ((counts.states + counts.steps) * share * SHARE) / (1 - SHARE);
+  const searched = counts.states + counts.steps;
+  const affordable = Math.max(PAUSE_SIZE.states + PAUSE_SIZE.steps, searched / STEP_COST[result.language ?? "steps"]);
+  const work = (Math.min(searched, affordable) * share * SHARE) / (1 - SHARE);
   const baseLength = Math.max(100, 3 * (isSurvey ? result.counts : counts).depth);
   const count = Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
   return {

@@ -21,7 +21,7 @@ export function findsOwnNodes(workers: Workers): boolean {
   return heads.every((address) => address === 0 || isFound(address));
 }
 
-export function storedNodes(store: NodeStore): Nodes {
+function storedNodes(store: NodeStore): Nodes {
   const writer = new NodeWriter(store, { isAlone: () => true, noRoom: () => new RangeError("no memory for a node") });
   return {
     intern(words) {

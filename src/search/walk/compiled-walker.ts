@@ -2,11 +2,11 @@ import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator } from "../../engine/abi/hosted.js";
+import { NODE_LENGTH, NODE_WORDS, UNIT_WORDS } from "../../engine/abi/node-store.js";
 import { asUnsupported, Unsupported } from "../../engine/abi/unsupported.js";
 import { type BranchOrigin, ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
 import { type Drawing, Draws } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
-import { storedNodes } from "../packed/interned-nodes.js";
 import { FlatState } from "../runtime/flat-state.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import type { Ending, Walker } from "./random-walk.js";
@@ -81,7 +81,10 @@ export class CompiledWalker implements Walker {
   /** Returns a copy of an interned value. */
   wordsOfNode(node: number): Uint32Array {
     const { views, store } = this.#loaded.instance;
-    if (store !== undefined) return storedNodes(store).words(node).slice();
+    if (store !== undefined) {
+      const [words, at] = [new Uint32Array(store.words.buffer), UNIT_WORDS * node];
+      return words.slice(at + NODE_WORDS, at + NODE_WORDS + (words[at + NODE_LENGTH] ?? 0));
+    }
     return new Uint32Array(views.words.buffer, 4 * node + NODE_HEADER, views.get(4 * node + WORD_COUNT)).slice();
   }
 
