@@ -125,6 +125,11 @@ export function withoutGrowth({ notes = [], ...result }: CheckResult, model: Out
   return withNotes<CheckResult>(result, kept);
 }
 
+/** False if only the numbers or strings in the variable of a note grow. */
+export function gainsElements({ message }: CheckNote): boolean {
+  return message.includes(" elements") || message.includes(UNITS.elements);
+}
+
 function describeGrowth(series: readonly number[], unit: string): string {
   return `from ${series[0]} to at least ${Math.max(...series)} ${unit}`;
 }

@@ -101,6 +101,17 @@ invariant Once: runs[1] <= 1  ${rest}`;
     expect((await search(steps(retry(true, SERVED, max)))).status).toBe("fails");
   });
 
+  it("with liveness and a counter gets a guard, which decides it and keeps the bug", async () => {
+    const epochs = (hasBug: boolean, guard = "", done = "") => `var epoch: int = 0  var acked: int = 0  ${done}
+action Elect { ${guard}  when acked == epoch or ${hasBug}  epoch += 1 }
+fair action Ack { when acked * acked < epoch * epoch  acked := epoch }
+invariant Close: epoch <= acked + 1  property Acked: always eventually acked == epoch`;
+    const [first = ""] = await entriesFor(steps(epochs(false)), 200);
+    const [, guard, done] = present(/add `(when .*?)`.*must wait there too.*`(done when .*?)`/.exec(first));
+    expect((await search(steps(epochs(false, guard, done)))).status).toBe("holds");
+    expect((await search(steps(epochs(true, guard, done)))).claims[1]?.status).toBe("fails");
+  });
+
   it("in TLA+ gets a constraint to paste", async () => {
     const text = `VARIABLE box  Init == box = [n \\in 1..2 |-> <<>>]
 Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine == box[2] = <<>>`;
@@ -114,6 +125,7 @@ Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine 
   it.each<[RenumberingAttempt["outcome"], RegExp]>([
     ["switched off", /`--max-states` switches off.*hides nothing\.$/],
     ["too large", /--const N=3/],
+    ["out of time", /--const N=3/],
     ["failed", /everystep prove/],
     ["running", /^Renumbering has not finished/],
   ])("names its first advice in a pause if renumbering is: %s", async (outcome, first) => {

@@ -1,4 +1,5 @@
 import { lineAt } from "../../base/sources/locate.js";
+import { gainsElements } from "../../check/growth.js";
 import { monitoredModel } from "../../check/monitor/monitored.js";
 import { partialOrdersOf } from "../../check/reduce/partial-order.js";
 import { reduceModel } from "../../check/reduce/reduce.js";
@@ -81,8 +82,11 @@ export function describeGrowth(result: CheckResult): readonly string[] {
 function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const { result, model, flags, temporal } = search;
   const { outcome, variables = [] } = result.renumberingAttempt ?? {};
-  const growing = [...listGrowing(result).map(({ name }) => name), ...(outcome === "not endless" ? [] : variables)];
-  const bounds = growing.length === 0 ? [] : findBounds(model, growing);
+  const notes = listGrowing(result);
+  const growing = [...notes.map(({ name }) => name), ...(outcome === "not endless" ? [] : variables)];
+  const filling = notes.filter(gainsElements).map(({ name }) => name);
+  const all = growing.length === 0 ? [] : findBounds(model, growing);
+  const bounds = all.filter(({ kind, name }) => kind === "number" || filling.includes(name));
   const [guard, constraint] = [adviseOnGuard(model, bounds), adviseOnConstraint(search, bounds)];
   const proof = growing.length === 0 ? [] : adviseOnProof(search);
   // A constraint leaves temporal claims undecided, and the prover needs help with them.
@@ -90,12 +94,14 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const smaller = adviseOnConstants(search);
   // Renumbering makes the numbers finite, but no mailbox. Then only the size stands in the way.
   const isRenumbered = outcome === "too large" || outcome === "out of time" || outcome === "switched off";
-  const isOnlyLarge = isRenumbered && bounds.every(({ kind, name }) => kind === "number" && variables.includes(name));
+  const isOnlyLarge = isRenumbered && filling.length === 0;
   const [first = [], second = [], ...rest] = ofGrowth.filter(({ length }) => length > 0);
+  const again = flags === "page" ? "check again" : formatCommand("check", search);
+  const patience = outcome === "out of time" ? [`Give renumbering more time: ${again}. That hides nothing.`] : [];
   const simulate = formatCommand("simulate", search, ["--time", "1m"]);
   return [
     isSwitchedOff(result) ? describeAttempt(result, flags !== "page").map((line) => `${line} That hides nothing.`) : [],
-    ...(isOnlyLarge ? [smaller, savings, first, second] : [first, second, smaller, savings]),
+    ...(isOnlyLarge ? [smaller, patience, savings, first, second] : [first, second, smaller, savings]),
     adviseOnClaims(search),
     ...rest,
     smaller.length === 0 && result.walks?.endWithin !== undefined ? adviseOnLiterals(model) : [],
@@ -173,7 +179,9 @@ function adviseOnGuard(model: Outline, bounds: readonly Bound[]): Entry {
     ...(guard ? [`add \`${language.name === "tla" ? "/\\" : "when"} ${guard}\` to the step that starts new work`] : []),
   ];
   const risk = "The real system must wait there too, or that hides floods, races and endless retries.";
-  return edits.length === 0 ? [] : [`Bound the design: ${edits.join(", and ")}. ${risk}`];
+  const allowance = language.name === "tla" ? "CHECK_DEADLOCK FALSE" : `done when not (${guard})`;
+  const stop = guard && !model.isDeadlockAllowed ? ` If it may stop there, add \`${allowance}\`.` : "";
+  return edits.length === 0 ? [] : [`Bound the design: ${edits.join(", and ")}. ${risk}${stop}`];
 }
 
 function adviseOnClaims(search: Search): Entry {
