@@ -1,3 +1,4 @@
+import { isStackOverflow } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { lineAt } from "../../base/sources/locate.js";
 import type { StampRefusal } from "../../engine/language.js";
@@ -27,8 +28,14 @@ export function recordingAttempts(options: InternalOptions, attempts: () => Atte
 export function withAttempt(result: CheckResult, attempts: Attempts, isRunning = false): CheckResult {
   const { cut, exact, status, walks } = result;
   if (cut === undefined || exact || status === "fails" || walks?.endWithin !== undefined) return result;
-  const renumberingAttempt = recordOf(result, attempts, isRunning);
-  return renumberingAttempt ? { ...result, renumberingAttempt } : result;
+  try {
+    const renumberingAttempt = recordOf(result, attempts, isRunning);
+    return renumberingAttempt ? { ...result, renumberingAttempt } : result;
+  } catch (error) {
+    // The variant can need more stack than the search, whose result must not get lost.
+    if (!isStackOverflow(error)) throw error;
+    return result;
+  }
 }
 
 function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): RenumberingAttempt | undefined {

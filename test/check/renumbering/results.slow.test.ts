@@ -18,7 +18,8 @@ it.each([
   ["tripwire", { maxStates: 1000 }],
 ])("%s with %o keeps its whole result", async (name, options) => {
   const model = specNamed(name);
-  expect(timeless(await check(model, options))).toEqual(timeless(await checkRealStates(model, options)));
+  const { renumberingAttempt, ...result } = await check(model, options);
+  expect(timeless(result)).toEqual(timeless(await checkRealStates(model, options)));
 });
 
 it("a property beyond a constraint holds, or stays undecided without a trace", async () => {
