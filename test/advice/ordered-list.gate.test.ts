@@ -38,6 +38,10 @@ describe("smaller constants keep the bug", () => {
     ["const N = 3  const M = 3  var n: 0..M = 0", { M: "2" }],
     ["const N = 2", {}],
     ["const N = 7  const F = 1  assume N > 3 * F", { N: "4" }],
+    ["const N = 7  const F = 2  const Quorum = N - F", { N: "4", F: "1" }],
+    ["const N = 5  const F = 2  const Quorum = N - F", { N: "3", F: "1" }],
+    ["const N = 4  const F = 1  const Quorum = 2 * F + 1", {}],
+    ["const N = 4  assume N mod 2 == 0", { N: "2" }],
     ["const N = 3  assume N mod 2 == 1", {}],
     ["const N = 5  const Last: 1..N = 5", {}],
     ["const N = 3  process Q(q in 2..N) { a: skip }", {}],
@@ -89,14 +93,16 @@ invariant Once: runs[1] <= 1  ${rest}`;
       expect.stringContaining("--const N=2"),
       [],
     ]);
-    const line = present(/`(constraint .*?)`/.exec(bound))[1];
+    const line = present(/`(constraint .*?)`/.exec(bound) ?? undefined)[1];
     expect((await search(steps(retry(false, line)))).claims[1]?.status).toBe("holds within");
     expect((await search(steps(retry(true, line)))).claims[1]?.status).toBe("fails");
   });
 
   it("with liveness gets a `max` first, which decides it and keeps the bug", async () => {
     const [first = ""] = await entriesFor(steps(retry(false, SERVED)), 200);
-    const max = present(/write `(max \d)` after the type of `requests`.*must wait there too/.exec(first))[1];
+    const max = present(
+      /write `(max \d)` after the type of `requests`.*must wait there too/.exec(first) ?? undefined,
+    )[1];
     expect((await search(steps(retry(false, SERVED, max)))).status).toBe("holds");
     expect((await search(steps(retry(true, SERVED, max)))).status).toBe("fails");
   });
@@ -107,7 +113,9 @@ action Elect { ${guard}  when acked == epoch or ${hasBug}  epoch += 1 }
 fair action Ack { when acked * acked < epoch * epoch  acked := epoch }
 invariant Close: epoch <= acked + 1  property Acked: always eventually acked == epoch`;
     const [first = ""] = await entriesFor(steps(epochs(false)), 200);
-    const [, guard, done] = present(/add `(when .*?)`.*must wait there too.*`(done when .*?)`/.exec(first));
+    const [, guard, done] = present(
+      /add `(when .*?)`.*must wait there too.*`(done when .*?)`/.exec(first) ?? undefined,
+    );
     expect((await search(steps(epochs(false, guard, done)))).status).toBe("holds");
     expect((await search(steps(epochs(true, guard, done)))).claims[1]?.status).toBe("fails");
   });
@@ -117,7 +125,7 @@ invariant Close: epoch <= acked + 1  property Acked: always eventually acked == 
 Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine == box[2] = <<>>`;
     const [proof, bound = ""] = await entriesFor(tla(text, "INVARIANT Fine"), 200);
     expect(proof).toContain("`everystep prove M.tla`");
-    const [, line, entry] = present(/`(.*?)` to the module, and `(.*?)`/.exec(bound));
+    const [, line, entry] = present(/`(.*?)` to the module, and `(.*?)`/.exec(bound) ?? undefined);
     expect((await search(tla(`${text}\n${line}`, `INVARIANT Fine ${entry}`))).exact).toBe(true);
     expect((await search(tla(`${text}\n${line}`, `INVARIANT Short ${entry}`))).status).toBe("fails");
   });

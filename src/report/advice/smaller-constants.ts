@@ -25,16 +25,20 @@ export function findSmallerConstants(model: Outline, instance: Instance): GivenC
   for (const { least, among } of rounds) {
     const lowered: Record<string, string> = {};
     for (const { name, value } of among) {
+      if (name in lowered) continue;
+      const faults = instance.free.find((each) => countsFaults(each, { name, value }, texts));
+      // `N > 3 * F` has to stay true even if no assumption says so. One fault is enough.
+      const ratio = faults ? Math.min(3, Math.floor((sizeOf(value) - 1) / sizeOf(faults.value))) : 0;
+      const fewer = faults && faults.value !== 1 && { [faults.name]: "1" };
       const sizes = Array.from({ length: 1 + LARGER_TRIES }, (_, more) => least + more);
-      for (const size of sizes.filter((each) => each < sizeOf(value))) {
+      for (const size of sizes.filter((each) => each > ratio && each < sizeOf(value))) {
         const smaller = typeof value === "number" ? size : { set: elementsOf(value).slice(0, size) };
-        const text = formatValue(smaller, { language: model.language?.name ?? "steps" });
-        const values = instance.evaluate({ ...instance.given, ...lowered, [name]: text });
+        const changes = { [name]: formatValue(smaller, { language: model.language?.name ?? "steps" }), ...fewer };
+        const values = instance.evaluate({ ...instance.given, ...lowered, ...changes });
         // Another constant, like a set of quorums, may still have an element that is gone.
         const gone = elementsOf(value).filter((each, at) => at >= size && typeof each !== "number");
-        if (values === undefined || gone.some((each) => JSON.stringify(values).includes(JSON.stringify(each))))
-          continue;
-        lowered[name] = text;
+        if (!values || gone.some((each) => JSON.stringify(values).includes(JSON.stringify(each)))) continue;
+        Object.assign(lowered, changes);
         break;
       }
     }
@@ -50,6 +54,12 @@ function isSizing({ name, value }: NamedValue, texts: string, { constraints }: O
   // A number that has to be reached is a threshold, like a quorum. Without a constraint, `<=` is mostly in a claim.
   const isLimit = follows(constraints.length > 0 ? /[^<]<=?|\\leq/ : /[^<]</) && !follows(/[^-=~]>=?|\\geq/);
   return isLimit || follows(/\.\.[\s(]*|\b(symmetric|max)\b/);
+}
+
+/** True for a smaller number that a threshold combines with the size, as in `N - F` or `2 * F + 1`. */
+function countsFaults({ name, value }: NamedValue, size: NamedValue, texts: string): boolean {
+  if (typeof value !== "number" || value < 1 || value >= sizeOf(size.value) || !/^\w+$/.test(name)) return false;
+  return new RegExp(`\\b(${size.name}\\)?\\s*[-+]|[23]\\s*\\*)\\s*${name}\\b`).test(texts);
 }
 
 function sizeOf(value: Datum): number {
