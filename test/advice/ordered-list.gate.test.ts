@@ -98,6 +98,11 @@ invariant Once: runs[1] <= 1  ${rest}`;
     expect((await search(steps(retry(true, line)))).claims[1]?.status).toBe("fails");
   });
 
+  it("gets a proof before random runs, even if no growth shows yet", async () => {
+    const model = steps("channel c of bool  action A { send true to c }  invariant I: len(c) >= 0");
+    expect((await entriesFor(model)).join()).toMatch(/^1\. .*everystep prove.*2\. .*everystep simulate/);
+  });
+
   it("with liveness gets a `max` first, which decides it and keeps the bug", async () => {
     const [first = ""] = await entriesFor(steps(retry(false, SERVED)), 200);
     const max = present(

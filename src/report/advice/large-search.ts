@@ -96,6 +96,7 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const isRenumbered = outcome === "too large" || outcome === "out of time" || outcome === "switched off";
   const isOnlyLarge = isRenumbered && filling.length === 0;
   const [first = [], second = [], ...rest] = ofGrowth.filter(({ length }) => length > 0);
+  const seemsFinite = result.walks?.endWithin !== undefined;
   const again = flags === "page" ? "check again" : formatCommand("check", search);
   const patience = outcome === "out of time" ? [`Give renumbering more time: ${again}. That hides nothing.`] : [];
   const simulate = formatCommand("simulate", search, ["--time", "1m"]);
@@ -104,7 +105,9 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
     ...(isOnlyLarge ? [smaller, patience, savings, first, second] : [first, second, smaller, savings]),
     adviseOnClaims(search),
     ...rest,
-    smaller.length === 0 && result.walks?.endWithin !== undefined ? adviseOnLiterals(model) : [],
+    smaller.length === 0 && seemsFinite ? adviseOnLiterals(model) : [],
+    // The notes can miss a variable that grows.
+    growing.length === 0 && !seemsFinite && languageOf(model).unbounded?.(model).length ? adviseOnProof(search) : [],
     [`Look for bugs in random runs: ${simulate}. They work at any size, but can miss any bug.`],
   ].filter(({ length }) => length > 0);
 }
