@@ -79,8 +79,8 @@ export interface InternalOptions extends CheckOptions {
   readonly examinesFairness?: boolean | undefined;
   /** Leaves out the traces to states outside a constraint, and the notes on variables that grow. */
   readonly isVariant?: boolean | undefined;
-  /** Called before each search of a variant, with the result to report if that search never returns. */
-  readonly onProvisional?: ((result: CheckResult) => void) | undefined;
+  /** Called before a further search, with the result to report if that never returns, or not within `seconds`. */
+  readonly onProvisional?: ((result: CheckResult, seconds?: number) => void) | undefined;
   /** True if another version of the spec is checked too. No result of one may then be reported for both. */
   readonly hasOtherVersion?: boolean | undefined;
   /** True if the check may be terminated at any time. Its last progress then gives the counts of the result. */

@@ -77,6 +77,19 @@ describe("runs after a cut-off of TLA+", () => {
     const result = await checkThenWalk(tlaModel(deep(), "INVARIANTS Small Type"), { maxStates: 50_000 });
     expect([result.status, result.walks, listGrowing(result)]).toEqual(["incomplete", undefined, "n"]);
   });
+
+  it("end although each step costs a multiple of the last, and leave a result in case one never ends", async () => {
+    const model = tlaModel(`VARIABLES n, t
+RECURSIVE F(_)
+F(k) == IF k < 2 THEN 1 ELSE (F(k - 1) + F(k - 2)) % 7
+Init == n = 0 /\\ t = 0
+Next == n' = n + 1 /\\ t' = F(n)`);
+    const limited: CheckResult[] = [];
+    const onProvisional = (known: CheckResult, seconds = Infinity) => seconds < Infinity && limited.push(known);
+    const result = await checkThenWalk(model, { maxStates: 15, onProvisional });
+    expect([result.status, listGrowing(result)]).toEqual(["incomplete", "n"]);
+    expect(limited.map(({ counts }) => counts)).toEqual([result.counts]);
+  });
 });
 
 describe("the note on growth", () => {

@@ -73,6 +73,8 @@ interface WalkOptions extends InternalOptions {
   readonly isInPause?: boolean;
   /** True if a failing walk is not described. */
   readonly isSurvey?: boolean;
+  /** What to report if a step of a walk does not end. */
+  readonly known?: CheckResult;
 }
 
 export interface WalkPlan extends LongSearch {
@@ -119,7 +121,7 @@ export async function walkAfterCut(result: CheckResult, model: Outline, long: Wa
   await options.reclaimMemory?.();
   options.onMemoryLimit?.(options.memory);
   const left = Math.max(seconds - clock.elapsed(), Math.min(GRACE_SECONDS, SHARE * seconds));
-  const walked = await walkAll(model, result, options, left);
+  const walked = await walkAll(model, result, { ...options, known }, left);
   const last = known.status === "fails" ? withWalksOfPause(walked.result, long.walked(), model) : walked.result;
   return { ...withSurvey(last, walked.survey ?? long.walked()?.survey, model), seconds: clock.totalSeconds() };
 }
@@ -130,7 +132,8 @@ async function withGrowthSurveyed(result: CheckResult, model: Outline, options: 
   if (result.status === "fails" || result.cut?.kind === "memory") return result;
   options.onProvisional?.(result);
   const seconds = result.cut?.kind === "max-states" ? MIN_GUARD_SECONDS : GRACE_SECONDS;
-  const own = { claims: [], engine: options.engine, seconds, isInPause: true, isSurvey: true };
+  const { engine, onProvisional } = options;
+  const own = { claims: [], engine, seconds, onProvisional, known: result, isInPause: true, isSurvey: true };
   return withSurvey(result, (await walk(model, result, own)).survey, model);
 }
 
@@ -189,7 +192,9 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
   });
   // Interpreters do not count their loops, so only the clock notices that their states have grown.
   const guard = Math.max(MIN_GUARD_SECONDS, (options.isInPause ? SHARE : 1) * result.seconds);
-  const limit = compiled === undefined || code?.isHosted ? Math.min(seconds, guard) : seconds;
+  const isGuarded = compiled === undefined || code?.isHosted === true;
+  const limit = isGuarded ? Math.min(seconds, guard) : seconds;
+  if (isGuarded && options.known) options.onProvisional?.(options.known, limit + GRACE_SECONDS);
   const { states, steps, depth } = result.counts;
   const report = (activity: string) => (): void =>
     options.onProgress?.({
@@ -209,7 +214,9 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     end += round.share * limit;
     const settings = settingsOf(round, result, options);
     const simulation = new Simulation(new InterpretedWalker(engine.system), compiled, settings);
-    const advance = (draws: number): boolean => !isOver(end) && simulation.advance(draws);
+    // Each step may cost a multiple of the one before.
+    const maxDraws = isGuarded && settings.helpers === undefined ? 1 : Infinity;
+    const advance = (draws: number): boolean => !isOver(end) && simulation.advance(Math.min(draws, maxDraws));
     await muted(engine, () => inTimeSlices({ advance }, report("taking random runs"))).finally(() =>
       simulation.endThreads(),
     );

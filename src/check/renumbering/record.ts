@@ -20,7 +20,7 @@ export function recordingAttempts(options: InternalOptions, attempts: () => Atte
   return {
     ...options,
     onInterim: onInterim && ((interim, model) => onInterim(withAttempt(interim, attempts(), true), model)),
-    onProvisional: onProvisional && ((result) => onProvisional(withAttempt(result, attempts()))),
+    onProvisional: onProvisional && ((result, seconds) => onProvisional(withAttempt(result, attempts()), seconds)),
   };
 }
 

@@ -41,8 +41,8 @@ export async function checkSupervised(
     options.onDecided?.(violated);
   };
   const clock = startClock(options);
-  const onProvisional = (result: CheckResult): void => {
-    const seconds = options.seconds && Math.max(0, options.seconds - clock.elapsed());
+  const onProvisional = (result: CheckResult, within?: number): void => {
+    const seconds = within ?? (options.seconds && Math.max(0, options.seconds - clock.elapsed()));
     send({ kind: "provisional", result, seconds });
   };
   const onMemoryLimit = (limit: number | undefined): void => send({ kind: "limit", limit });
