@@ -161,6 +161,32 @@ describe("the first pause", () => {
     expect({ ...result, seconds: 0 }).toEqual({ ...(await check(logOf("Len(log) < 8000"), options)), seconds: 0 });
   });
 
+  it("leaves the output of a constant to the search", async () => {
+    const lines: string[] = [];
+    const body = `VARIABLES a, b, c
+Once == PrintT("late")
+Init == a = 0 /\\ b = 0 /\\ c = 0
+Next == /\\ a + b + c < 99 /\\ (a + b + c = 98 => Once)
+        /\\ \\E d \\in {<<1, 0, 0>>, <<0, 1, 0>>, <<0, 0, 1>>} : a' = a + d[1] /\\ b' = b + d[2] /\\ c' = c + d[3]`;
+    const model = tlaModel(body, "CHECK_DEADLOCK FALSE", (line) => lines.push(line));
+    const { status } = await checkThenWalk(model, { engine: "reference" });
+    expect([status, lines]).toEqual(["holds", ['"late"']]);
+  });
+
+  it("announces no failure that a view hides from the search", async () => {
+    const body = `VARIABLES a, b, hidden
+Init == a = 0 /\\ b = 0 /\\ hidden = 0
+Next == \\/ a < 400 /\\ a' = a + 1 /\\ UNCHANGED <<b, hidden>>
+        \\/ b < 400 /\\ b' = b + 1 /\\ UNCHANGED <<a, hidden>>
+        \\/ hidden' = hidden + 1 /\\ UNCHANGED <<a, b>>
+View == <<a, b>>
+Low == hidden < 5`;
+    const statuses: string[] = [];
+    const onInterim = ({ status }: CheckResult) => statuses.push(status);
+    const result = await checkThenWalk(tlaModel(body, "VIEW View INVARIANT Low"), { engine: "reference", onInterim });
+    expect([...statuses, result.status]).toEqual(["incomplete", "holds"]);
+  });
+
   it("does not come in a deep search of small states", async () => {
     const pauses: CheckResult[] = [];
     const model = modelOf("spec Count  var n: int = 0  action Up { when n < 100000  n += 1 }  done when true");

@@ -95,7 +95,9 @@ export function planWalks(model: Outline, options: InternalOptions, clock: Clock
   const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= searchSeconds;
   // Walks that an earlier slice has mostly taken get only the time of grace.
   const hasNewWalks = seconds >= SLICE_GROWTH * (options.from?.seconds ?? 0);
-  const long = watchSearch(model, options, (paused) => {
+  const long = watchSearch(model, options, async (paused) => {
+    // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
+    if (languageOf(model).maySearchAgain?.(model) === false) return { result: paused };
     const own = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
     return walkAll(model, paused, { ...own, isInPause: true }, seconds - clock.elapsed());
   });
@@ -116,7 +118,7 @@ export async function walkAfterCut(result: CheckResult, model: Outline, long: Wa
   const known = withWalksOfPause(result, long.walked(), model);
   if (known.status === "fails" && !options.continue) return known;
   if (!isWorthWalking(result) || options.signal?.aborted)
-    return long.walked() === undefined ? withGrowthSurveyed(known, model, options) : known;
+    return known.walks === undefined ? withGrowthSurveyed(known, model, options) : known;
   options.onProvisional?.(known);
   await options.reclaimMemory?.();
   options.onMemoryLimit?.(options.memory);
