@@ -69,7 +69,7 @@ export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): C
       const members = measure === "elements" ? growingMembers(states.map((sizes) => present(sizes[slot]))) : undefined;
       const growth = members ? describeGrowth(members, "elements") : describeGrowth(series, UNITS[measure]);
       const note = { kind: "variable grows", name, span } as const;
-      if (language.name !== "tla" && !isGrowing(series, EVIDENT_RECORDS[measure]))
+      if (!isGrowing(series, EVIDENT_RECORDS[measure]))
         return [{ ...note, message: `${name} grows so far, ${growth}, as it may in a finite model`, isEarly: true }];
       return [{ ...note, message: `${name} grows so far, ${growth}. That may be a bug` }];
     });

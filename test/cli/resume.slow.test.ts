@@ -271,7 +271,9 @@ describe("a check that is stopped", () => {
     const { whole } = uninterrupted(digits);
     const { stdout, stderr } = again(...asJson);
     const walked = "A random run breaks Full. The search goes on for a shortest trace. Ctrl-C shows the run.";
-    expect([result(stdout), stderr]).toEqual([whole, `${going}Long search: ${walked}\n`]);
+    expect(result(stdout)).toEqual(whole);
+    // The search has just over two million states, so it can end before a time slice does.
+    expect([going, `${going}Long search: ${walked}\n`]).toContain(stderr);
     expect([existsSync(saved), drafts(folder)]).toEqual([false, []]);
   });
 
