@@ -125,6 +125,14 @@ invariant Close: epoch <= acked + 1  property Acked: always eventually acked == 
     expect((await search(steps(epochs(true, guard, done)))).claims[1]?.status).toBe("fails");
   });
 
+  it("gets more time and no bound if renumbering ran out of time", async () => {
+    const model = steps("var n: int = 0  action Up { n += 1 }  invariant I: n >= 0");
+    const renumberingAttempt = { outcome: "out of time", variables: ["n"] } as const;
+    expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt }, model).join("\n")).toMatch(
+      /1\. Give renumbering more time.*\n2\. Prove.*\n3\. Look for bugs/,
+    );
+  });
+
   it("in TLA+ gets a constraint to paste", async () => {
     const text = `VARIABLE box  Init == box = [n \\in 1..2 |-> <<>>]
 Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine == box[2] = <<>>`;
@@ -138,7 +146,7 @@ Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine 
   it.each<[RenumberingAttempt["outcome"], RegExp]>([
     ["switched off", /`--max-states` switches off.*hides nothing\.$/],
     ["too large", /--const N=3/],
-    ["out of time", /--const N=3/],
+    ["out of time", /^Give renumbering more time: `everystep check s.steps`/],
     ["failed", /everystep prove/],
     ["running", /^Renumbering has not finished/],
   ])("names its first advice in a pause if renumbering is: %s", async (outcome, first) => {

@@ -86,23 +86,24 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const growing = [...notes.map(({ name }) => name), ...(outcome === "not endless" ? [] : variables)];
   const filling = notes.filter(gainsElements).map(({ name }) => name);
   const all = growing.length === 0 ? [] : findBounds(model, growing);
-  const bounds = all.filter(({ kind, name }) => kind === "number" || filling.includes(name));
+  // Renumbering makes the numbers finite, but no mailbox. Then only the size stands in the way.
+  const isRenumbered = outcome === "too large" || outcome === "out of time" || outcome === "switched off";
+  const isOnlyLarge = isRenumbered && filling.length === 0;
+  const needsTime = isOnlyLarge && outcome === "out of time";
+  const bounds = needsTime ? [] : all.filter(({ kind, name }) => kind === "number" || filling.includes(name));
   const [guard, constraint] = [adviseOnGuard(model, bounds), adviseOnConstraint(search, bounds)];
   const proof = growing.length === 0 ? [] : adviseOnProof(search);
   // A constraint leaves temporal claims undecided, and the prover needs help with them.
   const ofGrowth = temporal.length > 0 ? [guard, proof, constraint] : [proof, constraint, guard];
   const smaller = adviseOnConstants(search);
-  // Renumbering makes the numbers finite, but no mailbox. Then only the size stands in the way.
-  const isRenumbered = outcome === "too large" || outcome === "out of time" || outcome === "switched off";
-  const isOnlyLarge = isRenumbered && filling.length === 0;
   const [first = [], second = [], ...rest] = ofGrowth.filter(({ length }) => length > 0);
   const seemsFinite = result.walks?.endWithin !== undefined;
   const again = flags === "page" ? "check again" : formatCommand("check", search);
-  const patience = outcome === "out of time" ? [`Give renumbering more time: ${again}. That hides nothing.`] : [];
+  const patience = needsTime ? [`Give renumbering more time: ${again}. That hides nothing.`] : [];
   const simulate = formatCommand("simulate", search, ["--time", "1m"]);
   return [
     isSwitchedOff(result) ? describeAttempt(result, flags !== "page").map((line) => `${line} That hides nothing.`) : [],
-    ...(isOnlyLarge ? [smaller, patience, savings, first, second] : [first, second, smaller, savings]),
+    ...(isOnlyLarge ? [patience, smaller, savings, first, second] : [first, second, smaller, savings]),
     adviseOnClaims(search),
     ...rest,
     smaller.length === 0 && seemsFinite ? adviseOnLiterals(model) : [],
