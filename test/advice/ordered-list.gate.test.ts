@@ -133,6 +133,29 @@ invariant Close: epoch <= acked + 1  property Acked: always eventually acked == 
     );
   });
 
+  it("gets no bound on a set of messages that grows with a term, which would hide the bug", async () => {
+    const election = (hasBug: boolean, rest = "") => `type S = 1..3  var term: S -> 0.. = [_: 0]
+var votes: set of (int, S, S) = {}  ${rest}
+action Stand(s in S) { term[s] += 1  votes += {(term[s], s, s)} }
+action Vote(s, c in S) { when term[c] > term[s] or ${hasBug}  term[s] := term[c]  votes += {(term[s], s, c)} }
+def leads(c: S) = forall s in S: (term[c], s, c) in votes
+invariant One: not (leads(1) and leads(2) and term[1] == term[2])`;
+    const model = steps(election(false));
+    const result = await search(model, 200);
+    const grows = { kind: "variable grows", span: { start: 0, end: 0 } } as const;
+    const notes = [
+      { ...grows, name: "votes", message: "from 0 to at least 9 elements" },
+      { ...grows, name: "term", message: "from 0 to at least 9 in magnitude" },
+    ];
+    const advice = adviseOnSize({ ...result, notes, renumberingAttempt: undefined }, model).join("\n");
+    const line = present(/`(constraint .*?)`/.exec(advice) ?? undefined)[1];
+    expect(line).toBe("constraint Small: (forall k1 in domain(term): term[k1] <= 3)");
+    expect((await search(steps(election(true, "constraint Few: size(votes) <= 3")))).claims[1]?.status).toBe(
+      "holds within",
+    );
+    expect((await search(steps(election(true, line)))).claims[1]?.status).toBe("fails");
+  });
+
   it("in TLA+ gets a constraint to paste", async () => {
     const text = `VARIABLE box  Init == box = [n \\in 1..2 |-> <<>>]
 Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine == box[2] = <<>>`;

@@ -15,7 +15,7 @@ import { sanitize } from "../printable-text.js";
 import { formatReductionHint } from "../reduction.js";
 import { describeAttempt } from "../remarks/renumbering.js";
 import { listShownNotes } from "../unchecked-claims.js";
-import { type Bound, findBounds } from "./bounds.js";
+import { type Bound, findBounds, withoutFollowers } from "./bounds.js";
 import { type CommandFlags, formatCommand } from "./command.js";
 import { findSmallerConstants } from "./smaller-constants.js";
 import { describeType, findSymmetricTypes, formatLines } from "./symmetry.js";
@@ -90,7 +90,8 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const isRenumbered = outcome === "too large" || outcome === "out of time" || outcome === "switched off";
   const isOnlyLarge = isRenumbered && filling.length === 0;
   const needsTime = isOnlyLarge && outcome === "out of time";
-  const bounds = needsTime ? [] : all.filter(({ kind, name }) => kind === "number" || filling.includes(name));
+  const needed = all.filter(({ kind, name }) => kind === "number" || filling.includes(name));
+  const bounds = needsTime ? [] : withoutFollowers(needed);
   const [guard, constraint] = [adviseOnGuard(model, bounds), adviseOnConstraint(search, bounds)];
   const proof = growing.length === 0 ? [] : adviseOnProof(search);
   // A constraint leaves temporal claims undecided, and the prover needs help with them.
