@@ -156,6 +156,16 @@ invariant One: not (leads(1) and leads(2) and term[1] == term[2])`;
     expect((await search(steps(election(true, line)))).claims[1]?.status).toBe("fails");
   });
 
+  it("with liveness is told that a guard breaks a claim that needs new work for ever", async () => {
+    const meals = (guard = "") => `var meals: int = 0  var eats: bool = false  done when true
+fair action Sit { ${guard}  when not eats and meals * meals >= 0  eats := true }
+fair action Rise { when eats  eats := false  meals += 1 }  property Busy: always eventually eats`;
+    const model = steps(meals());
+    const advice = adviseOnSize(await search(model, 200), model).join("\n");
+    const [, guard] = present(/1\. .*add `(when .*?)`.*\n +A claim that needs new work/.exec(advice) ?? undefined);
+    expect((await search(steps(meals(guard)))).claims[1]?.status).toBe("fails");
+  });
+
   it("in TLA+ gets a constraint to paste", async () => {
     const text = `VARIABLE box  Init == box = [n \\in 1..2 |-> <<>>]
 Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine == box[2] = <<>>`;

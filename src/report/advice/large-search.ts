@@ -92,7 +92,7 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const needsTime = isOnlyLarge && outcome === "out of time";
   const needed = all.filter(({ kind, name }) => kind === "number" || filling.includes(name));
   const bounds = needsTime ? [] : withoutFollowers(needed);
-  const [guard, constraint] = [adviseOnGuard(model, bounds), adviseOnConstraint(search, bounds)];
+  const [guard, constraint] = [adviseOnGuard(search, bounds), adviseOnConstraint(search, bounds)];
   const proof = growing.length === 0 ? [] : adviseOnProof(search);
   // A constraint leaves temporal claims undecided, and the prover needs help with them.
   const ofGrowth = temporal.length > 0 ? [guard, proof, constraint] : [proof, constraint, guard];
@@ -173,7 +173,7 @@ function adviseOnConstraint({ model, temporal }: Search, bounds: readonly Bound[
   return [`Bound the search: add ${edit}. That assumes that the real system stays inside${open}.`];
 }
 
-function adviseOnGuard(model: Outline, bounds: readonly Bound[]): Entry {
+function adviseOnGuard({ model, temporal }: Search, bounds: readonly Bound[]): Entry {
   const language = languageOf(model);
   const channels = new Set(bounds.flatMap(({ name, isChannel }) => (isChannel ? `\`${name}\`` : [])));
   const guard = bounds
@@ -186,7 +186,9 @@ function adviseOnGuard(model: Outline, bounds: readonly Bound[]): Entry {
   const risk = "The real system must wait there too, or that hides floods, races and endless retries.";
   const allowance = language.name === "tla" ? "CHECK_DEADLOCK FALSE" : `done when not (${guard})`;
   const stop = guard && !model.isDeadlockAllowed ? ` If it may stop there, add \`${allowance}\`.` : "";
-  return edits.length === 0 ? [] : [`Bound the design: ${edits.join(", and ")}. ${risk}${stop}`];
+  const edit = `Bound the design: ${edits.join(", and ")}. ${risk}${stop}`;
+  const liveness = "A claim that needs new work for ever then fails. If nothing reads what grows, remove it instead.";
+  return edits.length === 0 ? [] : [edit, ...(guard && temporal.length > 0 ? [liveness] : [])];
 }
 
 function adviseOnClaims(search: Search): Entry {
