@@ -166,6 +166,12 @@ fair action Rise { when eats  eats := false  meals += 1 }  property Busy: always
     expect((await search(steps(meals(guard)))).claims[1]?.status).toBe("fails");
   });
 
+  it("gets a lower bound if its constraint leaves too many states", async () => {
+    const model = steps(`var n: 1..4 -> 0..99 = [_: 0]  action Up(p in 1..4) { n[p] += 1 }
+action Down(p in 1..4) { n[p] := 0 }  constraint Small: forall p in 1..4: n[p] <= 3`);
+    expect((await entriesFor(model, 200)).join()).toMatch(/Lower .* the bound of Small\. That hides/);
+  });
+
   it("in TLA+ gets a constraint to paste", async () => {
     const text = `VARIABLE box  Init == box = [n \\in 1..2 |-> <<>>]
 Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine == box[2] = <<>>`;

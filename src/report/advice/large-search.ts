@@ -99,6 +99,7 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const smaller = adviseOnConstants(search);
   const [first = [], second = [], ...rest] = ofGrowth.filter(({ length }) => length > 0);
   const seemsFinite = result.walks?.endWithin !== undefined;
+  const isBounded = growing.length === 0 && result.constraints.length > 0;
   const again = flags === "page" ? "check again" : formatCommand("check", search);
   const patience = needsTime ? [`Give renumbering more time: ${again}. That hides nothing.`] : [];
   const simulate = formatCommand("simulate", search, ["--time", "1m"]);
@@ -107,7 +108,7 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
     ...(isOnlyLarge ? [patience, smaller, savings, first, second] : [first, second, smaller, savings]),
     adviseOnClaims(search),
     ...rest,
-    smaller.length === 0 && seemsFinite ? adviseOnLiterals(model) : [],
+    smaller.length === 0 && (seemsFinite || isBounded) ? adviseOnLiterals(model) : [],
     // The notes can miss a variable that grows.
     growing.length === 0 && !seemsFinite && languageOf(model).unbounded?.(model).length ? adviseOnProof(search) : [],
     [`Look for bugs in random runs: ${simulate}. They work at any size, but can miss any bug.`],
