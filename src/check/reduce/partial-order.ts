@@ -111,7 +111,7 @@ async function findPostponedViolation(result: CheckResult, options: InternalOpti
   const { status, cut } = result;
   if (status === "fails" || cut === undefined || cut.kind === "time" || cut.kind === "interrupted") return undefined;
   const full = await check({ maxStates: maxStatesAfter(result, options) });
-  return full.status === "fails" ? full : undefined;
+  return full.status === "fails" || isReplacement(full) ? full : undefined;
 }
 
 async function withShortestTraces(result: CheckResult, options: InternalOptions, check: Check): Promise<CheckResult> {
@@ -119,6 +119,7 @@ async function withShortestTraces(result: CheckResult, options: InternalOptions,
   if (traced.length === 0) return result;
   const maxDepth = 1 + Math.max(...traced.map(({ trace }) => trace?.states.length ?? 0));
   const full = await check({ maxDepth, maxStates: maxStatesAfter(result, options) });
+  if (isReplacement(full)) return full;
   // The nearest violation may be one of another claim.
   if (!result.exact && full.cut === undefined) return full;
   const claims = result.claims.map(
