@@ -24,7 +24,7 @@ async function compose(request: DiagramRequest): Promise<Scene | undefined> {
   const part = first ? { ...stepper.trace(walk.start, walk.steps), omitted: first } : undefined;
   const scene = sceneOf(part ?? (await traceOf(request)), model, part ? { ...ending, why: undefined } : ending);
   if (scene !== undefined || failure !== undefined || violated !== undefined) return scene;
-  // Before its first message, a walk does not tell who takes part. One way to go on does.
+  // Before its first message, a walk does not show the participants. A continuation does.
   // That begins after one more step, because the example of an initial state may start in another one.
   const next = stepper.steps(last?.state ?? walk.start).find(({ state }) => state !== undefined);
   if (next?.state === undefined) return undefined;

@@ -24,7 +24,7 @@ export interface Letter {
   readonly end: number | undefined;
 }
 
-/** The receiver of a message that names none, and that nobody has read. */
+/** The receiver of an unread message that names none. */
 export const NOBODY = "";
 
 const MAX_LABEL = 40;

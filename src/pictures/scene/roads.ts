@@ -74,7 +74,7 @@ export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[
     const others = cards.filter((box) => box !== start && box !== end);
     const trim = (line: Line): Line =>
       cutOut(line, grow(start, 3)).flatMap((piece) => cutOut(piece, grow(end, 5)))[0] ?? [];
-    // A message to oneself goes out and comes back. One to nobody yet only goes out.
+    // A message to oneself goes out and comes back. One without a receiver only goes out.
     const loops = [-1, 1].map((side) => {
       const control = { x: start.x, y: start.y + side * (start.height + 130) };
       return curve({ ...start, x: start.x - 60 }, control, { ...start, x: start.x + 60 }, 24);

@@ -80,7 +80,7 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
     const all = candidates.filter(isParticipant);
     const [first] = all;
     if (first === undefined || !isAddressee(first)) return { declaration, name: action.name, all };
-    // The step belongs to whoever sends: in `Request(c, s) { send Put(c) to inbox[s] }`, that is not s.
+    // The step belongs to the sender: in `Request(c, s) { send Put(c) to inbox[s] }`, that is not s.
     const isSender = (each: Holder) =>
       isParticipant(each) || (!isData(each) && (isOwner(each) || senders.has(setOf(each).id)));
     const others = candidates.filter((each) => each.part === undefined && !isAddressee(each) && isSender(each));
