@@ -32,6 +32,6 @@ function describe(scene: Scene, { state, down }: Frame, at: number) {
     cards: scene.cards.map(({ name, title }) => ({ title, rows: rowsOf(name), isDown: down.includes(name) })),
     shared: rowsOf(undefined),
     letters,
-    ending: at === scene.frames.length - 1 ? [verdict, claim, reason, steps] : [],
+    ending: at >= scene.endsAt ? [verdict, claim, reason, steps] : [],
   };
 }

@@ -68,13 +68,15 @@ describe("a scene", () => {
     expect(formatSceneSvg(scene)).toContain(">lost: Hello<");
   });
 
-  it("keeps the steps of a loop apart from the arrows between labels", async () => {
-    const { ending } = await sceneOfSteps(`
+  it("keeps the steps of a loop apart from the arrows between labels, from its last state on", async () => {
+    const scene = await sceneOfSteps(`
       channel mail of bool max 1, lossy
       fair process Client { ask: while true { send true to mail } }
       fair process Server { wait: receive _ from mail }
       property Claim: eventually mail == [false]`);
-    expect(ending.steps).toBe("Repeats forever: Client: ask → ask; The message from Client to Server is lost");
+    expect(scene.ending.steps).toBe("Repeats forever: Client: ask → ask; The message from Client to Server is lost");
+    const hasVerdict = scene.frames.map((_, at) => formatSceneSvg(scene, at).includes("is violated"));
+    expect(hasVerdict).toEqual([false, true, true]);
   });
 
   it("keeps markup as text", async () => {
