@@ -50,8 +50,8 @@ export function findBounds(model: Outline, names: readonly string[]): readonly B
 }
 
 /**
- * Drops the bounds on sets if a number or a log gets one. A set grows for ever only if its elements do, as messages with
- * a term. A bound on its size would end the search before a quorum has answered.
+ * Drops the bounds on sets if a number or a log gets one. A set grows for ever only if its elements do, as messages
+ * with a term. A bound on its size would end the search before a quorum has answered.
  */
 export function withoutFollowers(bounds: readonly Bound[]): readonly Bound[] {
   const causes = bounds.filter(({ kind, isChannel }) => kind !== "set" && !isChannel);
