@@ -27,11 +27,14 @@ it.each([
   expect(report.match(/Why:/g)).toHaveLength(2);
 });
 
-it.each(["invariant I: x >= 0", "reachable R: x < 0"])("a growing number with `%s` gets one advice", async (claim) => {
-  const report = await reportOf(`var x: int = 0  action Up { x += 1 }  ${claim}`, { maxStates: 100 });
-  expect(report).toMatch(/bound\s+it\s+with\s+a\s+`constraint`/);
-  expect(report).not.toMatch(/everystep\s+prove/);
-});
+it.each(["invariant I: x >= 0", "reachable R: x < 0"])(
+  "a growing number with `%s` gets a note, and leaves advice to the list",
+  async (claim) => {
+    const report = await reportOf(`var x: int = 0  action Up { x += 1 }  ${claim}`, { maxStates: 100 });
+    expect(report).toMatch(/x grows so far.*That\s+may\s+be\s+a\s+bug/s);
+    expect(report).not.toMatch(/`constraint`|everystep\s+prove/);
+  },
+);
 
 it.each([
   ["if Atomic { goto done }", false],
