@@ -25,6 +25,7 @@ describe.skipIf(chromium === undefined)("the buttons on an example", () => {
       await tab.click();
       expect(await errors.allTextContents()).toEqual([]);
     }
+    await showTab(page, "Proof");
     await page.locator(".proof table").or(page.locator(".proof .verdict:not(.running)")).first().waitFor();
     expect(await errors.allTextContents()).toEqual([]);
     await showTab(page, "State graph");

@@ -50,6 +50,8 @@ function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
     const written = visible.filter(({ kind }) => kind !== "read" && kind !== "race").map((fact) => fact.text);
     // The sentence of a flush is its change.
     if (isOfMemory(steps[event])) written.push(present(says));
+    // A broadcast is the change of its sender's set, which these specs call `sent`.
+    if (written.some((each) => each.startsWith("broadcasts "))) written.push("sent");
     for (const variable of isShown ? [] : changed)
       expect(written.join(" "), `a change in row ${event + 1}`).toMatch(new RegExp(`(^| )${variable}\\b`));
     for (const { kind, text: change } of visible)
