@@ -133,6 +133,14 @@ invariant Close: epoch <= acked + 1  property Acked: always eventually acked == 
     );
   });
 
+  it("gets a smaller model before more time if no attempt has begun", async () => {
+    const model = steps("const N = 9  var n: int = 0  action Up(p in 1..N) { n += 1 }  invariant I: n >= 0");
+    const renumberingAttempt = { outcome: "out of time", variables: ["n"] } as const;
+    expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt }, model).join("\n")).toMatch(
+      /1\. Check a smaller model.*\n2\. Give renumbering more time/,
+    );
+  });
+
   it("gets no bound on a set of messages that grows with a term, which would hide the bug", async () => {
     const election = (hasBug: boolean, rest = "") => `type S = 1..3  var term: S -> 0.. = [_: 0]
 var votes: set of (int, S, S) = {}  ${rest}
@@ -190,7 +198,7 @@ Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine 
     ["running", /^Renumbering has not finished/],
   ])("names its first advice in a pause if renumbering is: %s", async (outcome, first) => {
     const model = steps("const N = 9  var n: int = 0  action Up(p in 1..N) { n += 1 }  invariant I: n >= 0");
-    const renumberingAttempt = { outcome, variables: ["n"], option: "max-states" } as const;
+    const renumberingAttempt = { outcome, states: 1000, variables: ["n"], option: "max-states" } as const;
     const lines = describeInterim({ ...(await search(model, 200)), renumberingAttempt }, model, "Ctrl-C");
     expect(lines.at(-1)).toMatch(first);
   });

@@ -81,7 +81,7 @@ export function describeGrowth(result: CheckResult): readonly string[] {
 /** Returns the advice that applies, first that which most often leads to a verdict. */
 function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const { result, model, flags, temporal } = search;
-  const { outcome, variables = [] } = result.renumberingAttempt ?? {};
+  const { outcome, states, variables = [] } = result.renumberingAttempt ?? {};
   const notes = listGrowing(result);
   const growing = [...notes.map(({ name }) => name), ...(outcome === "not endless" ? [] : variables)];
   const filling = notes.filter(gainsElements).map(({ name }) => name);
@@ -102,10 +102,12 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const isBounded = growing.length === 0 && result.constraints.length > 0;
   const again = flags === "page" ? "check again" : formatCommand("check", search);
   const patience = needsTime ? [`Give renumbering more time: ${again}. That hides nothing.`] : [];
+  // If no attempt has begun, nothing shows that the variant is small enough.
+  const ofSize = states === undefined ? [smaller, patience] : [patience, smaller];
   const simulate = formatCommand("simulate", search, ["--time", "1m"]);
   return [
     isSwitchedOff(result) ? describeAttempt(result, flags !== "page").map((line) => `${line} That hides nothing.`) : [],
-    ...(isOnlyLarge ? [patience, smaller, savings, first, second] : [first, second, smaller, savings]),
+    ...(isOnlyLarge ? [...ofSize, savings, first, second] : [first, second, smaller, savings]),
     adviseOnClaims(search),
     ...rest,
     smaller.length === 0 && (seemsFinite || isBounded) ? adviseOnLiterals(model) : [],
