@@ -10,7 +10,7 @@ import { Graph, givenWalk, randomWalk, requireImage } from "./walks.js";
 /** Selects all claims. Returns undefined after a refusal. */
 export function variantOf(text: string): StampVariant | undefined {
   const model = modelOf(text, text.includes("model only") ? "only" : undefined);
-  const variant = steps.stampVariant?.(model, [...model.claims.keys()]);
+  const variant = steps.variants?.(model, [...model.claims.keys()])[0]?.make();
   return variant && "model" in variant ? variant : undefined;
 }
 

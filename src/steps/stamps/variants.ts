@@ -1,0 +1,80 @@
+import type { Stage, VariantRow } from "../../engine/language.js";
+import type { Model } from "../model.js";
+import { OWNERS } from "./owners.js";
+import { REPEATED_ONCE, REPEATED_TWICE } from "./repeats.js";
+import type { Recipe } from "./rule.js";
+import { separatedStampVariant } from "./separate-reads.js";
+import { DEAD_LOCALS, DOUBLE_GAPS, FLOATING, ORDER_ONLY, TRUE_VALUES } from "./small-rules.js";
+import { USUAL } from "./stamps.js";
+
+/* The variants of an endless spec, in the order in which `check` tries them. See docs/internals/stamps.md. */
+
+/** A finite spec pays for the whole proof. The locks with a small variant need less than 0.2. */
+const SMALL_EFFORT = 0.4;
+
+/** A state of a variant costs about eight real ones. */
+const SMALL: Stage = { early: 10_000, late: 10_000, budget: 16_000, effort: SMALL_EFFORT };
+const LARGE: readonly Stage[] = [
+  { early: 50_000, late: 2_000_000, budget: 250_000, effort: 1 },
+  { early: 2_000_000, late: 20_000_000, budget: 1_000_000, effort: 10 },
+  { early: 30_000_000, late: 200_000_000, budget: 10_000_000, effort: 10 },
+];
+
+/** Their added behaviours can erase findings, so they wait until an exact variant has outgrown a large budget. */
+const LATE: readonly Stage[] = [
+  { early: 2_000_000, late: 2_000_000, budget: 400_000, effort: 1 },
+  { early: 10_000_000, late: 50_000_000, budget: 4_000_000, effort: 10 },
+];
+
+const EXACT = [TRUE_VALUES, DEAD_LOCALS, FLOATING, OWNERS];
+
+/** The loss of one copy among several is a step that has no image. */
+const WITHOUT_STEP_INVARIANTS = USUAL.accepts.filter((kind) => kind !== "step invariant");
+
+export const VARIANTS: readonly (Recipe & Pick<VariantRow, "name" | "stages">)[] = [
+  { name: "renumbering", ...USUAL, stages: [SMALL, ...LARGE] },
+  {
+    name: "repeats",
+    rules: [REPEATED_ONCE, ...EXACT],
+    needs: [REPEATED_ONCE],
+    finer: [REPEATED_TWICE, ...EXACT, DOUBLE_GAPS],
+    accepts: WITHOUT_STEP_INVARIANTS,
+    stages: [SMALL, ...LARGE],
+  },
+  {
+    name: "owners",
+    rules: EXACT,
+    needs: [TRUE_VALUES, OWNERS],
+    finer: [...EXACT, DOUBLE_GAPS],
+    accepts: USUAL.accepts,
+    stages: [
+      { ...SMALL, early: 50_000, late: 50_000 },
+      { ...SMALL, early: 1_000_000, late: 1_000_000, effort: 10, isProofLast: true },
+      ...LARGE,
+    ],
+  },
+  {
+    name: "order only",
+    rules: [...EXACT, ORDER_ONLY],
+    needs: [DEAD_LOCALS, FLOATING, ORDER_ONLY],
+    finer: EXACT,
+    accepts: USUAL.accepts,
+    stages: LATE,
+  },
+  {
+    name: "repeats and order only",
+    rules: [REPEATED_ONCE, ...EXACT, ORDER_ONLY],
+    needs: [ORDER_ONLY],
+    finer: [REPEATED_TWICE, ...EXACT, ORDER_ONLY],
+    accepts: WITHOUT_STEP_INVARIANTS,
+    stages: LATE,
+  },
+];
+
+export function listVariants(model: Model, selected: readonly number[]): readonly VariantRow[] {
+  return VARIANTS.map(({ name, stages, ...recipe }) => ({
+    name,
+    stages,
+    make: (effort) => separatedStampVariant(model, selected, recipe, effort),
+  }));
+}
