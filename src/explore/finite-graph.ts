@@ -1,6 +1,7 @@
 import { joinCode } from "../base/diagnostic.js";
 import { checkClaims } from "../check/check.js";
-import { endlessVariantOf, isComplete } from "../check/renumbering/attempts.js";
+import { isComplete } from "../check/renumbering/attempts.js";
+import { endlessVariantOf } from "../check/renumbering/trial.js";
 import type { Outline } from "../engine/outline.js";
 
 /** What stands for the state graph of a spec. */

@@ -1,33 +1,15 @@
 import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
 import { isCutByCaller, withUnfinished } from "../further/unfinished.js";
 import type { InternalOptions, Pause } from "../options.js";
-import { type Attempts, isComplete, type Renumbered } from "./attempts.js";
+import { type Attempts, isComplete } from "./attempts.js";
 import { withDoubts } from "./doubts.js";
 import { isOpen, joinClaims, listGained } from "./join.js";
+import { isPromising, isWorthTrying, needsSearch, takeDue } from "./schedule.js";
 
 /*
- * Decides the claims that growing numbers leave open, by a variant with renumbered stamps. It runs in the pauses of a
- * search that is shown to be endless, or after a search that constraints have cut. See docs/internals/stamps.md.
+ * Decides the claims that growing numbers and mailboxes leave open, by a finite variant. It runs in the pauses of a
+ * search that is shown to be endless, or after a search that constraints have cut. See docs/internals/variants.md.
  */
-
-const SMALL_BUDGET = 16_000;
-const LARGE_BUDGET = 250_000;
-/** A finite spec pays for the whole proof. The locks with a small variant need less than 0.2. */
-const SMALL_EFFORT = 0.4;
-
-/**
- * The variant may have `budget` states once the real search has `early` ones, or `late` ones if the last attempt was
- * far from its end. A state of the variant costs up to eight real ones. `effort` scales the proof of endlessness.
- */
-const SCHEDULE = [
-  { early: 10_000, late: 10_000, budget: SMALL_BUDGET, effort: SMALL_EFFORT },
-  { early: 50_000, late: 2_000_000, budget: LARGE_BUDGET, effort: 1 },
-  { early: 2_000_000, late: 20_000_000, budget: 1_000_000, effort: 10 },
-  { early: 30_000_000, late: 200_000_000, budget: 10_000_000, effort: 10 },
-];
-
-/** A search with a larger share of its states in the queue is far from its end. */
-const MAX_QUEUED_SHARE = 1 / 6;
 
 /** The first states of the spec, among which a claim can get its trace. */
 const MAX_TRACED_STATES = 50_000;
@@ -37,6 +19,10 @@ const REPORTED_STATES = 1000;
 
 /** If only *holds within* is open, the variant gets one more state for this many of the search. */
 const STATES_PER_SPARE_STATE = 50;
+
+/** The budgets after a search that constraints have cut, and the efforts of their proofs of endlessness. */
+const SMALL = { budget: 16_000, effort: 0.4 };
+const LARGE = { budget: 250_000, effort: 1 };
 
 /** The share of a time limit that all attempts in pauses may take. The real search may still find a bug. */
 const TIME_SHARE = 1 / 2;
@@ -67,29 +53,28 @@ export function switchOf({ model, options }: Attempts): RenumberingAttempt["opti
 export function renumberInPauses(attempts: Attempts): Pause | undefined {
   const { options, clock } = attempts;
   if (isSwitchedOff(options) || switchOf(attempts) !== undefined) return undefined;
-  const left = [...SCHEDULE];
   let allowed = (options.from ? 1 : TIME_SHARE) * (options.seconds ?? Infinity);
-  let renumbered: Renumbered | undefined;
   return async (size) => {
-    for (const { early, late, budget, effort } of [...left]) {
-      if (size.counts.states < (isPromising(renumbered) ? early : late)) break;
-      left.shift();
-      if (!mayEndSearch(attempts)) break;
-      if (allowed > 0 && (renumbered === undefined || isAtBudget(renumbered.finer ?? renumbered.found))) {
+    for (let due = takeDue(attempts, size.counts.states); due; due = takeDue(attempts, size.counts.states)) {
+      const { trial, stage } = due;
+      if ((allowed === 0 && trial.last === undefined) || !isWorthTrying(trial, stage, attempts)) continue;
+      if (allowed > 0 && needsSearch(trial, stage)) {
+        const { early, late, ...limits } = stage;
         const seconds = options.seconds && Math.min(allowed, clock.secondsLeft() ?? 0);
-        renumbered = await attempts.searchVariant(size, budget, { continue: options.continue, seconds }, effort);
-        if (renumbered === undefined) continue;
-        const ended = renumbered.finer ?? renumbered.found;
+        trial.last = await attempts.searchVariant(trial, size, { ...limits, continue: options.continue, seconds });
+        if (trial.last === undefined) continue;
+        const ended = trial.last.finer ?? trial.last.found;
         const isCutShort = ended.cut?.kind === "time" || attempts.isStopped;
-        allowed = isCutShort ? 0 : allowed - ended.seconds;
-        attempts.last = renumbered;
-        attempts.isFar = !isPromising(renumbered) && (attempts.isFar || !isCutShort);
+        allowed = isCutShort ? 0 : Math.max(0, allowed - ended.seconds);
+        attempts.last = trial.last;
+        attempts.isFar = !isPromising(trial.last) && (attempts.isFar || !isCutShort);
       }
+      const renumbered = trial.last;
       if (renumbered === undefined || !isComplete(renumbered.found)) continue;
       const { found, variant } = renumbered;
       if (found.status !== "holds" && !options.continue) continue;
       const needsTraces = found.status !== "holds" || variant.refused.length > 0;
-      const states = needsTraces ? Math.min(early, MAX_TRACED_STATES) : REPORTED_STATES;
+      const states = needsTraces ? Math.min(stage.early, MAX_TRACED_STATES) : REPORTED_STATES;
       const first = await attempts.searchStart(size, states, needsTraces);
       attempts.start = first;
       if (first.cut?.kind !== "max-states" || joinClaims(first, renumbered).some(isOpen)) continue;
@@ -102,43 +87,35 @@ export function renumberInPauses(attempts: Attempts): Pause | undefined {
   };
 }
 
-/** A constraint on stamps may make the search finite. Only a trace can decide a claim that the variant refuses. */
-function mayEndSearch({ model, options, variant }: Attempts): boolean {
-  if (variant?.real !== model) return false;
-  return options.continue === true || variant.refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
-}
-
-function isPromising(last: Renumbered | undefined): boolean {
-  const found = last?.found;
-  return found !== undefined && (found.exact || found.unexplored <= MAX_QUEUED_SHARE * found.counts.states);
-}
-
-function isAtBudget({ cut, faults, constraints }: CheckResult): boolean {
-  return cut !== undefined && cut.kind !== "memory" && faults.length + constraints.length === 0;
-}
-
+/** The first row may show that a verdict needs no constraint. The others are tried only for a claim that has none. */
 async function decideBeyondConstraints(first: CheckResult, attempts: Attempts): Promise<CheckResult> {
   const { options, clock } = attempts;
   const { exact, cut, counts, faults, constraints } = first;
   if (!exact || cut !== undefined || counts.states === 0 || counts.outside === 0 || faults.length > 0) return first;
-  const { variant } = attempts;
   const isCutting = ({ name }: { name: string }): boolean => constraints.some((each) => each.name === name);
-  if (variant === undefined || variant.real.constraints.some(isCutting)) return first;
-  const undecided = first.claims
-    .filter(({ status }, at) => status === "undecided" && variant.claims.includes(at - 1))
-    .map(({ name }) => name);
-  if (first.status === "fails" && !(options.continue && undecided.length > 0)) return first;
+  const small = { ...SMALL, budget: SMALL.budget + Math.floor(counts.states / STATES_PER_SPARE_STATE) };
+  let result = first;
+  for (const [row, trial] of attempts.trials.entries()) {
+    if (row > 0 && !first.claims.some(({ status }) => status === "undecided")) break;
+    const variant = trial.make(SMALL.effort);
+    if (variant === undefined || variant.real.constraints.some(isCutting)) continue;
+    const undecided = first.claims
+      .filter(({ status }, at) => status === "undecided" && variant.claims.includes(at - 1))
+      .map(({ name }) => name);
+    if (undecided.length === 0 && row > 0) continue;
+    if (first.status === "fails" && !(options.continue && undecided.length > 0)) continue;
 
-  const unfinished = withUnfinished(first, SEARCH, undecided);
-  options.onProvisional?.(unfinished);
-  await options.reclaimMemory?.();
-  const spare = Math.floor(counts.states / STATES_PER_SPARE_STATE);
-  const budget = undecided.length > 0 ? LARGE_BUDGET + counts.states : SMALL_BUDGET + spare;
-  const effort = undecided.length > 0 ? 1 : SMALL_EFFORT;
-  const renumbered = await attempts.searchVariant(first, budget, { continue: true }, effort);
-  if (renumbered !== undefined && isComplete(renumbered.found) && listGained(first, renumbered).length > 0)
-    return withDoubts(first, renumbered, attempts);
-  const ended = renumbered?.found.cut;
-  const isStopped = attempts.isStopped || (ended?.kind === "memory" && isCutByCaller(ended, options));
-  return { ...(isStopped ? unfinished : first), seconds: clock.totalSeconds() };
+    const unfinished = withUnfinished(first, SEARCH, undecided);
+    options.onProvisional?.(unfinished);
+    await options.reclaimMemory?.();
+    const limits = row === 0 && undecided.length > 0 ? { ...LARGE, budget: LARGE.budget + counts.states } : small;
+    const renumbered = await attempts.searchVariant(trial, first, { ...limits, continue: true });
+    if (renumbered !== undefined && isComplete(renumbered.found) && listGained(first, renumbered).length > 0)
+      return withDoubts(first, renumbered, attempts);
+    const ended = renumbered?.found.cut;
+    const isStopped = attempts.isStopped || (ended?.kind === "memory" && isCutByCaller(ended, options));
+    result = { ...(isStopped ? unfinished : first), seconds: clock.totalSeconds() };
+    if (isStopped) break;
+  }
+  return result;
 }

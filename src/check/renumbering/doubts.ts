@@ -1,4 +1,5 @@
 import { joinList } from "../../base/diagnostic.js";
+import type { StampVariant } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
@@ -10,8 +11,9 @@ import { checkClaims } from "../check-claims.js";
 import { answerAll, type CheckVariant, type Question } from "../further/variant-search.js";
 import type { Check, InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
-import { type Attempts, type Renumbered, stampVariantOf } from "./attempts.js";
+import type { Attempts } from "./attempts.js";
 import { joinResults } from "./join.js";
+import { type Renumbered, stampVariantOf } from "./trial.js";
 
 /*
  * A verdict by renumbering gets the findings of its variant, and the further searches of a complete check. These
@@ -25,22 +27,26 @@ const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: renumbering ca
 /** Returns the result of the whole check. */
 export async function withDoubts(first: CheckResult, renumbered: Renumbered, attempts: Attempts): Promise<CheckResult> {
   const { model, clock } = attempts;
-  const { real } = renumbered.variant;
+  const { real, addsMoves } = renumbered.variant;
   const finish = (doubts: CheckResult): CheckResult =>
-    joinResults(first, renumbered, withAssumptions(doubts, first, real));
+    joinResults(first, renumbered, withAssumptions(doubts, first, renumbered.variant));
   const { onProvisional } = attempts.options;
   const options: InternalOptions = {
     ...attempts.options,
     onProvisional: onProvisional && ((doubts) => onProvisional(finish(doubts))),
   };
-  const base = carriedFrom(renumbered.found, first);
+  const carried = carriedFrom(renumbered.found, first);
+  // What a search has seen of standstills is stored by its counts. A variant with further moves may have seen none.
+  const base = addsMoves ? { ...carried, counts: { ...carried.counts } } : carried;
   const ofReal = listQuestions(base, real, options, clock);
-  const [screen] = listWithinStack(() => listBusyWaitQuestions(base, renumbered.variant.model, options));
+  const [screen] = addsMoves
+    ? []
+    : listWithinStack(() => listBusyWaitQuestions(base, renumbered.variant.model, options));
   const questions = ofReal.map((question): Question => {
     if (question.name === "busy waits") return screen ? screenBusyWaits(screen, base, question) : question;
     // The search for races has a small budget of its own, and its silence proves nothing.
     if (question.name === "accesses") return question;
-    return { ...question, answer: (search) => question.answer(renumberFirst(search)) };
+    return { ...question, answer: (search) => question.answer(renumberFirst(search, renumbered.name)) };
   });
   // A loop that counts its tries has a cycle only in the variant.
   if (screen && !ofReal.some(({ name }) => name === screen.name)) questions.push(screenBusyWaits(screen, base));
@@ -77,9 +83,9 @@ function carriedFrom(found: CheckResult, first: CheckResult): CheckResult {
 }
 
 /** Searches a model itself only if its renumbered variant leaves a claim open. */
-function renumberFirst(search: CheckVariant): CheckVariant {
+function renumberFirst(search: CheckVariant, name: string): CheckVariant {
   return async (model, claims, options) => {
-    const variant = stampVariantOf(model, claims);
+    const variant = stampVariantOf(model, claims, name) ?? stampVariantOf(model, claims);
     if (variant !== undefined && variant.refused.length === 0) {
       const own = { ...options, continue: false, reduce: false };
       const coarse = await search(variant.model, claims, own);
@@ -122,14 +128,14 @@ function hasRemark({ ownRemarks = [] }: CheckResult, code: string): boolean {
 }
 
 /** The search for races never finishes in an endless spec. So an assumption replaces its note. */
-function withAssumptions(doubts: CheckResult, first: CheckResult, real: Outline): CheckResult {
+function withAssumptions(doubts: CheckResult, first: CheckResult, { real, variables }: StampVariant): CheckResult {
   const claims = doubts.claims.filter((each) => isGranted(each) && each.kind !== "reachable").map(({ name }) => name);
   const hasRace = [first, doubts].some((each) => hasRemark(each, "depends on atomicity"));
   const message = "assumes integers without a bound: overflow is not covered";
   const ownRemarks = [
     ...(doubts.ownRemarks ?? []).filter(({ code }) => code !== "atomicity undecided"),
     ...(hasRace ? [] : assumeAtomicity(real, claims)),
-    remarkOn("no overflow assumed", { claims, span: NO_PLACE, message }),
+    ...(variables.length === 0 ? [] : [remarkOn("no overflow assumed", { claims, span: NO_PLACE, message })]),
   ];
   return { ...doubts, ownRemarks };
 }

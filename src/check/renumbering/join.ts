@@ -1,9 +1,9 @@
 /* Joins the result of the real search with what its renumbered variant has shown. */
 import { withNotes } from "../../engine/note.js";
 import { type Remark, withRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult, Finding } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, Finding, Renumbering } from "../../engine/result.js";
 import { grantHolds, statusOfClaims } from "../outcome/grant-holds.js";
-import type { Renumbered } from "./attempts.js";
+import type { Renumbered } from "./trial.js";
 
 export function isOpen({ status }: ClaimResult): boolean {
   return status === "undecided" || status === "holds within";
@@ -49,7 +49,7 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
     seconds: doubts.seconds,
     claims,
     findings: [...first.findings, ...findings],
-    renumbering: { growing: renumbered.growing, counts: renumbered.found.counts },
+    renumbering: recordOf(renumbered),
     ...(doubts.assumes && { assumes: { ...first.assumes, ...doubts.assumes } }),
     ...(crashes.length > 0 && { crashCaveats: [...(first.crashCaveats ?? []), ...crashes] }),
     ...(callCaveat && { callCaveat }),
@@ -59,6 +59,10 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
     .map((each) => restateWithout(cutting, each))
     .map((each) => (isSame && each.level === "doubt" ? { ...each, level: "caveat" } : each));
   return withRemarks(withNotes(joined, notes), restated);
+}
+
+function recordOf({ name, growing, found, variant: { channels } }: Renumbered): Renumbering {
+  return { growing, counts: found.counts, variant: name, ...(channels.length > 0 && { channels }) };
 }
 
 function listNew<T>(found: readonly T[] = [], known: readonly T[] = [], keyOf: (each: T) => string = String): T[] {

@@ -6,6 +6,7 @@ import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
 import type { InternalOptions } from "../options.js";
 import type { Attempts } from "./attempts.js";
 import { switchOf } from "./check-renumbered.js";
+import { listFilling, type Made, type Trial } from "./trial.js";
 
 /* Records why renumbering has not ended a search. */
 
@@ -45,29 +46,47 @@ function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): 
   );
   // A search that may yet end by itself does not pay for a proof.
   if (options.induct !== undefined || (isRunning && noted.length === 0 && !attempts.last)) return undefined;
-  const variant = attempts.variant?.real === model ? attempts.variant : undefined;
+  const made = leadingOf(attempts);
+  const channels = listFilling(made);
+  const ofChannels = channels.length > 0 && { channels };
+  const variant = made && "model" in made && made.real === model ? made : undefined;
   const endless = variant?.proveEndless();
   const growing = (among: readonly string[] = []) =>
-    among.filter((name) => noted.includes(name) || endless?.includes(name));
-  for (const { variables, reason, span } of listRefusals(attempts))
-    if (growing(variables).length > 0) return { ...refusedAt(span, reason, attempts), variables: growing(variables) };
+    among.filter((name) => [noted, endless, channels].some((names) => names?.includes(name)));
+  for (const { variables, reason, span } of listRefusals(made, attempts))
+    if (growing(variables).length > 0) {
+      const isOfChannels = channels.some((name) => variables.includes(name));
+      return { ...refusedAt(span, reason, attempts), variables: growing(variables), ...(isOfChannels && ofChannels) };
+    }
   if (endless === undefined) {
     const variables = growing(variant?.variables);
     // Without random runs, a finite spec seems to grow too.
     return variables.length > 0 && result.walks ? { outcome: "not endless", variables } : undefined;
   }
   const outcome = outcomeOf(result, attempts, isRunning);
-  return outcome && { ...outcome, variables: endless };
+  const variants = attempts.trials.flatMap(({ row, last }) => (last ? row.name : []));
+  return outcome && { ...outcome, variables: endless, ...ofChannels, ...(variants.length > 0 && { variants }) };
 }
 
-function listRefusals({ model, made, start }: Attempts): readonly Omit<StampRefusal, "variable">[] {
+/** Returns the variant or the refusal that the record is about. Only a variant that merges repeats can tame them. */
+function leadingOf({ trials, last }: Attempts): Made {
+  for (const trial of trials) trial.make();
+  const filling = trials.filter(({ made }) => listFilling(made).length > 0);
+  const rivals = filling.length > 0 ? filling : trials;
+  const countClaims = ({ variant }: Trial): number => variant?.claims.length ?? -1;
+  const best = rivals.filter((trial) => countClaims(trial) === Math.max(...rivals.map(countClaims)));
+  return (best.find((trial) => last !== undefined && trial.last === last) ?? best[0])?.made;
+}
+
+function listRefusals(made: Made, { model, start }: Attempts): readonly Omit<StampRefusal, "variable">[] {
   if (made === undefined) return [];
   if ("reason" in made) return [made, ...(made.others ?? [])];
   // A `reachable` prevents nothing if it has a trace among the first states.
   const isObstacle = ({ claim }: { claim: number }): boolean =>
     model.claims[claim]?.kind !== "reachable" ||
     (start?.cut?.kind === "max-states" && start.claims[claim + 1]?.status === "undecided");
-  return [...made.kept, ...made.refused.filter(isObstacle).map((each) => ({ ...each, variables: made.variables }))];
+  const variables = [...new Set([...made.variables, ...made.channels])];
+  return [...made.kept, ...made.refused.filter(isObstacle).map((each) => ({ ...each, variables }))];
 }
 
 function refusedAt({ start }: Span, reason: string, { model }: Attempts): Outcome {

@@ -81,14 +81,14 @@ export function describeGrowth(result: CheckResult): readonly string[] {
 /** Returns the advice that applies, first that which most often leads to a verdict. */
 function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const { result, model, flags, temporal } = search;
-  const { outcome, states, variables = [] } = result.renumberingAttempt ?? {};
+  const { outcome, states, variables = [], channels = [] } = result.renumberingAttempt ?? {};
   const notes = listGrowing(result);
   const growing = [...notes.map(({ name }) => name), ...(outcome === "not endless" ? [] : variables)];
   const filling = notes.filter(gainsElements).map(({ name }) => name);
   const all = growing.length === 0 ? [] : findBounds(model, growing);
-  // Renumbering makes the numbers finite, but no mailbox. Then only the size stands in the way.
+  // Renumbering makes the numbers finite, and the mailboxes that fill with repeats. Then only the size is in the way.
   const isRenumbered = outcome === "too large" || outcome === "out of time" || outcome === "switched off";
-  const isOnlyLarge = isRenumbered && filling.length === 0;
+  const isOnlyLarge = isRenumbered && filling.every((name) => channels.includes(name));
   const needsTime = isOnlyLarge && outcome === "out of time";
   const needed = all.filter(({ kind, name }) => kind === "number" || filling.includes(name));
   const bounds = needsTime ? [] : withoutFollowers(needed);

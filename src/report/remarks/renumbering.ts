@@ -1,5 +1,5 @@
 /* The words for a verdict by renumbering, and for an attempt that gave none. */
-import type { CheckResult, ClaimResult, Counts, Renumbering } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, Counts, Renumbering, RenumberingAttempt } from "../../engine/result.js";
 import { formatClaimName } from "../claims.js";
 import { joinWords, pluralize } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
@@ -11,9 +11,20 @@ export function shownCountsOf({ exact, counts, renumbering }: CheckResult): Coun
   return exact || renumbering === undefined ? counts : renumbering.counts;
 }
 
-/** "however large `number` grows" */
-export function formatGrowth({ growing }: Pick<Renumbering, "growing">): string {
-  return `however large ${formatNames(growing)} ${growing.length === 1 ? "grows" : "grow"}`;
+/** "however large `number` grows", "however many messages wait", or both. */
+export function formatGrowth({ growing, channels = [] }: Pick<Renumbering, "growing" | "channels">): string {
+  const numbers = growing.filter((name) => !channels.includes(name));
+  const large = `however large ${formatNames(numbers)} ${numbers.length === 1 ? "grows" : "grow"}`;
+  if (channels.length === 0) return large;
+  return `${numbers.length === 0 ? "" : `${large}, and `}however many messages wait`;
+}
+
+/** "`number` renumbered", "the repeats in `inbox` merged", or both. */
+function formatChange({ variables, channels = [] }: RenumberingAttempt): string {
+  const numbers = variables.filter((name) => !channels.includes(name));
+  const renumbered = numbers.length === 0 ? [] : [`${formatNames(numbers)} renumbered`];
+  const merged = channels.length === 0 ? [] : [`the repeats in ${formatNames(channels)} merged`];
+  return [...renumbered, ...merged].join(" and ");
 }
 
 function formatNames(variables: readonly string[]): string {
@@ -29,13 +40,17 @@ function formatNames(variables: readonly string[]): string {
  */
 export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, hasFlags = true): readonly string[] {
   if (attempt === undefined) return [];
-  const { outcome, variables, obstacle, option, states = 0, claims = [], seconds } = attempt;
+  const { outcome, variables, channels, variants = [], obstacle, option, states = 0, claims = [], seconds } = attempt;
   const names = formatNames(variables);
-  const promise = `may decide the claims ${formatGrowth({ growing: variables })}`;
+  const promise = `may decide the claims ${formatGrowth({ growing: variables, channels })}`;
+  const tried = variants.length > 1 ? ` Variants tried: ${variants.join(", ")}.` : "";
   switch (outcome) {
     case "refused": {
       const line = `line ${obstacle?.line}${obstacle?.file === undefined ? "" : ` of ${obstacle.file}`}`;
-      return [sanitize(`${names} cannot be renumbered because of ${line}: ${obstacle?.reason}.`)];
+      const change = channels
+        ? `The repeats in ${formatNames(channels)} cannot be merged`
+        : `${names} cannot be renumbered`;
+      return [sanitize(`${change} because of ${line}: ${obstacle?.reason}.`)];
     }
     case "switched off":
       return option === "expected count"
@@ -44,10 +59,11 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
     case "not endless":
       return [`Renumbering of ${names} was not tried: it needs a short run that can repeat for ever, and found none.`];
     case "too large":
-      return [`Even with ${names} renumbered, the spec has more than ${pluralize(states, "state")}.`];
+      return [`Even with ${formatChange(attempt)}, the spec has more than ${pluralize(states, "state")}.${tried}`];
     case "failed": {
       const failure = claims.length === 0 ? "an error" : `a violation of ${sanitize(joinWords(claims))}`;
-      return [`With ${names} renumbered, there is ${failure}. That decides nothing: renumbering can add behaviours.`];
+      const cause = `${channels ? "merging" : "renumbering"} can add behaviours`;
+      return [`With ${formatChange(attempt)}, there is ${failure}. That decides nothing: ${cause}.${tried}`];
     }
     case "out of time": {
       const remedy = hasFlags && seconds !== undefined ? `Try \`--time ${seconds}s\`` : "Let the check run longer";

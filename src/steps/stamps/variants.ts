@@ -7,7 +7,7 @@ import { separatedStampVariant } from "./separate-reads.js";
 import { DEAD_LOCALS, DOUBLE_GAPS, FLOATING, ORDER_ONLY, TRUE_VALUES } from "./small-rules.js";
 import { USUAL } from "./stamps.js";
 
-/* The variants of an endless spec, in the order in which `check` tries them. See docs/internals/stamps.md. */
+/* The variants of an endless spec, in the order in which `check` tries them. See docs/internals/variants.md. */
 
 /** A finite spec pays for the whole proof. The locks with a small variant need less than 0.2. */
 const SMALL_EFFORT = 0.4;
@@ -20,9 +20,15 @@ const LARGE: readonly Stage[] = [
   { early: 30_000_000, late: 200_000_000, budget: 10_000_000, effort: 10 },
 ];
 
+/** After the second attempt of a promising first row. A large effort is spent only for a variant that has held. */
+const SOON: readonly Stage[] = [
+  { ...SMALL, early: 50_000, late: 50_000 },
+  { ...SMALL, early: 1_000_000, late: 1_000_000, effort: 10, isProofLast: true },
+];
+
 /** Their added behaviours can erase findings, so they wait until an exact variant has outgrown a large budget. */
 const LATE: readonly Stage[] = [
-  { early: 2_000_000, late: 2_000_000, budget: 400_000, effort: 1 },
+  { early: 2_000_000, late: 2_000_000, budget: 600_000, effort: 1 },
   { early: 10_000_000, late: 50_000_000, budget: 4_000_000, effort: 10 },
 ];
 
@@ -47,11 +53,16 @@ export const VARIANTS: readonly (Recipe & Pick<VariantRow, "name" | "stages">)[]
     needs: [TRUE_VALUES, OWNERS],
     finer: [...EXACT, DOUBLE_GAPS],
     accepts: USUAL.accepts,
-    stages: [
-      { ...SMALL, early: 50_000, late: 50_000 },
-      { ...SMALL, early: 1_000_000, late: 1_000_000, effort: 10, isProofLast: true },
-      ...LARGE,
-    ],
+    stages: [...SOON, ...LARGE],
+  },
+  // An owner whose gaps stay small has fewer states if none of them counts as wide.
+  {
+    name: "owners with larger gaps",
+    rules: [...EXACT, DOUBLE_GAPS],
+    needs: [OWNERS],
+    finer: [...EXACT, DOUBLE_GAPS, DOUBLE_GAPS],
+    accepts: USUAL.accepts,
+    stages: SOON,
   },
   {
     name: "order only",

@@ -1,0 +1,54 @@
+import type { Stage, StampVariant } from "../../engine/language.js";
+import type { CheckResult } from "../../engine/result.js";
+import { type Attempts, isComplete } from "./attempts.js";
+import { listFilling, type Renumbered, type Trial } from "./trial.js";
+
+/* Chooses the next attempt. Their order depends only on their results, and not on when the search pauses. */
+
+/** A search with a larger share of its states in the queue is far from its end. */
+const MAX_QUEUED_SHARE = 1 / 6;
+
+/** Removes and returns the earliest stage that is due after so many real states. Among equals, the first row wins. */
+export function takeDue({ trials }: Attempts, states: number): { trial: Trial; stage: Stage } | undefined {
+  const momentOf = ({ left: [next], last }: Trial): number => next?.[isPromising(last) ? "early" : "late"] ?? Infinity;
+  const first = Math.min(...trials.map(momentOf));
+  const trial = first <= states ? trials.find((each) => momentOf(each) === first) : undefined;
+  const stage = trial?.left.shift();
+  return trial && stage && { trial, stage };
+}
+
+/** Makes the variant of a trial, unless what other rows have shown rules out a verdict. */
+export function isWorthTrying(trial: Trial, { effort }: Stage, attempts: Attempts): boolean {
+  const { trials, options } = attempts;
+  const earlier = trials.slice(0, trials.indexOf(trial));
+  // Later rows have more behaviours. So they fail too.
+  if (!options.continue && earlier.some(({ isFiner, last }) => isFiner && last?.found.status === "fails")) return false;
+  const variant = trial.make(effort);
+  if (variant === undefined || !mayEndSearch(variant, attempts)) return false;
+  if (variant.channels.length === 0 && trials.some(({ made }) => listFilling(made).length > 0)) return false;
+  return !earlier.some(
+    ({ last }) =>
+      last?.found.status === "holds" && isComplete(last.found) && last.variant.claims.length >= variant.claims.length,
+  );
+}
+
+/** A constraint on stamps may make the search finite. Only a trace can decide a claim that the variant refuses. */
+function mayEndSearch({ real, refused }: StampVariant, { model, options }: Attempts): boolean {
+  if (real !== model) return false;
+  return options.continue === true || refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
+}
+
+export function isPromising(last: Renumbered | undefined): boolean {
+  const found = last?.found;
+  return found !== undefined && (found.exact || found.unexplored <= MAX_QUEUED_SHARE * found.counts.states);
+}
+
+/** True if a larger budget can give more than the last attempt. */
+export function needsSearch({ last }: Trial, { budget }: Stage): boolean {
+  if (last === undefined) return true;
+  return budget > last.budget && isAtBudget(last.finer ?? last.found);
+}
+
+function isAtBudget({ cut, faults, constraints }: CheckResult): boolean {
+  return cut !== undefined && cut.kind !== "memory" && faults.length + constraints.length === 0;
+}
