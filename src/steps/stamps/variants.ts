@@ -1,6 +1,6 @@
 import type { Stage, VariantRow } from "../../engine/language.js";
 import type { Model } from "../model.js";
-import { OWNERS } from "./owners.js";
+import { OWNERS } from "./owners/owners.js";
 import { REPEATED_ONCE, REPEATED_TWICE } from "./repeats.js";
 import type { Recipe } from "./rule.js";
 import { separatedStampVariant } from "./separate-reads.js";
