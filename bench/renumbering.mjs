@@ -23,6 +23,7 @@ const BOUNDED = ["specs/bakery_bounded.steps"];
 const UNCHANGED = {
   "no unbounded number: bakery_bounded": BOUNDED,
   "finite, with `int`: a vain proof": [`${MODELS}/finite.steps`],
+  "finite, with `int` and `symmetric`": [`${MODELS}/alike.steps`],
   "a vain proof after a constraint: raft_election": ["specs/proofs/raft_election.steps"],
   "vain attempts before a deep bug": [`${MODELS}/deep_bug.steps`],
 };

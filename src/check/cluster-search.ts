@@ -3,6 +3,7 @@ import type { CompiledModel } from "../engine/abi/abi.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
+import { USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
 import type { CheckResult } from "../engine/result.js";
 import { SearchCounters } from "../engine/search-counters.js";
 import { engineFactoryOf, languageOf } from "../languages.js";
@@ -46,19 +47,24 @@ export type BeginRemote = (expander: Expander, isReduced: boolean) => Promise<Re
 /** The bytes for the searches after the first, which run in this process. */
 const LOCAL_MEMORY = 2 ** 29;
 
-/** @throws Unsupported */
-export async function checkOnCluster(model: Outline, options: CheckOptions, begin: BeginRemote): Promise<CheckResult> {
-  const checkRemotely: Check = (searched, first) =>
-    checkWith(
-      engineFactoryOf(model),
-      searched,
-      { ...first, engine: "generated" },
-      (engine, limits, claims, isReduced) => {
-        const expander = expanderOf(engine, limits.selected, claims, isReduced);
-        const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
-        return { search, engine: { name: "generated", refused: undefined } };
-      },
-    );
+/**
+ * @param labellingLimit that of the store: see `Engine.symmetry`
+ * @throws Unsupported
+ */
+export async function checkOnCluster(
+  model: Outline,
+  options: CheckOptions,
+  begin: BeginRemote,
+  labellingLimit?: number,
+): Promise<CheckResult> {
+  const checkRemotely: Check = (searched, first) => {
+    const remote = { ...first, engine: "generated", labellingLimit } as const;
+    return checkWith(engineFactoryOf(model), searched, remote, (engine, limits, claims, isReduced) => {
+      const expander = expanderOf(engine, limits.selected, claims, isReduced);
+      const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
+      return { search, engine: { name: "generated", refused: undefined } };
+    });
+  };
   const memory = options.memory ?? LOCAL_MEMORY;
   const local: InternalOptions = {
     ...options,
@@ -71,11 +77,16 @@ export async function checkOnCluster(model: Outline, options: CheckOptions, begi
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */
-export function workerExpander(model: Outline, names: readonly string[] | undefined, isReduced: boolean): Expander {
+export function workerExpander(
+  model: Outline,
+  names: readonly string[] | undefined,
+  isReduced: boolean,
+  labellingLimit?: number,
+): Expander {
   const make = languageOf(model).engine;
   const selected = selectClaims(model, names);
   const claims = searchedClaims(model, selected);
-  const reduction = reductionOf(make, make(model, claims), selected, { symmetry: isReduced });
+  const reduction = reductionOf(make, make(model, claims), selected, { symmetry: isReduced, labellingLimit });
   return expanderOf(reduction.engine, selected, claims, reduction.isReduced);
 }
 
@@ -84,6 +95,7 @@ function expanderOf<S>(engine: Engine<S>, selected: readonly number[], claims: r
   try {
     const compiled: CompiledModel = languageOf(engine.model).compile(engine.model, claims, {
       isReduced,
+      labellingLimit: engine.reducedBy?.labellingLimit ?? USUAL_LABELLING_LIMIT,
       refinements,
       effects: "silent",
     });

@@ -4,7 +4,7 @@ import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine
 import { BROKEN_SYMMETRY } from "../engine/finding.js";
 import type { ClaimOutline } from "../engine/outline.js";
 import { excerptOf } from "../engine/outline.js";
-import { Permutations } from "../engine/permutations.js";
+import { Permutations, USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
 import type { SymmetryUsed } from "../engine/result.js";
 import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
 import { TooManyCases } from "../engine/temporal.js";
@@ -56,15 +56,16 @@ export function reductionOf<S>(
   selected: readonly number[],
   wanted: ReductionOptions,
 ): Reduction<S> {
-  const symmetry = engine.symmetry(selected);
+  const saved = wanted.from?.head;
+  const limit = saved === undefined ? wanted.labellingLimit : (saved.labellingLimit ?? USUAL_LABELLING_LIMIT);
+  const symmetry = engine.symmetry(selected, limit);
   if (symmetry === undefined) return unreduced(engine, () => undefined);
-  const [types, { permutations }] = [symmetry.types.map(({ name }) => name), symmetry];
+  const [types, { permutations, labellingLimit }] = [symmetry.types.map(({ name }) => name), symmetry];
   const all = (why: string): Reduction<S> => unreduced(engine, () => ({ types, permutations, unreduced: why }));
   const afterError = (text: string): Reduction<S> =>
     unreduced(engine, (search) => ({ types, permutations, unreduced: describeError(text, search) }), text);
   const why = whyUnreduced(engine, selected, wanted, symmetry);
   if (why !== undefined) return all(why);
-  const saved = wanted.from?.head;
   if (saved?.after !== undefined) return afterError(saved.after);
   const isOld = saved !== undefined && saved.reduced === undefined;
   const isOldSearchReduced = (): boolean =>
@@ -81,7 +82,7 @@ export function reductionOf<S>(
     isRestarted,
     describe: () => ({ types, permutations, unreduced: undefined }),
     isDecidedByLevel: eager !== undefined,
-    symmetryNote: { reduced: true },
+    symmetryNote: { reduced: true, ...(labellingLimit !== undefined && { labellingLimit }) },
     retryAfter: ({ verdicts }, inconclusive) => {
       if (inconclusive !== undefined) return all(mayFailText(claimOf(inconclusive, engine.model)));
       const found = verdicts.faults.find(({ during }) => eager !== undefined || during.kind === "step invariant");
@@ -148,6 +149,8 @@ export interface ReductionOptions {
   readonly symmetry?: boolean | undefined;
   readonly induct?: object | undefined;
   readonly from?: Checkpoint | undefined;
+  /** That of the store of a cluster. See `Engine.symmetry`. */
+  readonly labellingLimit?: number | undefined;
 }
 
 /** The reason given if the caller disabled the reduction. */

@@ -56,8 +56,9 @@ export interface Engine<S> {
    * Returns the symmetry of the states; undefined if they hold no symmetric values, or only types with one value.
    *
    * @param selected all claims that are checked. Default: those of `system`
+   * @param labellingLimit that of a stored search. Default: `LOW_LABELLING_LIMIT`
    */
-  symmetry(selected?: readonly number[]): Symmetry<S> | undefined;
+  symmetry(selected?: readonly number[], labellingLimit?: number): Symmetry<S> | undefined;
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
@@ -134,6 +135,8 @@ export interface Symmetry<S> {
   readonly types: readonly { readonly name: string; readonly size: number }[];
   /** Number of permutations, which is the maximum size of an orbit. */
   readonly permutations: number;
+  /** Defined if it selects other representatives than `USUAL_LABELLING_LIMIT`. A stored search has to keep it. */
+  readonly labellingLimit?: number | undefined;
   /** The reason why permuted states are not equivalent, as a clause; undefined if they are. */
   readonly obstacle: string | undefined;
   /** Searches orbits if errors may depend on the order of symmetric values. Counts only without an error. */

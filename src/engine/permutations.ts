@@ -4,6 +4,17 @@ import { present } from "../base/present.js";
 /** Maps the name of a symmetric type to the new index of each of its values. Other types stay. */
 export type Permutation = ReadonlyMap<string, readonly number[]>;
 
+/**
+ * With more permutations than this, labelling orders the members with equal marks: see typed/symmetry/orbits.ts. It is
+ * also the limit of a stored search that names none.
+ */
+export const USUAL_LABELLING_LIMIT = 5040;
+/**
+ * The limit of a new search if no mark shows some data, such as an `int`. It counts the orders of the tied members in
+ * one state. Trying six costs as much as labelling, and trying 24 about three times as much.
+ */
+export const LOW_LABELLING_LIMIT = 6;
+
 interface SymmetricType {
   readonly name: string;
   readonly size: number;

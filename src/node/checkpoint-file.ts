@@ -26,7 +26,9 @@ import { findInconsistentTrace } from "./saved-run.js";
  */
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
-const FORMAT = 9;
+const FORMAT = 10;
+/** The format of a checkpoint without a limit for labelling. */
+const LOG_FORMAT = 9;
 /** The format of a checkpoint without results of other searches. */
 const ARCHIVE_FORMAT = 8;
 /** The formats of a search without an archive. */
@@ -88,7 +90,8 @@ function hasMagic(file: number): boolean {
 }
 
 function formatOf({ search, ofFile }: SavedHead): number {
-  if (search.log !== undefined || ofFile !== undefined) return FORMAT;
+  if (search.labellingLimit !== undefined) return FORMAT;
+  if (search.log !== undefined || ofFile !== undefined) return LOG_FORMAT;
   if (search.search.archive !== undefined) return ARCHIVE_FORMAT;
   return search.shapes === undefined ? UNLOWERED_FORMAT : LOWERED_FORMAT;
 }
@@ -96,7 +99,7 @@ function formatOf({ search, ofFile }: SavedHead): number {
 function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): void {
   const format = formatOf(head);
   writeSync(file, Buffer.concat([MAGIC, Buffer.of(format)]));
-  const packed = packr.pack(format === FORMAT ? encodeLoneSurrogates(head) : head);
+  const packed = packr.pack(format >= LOG_FORMAT ? encodeLoneSurrogates(head) : head);
   const length = Buffer.alloc(4);
   length.writeUInt32LE(packed.length);
   const writer = new BlockWriter(file);

@@ -84,7 +84,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     blocked: (state) => blockedIn(system.frame(state), undefined, undefined, system.draws),
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),
-    symmetry: (selected = claims) => symmetryOf(program, selected),
+    symmetry: (selected = claims, labellingLimit) => symmetryOf(program, selected, labellingLimit),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
     untakenArms: (taken) => findUntakenArms(written(), taken),
     mayCap: () => asWritten(model).constraints.length > 0 && !readsConstrained(asWritten(model)),
@@ -124,8 +124,8 @@ function formerIdentityOf(program: Program) {
   return { identity: identityOf(program, false), hasSameStates: !mayDiffer };
 }
 
-function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State> | undefined {
-  const symmetry = stateSymmetryOf(program);
+function symmetryOf(program: Program, claims: readonly number[], labellingLimit?: number): Symmetry<State> | undefined {
+  const symmetry = stateSymmetryOf(program, labellingLimit);
   if (symmetry === undefined) return undefined;
   const { types } = symmetry;
   const hasSymmetricValues = (type: Type): boolean => types.some(({ name }) => symmetricIn(type).has(name));
@@ -140,6 +140,7 @@ function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State
   return {
     types,
     permutations: countPermutations(symmetry),
+    labellingLimit: symmetry.labellingLimit,
     obstacle: obstacleTo(symmetry, evaluated) ?? inAbstractSpecs[0],
     eager: model && engineOf({ ...program, model }, claims),
     hasOtherRepresentativesInFirstRelease: () => hasOldMailboxMarks(program),

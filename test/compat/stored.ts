@@ -15,7 +15,7 @@ export const here = join(root, "test/compat");
 export const folders = readdirSync(here, { withFileTypes: true })
   .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
   .filter((name) => name !== "cluster" && name !== "crashes");
-export const releases = folders.filter((name) => !["tla", "archive", "later-search"].includes(name));
+export const releases = folders.filter((name) => !["tla", "archive", "later-search", "labelling"].includes(name));
 
 /** The files of a release with this ending, without it. */
 export function stored(folder: string, ending: string): string[] {

@@ -9,6 +9,7 @@ import { graphClaims, selectClaims } from "../../check/select-claims.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
+import { LOW_LABELLING_LIMIT } from "../../engine/permutations.js";
 import type { CheckResult } from "../../engine/result.js";
 import { type FileCompilation, filesOf } from "../../node/compile-file.js";
 import type { FileCheckSettings } from "../../node/file-check.js";
@@ -32,6 +33,7 @@ import {
   filesOfSearch,
   fingerprintOf,
   hasOldResets,
+  labellingLimitOf,
   markName,
   RUN_FILE,
   type Run,
@@ -112,6 +114,7 @@ function wantedRun(compilation: FileCompilation<Outline>, flags: Flags): Run {
     spec: input === undefined ? { steps } : { tla: input },
     claims,
     symmetry: flags.symmetry ?? true,
+    labellingLimit: LOW_LABELLING_LIMIT,
     reduce: flags.reduce,
     continue: flags.continue ?? false,
     maxDepth,
@@ -174,7 +177,7 @@ class Watch {
   async check(model: Outline, given: CheckOptions): Promise<CheckResult> {
     // `#open` reports a store that cannot be read.
     const read = async () => readRun(openStore(this.#location));
-    const stored = given.reduce ? await read().catch(() => undefined) : undefined;
+    const stored = await read().catch(() => undefined);
     const options = { ...given, hasOldResets: hasOldResets(stored) };
     const begin = async (expander: Expander, isReduced: boolean): Promise<RemoteSearch> => {
       this.#opened ??= await orStoreUnusable(
@@ -192,7 +195,7 @@ class Watch {
       return this.#begin(this.#opened.store, this.#opened.run, own, acceptedFingerprints(expander, reduced));
     };
     try {
-      const result = await checkOnCluster(model, options, begin);
+      const result = await checkOnCluster(model, options, begin, labellingLimitOf(stored ?? this.#wanted));
       await this.#conclude(result).catch((error: Error) => this.#say(`The search is not tidied up: ${error.message}.`));
       return result;
     } finally {

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Outline } from "../../engine/outline.js";
+import { USUAL_LABELLING_LIMIT } from "../../engine/permutations.js";
 import { languageOf } from "../../languages.js";
 import { crc32 } from "../../node/crc32.js";
 import type { Expander } from "../../search/cluster/expander.js";
@@ -34,6 +35,8 @@ export interface Run extends SearchPlan {
   readonly reduce?: boolean | undefined;
   /** Missing up to release 0.4.0. */
   readonly hasOldResets?: false;
+  /** See `Engine.symmetry`. Missing up to release 0.9.0. */
+  readonly labellingLimit?: number;
 }
 
 /** A run has a second search if its first one, up to symmetry, does not count. */
@@ -83,6 +86,10 @@ export function acceptedFingerprints(expander: Expander, searched: Outline): rea
 /** True if release 0.4.0 began the run, which then keeps the resets of that release. */
 export function hasOldResets(run: Run | undefined): boolean {
   return run?.reduce === true && run.hasOldResets !== false;
+}
+
+export function labellingLimitOf(run: Run): number {
+  return run.labellingLimit ?? USUAL_LABELLING_LIMIT;
 }
 
 /** Compiles the texts of a run. It reads no file. Undefined if they have errors. */

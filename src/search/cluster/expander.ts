@@ -92,6 +92,7 @@ export class Expander {
     const counts = [transitions, invariants, reachables, constraints, stepInvariants, sites];
     const isReduced = this.code.emitted.moved !== undefined;
     const marks = this.model.mayListViews ? ["lists of views"] : [];
+    if (this.model.labellingLimit !== undefined) marks.push(`labelling above ${this.model.labellingLimit}`);
     return JSON.stringify([RULES, storage?.().layout, this.width, isReduced, counts, ...marks]);
   }
 

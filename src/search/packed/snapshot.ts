@@ -110,9 +110,10 @@ export class VerifiedCheckpoint implements SavedBytes {
 export function specChecksum<S>(engine: Engine<S>, own = engine.identity?.()): string {
   const { source, reduction } = engine.model;
   const identity = own ?? [source.text, engine.constants, ...source.others.map((each) => each.source.text)];
-  return checksumOf(
-    bytesOf(JSON.stringify(reduction ? [...identity, { ...reduction, original: undefined }] : identity)),
-  );
+  const resets = reduction ? [{ ...reduction, original: undefined }] : [];
+  // A release that does not know the limit has to refuse the snapshot.
+  const limit = engine.reducedBy?.labellingLimit ?? [];
+  return checksumOf(bytesOf(JSON.stringify([...identity, ...resets].concat(limit))));
 }
 
 /** True if the saved search is known to be of another spec. A change that leaves the code the same does not count. */

@@ -1,4 +1,3 @@
-import { present } from "../../base/present.js";
 import {
   type CompiledStatePredicates,
   type EmitTarget,
@@ -7,7 +6,7 @@ import {
 } from "../../engine/abi/abi.js";
 import type { ExprAtom } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
-import { stateSymmetryOf } from "../symmetry/orbits.js";
+import type { StateSymmetry } from "../symmetry/orbits.js";
 import { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { layoutOf } from "./layout/state-layout.js";
@@ -22,21 +21,22 @@ import { defineIntern } from "./values/intern.js";
 /** See `CompiledModel.labelledSteps`. */
 export function labelledSteps(
   program: Program,
+  symmetry: StateSymmetry,
   ofStates: readonly ExprAtom[],
   ofSteps: readonly ExprAtom[],
   hasActors: boolean,
 ): CompiledStatePredicates {
-  return { write: (target) => emitLabelledSteps(program, ofStates, ofSteps, hasActors, target) };
+  return { write: (target) => emitLabelledSteps(program, symmetry, ofStates, ofSteps, hasActors, target) };
 }
 
 function emitLabelledSteps(
   program: Program,
+  symmetry: StateSymmetry,
   ofStates: readonly ExprAtom[],
   ofSteps: readonly ExprAtom[],
   hasActors: boolean,
   target: EmitTarget,
 ): EmittedStatePredicates {
-  const symmetry = present(stateSymmetryOf(program));
   const emit = target.module.function({ parameters: ["i32", "i32"], results: ["i32"] });
   const host = { ...target.host, emit };
   const context = new ModuleContext(program, layoutOf(program), { ...target, host }, evaluateEnabled, symmetry);

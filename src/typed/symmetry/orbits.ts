@@ -1,6 +1,7 @@
 import { Map as ImmutableMap } from "immutable";
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { LOW_LABELLING_LIMIT, USUAL_LABELLING_LIMIT } from "../../engine/permutations.js";
 import { isTemporary } from "../ir/analysis/scopes.js";
 import { componentsOf, type Model, type Type, type Variable } from "../ir/ir.js";
 import { membersOf, type Program } from "../program/program.js";
@@ -26,7 +27,8 @@ import { asProduct, asSequence, asSet, entriesOf, keysOf, typedPartsOf, type Val
  * same representative. If the marks determine everything that a state says about the members, members with equal marks
  * can be exchanged without any change, and nothing is left to compare.
  *
- * If the types have more than `MAX_TRIED_PERMUTATIONS`, labelling.ts orders the members with equal marks instead.
+ * If the types have more than `USUAL_LABELLING_LIMIT` permutations, labelling.ts orders the members with equal marks
+ * instead. With data that no mark shows, it does so in each state in which they have more orders than a lower limit.
  *
  * Both engines compute the same representative. docs/internals/symmetry.md is an overview.
  */
@@ -40,8 +42,11 @@ export interface SymmetricType {
 /** A number for each member of a type, which distinguishes members. */
 export interface Mark {
   readonly slot: number;
-  /** Is the variable one of the values, how many of them are elements, or what is the sum of the sketches at them? */
-  readonly kind: "is" | "member" | "key";
+  /**
+   * Is the variable one of the values, how many of them are elements, what is the sum of the sketches at them, or what
+   * is the first field of the record at the value?
+   */
+  readonly kind: "is" | "member" | "key" | "field";
   /** For each member the values to look up. */
   readonly of: readonly (readonly Value[])[];
   /** Ranks of these values in the canonical order of their type. */
@@ -57,6 +62,8 @@ export interface StateSymmetry {
   readonly undetermined: readonly number[];
   /** For each type its marks, most significant first. */
   readonly marks: readonly (readonly Mark[])[];
+  /** See `Symmetry`. */
+  readonly labellingLimit?: number;
 }
 
 /** Maximum number of keys or elements that are looked up one by one. */
@@ -64,8 +71,12 @@ const MAX_MARKED_VALUES = 64;
 /** Exclusive upper bound of all marks of a member together. */
 const MARKS_LIMIT = 2 ** 48;
 
-/** Returns the symmetry of a program's states; undefined if no symmetric values can be permuted. */
-export function stateSymmetryOf(program: Program): StateSymmetry | undefined {
+/**
+ * Returns the symmetry of a program's states; undefined if no symmetric values can be permuted.
+ *
+ * @param labellingLimit applies if a variable has data that no mark shows
+ */
+export function stateSymmetryOf(program: Program, labellingLimit = LOW_LABELLING_LIMIT): StateSymmetry | undefined {
   const { model } = program;
   const sizes = new Map<string, number>();
   const stored = model.variables.filter((each) => !isTemporary(each));
@@ -92,7 +103,25 @@ export function stateSymmetryOf(program: Program): StateSymmetry | undefined {
     }
     return !isDetermined;
   });
-  return { types, slots, undetermined, marks };
+  const symmetry = { types, slots, undetermined, marks };
+  const isOftenTied = undetermined.some((slot) => hasWideData(present(model.variables[slot]).type));
+  if (!isOftenTied || needsLabelling(symmetry) || countPermutations(symmetry) <= labellingLimit) return symmetry;
+  const slot = present(undetermined[0]);
+  for (const { type, ...mark } of fieldMarksOf(present(model.variables[slot]), types))
+    marks[type]?.push({ slot, ...mark });
+  return { ...symmetry, labellingLimit };
+}
+
+/** What `breakTies` of the compiler adds. Under a limit it is a mark, so that both engines count the same ties. */
+function fieldMarksOf({ type, role }: Variable, types: readonly SymmetricType[]): VariableMarks["marks"] {
+  if (role.kind !== "variable" || type.kind !== "function" || type.key.kind !== "symmetric") return [];
+  const [field] = type.value.kind === "record" ? componentsOf(type.value) : [];
+  return field !== undefined && isExact(field) ? marksAt("field", type.key, sizeOf(field), types).marks : [];
+}
+
+/** True if a part without members has too many values for a mark. */
+function hasWideData(type: Type): boolean {
+  return symmetricIn(type).size === 0 ? !isExact(type) : componentsOf(type).some(hasWideData);
 }
 
 /** True for a single unordered mailbox. It is sorted again after a permutation, so its positions are no marks. */
@@ -130,15 +159,12 @@ export function countPermutations({ types }: StateSymmetry): number {
   );
 }
 
-/** Checkpoints hold representatives, so a change of this number needs a new mark in their heads. */
-const MAX_TRIED_PERMUTATIONS = 5040;
-
-/** True if members with equal marks may have too many orders to try them all. */
+/** True if labelling orders the members with equal marks in every state. */
 export function needsLabelling(symmetry: StateSymmetry): boolean {
-  return symmetry.undetermined.length > 0 && countPermutations(symmetry) > MAX_TRIED_PERMUTATIONS;
+  return symmetry.undetermined.length > 0 && countPermutations(symmetry) > USUAL_LABELLING_LIMIT;
 }
 
-function factorial(n: number): number {
+export function factorial(n: number): number {
   let product = 1;
   for (let factor = 2; factor <= n; factor++) product *= factor;
   return product;

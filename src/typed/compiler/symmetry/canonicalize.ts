@@ -20,11 +20,11 @@ import type { ModuleContext } from "../context/module-context.js";
 import { isInterned, partsOf } from "../layout/value-encoding.js";
 import { comparePlaces } from "../values/compare.js";
 import { popNode, pushLength } from "../values/heap-nodes.js";
-import { element, ifPresent, inMemory, type Place, part, read, readHead, write } from "../values/places.js";
+import { element, ifPresent, inMemory, itemIn, type Place, part, read, readHead, write } from "../values/places.js";
 import { toRank } from "../values/rank.js";
 import { writeLabelling } from "./labelling.js";
 import { ValuePermuter } from "./permute-values.js";
-import { defineNextOrder, defineSortMembers, MOVED, type Ordering, TIED } from "./sort-members.js";
+import { defineCountOrders, defineNextOrder, defineSortMembers, MOVED, type Ordering, TIED } from "./sort-members.js";
 
 /*
  * Replaces each successor by the representative of its orbit (src/typed/symmetry/orbits.ts) before it is emitted. For
@@ -55,7 +55,8 @@ export function defineRepresentative(
       order: context.allocate(4 * type.size),
       to: permuter.permutationOf(type.name),
     }));
-    const { undetermined, slots } = symmetry;
+    const { undetermined, slots, labellingLimit } = symmetry;
+    const mayLabel = needsLabelling(symmetry) || labellingLimit !== undefined;
     const determined = slots.filter((slot) => !undetermined.includes(slot));
     const permuteEach = undetermined.map((slot) => permuteIfMoved(slot, orderings, permuter));
     const permuteUndetermined = callEach(permuteEach, context);
@@ -67,7 +68,7 @@ export function defineRepresentative(
     orderings.forEach((ordering, index) => {
       storeMarks(state, ordering, present(symmetry.marks[index]), f);
       // Another order could give the same state, and `chosen` has to be that of the interpreter.
-      if (chosen === undefined && !needsLabelling(symmetry)) breakTies(state, ordering, undetermined[0], f);
+      if (chosen === undefined && !mayLabel) breakTies(state, ordering, undetermined[0], f);
       code.get(flags);
       callForType(ordering, defineSortMembers(context), f);
       code.op("i32.or").set(flags);
@@ -78,7 +79,7 @@ export function defineRepresentative(
     code.op("i32.eqz").if("none", () => code.get(state).op("return"));
     const frames = [context.allocate(context.frames.bytes), context.allocate(context.frames.bytes)] as const;
     f.copyState(state, frames[0]);
-    if (needsLabelling(symmetry)) {
+    const pushLabelled = (): void => {
       const compare = compareVariables(undetermined, context);
       const label = writeLabelling(context, symmetry, {
         orderings,
@@ -90,7 +91,19 @@ export function defineRepresentative(
       code.get(state).i32(frames[0]).i32(frames[1]).call(label).set(best);
       storeOrders(orderings, chosen, f);
       code.get(state).get(best).call(permuteDetermined).get(best);
-      return;
+    };
+    if (needsLabelling(symmetry)) return pushLabelled();
+    if (labellingLimit !== undefined) {
+      code.i32(1);
+      for (const ordering of orderings) {
+        callForType(ordering, defineCountOrders(context), f);
+        code.op("i32.mul");
+      }
+      code.i32(labellingLimit).op("i32.gt_u");
+      code.if("none", () => {
+        pushLabelled();
+        code.op("return");
+      });
     }
     code.i32(frames[0]).set(best).call(computePermutation);
     if (undetermined.length > 0) {
@@ -313,6 +326,13 @@ function pushMark(state: Local, { slot, kind }: Mark, ranks: readonly number[], 
   if (kind === "member") {
     read(place, f);
     code.i64(ranks.reduce((mask, at) => mask | (1n << BigInt(at)), 0n)).op("i64.and", "i64.popcnt");
+    return;
+  }
+  if (kind === "field") {
+    const field = itemIn(element(place, present(ranks[0]), f), 0);
+    read(field, f);
+    toRank(field.type, f);
+    code.op("i64.extend_i32_u");
     return;
   }
   if (kind === "key") {

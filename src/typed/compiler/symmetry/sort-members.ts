@@ -52,6 +52,21 @@ export function defineSortMembers(context: ModuleContext): DefinedFunction {
   });
 }
 
+/** `countOrders(marks, order, count)` returns the number of orders in which the marks are still sorted. */
+export function defineCountOrders(context: ModuleContext): DefinedFunction {
+  return context.define("count orders", PARAMETERS, ["i32"], ({ code }, marks, _, count) => {
+    const [at, run, orders] = code.locals("i32", "i32", "i32");
+    code.i32(1).tee(run).set(orders);
+    code.for(at, 1, count, () => {
+      code.get(run).i32(1).op("i32.add").i32(1);
+      pushMark(code, marks, at);
+      pushMark(code, marks, at, -1);
+      code.op("i64.eq", "select").tee(run).get(orders).op("i32.mul").set(orders);
+    });
+    code.get(orders);
+  });
+}
+
 /**
  * `nextOrder(marks, order, count)` computes the next order in which the marks are still sorted. After the
  * last one it returns 0 and restores the first one, in which members with equal marks ascend (Knuth, "The Art of

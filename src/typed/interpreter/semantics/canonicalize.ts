@@ -1,10 +1,11 @@
 import { List } from "immutable";
 import { present } from "../../../base/present.js";
 import type { Permutation } from "../../../engine/permutations.js";
-import type { Type } from "../../ir/ir.js";
+import { componentsOf, type Type } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
 import { canonicalOrder } from "../../symmetry/labelling.js";
 import {
+  factorial,
   type Mark,
   needsLabelling,
   type StateSymmetry,
@@ -13,8 +14,18 @@ import {
   sketchType,
 } from "../../symmetry/orbits.js";
 import { firstMembersOf, signaturesOf } from "../../symmetry/signatures.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { permute } from "../../values/permute.js";
-import { asSet, compare, compareAll, entriesOf, FunctionValue, same, type Value } from "../../values/value.js";
+import {
+  asProduct,
+  asSet,
+  compare,
+  compareAll,
+  entriesOf,
+  FunctionValue,
+  same,
+  type Value,
+} from "../../values/value.js";
 import { State } from "./frame.js";
 
 /** Returns the representative of a state's orbit: see symmetry/orbits.ts. */
@@ -28,7 +39,9 @@ export function toRepresentative(state: State, symmetry: StateSymmetry, program:
   if (symmetry.undetermined.length === 0 || orders.every(({ tied }) => tied.length === 0)) {
     return permutationOf(symmetry, orders);
   }
-  if (needsLabelling(symmetry)) return permutationByLabelling(state, orders, symmetry, program);
+  const count = orders.flatMap(({ tied }) => tied).reduce((product, { from, to }) => product * factorial(to - from), 1);
+  if (needsLabelling(symmetry) || count > (symmetry.labellingLimit ?? Infinity))
+    return permutationByLabelling(state, orders, symmetry, program);
   let least: { readonly values: readonly Value[]; readonly by: Permutation } | undefined;
   eachTieOrder(orders, (candidate) => {
     const by = permutationOf(symmetry, candidate);
@@ -107,6 +120,11 @@ function markOf({ values }: State, { slot, kind, of }: Mark, member: number, { m
       const type = sketchType(present(model.variables[slot]));
       const table = entriesOf(value);
       return wanted.reduce<number>((sum, key) => sum + sketchAt(table.get(key), type), 0);
+    }
+    case "field": {
+      const [field] = componentsOf(kindOf(present(model.variables[slot]).type, "function").value);
+      const record = present(entriesOf(value).get(present(wanted[0])));
+      return sketchOf(asProduct(record).items[0] ?? null, present(field));
     }
   }
 }
