@@ -1,5 +1,5 @@
-// Measures renumbering: the locks that it must decide, and what it adds to other checks. The latter needs
-// `--against CLONE`, a build without it.
+// Measures renumbering: the specs that it must decide, and what it adds to other checks. The latter needs
+// `--against CLONE`, an earlier build.
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -10,18 +10,22 @@ import { grouped, markdown } from "./table.mjs";
 const root = fileURLToPath(new URL("../", import.meta.url));
 const MODELS = "bench/models/renumbering";
 
+const WITH_MESSAGES = "till links retry bit window followers stamps colours token_requests_short".split(" ");
+
 const DECIDED = {
   "the bakery as printed, N = 2": [`${MODELS}/as_printed.steps`],
   "the same, N = 3": [`${MODELS}/as_printed.steps`, "--const", "N=3"],
   "the ticket lock, N = 3": [`${MODELS}/ticket.steps`],
   "Ricart and Agrawala, N = 3": ["specs/ricart_agrawala.steps", "--model", "three"],
   "Lamport's mutex, N = 2": ["specs/lamport_mutex.steps"],
+  ...Object.fromEntries(WITH_MESSAGES.map((name) => [name, [`${MODELS}/${name}.steps`]])),
 };
 
-const BOUNDED = ["specs/bakery_bounded.steps"];
+const BAKERY = ["examples/bakery.steps"];
 
 const UNCHANGED = {
-  "no unbounded number: bakery_bounded": BOUNDED,
+  "no unbounded number: bakery_bounded": ["specs/bakery_bounded.steps"],
+  "the first variant decides: the bakery": BAKERY,
   "finite, with `int`: a vain proof": [`${MODELS}/finite.steps`],
   "finite, with `int` and `symmetric`": [`${MODELS}/alike.steps`],
   "a vain proof after a constraint: raft_election": ["specs/proofs/raft_election.steps"],
@@ -48,14 +52,19 @@ async function fastestOf(clones, args) {
 }
 
 async function decidedTable(clone) {
-  const [bounded] = await fastestOf([clone], BOUNDED);
+  const [bakery] = await fastestOf([clone], BAKERY);
   const rows = [];
   for (const [name, args] of Object.entries(DECIDED)) {
     const [{ renumbering, processor }] = await fastestOf([root], args);
-    const figures = [processor, processor / bounded.processor];
-    rows.push([name, grouped(renumbering.counts.states), ...figures.map((each) => each.toFixed(2))]);
+    const figures = [processor, processor / bakery.processor];
+    rows.push([
+      name,
+      renumbering.variant,
+      grouped(renumbering.counts.states),
+      ...figures.map((each) => each.toFixed(2)),
+    ]);
   }
-  return markdown(["exclusion and service hold", "renumbered states", "processor s", "times bakery_bounded"], rows, 1);
+  return markdown(["holds", "variant", "its states", "processor s", "times the bakery"], rows, 2);
 }
 
 async function costTable(clone) {

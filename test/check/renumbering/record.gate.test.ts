@@ -27,6 +27,10 @@ const CLOCKS = `spec Clocks  type Node = 1..6
 const GAP = `spec Gap  var a: int = 0  var b: int = 10  var turn: 0..9 = 0
   action Go { if turn < 5 { a += 1 } else { b += 1 }  turn := (turn + 1) mod 10 }
   invariant Apart: a < b`;
+const RESENT = `spec Resent  channel road of bool  var isOpen: bool = false
+  action Send { send true to road }
+  action Take { receive _ from road  isOpen := true }
+`;
 const MINUTES = `spec Minutes  var second: 0..199 = 0  var minute: int = 0
   action Tick { if second == 199 { second := 0  minute += 1 } else { second += 1 } }`;
 const BAKERY = textOf("bench/models/renumbering/as_printed.steps").replace("N = 2", "N = 3");
@@ -50,12 +54,24 @@ describe("a search that is cut off records that renumbering", () => {
     expect(describeResuming(result).join()).toContain("can only find a violation");
   });
 
-  it("is refused because of a number that stays small, and a closed range for that one helps", async () => {
-    const text = `${SHOP}var purse: 0..2 = 2  var till: 1..2 -> int = [_: 0]
-      action Pay(k in 1..2) { when purse > 0  purse -= 1  till[k] += 1 }
-      invariant Conserved: purse + till[1] + till[2] == 2`;
-    expect(describeAttempt(await check(modelOf(text), { maxStates: 100 })).join()).toContain("`till` a closed range");
-    expect((await check(modelOf(text.replace("-> int", "-> 0..2")))).status).toBe("holds");
+  it("is not refused because of a number that a later variant leaves alone", async () => {
+    const result = await check(modelOf(textOf("bench/models/renumbering/till.steps")), { maxStates: 100 });
+    expect(result.renumberingAttempt).toMatchObject({ outcome: "switched off", variables: ["drawn", "served"] });
+  });
+
+  it("could merge the repeats in a channel", async () => {
+    const result = await check(modelOf(RESENT), { maxStates: 100 });
+    expect(result.renumberingAttempt).toMatchObject({ outcome: "switched off", channels: ["road"] });
+    expect(describeAttempt(result).join()).toContain("however many messages wait");
+  });
+
+  it.each([
+    ["invariant Short: len(road) != 9000", "it reads"],
+    ["step invariant Kept: isOpen => isOpen'", "`step invariant`"],
+  ])("cannot merge repeats because of %s", async (claim, reason) => {
+    const result = await check(modelOf(`${RESENT}${claim}`), { maxStates: 100 });
+    expect(result.renumberingAttempt).toMatchObject({ outcome: "refused", obstacle: { line: 4 } });
+    expect(describeAttempt(result).join()).toContain(`in \`road\` cannot be merged because of line 4: ${reason}`);
   });
 
   it.each([
@@ -82,13 +98,23 @@ describe("a search that is cut off records that renumbering", () => {
 
   it("has too large a variant", async () => {
     const { renumberingAttempt } = await checkOneAttempt(CLOCKS);
-    expect(renumberingAttempt).toEqual({ outcome: "too large", states: 16_000, variables: ["clock"] });
+    expect(renumberingAttempt).toEqual({
+      outcome: "too large",
+      states: 16_000,
+      variables: ["clock"],
+      variants: ["renumbering"],
+    });
   });
 
   it("has a failure in the variant", async () => {
     const result = await checkOneAttempt(GAP);
     expect(result.status).toBe("incomplete");
-    expect(result.renumberingAttempt).toEqual({ outcome: "failed", claims: ["Apart"], variables: ["a", "b"] });
+    expect(result.renumberingAttempt).toEqual({
+      outcome: "failed",
+      claims: ["Apart"],
+      variables: ["a", "b"],
+      variants: ["renumbering"],
+    });
   });
 
   it("was interrupted", async () => {
