@@ -6,16 +6,17 @@ import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { eachInitialBranch } from "../../typed/interpreter/semantics/initial-states.js";
 import { currentLabel, eachBranch } from "../../typed/interpreter/semantics/successors.js";
 import { countWork, withinWork } from "../../typed/interpreter/semantics/work.js";
-import type { Model } from "../../typed/ir/ir.js";
+import { componentsOf, type Model, type Type } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
 import type { Value } from "../../typed/values/value.js";
 import type { StampFamily } from "../model.js";
-import { type Stripped, strip } from "./places.js";
+import { joinParts, type Stripped, strip } from "./places.js";
 
 /*
  * The proof that a spec is endless is a path from s to t. The state t is s with all stamps above some T ≥ anchor raised
  * by the same amount, and no state on the path has a stamp in T + 1 .. T + cap. No step can see across that gap, so the
- * same steps lead on from t, for ever. Each family has its own T and amount.
+ * same steps lead on from t, for ever. Each owner of each family has its own T and amount.
+ * docs/internals/endlessness.md has the argument.
  *
  * Such a path is sought by short depth-first runs. Each has random priorities, because a fixed habit soon repeats.
  */
@@ -28,6 +29,12 @@ const USUAL_SLOTS = 8;
 const MAX_BRANCHES = 64;
 /** A run ends after this many states, and gets as many again each time its stamps approach an anchor. */
 const RUN_LENGTH = 150;
+/** A loop that needs no gap is mostly near the start. Brief runs try more priorities for it. */
+const BRIEF = { length: 12, share: 0.5 };
+/** For each step of the longest round and each unit of effort: the work and the length of the long runs. */
+const PER_ROUND = { work: 1000, length: 8 };
+/** Longer rounds need a greater effort. */
+const MAX_ROUND = 1000;
 /** The runs take them in turn. */
 const HABITS: readonly Habit[] = [
   { noise: 0, isGreedy: true },
@@ -47,8 +54,20 @@ interface Habit {
   readonly isGreedy: boolean;
 }
 
-interface Visit extends Stripped {
+/** What a search for filling channels changes in a walk. */
+export interface Watch {
+  /** The two ends of a loop may differ in these. */
+  readonly slots: ReadonlySet<number>;
+  isSetback(step: Frame): boolean;
+}
+
+/** Returns a result if the path is a proof from that position on. */
+type Judge<T> = (path: readonly Visit[], from: number) => T | undefined;
+
+export interface Visit extends Stripped {
   readonly values: Values;
+  /** The end of the branch that led here. With a `Watch`, it has a trail. */
+  readonly step: Frame | undefined;
   readonly key: string;
   /** The number of processes that are done. */
   readonly ended: number;
@@ -78,18 +97,34 @@ export function findRisingSlots(
   starts: readonly Values[],
   effort: number,
 ): readonly number[] | undefined {
-  if (starts.length === 0) return undefined;
-  const walker = new Walker({ ...program }, families);
-  const width = Math.max(1, families.flatMap(({ slots }) => slots).length / USUAL_SLOTS);
-  return withinWork(effort * WORK.proof * scaleOf(program) * width, () => {
-    for (let run = 0; ; run++) {
-      const slots = walker.run(starts, present(HABITS[run % HABITS.length]));
-      if (slots !== undefined) return slots;
-    }
-  });
+  const judgeOf =
+    (each: readonly StampFamily[]): Judge<readonly number[]> =>
+    (path, from) =>
+      risingIn(path, from, each);
+  // The first loop that is found decides which variables a verdict names. Only long rounds need the shortest one.
+  const floating = families.map((family) => ({ ...family, isFloating: family.mayFloat }));
+  const walker = new Walker({ ...program }, families, starts);
+  return walker.search(effort, judgeOf(families), judgeOf(floating));
 }
 
-class Walker {
+/** Returns undefined unless the path is a proof from that position on. */
+function risingIn(
+  path: readonly Visit[],
+  from: number,
+  families: readonly StampFamily[],
+): readonly number[] | undefined {
+  const thresholds = thresholdsOf(present(path[from]), present(path.at(-1)), () => path.slice(from), families);
+  const rising = thresholds?.flatMap((byOwner, at) => {
+    const isRaised = (part: Stripped | undefined) =>
+      stampsOf(part, at).some((stamp, index) => stamp > (byOwner.get(ownerOf(part, at, index)) ?? Infinity));
+    return present(families[at]).slots.filter(
+      (slot) => byOwner.size > 0 && path.slice(from).some(({ parts }) => isRaised(parts[slot])),
+    );
+  });
+  return rising?.length ? rising.sort((one, other) => one - other) : undefined;
+}
+
+export class Walker {
   readonly #actors: readonly Actor[];
   readonly #priorities = new Map<string, number>();
   readonly #seen = new Set<string>();
@@ -100,6 +135,8 @@ class Walker {
   constructor(
     readonly program: Program,
     readonly families: readonly StampFamily[],
+    readonly starts: readonly Values[],
+    readonly watch?: Watch,
   ) {
     this.#actors = program.model.steppers.flatMap((stepper) => {
       const model = { ...program.model, steppers: [stepper] };
@@ -108,7 +145,32 @@ class Walker {
     });
   }
 
-  run(starts: readonly Values[], { noise, isGreedy }: Habit): readonly number[] | undefined {
+  /** Shows loops to a judge until it has a result. The runs get longer in phases. */
+  search<T>(effort: number, judge: Judge<T>, judgeOfLong = judge): T | undefined {
+    if (this.starts.length === 0) return undefined;
+    const width = Math.max(1, this.families.flatMap(({ slots }) => slots).length / USUAL_SLOTS);
+    const work = effort * WORK.proof * width;
+    const hasBriefLoops = this.watch !== undefined || this.families.some(({ isFloating }) => isFloating);
+    const early = hasBriefLoops ? this.#runs(work * BRIEF.share, BRIEF.length, judge) : undefined;
+    const found = early ?? this.#runs(work, RUN_LENGTH, judge);
+    if (found !== undefined) return found;
+    const rounds = effort * Math.min(MAX_ROUND, roundOf(this.program.model, this.families));
+    const length = rounds * PER_ROUND.length;
+    return length > RUN_LENGTH ? this.#runs(rounds * PER_ROUND.work, length, judgeOfLong) : undefined;
+  }
+
+  #runs<T>(work: number, length: number, judge: Judge<T>): T | undefined {
+    const scale = scaleOf(this.program);
+    return withinWork(work * scale, () => {
+      for (let run = 0; ; run++) {
+        const found = this.#run(length * scale, present(HABITS[run % HABITS.length]), judge);
+        if (found !== undefined) return found;
+      }
+    });
+  }
+
+  #run<T>(length: number, { noise, isGreedy }: Habit, judge: Judge<T>): T | undefined {
+    const { starts } = this;
     this.#noise = noise;
     this.#isGreedy = isGreedy;
     this.#priorities.clear();
@@ -116,7 +178,6 @@ class Walker {
     const start = this.#enter(present(starts[Math.floor(this.#random() * starts.length)]));
     const path = start ? [start] : [];
     const byRest = new Map<string, number[]>();
-    const length = RUN_LENGTH * scaleOf(this.program);
     let highest = 0;
     for (let left = length; left > 0 && path.length > 0; left--) {
       const last = present(path.at(-1));
@@ -130,8 +191,8 @@ class Walker {
       path.push(next);
       const alike = cached(byRest, next.rest, (): number[] => []);
       for (const from of alike.slice(-MAX_COMPARED)) {
-        const slots = this.#risingIn(path, from);
-        if (slots.length > 0) return slots;
+        const found = judge(path, from);
+        if (found !== undefined) return found;
       }
       alike.push(path.length - 1);
       const height = this.#heightOf(next);
@@ -160,16 +221,17 @@ class Walker {
     const frame = new Frame(this.program, visit.values);
     let setback: Visit | undefined;
     for (const [index, { model, member }] of this.#ranked([...this.#actors.entries()], "actor")) {
-      const ends: Values[] = [];
+      const ends: Frame[] = [];
       let label = 0;
-      const end = ({ values }: Frame, transition: number): boolean => {
+      const end = (step: Frame, transition: number): boolean => {
         countWork(WORK.branch);
         label = transition;
-        return ends.push(values) < MAX_BRANCHES;
+        return ends.push(step) < MAX_BRANCHES;
       };
-      eachBranch(model, frame, { tried: () => countWork(WORK.branch), end, fault: () => false }, [member]);
-      for (const values of this.#ranked(ends, `${index} ${label}`)) {
-        const next = this.#enter(values, visit);
+      const start = this.watch ? frame.startTrail() : frame;
+      eachBranch(model, start, { tried: () => countWork(WORK.branch), end, fault: () => false }, [member]);
+      for (const step of this.#ranked(ends, `${index} ${label}`)) {
+        const next = this.#enter(step.values, visit, step);
         if (next === undefined) continue;
         if (!this.#isGreedy || !this.#isSetback(visit, next)) return next;
         setback ??= next;
@@ -183,6 +245,7 @@ class Walker {
     const isLowered = (slot: number, family: number): boolean =>
       this.program.model.variables[slot]?.role.kind === "variable" &&
       greatestOf(stampsOf(after.parts[slot], family)) < greatestOf(stampsOf(before.parts[slot], family));
+    if (this.watch?.isSetback(present(after.step))) return true;
     return (
       after.ended > before.ended || this.families.some(({ slots }, at) => slots.some((slot) => isLowered(slot, at)))
     );
@@ -196,20 +259,25 @@ class Walker {
   }
 
   /** Returns undefined if this run has seen the state, or a constraint excludes it. */
-  #enter(values: Values, before?: Visit): Visit | undefined {
+  #enter(values: Values, before?: Visit, step?: Frame): Visit | undefined {
+    const { families, watch } = this;
     const parts = values.map((value, slot) =>
-      before && before.values[slot] === value ? present(before.parts[slot]) : strip(value, slot, this.families),
+      before && before.values[slot] === value ? present(before.parts[slot]) : this.strip(value, slot),
     );
-    const rest = parts.map((part) => part.rest).join();
-    const stamps = this.families.map(({ slots }, at) => slots.flatMap((slot) => stampsOf(parts[slot], at)));
-    const key = `${rest} ${stamps}`;
+    const whole = joinParts(parts, families);
+    const key = `${whole.rest} ${whole.stamps}`;
     countWork(WORK.branch + (key.length >> 5));
     if (this.#seen.has(key)) return undefined;
     const frame = new Frame(this.program, values);
     const isInside = this.program.model.constraints.every(
       ({ predicate }) => resultOrFault(() => holds(predicate, frame)) === true,
     );
-    return isInside ? { values, parts, rest, stamps, key, ended: this.#countEnded(frame) } : undefined;
+    const rest = watch ? parts.map((part, slot) => (watch.slots.has(slot) ? "" : part.rest)).join() : whole.rest;
+    return isInside ? { ...whole, rest, values, step, parts, key, ended: this.#countEnded(frame) } : undefined;
+  }
+
+  strip(value: Value, slot: number): Stripped {
+    return strip(value, slot, this.families, this.program.model.variables[slot]?.type);
   }
 
   /** Measures how close the stamps are to the least values that a proof needs. */
@@ -219,19 +287,15 @@ class Walker {
     );
     return heights.reduce((sum, height) => sum + height, 0);
   }
+}
 
-  /** Returns no slots unless the path is a proof from that position on. */
-  #risingIn(path: readonly Visit[], from: number): readonly number[] {
-    const rising: number[] = [];
-    for (const [at, family] of this.families.entries()) {
-      const threshold = thresholdOf(path, from, family, at);
-      if (threshold === undefined) return [];
-      if (threshold === Infinity) continue;
-      const isRaised = (part: Stripped | undefined) => stampsOf(part, at).some((stamp) => stamp > threshold);
-      rising.push(...family.slots.filter((slot) => path.slice(from).some(({ parts }) => isRaised(parts[slot]))));
-    }
-    return rising.sort((one, other) => one - other);
-  }
+/** Guesses the number of steps in a long round: the most values that a counter or a label may pass through. */
+function roundOf({ variables }: Model, families: readonly StampFamily[]): number {
+  const countOf = (type: Type): number => {
+    if (type.kind === "range") return type.isOpen ? 0 : type.high - type.low + 1;
+    return Math.max(type.kind === "variants" ? type.variants.length : 0, ...componentsOf(type).map(countOf));
+  };
+  return Math.max(0, ...variables.map(({ type }) => countOf(type)), ...families.map(({ anchor }) => anchor));
 }
 
 /** Split steps make each path longer. */
@@ -247,11 +311,41 @@ function stampsOf(stripped: Stripped | undefined, family: number): readonly numb
   return present(stripped?.stamps[family]);
 }
 
-/** Returns T for the family with this index: infinite if its stamps are unchanged, and undefined if there is none. */
-function thresholdOf(path: readonly Visit[], from: number, { anchor, cap }: StampFamily, index: number) {
-  const [first, last] = [stampsOf(path[from], index), stampsOf(path.at(-1), index)];
+function ownerOf(stripped: Stripped | undefined, family: number, index: number): string {
+  return stripped?.owners[family]?.[index] ?? "";
+}
+
+/**
+ * Takes the ends of a path, which differ only in their stamps, and all its states. Returns for each family the T of
+ * each owner whose stamps rise; undefined if the path need not repeat.
+ */
+export function thresholdsOf(
+  first: Stripped,
+  last: Stripped,
+  states: () => readonly Stripped[],
+  families: readonly StampFamily[],
+): readonly ReadonlyMap<string, number>[] | undefined {
+  const thresholds = families.map(() => new Map<string, number>());
+  for (const [at, family] of families.entries()) {
+    for (const owner of family.owners ? new Set(first.owners[at]) : [""]) {
+      const own = (state: Stripped) => stampsOf(state, at).filter((_, index) => ownerOf(state, at, index) === owner);
+      const threshold = thresholdOf(own(first), own(last), () => states().flatMap(own), family);
+      if (threshold === undefined) return undefined;
+      if (threshold < Infinity) present(thresholds[at]).set(owner, threshold);
+    }
+  }
+  return thresholds;
+}
+
+/** Returns T for the stamps of one owner: infinite if they are unchanged, and undefined if there is none. */
+function thresholdOf(
+  first: readonly number[],
+  last: readonly number[],
+  onPath: () => readonly number[],
+  { anchor, cap, isFloating }: StampFamily,
+): number | undefined {
   countWork(first.length);
-  let [amount, highestFixed, lowestRaised] = [0, anchor, Infinity];
+  let [amount, highestFixed, lowestRaised] = [0, isFloating ? -Infinity : anchor, Infinity];
   for (const [at, stamp] of first.entries()) {
     const rise = present(last[at]) - stamp;
     amount ||= rise;
@@ -261,7 +355,7 @@ function thresholdOf(path: readonly Visit[], from: number, { anchor, cap }: Stam
   }
   if (amount === 0) return Infinity;
   if (lowestRaised - highestFixed <= cap) return undefined;
-  const all = path.slice(from).flatMap((visit) => stampsOf(visit, index));
+  const all = onPath();
   countWork(all.length);
   const between = all.filter((stamp) => highestFixed < stamp && stamp <= lowestRaised);
   const sorted = [highestFixed, ...between.sort((one, other) => one - other)];

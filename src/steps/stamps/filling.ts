@@ -1,114 +1,241 @@
+import { List } from "immutable";
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import { eachBranch } from "../../typed/interpreter/semantics/successors.js";
-import type { Channel } from "../../typed/ir/ir.js";
-import { asProduct, asSequence, entriesOf, keysOf, same, type Value } from "../../typed/values/value.js";
-import type { Model } from "../model.js";
-import { sampleStarts } from "./endless.js";
-import { fieldTypesOf, isUnbounded } from "./shapes.js";
+import { countWork } from "../../typed/interpreter/semantics/work.js";
+import type { Block, Channel, Process } from "../../typed/ir/ir.js";
+import { hasPart } from "../../typed/ir/visit.js";
+import { statementsIn } from "../../typed/program/program.js";
+import {
+  asSequence,
+  denseFunction,
+  entriesOf,
+  FunctionValue,
+  keysOf,
+  type SequenceValue,
+  same,
+  type Value,
+} from "../../typed/values/value.js";
+import type { Model, StampFamily } from "../model.js";
+import { sampleStarts, thresholdsOf, type Visit, Walker } from "./endless.js";
+import { joinParts, type Stripped, strip } from "./places.js";
 
-/* Channels that grow for ever. Walks only choose the channels, so a wrong choice costs a verdict but makes none wrong. */
+/*
+ * The proof that a channel fills is a loop that leaves more messages in some mailboxes, and cannot notice that. The
+ * rest of the state is equal at its ends, or raised as in endless.ts. docs/internals/endlessness.md has the argument.
+ *
+ * A message that such a loop adds is *plentiful*. After the first proof, a loop may use up plentiful messages. That is
+ * only evidence, but it finds the replies to repeated requests at once.
+ */
 
-const WALKS = { count: 8, length: 160 };
-const LONG = 6;
+/** A finite spec pays for the whole search for the first channel, and its steps are recorded. */
+const FIRST_SHARE = 0.5;
+/** Only an endless spec pays for the search for further channels. */
+const FURTHER_EFFORT = 4;
+/** A greedy run avoids sending more copies of a plentiful message, so that it reaches later phases. */
+const ENOUGH_COPIES = 2;
 
-type Walk = readonly (readonly Value[])[];
-
-function mailboxesOf({ slot, key }: Channel, values: readonly Value[]): readonly (readonly Value[])[] {
-  const whole = present(values[slot]);
-  if (key === undefined) return [asSequence(whole).toArray()];
-  const table = entriesOf(whole);
-  return keysOf(table).map((each) => asSequence(present(table.get(each))).toArray());
+interface Mailbox {
+  readonly index: number;
+  readonly channel: Channel;
+  readonly key: Value | undefined;
+  /** The messages that are known to pile up in it, without their stamps. */
+  readonly plentiful: Set<string>;
 }
 
-/** Returns random walks. Each neglects one mailbox of each channel, as long as it can. */
-function walksOf(model: Model): readonly Walk[] {
-  const program = programOf(model);
-  const starts = sampleStarts(program);
-  let seed = 12345;
-  const below = (limit: number): number => {
-    seed = (seed * 48271) % 2147483647;
-    return seed % limit;
-  };
-  return Array.from({ length: starts.length && WALKS.count }, (_, run) => {
-    const chosen = model.channels.map((channel, at) => (at === run % model.channels.length ? channel : undefined));
-    let neglected: number | undefined;
-    const walk = [present(starts[below(starts.length)])];
-    while (walk.length < WALKS.length) {
-      const now = present(walk.at(-1));
-      const sizesIn = (values: readonly Value[]) =>
-        chosen.flatMap((each) => (each ? mailboxesOf(each, values) : [])).map(({ length }) => length);
-      const sizes = sizesIn(now);
-      const filled = [...sizes.keys()].filter((at) => present(sizes[at]) > 0);
-      if (filled.length > 0 && (neglected === undefined || sizes[neglected] === 0))
-        neglected = filled[below(filled.length)];
-      const ends: (readonly Value[])[] = [];
-      const end = ({ values }: Frame): boolean =>
-        (values.every((each, at) => same(each, now[at] ?? null)) ? 0 : ends.push(values)) < 64;
-      eachBranch(model, new Frame(program, now), { end, fault: () => true });
-      const isNeglecting = (values: readonly Value[]) =>
-        neglected === undefined || present(sizesIn(values)[neglected]) >= present(sizes[neglected]);
-      const hasEnded = (values: readonly Value[]) =>
-        model.processes.some(({ pc, labels, parameter }) => {
-          const count = (state: readonly Value[]) =>
-            (parameter
-              ? [...keysOf(entriesOf(present(state[pc])))].map((key) => entriesOf(present(state[pc])).get(key) ?? null)
-              : [state[pc] ?? null]
-            ).filter((label) => label !== null && asProduct(label).shape.index === labels.length - 1).length;
-          return count(values) > count(now);
-        });
-      let next: readonly Value[] | undefined;
-      for (let tries = 0; tries < 12 && ends.length > 0; tries++) {
-        next = present(ends[below(ends.length)]);
-        if (isNeglecting(next) && !hasEnded(next)) break;
-      }
-      if (next === undefined) break;
-      walk.push(next);
-    }
-    return walk;
+/** A mailbox at the two ends of a loop. */
+interface Change {
+  readonly mailbox: Mailbox;
+  readonly isReceivedFrom: boolean;
+  readonly gained: readonly Value[];
+  readonly lost: readonly Value[];
+}
+
+const resultsByModel = new WeakMap<Model, Map<number, readonly number[]>>();
+
+/** Returns the channels in which equal messages pile up. The list is empty unless the spec is proved endless. */
+export function findFillingChannels(
+  model: Model,
+  effort: number,
+  familiesOf: (model: Model) => readonly StampFamily[],
+): readonly number[] {
+  const results = cached(resultsByModel, model, () => new Map<number, readonly number[]>());
+  return cached(results, effort, () => {
+    const candidates = [...model.channels.keys()].filter((index) => mayFill(index, model));
+    return candidates.length === 0 ? [] : new Filling(model, candidates, familiesOf(model)).find(effort);
   });
 }
 
-function kindOfMessage(message: Value, { message: type }: Channel): number {
-  return type.kind === "variants" ? asProduct(message).shape.index : 0;
+/** False if the text shows that the channel is bounded, or if a constraint may bound it. */
+function mayFill(index: number, { channels, constraints, definitions, actions, processes }: Model): boolean {
+  const { max, slot } = present(channels[index]);
+  const isConstrained = constraints.some(({ predicate }) =>
+    hasPart(
+      predicate,
+      definitions,
+      (part) => part.kind === "enabled" || (part.kind === "variable" && part.slot === slot),
+    ),
+  );
+  if (max !== undefined || isConstrained) return false;
+  const sends = (body: Block) => statementsIn(body).some((each) => each.kind === "send" && each.channel === index);
+  return (
+    actions.some(({ body }) => sends(body)) ||
+    processes.some((process) => process.labels.some(({ body }, at) => sends(body) && isInLoop(at, process)))
+  );
 }
 
-interface Growth {
-  /** The channels in which equal messages pile up. */
-  readonly repeating: readonly number[];
-  /** By channel, the variants of messages whose stamps pile up. */
-  readonly piling: ReadonlyMap<number, readonly number[]>;
+function isInLoop(label: number, { labels }: Process): boolean {
+  const targetsOf = (at: number) =>
+    statementsIn(present(labels[at]).body).flatMap((each) => (each.kind === "goto" ? each.label : []));
+  const reached = new Set(targetsOf(label));
+  // Iteration over a set includes the elements added meanwhile.
+  for (const at of reached) for (const target of targetsOf(at)) reached.add(target);
+  return reached.has(label);
 }
 
-function findGrowth(model: Model, walks: readonly Walk[]): Growth {
-  const [repeating, piling] = [[] as number[], new Map<number, readonly number[]>()];
-  for (const [index, channel] of model.channels.entries()) {
-    if (channel.max !== undefined) continue;
-    const long = walks.flatMap((walk) =>
-      walk.filter((_, at) => at % 8 === 7).flatMap((values) => mailboxesOf(channel, values)),
-    );
-    const kinds = channel.message.kind === "variants" ? fieldTypesOf(channel.message) : [[channel.message]];
-    const countsOf = (kind: number) =>
-      long.map((mailbox) => {
-        const all = mailbox.filter((each) => kindOfMessage(each, channel) === kind);
-        return {
-          all: all.length,
-          distinct: all.filter((each, at) => all.findIndex((other) => same(each, other)) === at).length,
-        };
-      });
-    const piled = [...kinds.keys()].filter(
-      (kind) => kinds[kind]?.some(isUnbounded) && countsOf(kind).some(({ distinct }) => distinct >= LONG),
-    );
-    if (piled.length > 0) piling.set(index, channel.fifo ? [...kinds.keys()] : piled);
-    const isRepeated = (kind: number) =>
-      !piling.get(index)?.includes(kind) &&
-      countsOf(kind).some(({ all, distinct }) => all >= LONG && all - distinct >= 3);
-    if ([...kinds.keys()].some(isRepeated)) repeating.push(index);
+class Filling {
+  readonly #walker: Walker;
+  readonly #mailboxes: readonly Mailbox[];
+  readonly #found = new Set<number>();
+
+  constructor(
+    model: Model,
+    readonly candidates: readonly number[],
+    readonly families: readonly StampFamily[],
+  ) {
+    const program = programOf(model);
+    const starts = sampleStarts(program);
+    this.#mailboxes = candidates.flatMap((index) => {
+      const channel = present(model.channels[index]);
+      const whole = starts[0]?.[channel.slot];
+      const keys = whole instanceof FunctionValue ? keysOf(whole.entries) : [undefined];
+      return keys.map((key) => ({ index, channel, key, plentiful: new Set<string>() }));
+    });
+    const slots = new Set(this.#mailboxes.map(({ channel }) => channel.slot));
+    this.#walker = new Walker({ ...program }, families, starts, { slots, isSetback: (step) => this.#isSurplus(step) });
   }
-  return { repeating, piling };
+
+  find(effort: number): readonly number[] {
+    const found = this.#found;
+    const seek = (count: number, within: number) =>
+      this.#walker.search(within, (path, from) => {
+        this.#examine(path, from);
+        return found.size >= count || undefined;
+      });
+    if (seek(1, effort * FIRST_SHARE) && found.size < this.candidates.length)
+      seek(this.candidates.length, Math.max(effort, FURTHER_EFFORT));
+    return this.candidates.filter((index) => found.has(index));
+  }
+
+  /** Records the messages that pile up if the path repeats from that position on. */
+  #examine(path: readonly Visit[], from: number): void {
+    const [first, last] = [present(path[from]), present(path.at(-1))];
+    countWork(this.#mailboxes.length);
+    const changed = this.#mailboxes.filter((each) => messagesIn(each, first.values) !== messagesIn(each, last.values));
+    if (!changed.some((each) => messagesIn(each, last.values).size > messagesIn(each, first.values).size)) return;
+    const steps = path.slice(from + 1).map(({ step }) => present(step));
+    const changes = changed
+      .filter((mailbox) => !steps.some((step) => looksAt(mailbox, step)))
+      .map((mailbox) => changeOf(mailbox, first, last, steps))
+      .filter((change) => this.#isUnnoticed(change));
+    const isNew = (mailbox: Mailbox, message: Value) => !this.#isPlentiful(mailbox, message);
+    if (!changes.some(({ mailbox, gained }) => gained.some((each) => isNew(mailbox, each)))) return;
+
+    const without = (visit: Visit) => this.#without(changes, visit);
+    const [start, end] = [without(first), without(last)];
+    if (start.rest !== end.rest) return;
+    const thresholds = thresholdsOf(start, end, () => path.slice(from).map(without), this.families);
+    if (thresholds === undefined) return;
+    // The gaps are checked without these mailboxes, so no stamp may come out of one.
+    const isRising = thresholds.some(({ size }) => size > 0);
+    if (isRising && this.#found.size === 0 && changes.some(({ isReceivedFrom }) => isReceivedFrom)) return;
+    for (const { mailbox, gained } of changes) {
+      for (const { rest, stamps } of gained.map((each) => this.#stripMessage(mailbox, each))) {
+        const isRaised = thresholds.some((byOwner, at) =>
+          stamps[at]?.some((stamp) => stamp > Math.min(...byOwner.values())),
+        );
+        if (isRaised) continue;
+        mailbox.plentiful.add(rest);
+        this.#found.add(mailbox.index);
+      }
+    }
+  }
+
+  /** True if the steps of the loop remain enabled after this change. No expression of theirs reads the mailbox. */
+  #isUnnoticed({ mailbox, isReceivedFrom, gained, lost }: Change): boolean {
+    if (!isReceivedFrom) return true;
+    if (mailbox.plentiful.size > 0) return lost.every((each) => this.#isPlentiful(mailbox, each));
+    return !mailbox.channel.fifo && lost.length === 0 && gained.length > 0;
+  }
+
+  /** Returns the state with those mailboxes emptied. */
+  #without(changes: readonly Change[], visit: Visit): Stripped {
+    const values = [...visit.values];
+    for (const { mailbox } of changes) {
+      const { channel, key } = mailbox;
+      const empty = messagesIn(mailbox, values).clear();
+      values[channel.slot] =
+        key === undefined ? empty : new FunctionValue(entriesOf(present(values[channel.slot])).set(key, empty));
+    }
+    const parts = values.map((value, slot) =>
+      value === visit.values[slot] ? present(visit.parts[slot]) : this.#walker.strip(value, slot),
+    );
+    return joinParts(parts, this.families);
+  }
+
+  #stripMessage({ channel, key }: Mailbox, message: Value): Stripped {
+    const alone = List([message]);
+    return strip(key === undefined ? alone : denseFunction([[key, alone]]), channel.slot, this.families);
+  }
+
+  #isPlentiful(mailbox: Mailbox, message: Value): boolean {
+    return mailbox.plentiful.size > 0 && mailbox.plentiful.has(this.#stripMessage(mailbox, message).rest);
+  }
+
+  #isSurplus({ trail = [], values }: Frame): boolean {
+    return trail.some((event) => {
+      if (event.kind !== "send" || !this.#found.has(event.channel)) return false;
+      const mailbox = present(this.#mailboxes.find((each) => each.index === event.channel && hasKey(each, event.key)));
+      const copies = messagesIn(mailbox, values).count((each) => same(each, event.message));
+      return copies > ENOUGH_COPIES && this.#isPlentiful(mailbox, event.message);
+    });
+  }
 }
 
-export function findFillingChannels(model: Model, _effort: number): readonly number[] {
-  return model.channels.some(({ max }) => max === undefined) ? findGrowth(model, walksOf(model)).repeating : [];
+function messagesIn({ channel, key }: Mailbox, values: readonly Value[]): SequenceValue {
+  const whole = present(values[channel.slot]);
+  return asSequence(key === undefined ? whole : present(entriesOf(whole).get(key)));
+}
+
+/** An access without a key is one of the whole channel. */
+function hasKey(mailbox: Mailbox, key: Value | undefined): boolean {
+  return key === undefined || mailbox.key === undefined || same(key, mailbox.key);
+}
+
+/** True if an expression of the step reads the mailbox, or a statement assigns it. */
+function looksAt(mailbox: Mailbox, step: Frame): boolean {
+  const accesses = present(step.accesses).all();
+  countWork(1 + (accesses.length >> 3));
+  return accesses.some(({ slot, key }) => slot === mailbox.channel.slot && hasKey(mailbox, key));
+}
+
+function changeOf(mailbox: Mailbox, first: Visit, last: Visit, steps: readonly Frame[]): Change {
+  const isReceivedFrom = steps.some(({ trail = [] }) =>
+    trail.some(
+      (event) =>
+        (event.kind === "receive" || event.kind === "lose") &&
+        event.channel === mailbox.index &&
+        hasKey(mailbox, event.key),
+    ),
+  );
+  const gained = messagesIn(mailbox, last.values).toArray();
+  const lost: Value[] = [];
+  for (const message of messagesIn(mailbox, first.values)) {
+    const at = gained.findIndex((each) => same(each, message));
+    countWork(1 + (gained.length >> 3));
+    if (at < 0) lost.push(message);
+    else gained.splice(at, 1);
+  }
+  return { mailbox, isReceivedFrom, gained, lost };
 }
