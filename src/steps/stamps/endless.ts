@@ -177,7 +177,10 @@ export class Walker {
     this.#seen.clear();
     const start = this.#enter(present(starts[Math.floor(this.#random() * starts.length)]));
     const path = start ? [start] : [];
-    const byRest = new Map<string, number[]>();
+    const groups = new Map<string, number[]>();
+    // Small stamps cannot rise. Among many of their values, the start of a long loop would not be compared.
+    const isFine = this.watch !== undefined || length > RUN_LENGTH * scaleOf(this.program);
+    const groupOf = (visit: Visit): string => (isFine ? `${visit.rest} ${this.#smallStampsOf(visit)}` : visit.rest);
     let highest = 0;
     for (let left = length; left > 0 && path.length > 0; left--) {
       const last = present(path.at(-1));
@@ -185,11 +188,11 @@ export class Walker {
       const next = this.#successorOf(last);
       if (next === undefined) {
         path.pop();
-        byRest.get(last.rest)?.pop();
+        groups.get(groupOf(last))?.pop();
         continue;
       }
       path.push(next);
-      const alike = cached(byRest, next.rest, (): number[] => []);
+      const alike = cached(groups, groupOf(next), (): number[] => []);
       for (const from of alike.slice(-MAX_COMPARED)) {
         const found = judge(path, from);
         if (found !== undefined) return found;
@@ -199,6 +202,14 @@ export class Walker {
       if (height > highest) [highest, left] = [height, length];
     }
     return undefined;
+  }
+
+  #smallStampsOf({ parts }: Visit): readonly (number | undefined)[] {
+    return this.families.flatMap(({ slots, anchor, mayFloat }, at) =>
+      slots
+        .filter((slot) => !mayFloat && !this.watch?.slots.has(slot))
+        .flatMap((slot) => stampsOf(parts[slot], at).map((stamp) => (stamp > anchor ? undefined : stamp))),
+    );
   }
 
   /** The generator of Park and Miller. */

@@ -32,7 +32,7 @@ import { joinParts, type Stripped, strip } from "./places.js";
 /** A finite spec pays for the whole search for the first channel, and its steps are recorded. */
 const FIRST_SHARE = 0.5;
 /** Only an endless spec pays for the search for further channels. */
-const FURTHER_EFFORT = 4;
+const FURTHER_EFFORT = 2;
 /** A greedy run avoids sending more copies of a plentiful message, so that it reaches later phases. */
 const ENOUGH_COPIES = 2;
 

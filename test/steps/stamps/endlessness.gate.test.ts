@@ -15,16 +15,16 @@ function modelOf(text: string): Model {
   return model;
 }
 
-function fillingIn(text: string, effort = SMALL): readonly string[] {
+function fillingIn(text: string): readonly string[] {
   const model = modelOf(text);
-  return findFillingChannels(model, effort, familiesOfSteps).map((at) => present(model.channels[at]).name);
+  return findFillingChannels(model, SMALL, familiesOfSteps).map((at) => present(model.channels[at]).name);
 }
 
-function risingIn(text: string, row: string, effort = SMALL): readonly string[] | undefined {
+function risingIn(text: string, row: string): readonly string[] | undefined {
   const model = modelOf(text);
   const variant = stampVariant(model, [...model.claims.keys()], present(VARIANTS.find(({ name }) => name === row)));
   if (variant === undefined || !("model" in variant)) throw new Error(`no variant: ${variant?.reason}`);
-  return variant.proveEndless(effort);
+  return variant.proveEndless(SMALL);
 }
 
 const ONE = "channel c of bool\n";
@@ -76,7 +76,7 @@ describe("no channel fills with equal messages", () => {
     ],
     ["ever different stamps", "channel c of int\nvar n: int = 0\naction Send { n += 1  send n to c }"],
   ])("with %s", (_, text) => {
-    expect(fillingIn(text, 1)).toEqual([]);
+    expect(fillingIn(text)).toEqual([]);
   });
 });
 
@@ -104,6 +104,11 @@ describe("the channels that fill", () => {
       "a timer of 300 ticks",
       `${ONE}${RELAY}var t: 0..300 = 0\naction Tick { if t == 300 { t := 0  send true to c } else { t += 1 } }`,
       "c d",
+    ],
+    [
+      "a timer without a closed range",
+      `${ONE}var t: int = 0\naction Tick { if t == 10 { t := 0  send true to c } else { t += 1 } }`,
+      "c",
     ],
     [
       "a late phase",
@@ -167,7 +172,7 @@ describe("with owners", () => {
       "var left: 0..250 = 250\naction Send(k in 1..2) { when left > 0  left -= 1  sent[k] += 1  got[k] += 1 }",
     ],
   ])("there is no proof if %s", (_, text) => {
-    expect(risingIn(LINKS + text, "owners", 1)).toBeUndefined();
+    expect(risingIn(LINKS + text, "owners")).toBeUndefined();
   });
 
   test("counts of coins rise, although most behaviours stop them", () => {
@@ -222,6 +227,6 @@ describe("numbers that grow slowly", () => {
       action A { when left > 0  left -= 1  a += 1 }\naction B { when left > 0 and b < a  left -= 1  b += 1 }`,
     ],
   ])("have no proof if %s ends them", (_, text) => {
-    expect(risingIn(text, "renumbering", 1)).toBeUndefined();
+    expect(risingIn(text, "renumbering")).toBeUndefined();
   });
 });
