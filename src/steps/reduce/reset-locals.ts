@@ -128,7 +128,7 @@ class ProcessRewriter {
       // A reset must not turn a stuttering step into one that changes the state.
       if (label === from || present(this.#live[label]).has(slot)) this.#filled[label]?.add(slot);
       else {
-        resets.push({ kind: "assign", slot, path: pathToOwn(this.#process, span), value, span });
+        resets.push({ kind: "assign", slot, path: pathToOwn(this.#process, span), value, deadAt: label, span });
         this.reset.add(slot);
       }
     }
