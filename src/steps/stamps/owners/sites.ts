@@ -40,6 +40,6 @@ export function siteOfField<T>(
   return { path: `${site.path}/${variant}.${at}`, atoms };
 }
 
-export function isPlain(type: Type): boolean {
+function isPlain(type: Type): boolean {
   return componentsOf(type).length === 0 && !isUnbounded(type);
 }
