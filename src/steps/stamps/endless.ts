@@ -54,11 +54,14 @@ interface Habit {
   readonly isGreedy: boolean;
 }
 
+/** Returns the end of a branch, with its trail. Recording is slow, so the branch runs again on demand. */
+type Step = () => Frame;
+
 /** What a search for filling channels changes in a walk. */
 export interface Watch {
   /** The two ends of a loop may differ in these. */
   readonly slots: ReadonlySet<number>;
-  isSetback(step: Frame): boolean;
+  isSetback(step: Step): boolean;
 }
 
 /** Returns a result if the path is a proof from that position on. */
@@ -66,8 +69,8 @@ type Judge<T> = (path: readonly Visit[], from: number) => T | undefined;
 
 export interface Visit extends Stripped {
   readonly values: Values;
-  /** The end of the branch that led here. With a `Watch`, it has a trail. */
-  readonly step: Frame | undefined;
+  /** The step that led here. */
+  readonly step: Step | undefined;
   readonly key: string;
   /** The number of processes that are done. */
   readonly ended: number;
@@ -231,18 +234,14 @@ export class Walker {
   #successorOf(visit: Visit): Visit | undefined {
     const frame = new Frame(this.program, visit.values);
     let setback: Visit | undefined;
-    for (const [index, { model, member }] of this.#ranked([...this.#actors.entries()], "actor")) {
-      const ends: Frame[] = [];
-      let label = 0;
-      const end = (step: Frame, transition: number): boolean => {
-        countWork(WORK.branch);
-        label = transition;
-        return ends.push(step) < MAX_BRANCHES;
-      };
-      const start = this.watch ? frame.startTrail() : frame;
-      eachBranch(model, start, { tried: () => countWork(WORK.branch), end, fault: () => false }, [member]);
-      for (const step of this.#ranked(ends, `${index} ${label}`)) {
-        const next = this.#enter(step.values, visit, step);
+    for (const [index, actor] of this.#ranked([...this.#actors.entries()], "actor")) {
+      const { ends, label } = branchesOf(actor, frame);
+      for (const [at, { values }] of this.#ranked([...ends.entries()], `${index} ${label}`)) {
+        let recorded: Frame | undefined;
+        const next = this.#enter(values, visit, () => {
+          recorded ??= present(branchesOf(actor, frame.startTrail()).ends[at]);
+          return recorded;
+        });
         if (next === undefined) continue;
         if (!this.#isGreedy || !this.#isSetback(visit, next)) return next;
         setback ??= next;
@@ -270,7 +269,7 @@ export class Walker {
   }
 
   /** Returns undefined if this run has seen the state, or a constraint excludes it. */
-  #enter(values: Values, before?: Visit, step?: Frame): Visit | undefined {
+  #enter(values: Values, before?: Visit, step?: Step): Visit | undefined {
     const { families, watch } = this;
     const parts = values.map((value, slot) =>
       before && before.values[slot] === value ? present(before.parts[slot]) : this.strip(value, slot),
@@ -298,6 +297,18 @@ export class Walker {
     );
     return heights.reduce((sum, height) => sum + height, 0);
   }
+}
+
+function branchesOf({ model, member }: Actor, frame: Frame): { ends: readonly Frame[]; label: number } {
+  const ends: Frame[] = [];
+  let label = 0;
+  const end = (after: Frame, transition: number): boolean => {
+    countWork(WORK.branch);
+    label = transition;
+    return ends.push(after) < MAX_BRANCHES;
+  };
+  eachBranch(model, frame, { tried: () => countWork(WORK.branch), end, fault: () => false }, [member]);
+  return { ends, label };
 }
 
 /** Guesses the number of steps in a long round: the most values that a counter or a label may pass through. */

@@ -29,10 +29,10 @@ import { joinParts, type Stripped, strip } from "./places.js";
  * only evidence, but it finds the replies to repeated requests at once.
  */
 
-/** A finite spec pays for the whole search for the first channel, and its steps are recorded. */
+/** A finite spec pays for the whole search for the first channel. */
 const FIRST_SHARE = 0.5;
 /** Only an endless spec pays for the search for further channels. */
-const FURTHER_EFFORT = 2;
+const FURTHER_EFFORT = 3;
 /** A greedy run avoids sending more copies of a plentiful message, so that it reaches later phases. */
 const ENOUGH_COPIES = 2;
 
@@ -113,7 +113,10 @@ class Filling {
       return keys.map((key) => ({ index, channel, key, plentiful: new Set<string>() }));
     });
     const slots = new Set(this.#mailboxes.map(({ channel }) => channel.slot));
-    this.#walker = new Walker({ ...program }, families, starts, { slots, isSetback: (step) => this.#isSurplus(step) });
+    this.#walker = new Walker({ ...program }, families, starts, {
+      slots,
+      isSetback: (step) => this.#found.size > 0 && this.#isSurplus(step()),
+    });
   }
 
   find(effort: number): readonly number[] {
@@ -134,7 +137,7 @@ class Filling {
     countWork(this.#mailboxes.length);
     const changed = this.#mailboxes.filter((each) => messagesIn(each, first.values) !== messagesIn(each, last.values));
     if (!changed.some((each) => messagesIn(each, last.values).size > messagesIn(each, first.values).size)) return;
-    const steps = path.slice(from + 1).map(({ step }) => present(step));
+    const steps = path.slice(from + 1).map(({ step }) => present(step)());
     const changes = changed
       .filter((mailbox) => !steps.some((step) => looksAt(mailbox, step)))
       .map((mailbox) => changeOf(mailbox, first, last, steps))
