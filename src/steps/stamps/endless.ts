@@ -61,7 +61,7 @@ type Step = () => Frame;
 export interface Watch {
   /** The two ends of a loop may differ in these. */
   readonly slots: ReadonlySet<number>;
-  isSetback(step: Step): boolean;
+  isSetback(before: Values, after: Values): boolean;
 }
 
 /** Returns a result if the path is a proof from that position on. */
@@ -255,7 +255,7 @@ export class Walker {
     const isLowered = (slot: number, family: number): boolean =>
       this.program.model.variables[slot]?.role.kind === "variable" &&
       greatestOf(stampsOf(after.parts[slot], family)) < greatestOf(stampsOf(before.parts[slot], family));
-    if (this.watch?.isSetback(present(after.step))) return true;
+    if (this.watch?.isSetback(before.values, after.values)) return true;
     return (
       after.ended > before.ended || this.families.some(({ slots }, at) => slots.some((slot) => isLowered(slot, at)))
     );

@@ -32,9 +32,9 @@ import { joinParts, type Stripped, strip } from "./places.js";
 /** A finite spec pays for the whole search for the first channel. */
 const FIRST_SHARE = 0.5;
 /** Only an endless spec pays for the search for further channels. */
-const FURTHER_EFFORT = 3;
-/** A greedy run avoids sending more copies of a plentiful message, so that it reaches later phases. */
-const ENOUGH_COPIES = 2;
+const FURTHER_EFFORT = 1.5;
+/** A greedy run avoids making a mailbox longer than this, so that it reaches later phases. */
+const LONG = 3;
 
 interface Mailbox {
   readonly index: number;
@@ -115,7 +115,8 @@ class Filling {
     const slots = new Set(this.#mailboxes.map(({ channel }) => channel.slot));
     this.#walker = new Walker({ ...program }, families, starts, {
       slots,
-      isSetback: (step) => this.#found.size > 0 && this.#isSurplus(step()),
+      isSetback: (before, after) =>
+        this.#mailboxes.some((each) => messagesIn(each, after).size > Math.max(LONG, messagesIn(each, before).size)),
     });
   }
 
@@ -194,15 +195,6 @@ class Filling {
 
   #isPlentiful(mailbox: Mailbox, message: Value): boolean {
     return mailbox.plentiful.size > 0 && mailbox.plentiful.has(this.#stripMessage(mailbox, message).rest);
-  }
-
-  #isSurplus({ trail = [], values }: Frame): boolean {
-    return trail.some((event) => {
-      if (event.kind !== "send" || !this.#found.has(event.channel)) return false;
-      const mailbox = present(this.#mailboxes.find((each) => each.index === event.channel && hasKey(each, event.key)));
-      const copies = messagesIn(mailbox, values).count((each) => same(each, event.message));
-      return copies > ENOUGH_COPIES && this.#isPlentiful(mailbox, event.message);
-    });
   }
 }
 
