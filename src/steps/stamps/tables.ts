@@ -1,4 +1,4 @@
-import type { Expr, Type } from "../../typed/ir/ir.js";
+import type { Expr, ExprNode, Type } from "../../typed/ir/ir.js";
 import { INT } from "../lower/context.js";
 import type { Builder } from "../memory/terms.js";
 import type { StampFamily } from "../model.js";
@@ -10,8 +10,8 @@ export const WIDE = 1000;
 export const STAMPS = setOf(INT);
 /** The anchor, and then the new number of each stamp above it, in ascending order. */
 export const TABLE: Type = { kind: "seq", of: INT, max: undefined };
-/** The choices of several gaps multiply. A step with more outcomes than this is an error of the variant. */
-export const OUTCOMES: Type = { kind: "range", low: 0, high: 256 };
+/** The choices of all gaps and owners multiply. A step with more outcomes than this is an error of the variant. */
+const OUTCOMES: Type = { kind: "range", low: 0, high: 256 };
 /** Each such definition is compiled once for all steps, and keeps its results. */
 export const SHARED = { isOfMonitor: true } as const;
 
@@ -59,9 +59,7 @@ export class Tables {
         const [eachGap, chosen] = t.each(this.#meaningsOf(gap));
         const width = t.if(t.less(chosen, t.number(this.family.cap)), chosen, t.number(WIDE));
         const longer = t.builtin("append", TABLE, table, t.check(t.plus(t.builtin("last", INT, table), width), INT));
-        return t.let(t.collect([eachTable, eachGap], longer), (all) =>
-          t.let(t.check(t.size(all), OUTCOMES), () => all),
-        );
+        return withFewOutcomes(t.collect([eachTable, eachGap], longer), t);
       });
     });
   }
@@ -82,8 +80,18 @@ export class Tables {
   }
 }
 
-export function fold(t: Builder, set: Expr, initial: Expr, write: (sum: Expr, element: Expr) => Expr): Expr {
+export function withFewOutcomes(outcomes: Expr, t: Builder): Expr {
+  return t.let(outcomes, (all) => t.let(t.check(t.size(all), OUTCOMES), () => all));
+}
+
+export function fold(
+  t: Builder,
+  set: Expr,
+  initial: Expr,
+  write: (sum: Expr, element: Expr) => Expr,
+  more?: Pick<ExprNode<"fold">, "isUnordered">,
+): Expr {
   const [binder, element] = t.each(set);
   const { binding: accumulator, value } = t.name(initial.type);
-  return t.node("fold", initial.type, { accumulator, initial, binder, body: write(value, element) });
+  return t.node("fold", initial.type, { accumulator, initial, binder, body: write(value, element), ...more });
 }

@@ -8,7 +8,7 @@ import { fieldTypesOf } from "./shapes.js";
 import { fold } from "./tables.js";
 
 /** Returns what becomes of one stamp. */
-type Visit = (stamp: Expr, site: Site<Expr>) => Expr;
+export type Visit = (stamp: Expr, site: Site<Expr>) => Expr;
 
 /** Writes the expressions that reach each stamp in a value. */
 export class Traversal {

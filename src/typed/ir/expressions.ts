@@ -122,6 +122,8 @@ export interface ExprOf {
     readonly entries: readonly { readonly key: Expr; readonly value: Expr }[];
   };
   fold: {
+    /** True in a `fold` that no text has, if the order of the elements cannot matter. */
+    readonly isUnordered?: true;
     readonly accumulator: Binding;
     readonly initial: Expr;
     readonly binder: Binder;

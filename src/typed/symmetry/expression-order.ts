@@ -14,6 +14,7 @@ export function isEquivariant(expr: Expr, hasSymmetricValues: (type: Type) => bo
   const hasPlainOperands = (): boolean => !childrenOf(expr).some(({ type }) => hasSymmetricValues(type));
   switch (expr.kind) {
     case "fold":
+      if (expr.isUnordered) return true;
       return !hasSymmetricValues(expr.binder.set.type) || ignoresElements(expr) || aggregateOf(expr) !== undefined;
     case "builtin":
       return UNORDERED_BUILTINS.has(expr.name) || (NUMERIC_BUILTINS.has(expr.name) && hasPlainOperands());

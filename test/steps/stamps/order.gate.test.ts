@@ -138,6 +138,10 @@ describe("a family that floats", () => {
       invariant I: n < 3 or a <= b`,
     ],
     [
+      "has a local that is live at the start",
+      `${CHASE}process P { var got: int = 0  use: assert got != a - 30  idle: skip  get: got := a  goto use }`,
+    ],
+    [
       "has a blank above its other numbers",
       `${CHASE}process P { var got: int = 30  get: got := a  use: when got <= b  goto get }\ninvariant I: a != b`,
     ],
@@ -161,8 +165,8 @@ describe("sizes", () => {
   test.each([
     ["1..3", "int", 8],
     ["1..3", "0..", 8],
-    ["symmetric 3", "int", 8],
-  ])("each of the links %s with %s has two states", async (type, stamp, states) => {
+    ["symmetric 3", "int", 4],
+  ])("the links %s with %s have two states each", async (type, stamp, states) => {
     expect(await countStates(links(type, stamp), FLOATING, OWNERS)).toBe(states);
   });
 
