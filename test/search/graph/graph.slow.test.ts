@@ -154,11 +154,17 @@ function formed(property: () => Property<State>): Property<State> | undefined {
 
 describe("of every small model of the repository that claims something about behaviours", () => {
   const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
+  const infinite = [
+    "examples/bakery.steps",
+    "specs/lamport_mutex.steps",
+    "specs/lamport_slim.steps",
+    "specs/ricart_agrawala.steps",
+    "specs/suzuki_kasami.steps",
+  ];
   const cases = files.flatMap((file) => {
     const { models, model: only } = compileSpec(file);
     if (only === undefined || asking(only).length === 0) return [];
-    // Their graphs are infinite.
-    if (["examples/bakery.steps", "specs/lamport_mutex.steps", "specs/ricart_agrawala.steps"].includes(file)) return [];
+    if (infinite.includes(file)) return [];
     return (models.length === 0 ? [undefined] : models).flatMap((name) => {
       const { model } = compileSpec(file, name);
       // Without symmetry, which this test does not use, these have too many states.
