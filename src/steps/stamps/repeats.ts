@@ -25,11 +25,11 @@ function repeated(limit: Limit): Rule {
   return { obstacleIn, rewrite: (model, given) => withRepeats(model, given, limit), addsMoves: true };
 }
 
-function withRepeats(model: Model, { claims, filling }: Given, limit: Limit): Model | undefined {
+function withRepeats(model: Model, { filling }: Given, limit: Limit): Model | undefined {
   if (filling.length === 0) return undefined;
   const t = new Builder(model, model.tree.spec.name.span);
-  // Fairness depends on whether a step changes anything.
-  const tick = claims.some((at) => model.claims[at]?.kind === "property") ? addTick(t) : undefined;
+  // Fairness and findings depend on whether a step changes anything.
+  const tick = addTick(t);
   const isMerged = (statement: Statement): statement is Transfer =>
     (statement.kind === "send" || statement.kind === "receive") && filling.includes(statement.channel);
   const rewrite = (body: Block): Block => {
@@ -38,10 +38,10 @@ function withRepeats(model: Model, { claims, filling }: Given, limit: Limit): Mo
     if (!statementsIn(body).some(isMerged)) return body;
     return blockOf((out) => {
       // Each transfer assigns the same value, so two of them do not cancel.
-      const flip = tick ? [tick.put(t.not(t.bind(tick.get(), out)))] : [];
+      const flip = tick.put(t.not(t.bind(tick.get(), out)));
       const replace = (block: Block): Block =>
         block.flatMap((each) =>
-          isMerged(each) ? [...flip, ...merged(each, limit, t)] : withParts(each, (expr) => expr, replace),
+          isMerged(each) ? [flip, ...merged(each, limit, t)] : withParts(each, (expr) => expr, replace),
         );
       out.push(...replace(body));
     });
