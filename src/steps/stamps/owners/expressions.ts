@@ -1,6 +1,9 @@
 import { present } from "../../../base/present.js";
+import { programOf } from "../../../typed/interpreter/semantics/program.js";
 import { type Binder, componentsOf, type Expr, type ExprNode, type Model, type Pattern } from "../../../typed/ir/ir.js";
 import { eachChild, subpatternsOf } from "../../../typed/ir/visit.js";
+import { isTotal } from "../../../typed/symmetry/totality.js";
+import { summaryOf } from "../../../typed/values/evaluation-rules.js";
 import { withAnyBounds } from "../../lower/range-checks.js";
 import { TooComplex } from "../shapes.js";
 import type { Meetings } from "./meetings.js";
@@ -22,6 +25,8 @@ export interface Scope {
   /** By slot, the term of its present value. */
   readonly store: readonly Term[];
   readonly facts: Facts;
+  /** True for a property, and for an operand of a temporal formula. */
+  readonly isInFormula?: boolean;
 }
 
 export function withFacts(facts: Facts, scope: Scope): Scope {
@@ -94,10 +99,23 @@ export class Evaluator {
       if (condition.kind === "and") this.demand(condition.left, scope);
       else this.of(condition.left, scope);
       this.demand(condition.right, withFacts(this.factsIf(true, condition.left, scope), scope));
+    } else if (condition.kind === "call" && !this.model.definitions[condition.definition]?.result) {
+      const { body } = present(this.model.definitions[condition.definition]);
+      this.demand(body, this.#bindArguments(condition, scope));
     } else this.of(condition, scope);
   }
 
   of(expr: Expr, scope: Scope): Symbolic {
+    if (!scope.isInFormula) return this.#evaluate(expr, scope);
+    // Each predicate of a formula is evaluated in each state, whatever stands around it.
+    return this.#evaluate(expr, { ...this.#inAnyState(scope), isInFormula: summaryOf(expr, this.model).isTemporal });
+  }
+
+  #inAnyState({ names, store }: Scope): Scope {
+    return { names, store: store.map(() => this.#symbols.fresh()), facts: [] };
+  }
+
+  #evaluate(expr: Expr, scope: Scope): Symbolic {
     const [symbols, { meetings }, { facts }] = [this.#symbols, this, scope];
     const of = (part: Expr): Symbolic => this.of(part, scope);
     symbols.countWork();
@@ -203,16 +221,16 @@ export class Evaluator {
         const subject = of(expr.subject);
         return symbols.oneOf(expr.arms.map(({ pattern, body }) => this.of(body, this.bind(pattern, subject, scope))));
       }
-      case "quantifier":
+      case "quantifier": {
         // It stops at the element that decides it, so the order can hide an error.
-        this.of(expr.body, this.bindInOrder(expr.binders, scope));
+        const isAnyOrder = isTotal(expr, programOf(this.model));
+        this.of(expr.body, isAnyOrder ? this.bindAny(expr.binders, scope) : this.bindInOrder(expr.binders, scope));
         return symbols.plain();
-      case "the":
-      case "filter": {
-        this.of(expr.kind === "the" ? expr.body : expr.predicate, this.bindAny([expr.binder], scope));
-        const all = of(expr.binder.set);
-        return expr.kind === "the" ? all.element() : symbols.collection(all.element);
       }
+      case "the":
+        return this.#filter(expr.binder, expr.body, scope).element();
+      case "filter":
+        return this.#filter(expr.binder, expr.predicate, scope);
       case "map":
         return this.#setOf(() => this.of(expr.element, this.bindAny(expr.binders, scope)), expr, scope);
       case "fold":
@@ -221,12 +239,12 @@ export class Evaluator {
       case "require":
         return of(expr.operand);
       case "prime":
+        this.of(expr.operand, this.#inAnyState(scope));
+        return symbols.plain();
       case "always":
       case "eventually":
       case "until":
       case "leadsTo":
-        eachChild(expr, (child) => this.of(child, { ...scope, store: scope.store.map(() => symbols.fresh()) }));
-        return symbols.plain();
       case "not":
       case "iff":
       case "negate":
@@ -279,24 +297,34 @@ export class Evaluator {
     return this.#symbols.plain(this.#symbols.termOf(operator, left.term, right.term));
   }
 
-  #call(call: ExprNode<"call" | "recursiveCall">, scope: Scope): Symbolic {
-    const { parameters, body, result } = present(this.model.definitions[call.definition]);
+  #bindArguments(call: ExprNode<"call" | "recursiveCall">, scope: Scope): Scope {
+    const { parameters, result } = present(this.model.definitions[call.definition]);
     const values = call.arguments.map((each) => this.of(each, scope));
-    const scopeWith = (valueAt: (at: number) => Symbolic): Scope =>
-      parameters.reduce((inner, { number }, at) => withName(number, valueAt(at), inner), scope);
-    if (result === undefined)
-      return this.of(
-        body,
-        scopeWith((at) => present(values[at])),
-      );
     // One run with arbitrary arguments stands for all calls of a recursion. No stamp goes in or out.
+    const valueAt = (at: number): Symbolic => (result ? this.#symbols.plain() : present(values[at]));
+    return parameters.reduce((inner, { number }, at) => withName(number, valueAt(at), inner), scope);
+  }
+
+  #call(call: ExprNode<"call" | "recursiveCall">, scope: Scope): Symbolic {
+    const { body, result } = present(this.model.definitions[call.definition]);
+    const inner = this.#bindArguments(call, scope);
+    if (result === undefined) return this.of(body, inner);
     if (!this.#recursing.has(call.definition)) {
-      const arbitrary = scopeWith(() => this.#symbols.plain());
       this.#recursing.add(call.definition);
-      this.of(body, arbitrary);
+      this.of(body, inner);
       this.#recursing.delete(call.definition);
     }
     return this.#symbols.plain();
+  }
+
+  #filter(binder: Binder, predicate: Expr, scope: Scope): Symbolic {
+    this.of(predicate, this.bindAny([binder], scope));
+    const all = this.of(binder.set, scope);
+    return this.#symbols.collection(() => {
+      const element = all.element();
+      const facts = this.factsIf(true, predicate, this.bind(present(binder.patterns[0]), element, scope));
+      return this.#symbols.given(facts, element);
+    });
   }
 
   #entries(base: Expr | undefined, entries: readonly { key: Expr; value: Expr }[], scope: Scope): Symbolic {

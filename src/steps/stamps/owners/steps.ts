@@ -25,7 +25,7 @@ export function findMeetings(model: Model, selected: readonly number[]): Meeting
   const claims = selected.map((at) => present(model.claims[at]));
   for (const { kind, predicate } of claims)
     if (kind === "invariant") evaluator.demand(present(predicate), start);
-    else evaluator.of(present(predicate), start);
+    else evaluator.of(present(predicate), { ...start, isInFormula: kind === "property" });
   if (claims.some(({ kind }) => kind === "property"))
     for (const { binders, writtenCondition } of model.fairness)
       if (writtenCondition) evaluator.of(writtenCondition, evaluator.bindAny(binders, start));

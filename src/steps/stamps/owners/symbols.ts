@@ -70,7 +70,8 @@ export class Symbols {
     return {
       term,
       origins: [],
-      field: (variant, at) => this.plain(this.termOf(`field ${variant} ${at}`, term)),
+      // Without the variant, a field that all variants have at one position has one term.
+      field: (_, at) => this.plain(this.termOf(`field ${at}`, term)),
       value: (key) => this.plain(this.termOf("value", term, key.term)),
       element: (index = this.fresh()) => this.plain(this.termOf("element", term, index)),
     };
@@ -86,8 +87,9 @@ export class Symbols {
     if (options.length === 1) return present(options[0]);
     const origins = options.flatMap((each) => each.origins);
     this.countWork(options.length + origins.length);
+    const terms = new Set(options.map((each) => each.term));
     return {
-      term: this.fresh(),
+      term: terms.size === 1 ? present(options[0]).term : this.fresh(),
       origins,
       options,
       field: (variant, at) => this.oneOf(options.map((each) => each.field(variant, at))),
