@@ -10,29 +10,27 @@ import type { Expr } from "../../../../src/typed/ir/ir.js";
 import { eachChild, hasPart } from "../../../../src/typed/ir/visit.js";
 import type { Random } from "../../../support/mutations.js";
 import { initialOf, stateText, successorsOf } from "../../../support/spec.js";
+import { FAR, type Leeway, mayStandFor, numbersIn, outlineOf, type Parts, split } from "./states.js";
 
 /*
  * Each walk of a spec needs a walk of its variant that no claim can distinguish from it. This file seeks that walk by
- * backtracking, in the reference interpreter. It computes no family, anchor or cap, and renumbers nothing.
+ * backtracking, in the reference interpreter. It computes no family, owner, anchor or cap, and renumbers nothing.
  */
-
-/** A smaller number of the variant lies below all wide gaps, so it has to be the real number. */
-const FAR = 500;
-const NUMBER = /(?<=[[,])-?\d+/g;
-/** Under `memory`, the variant may number the kinds of its log entries differently. */
-const LOG_ENTRY = /"E\d+"/g;
 
 interface Step {
   readonly transition: string;
-  /** The transition, its error or stuttering, and the successor without its numbers. */
+  /** The transition, its error, its stuttering unless the variant adds moves, and the successor without its numbers. */
   readonly label: string;
   /** The values of the step invariants. */
   readonly truths?: string;
+  readonly moves?: boolean;
   readonly next?: Node;
 }
 
-interface Node {
+interface Node extends Parts {
   readonly state: State;
+  /** The values of the real spec's variables. */
+  readonly written: string;
   readonly outline: string;
   readonly numbers: readonly number[];
   steps?: readonly Step[];
@@ -61,19 +59,29 @@ export class Graph {
   readonly #nodes = new Map<string, Node>();
   readonly #ofStates: Expr[] = [];
   readonly #ofSteps: Expr[] = [];
+  readonly #ofFairSteps: Expr[] = [];
+  /** True if a claim can tell a move from stuttering. */
+  readonly seesMoves: boolean;
 
-  /** @param slots how many variables the real spec has */
   constructor(
     model: Model,
     claims: readonly number[],
-    private readonly slots: number,
+    private readonly real: Model,
+    readonly leeway: Leeway,
   ) {
     this.engine = interpret(model, []);
     this.#system = this.engine.system as Interpreter;
-    for (const { kind, predicate } of claims.map((claim) => present(model.claims[claim]))) {
+    const accepted = claims.map((claim) => present(model.claims[claim]));
+    for (const { kind, predicate } of accepted) {
       if (kind === "step invariant") this.#ofSteps.push(present(predicate));
-      else this.#ofStates.push(...atomsOf(present(predicate), model));
+      else if (kind === "invariant" || kind === "property") this.#ofStates.push(...atomsOf(present(predicate), model));
+      else throw new Error(`added behaviours can make this true: ${kind}`);
     }
+    this.seesMoves = accepted.some(({ kind }) => kind !== "invariant");
+    if (accepted.some(({ kind }) => kind === "property"))
+      this.#ofFairSteps.push(
+        ...model.fairness.flatMap((each) => (each.binders.length ? [] : (each.writtenCondition ?? []))),
+      );
     const written = model.constraints.filter(({ name }) => name !== SIZE_LIMIT);
     this.#ofStates.push(...written.map(({ predicate }) => predicate));
     this.starts = initialOf(this.engine).map((state): Step => {
@@ -86,8 +94,10 @@ export class Graph {
   #nodeOf(state: State): Node {
     const values = this.engine.values(state);
     return cached(this.#nodes, JSON.stringify(values), () => {
-      const text = JSON.stringify(values.slice(0, this.slots)).replace(LOG_ENTRY, '"E"');
-      return { state, outline: text.replace(NUMBER, "_"), numbers: [0, ...(text.match(NUMBER) ?? []).map(Number)] };
+      const parts = split(values, this.real, this.leeway);
+      const numbers = [0, ...[parts.kept, parts.merged, parts.ignored].flatMap(numbersIn)];
+      const written = JSON.stringify(values.slice(0, this.real.variables.length));
+      return { ...parts, state, written, outline: outlineOf(parts.kept), numbers };
     });
   }
 
@@ -95,9 +105,12 @@ export class Graph {
     node.steps ??= successorsOf(this.engine, node.state).map(({ transition, state, fault }): Step => {
       if (state === undefined) return { transition, label: `${transition} ${fault?.kind}` };
       const next = this.#nodeOf(state);
-      const truths = this.#ofSteps.map((each) => truthText(this.#system.evaluate(each, node.state, state)));
-      const label = `${transition} ${next === node ? "stutters" : next.outline}`;
-      return { transition, label, truths: truths.join(), next };
+      const truthsOf = (all: readonly Expr[]) =>
+        all.map((each) => truthText(this.#system.evaluate(each, node.state, state))).join();
+      const moves = next !== node;
+      const outcome = moves || this.leeway.addsMoves ? next.outline : "stutters";
+      const label = `${transition} ${outcome} ${truthsOf(this.#ofFairSteps)}`;
+      return { transition, label, truths: truthsOf(this.#ofSteps), moves, next };
     });
     return node.steps;
   }
@@ -145,9 +158,25 @@ function walk(graph: Graph, length: number, choose: (steps: Step[], at: number) 
   return taken;
 }
 
+function isLoss({ transition }: Step): boolean {
+  return transition.startsWith("lose ");
+}
+
 function mayBeImage(real: Step, { label, truths, next }: Step): boolean {
   if (label !== real.label || truths !== real.truths) return false;
-  return (next?.numbers ?? []).every((number, at) => number >= FAR || number === real.next?.numbers[at]);
+  return !next || (mayStandFor(next.kept, real.next?.kept) && mayStandFor(next.merged, real.next?.merged));
+}
+
+/** Returns the steps of the variant, from the state `from`, that may be the image of `step`. */
+function imagesOf(step: Step, ours: readonly Step[], theirs: readonly Step[], variant: Graph, from?: Node) {
+  // The loss of one copy among several needs no step. No step invariant has a value there.
+  if (from && isLoss(step) && variant.leeway.channels.length > 0)
+    return [...theirs, { ...step, truths: "", next: from }].filter((each) => mayBeImage(step, each));
+  const images = theirs.filter((each) => mayBeImage(step, each));
+  // If only the variant enables a transition for fairness, the image has to take it without leaving the real state.
+  const isEnabled = (steps: readonly Step[]) => steps.some((each) => each.moves && each.transition === step.transition);
+  const mustMove = step.moves || (step.next && isEnabled(theirs) && !isEnabled(ours));
+  return variant.seesMoves && mustMove ? images.filter(({ moves }) => moves) : images;
 }
 
 /** Only orders the search: it grows with each pair of numbers that has another difference. */
@@ -156,22 +185,26 @@ function distance(real: Node, image: Node): number {
   for (const [one, number] of image.numbers.entries())
     for (let other = 0; other < one; other++) {
       const gap = number - present(image.numbers[other]);
-      const realGap = present(real.numbers[one]) - present(real.numbers[other]);
+      const realGap = (real.numbers[one] ?? 0) - (real.numbers[other] ?? 0);
       if (gap !== realGap) sum += Math.abs(gap) >= FAR && gap * realGap > 0 ? 1 : 3;
     }
   return sum;
 }
 
-/** Throws unless the walk has an image. Returns how many of its states have other numbers there. */
+/** Throws unless the walk has an image. Returns how many of its states have other numbers or repeats there. */
 export function requireImage(steps: readonly Step[], real: Graph, variant: Graph): number {
   const tried = steps.map(() => new Set<Node>());
   const images: Node[] = [];
+  let missing: Step | undefined;
   const follow = (at: number, ours: readonly Step[], theirs: readonly Step[]): boolean => {
-    if (!ours.every((step) => theirs.some((each) => mayBeImage(step, each)))) return false;
+    const imagesHere = (step: Step) => imagesOf(step, ours, theirs, variant, images[at - 1]);
+    const lost = ours.find((step) => imagesHere(step).length === 0);
+    if (at >= images.length) missing = lost;
+    if (lost) return false;
     const [step, seen] = [steps[at], tried[at]];
     if (step === undefined || seen === undefined) return true;
     const node = present(step.next);
-    const candidates = theirs.filter((each) => mayBeImage(step, each)).map(({ next }) => present(next));
+    const candidates = imagesHere(step).map(({ next }) => present(next));
     for (const image of candidates.sort((one, other) => distance(node, one) - distance(node, other))) {
       if (seen.has(image)) continue;
       seen.add(image);
@@ -182,13 +215,14 @@ export function requireImage(steps: readonly Step[], real: Graph, variant: Graph
     return false;
   };
   if (follow(0, real.starts, variant.starts))
-    return images.filter(({ numbers }, at) => `${numbers}` !== `${steps[at]?.next?.numbers}`).length;
+    return images.filter(({ written }, at) => written !== steps[at]?.next?.written).length;
 
   const prefix = steps.slice(0, images.length);
   const describe = (graph: Graph, node: Node | undefined) =>
     node && `${stateText(graph.engine, node.state)}\n${graph.viewOf(node)}`;
   const lines = [
     `no image after ${prefix.map(({ transition }) => transition).join(" ")}`,
+    `last step without one: ${missing?.label}`,
     `real: ${describe(real, prefix.at(-1)?.next)}`,
     `variant: ${describe(variant, images.at(-1))}`,
   ];
