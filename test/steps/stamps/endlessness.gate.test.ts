@@ -61,7 +61,7 @@ describe("no channel fills with equal messages", () => {
     ],
     [
       "a queue that gets blocked",
-      `channel c of bool, fifo\ninit { send true to c }
+      `channel c of bool, fifo\nprocess First { a: send true to c }
       action Split { receive true from c  send false to c  send true to c }`,
     ],
     [
@@ -71,8 +71,8 @@ describe("no channel fills with equal messages", () => {
     ],
     [
       "a limit that travels in a message",
-      `channel c of int\nvar n: int = 0\ninit { send 30 to c }
-      action Up { receive m from c  when n < m  n += 1  send m to c  send m to c }`,
+      `${ONE}channel limit of int\nvar n: int = 0\ninit { send 30 to limit }
+      action Up { receive m from limit  when n < m  n += 1  send m to limit  send m to limit  send true to c }`,
     ],
     ["ever different stamps", "channel c of int\nvar n: int = 0\naction Send { n += 1  send n to c }"],
   ])("with %s", (_, text) => {
