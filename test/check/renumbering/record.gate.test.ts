@@ -31,8 +31,11 @@ const RESENT = `spec Resent  channel road of bool  var isOpen: bool = false
   action Send { send true to road }
   action Take { receive _ from road  isOpen := true }
 `;
-const MINUTES = `spec Minutes  var second: 0..199 = 0  var minute: int = 0
-  action Tick { if second == 199 { second := 0  minute += 1 } else { second += 1 } }`;
+const MINUTES = `spec Minutes  var tick: 0..99 = 0  var second: 0..59 = 0  var minute: int = 0
+  action Tick {
+    tick := (tick + 1) mod 100
+    if tick == 0 { if second == 59 { second := 0  minute += 1 } else { second += 1 } }
+  }`;
 const BAKERY = textOf("bench/models/renumbering/as_printed.steps").replace("N = 2", "N = 3");
 
 /** Ends the search as a time limit does, after the pause with the first attempt. */
