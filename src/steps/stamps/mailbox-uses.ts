@@ -73,7 +73,8 @@ class MailboxUses {
     for (const statement of block) {
       if (statement.kind === "goto") return false;
       const isReceive = statement.kind === "receive" && statement.channel === this.channel;
-      if (hasReceived && isReceive) this.#refuse("one step may receive from it twice", statement);
+      if (hasReceived && isReceive)
+        this.#refuse("it may be the second `receive` from the channel in one step", statement);
       if (hasReceived) this.#refuseReadsOf(statement);
       const blocks = blocksOf(statement);
       const ends = blocks.map((inner) => this.#follow(inner, hasReceived));
@@ -87,7 +88,7 @@ class MailboxUses {
   #refuseReadsOf(statement: Statement): void {
     for (const expr of ownExpressions(statement)) {
       if (hasPart(expr, this.model.definitions, (part) => this.#isChannel(part)))
-        this.#refuse("a step reads it after its `receive`, and not before", expr);
+        this.#refuse("it reads the channel after a `receive` in the same step", expr);
     }
   }
 

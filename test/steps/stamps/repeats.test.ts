@@ -44,8 +44,8 @@ const RULES = [REPEATED_ONCE, REPEATED_TWICE];
 const ONE = "channel c of bool\nvar x: bool = false\naction Post { send true to c }\n";
 const KEYED = "channel c: 1..2 of bool\nvar x: bool = false\naction Post(k in 1..2) { send true to c[k] }\n";
 const LENGTH = "it reads how many messages wait";
-const TWICE = "one step may receive from it twice";
-const AFTER = "a step reads it after its `receive`, and not before";
+const TWICE = "it may be the second `receive` from the channel in one step";
+const AFTER = "it reads the channel after a `receive` in the same step";
 const OTHER = "it reads more than `range`, `head` or whether a mailbox is empty";
 
 describe("a channel is refused", () => {
