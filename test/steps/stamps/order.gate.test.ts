@@ -139,7 +139,7 @@ describe("a family that floats", () => {
     ],
     [
       "has a local that is live at the start",
-      `${CHASE}process P { var got: int = 0  use: assert got != a - 30  idle: skip  get: got := a  goto use }`,
+      `${CHASE}process P { var got: int = 0  use: assert got != a - 30  get: got := a  last: assert got <= a  idle: skip }`,
     ],
     [
       "has a blank above its other numbers",
