@@ -35,7 +35,10 @@ test.each([
   ["an invariant for all pairs", calm(`forall (n, k) in ${PAIRS}: n < got[k] + 1`)],
   [
     "a quantifier that cannot fail",
-    `${POST}invariant I: road[1] == [] or exists (n, k) in road[1]: k == 1 and n <= got[1] or k == 2`,
+    `channel wire of {n: int, link: Link}
+     action Put { when Calm and wire == []  for k in Link { send {n: sent[k], link: k} to wire } }
+     action Take { receive _ from wire }
+     invariant I: wire == [] or exists k in Link: exists m in wire: m.link == k and m.n <= got[k]`,
   ],
   ["a filter", calm(`forall j in Link, (n, _) in {(_, k) in ${PAIRS}: k == j}: n == got[j]`)],
   [

@@ -43,8 +43,8 @@ describe("a spec that is false because two links meet has no owners", () => {
     ["a key of a function", calm("[k in Link: sent[1]] == got")],
     ["the arms of a match", calm("forall k in Link: sent[match k { 1: 1, _: 2 }] == got[1]")],
     ["fields at other positions", `type M = Both(a: Link, b: Link)\n${calm("forall m in M: sent[m.a] == got[m.b]")}`],
-    ["an accumulator", calm("(fold t = sent[1] for k in {2}: sent[k]) == got[1]")],
-    ["a first accumulator", calm("(fold t = sent[2] for k in Link: t) == got[1]")],
+    ["an accumulator", calm("forall j in Link: (fold t = sent[j] for k in {2}: sent[k]) == got[j]")],
+    ["a first accumulator", calm("forall j in Link: (fold t = sent[2] for k in Link: t) == got[j]")],
     [
       "an accumulator after many rounds",
       calm("let (a, _, _, _) = (fold t = (got[1], got[1], got[1], got[2]) for _ in 1..3: Turn(t)): a == sent[1]") +

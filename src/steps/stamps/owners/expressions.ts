@@ -88,7 +88,8 @@ export class Evaluator {
       return [...first, ...this.factsIf(isTrue, right, withFacts(first, scope))];
     }
     if (condition.kind !== "equal" || condition.negated === isTrue) return [];
-    return factsOfEqual(this.of(condition.left, scope), this.of(condition.right, scope), condition.left.type);
+    // The caller evaluates the condition too, which records each order that it reads.
+    return factsOfEqual(this.#unordered(condition.left, scope), this.of(condition.right, scope), condition.left.type);
   }
 
   /** For a condition that has to be true. An error is then as bad as false, so a `forall` may take any order. */
