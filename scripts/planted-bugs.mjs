@@ -2,8 +2,8 @@
 //
 //   node scripts/planted-bugs.mjs [--table FILE] [NUMBER…]
 //
-// A row replaces `before` by `after` in `file`. Its `test` names the files of `npm test` that have to catch it. If it
-// names none, all of them run.
+// A row replaces `before` by `after` in `file`. Its `test` names the files that have to catch it: those of
+// `npm test`, or of the gate if the name ends in `.gate`. If it names none, all of `npm test` run.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -41,12 +41,17 @@ function copyProject(copy) {
   execFileSync("git", ["init", "--quiet"], { cwd: copy });
 }
 
+function isOfGate(filter) {
+  return filter.endsWith(".gate");
+}
+
 /** Returns the first failure of a test. */
 async function firstFailure(copy, filters, interrupt) {
   const report = join(copy, ".git/report.json");
   rmSync(report, { force: true });
   const flags = ["--bail=1", "--reporter=json", `--outputFile=${report}`];
-  const child = spawn("npm", ["test", "--", ...filters, ...flags], { cwd: copy, stdio: "ignore", detached: true });
+  const command = ["run", filters.some(isOfGate) ? "test:all" : "test", "--", ...filters, ...flags];
+  const child = spawn("npm", command, { cwd: copy, stdio: "ignore", detached: true });
   const stop = () => process.kill(-child.pid, "SIGKILL");
   const timer = setTimeout(stop, MAX_MINUTES * 60_000);
   interrupt.onabort = stop;
@@ -67,7 +72,12 @@ async function testBugs(bugs, copy, interrupt) {
   const run = (...filters) => firstFailure(copy, filters, interrupt);
   const texts = bugs.map((bug) => textWith(bug, copy));
   const filtersOf = ({ test }) => (test ? test.split(" ") : []);
-  const failure = await run(...(bugs.every(({ test }) => test) ? new Set(bugs.flatMap(filtersOf)) : []));
+  const named = [...new Set(bugs.flatMap(filtersOf))];
+  const ofGate = named.filter(isOfGate);
+  const quick = bugs.every(({ test }) => test) ? named.filter((each) => !isOfGate(each)) : [];
+  const failure =
+    (ofGate.length > 0 ? await run(...ofGate) : undefined) ??
+    (bugs.every(({ test }) => test && isOfGate(test)) ? undefined : await run(...quick));
   if (failure !== undefined) throw new Error(`${failure.file} fails without a bug: ${failure.message}`);
   let missed = 0;
   for (const [at, bug] of bugs.entries()) {
