@@ -78,10 +78,10 @@ it("a command repeats the options of the check, and the page gets none", async (
 });
 
 describe("an endless search", () => {
-  /** With the bug, a request that is sent twice runs twice. */
+  /** With the bug, a request that is sent twice runs twice. The guard counts requests, so no variant merges them. */
   const retry = (hasBug: boolean, rest = "", max = "") => `const N = 3  var runs: 1..N -> 0..2 = [_: 0]
 channel requests: 1..N of bool ${max}
-action Ask { send true to requests[1] }
+action Ask { when len(requests[1]) != 9000  send true to requests[1] }
 fair action Serve { receive _ from requests[1]  if ${hasBug} or runs[1] == 0 { runs[1] += 1 } }
 invariant Once: runs[1] <= 1  ${rest}`;
   const SERVED = "property Served: len(requests[1]) > 0 ~> runs[1] > 0";
@@ -99,7 +99,7 @@ invariant Once: runs[1] <= 1  ${rest}`;
   });
 
   it("gets a proof before random runs, even if no growth shows yet", async () => {
-    const model = steps("channel c of bool  action A { send true to c }  invariant I: len(c) >= 0");
+    const model = steps("channel c of bool  action A { send true to c }  invariant I: len(c) != 9000");
     expect((await entriesFor(model)).join()).toMatch(/^1\. .*everystep prove.*2\. .*everystep simulate/);
   });
 
