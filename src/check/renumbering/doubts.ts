@@ -27,7 +27,7 @@ const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: renumbering ca
 /** Returns the result of the whole check. */
 export async function withDoubts(first: CheckResult, renumbered: Renumbered, attempts: Attempts): Promise<CheckResult> {
   const { model, clock } = attempts;
-  const { real, addsMoves } = renumbered.variant;
+  const { real, addsMoves, channels } = renumbered.variant;
   const finish = (doubts: CheckResult): CheckResult =>
     joinResults(first, renumbered, withAssumptions(doubts, first, renumbered.variant));
   const { onProvisional } = attempts.options;
@@ -35,7 +35,7 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
     ...attempts.options,
     onProvisional: onProvisional && ((doubts) => onProvisional(finish(doubts))),
   };
-  const carried = carriedFrom(renumbered.found, first);
+  const carried = carriedFrom(channels.length > 0 ? withForcedInDoubt(renumbered.found) : renumbered.found, first);
   // What a search has seen of standstills is stored by its counts. A variant with further moves may have seen none.
   const base = addsMoves ? { ...carried, counts: { ...carried.counts } } : carried;
   const ofReal = listQuestions(base, real, options, clock);
@@ -80,6 +80,20 @@ function carriedFrom(found: CheckResult, first: CheckResult): CheckResult {
     notes: notes.filter(({ kind }) => kind === "branch never taken"),
     ownRemarks: ownRemarks.filter(isOfHolding).map(({ evidence, ...remark }) => remark),
   };
+}
+
+/** The finding of a forced branch rests on a failure. That is often false if a mailbox need not drain. */
+function withForcedInDoubt(found: CheckResult): CheckResult {
+  const remarks = found.findings.flatMap((finding) => {
+    if (finding.kind !== "fair branch only stutters") return [];
+    const { name, claims = [], span } = finding;
+    const message =
+      `a branch of ${name} only stutters, so fairness forces another branch. ` +
+      `It is not known whether ${joinList(claims)} would hold without that: check a model whose channels have a \`max\``;
+    return remarkOn("forced branch undecided", { claims, span, message });
+  });
+  const findings = found.findings.filter(({ kind }) => kind !== "fair branch only stutters");
+  return withRemarks({ ...found, findings }, remarks);
 }
 
 /** Searches a model itself only if its renumbered variant leaves a claim open. */

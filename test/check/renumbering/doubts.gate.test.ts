@@ -143,6 +143,22 @@ describe("no doubt is lost", () => {
   });
 });
 
+it("a forced branch is no finding if only a mailbox that never drains needs it", async () => {
+  const specWith = (max: string) => `spec S  channel jobs of bool ${max}
+    var isClosed: bool = false  var isOver: bool = false
+    action Post { when not isClosed  send true to jobs }
+    fair action Close { isClosed := true }
+    fair action Take { receive _ from jobs }
+    fair action Finish { when isClosed and jobs == []  isOver := true }
+    fair process Boss { away: either { isOver := true } or { goto away } }
+    property Ends: eventually isOver`;
+  expect(codesOf(await check(modelOf(specWith("max 3")))).join()).not.toMatch(/branch/);
+  const result = await check(modelOf(specWith("")));
+  expect(result.renumbering?.channels).toEqual(["jobs"]);
+  expect(codesOf(result)).toContain("forced branch undecided");
+  expect([result.findings, strictStatusOfCheck(result, [])]).toEqual([[], "holds"]);
+});
+
 it.each(["spin", "undone"])("the doubt of %s survives a stop in each search", async (name) => {
   for (let search = 1; ; search++) {
     const controller = new AbortController();
