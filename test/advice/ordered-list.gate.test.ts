@@ -125,6 +125,23 @@ invariant Close: epoch <= acked + 1  property Acked: always eventually acked == 
     expect((await search(steps(epochs(true, guard, done)))).claims[1]?.status).toBe("fails");
   });
 
+  it("gets a `max` alone if different messages pile up, which decides it and keeps the bug", async () => {
+    const versions = (hasBug: boolean, max = "") => `channel updates of int ${max}
+var written: int = 0  var applied: int = 0
+action Write { written += 1  send written to updates }
+action Apply { receive v from updates  if ${hasBug} or v > applied { applied := v } }
+var best: int = 0  action Read { assert best <= applied  best := applied }`;
+    const model = steps(versions(false));
+    const renumberingAttempt = { outcome: "too large", states: 1000, variables: ["written", "updates"] } as const;
+    const notes = [
+      { kind: "variable grows", span: { start: 0, end: 0 }, name: "updates", message: "from 0 to at least 9 elements" },
+    ] as const;
+    const advice = adviseOnSize({ ...(await search(model, 200)), notes, renumberingAttempt }, model).join("\n");
+    const [, narrow, wide] = present(/1\. Bound only.*`(max 1)`.*`updates`.*`(max 2)`/.exec(advice) ?? undefined);
+    expect((await check(steps(versions(false, narrow)))).status).toBe("holds");
+    expect((await check(steps(versions(true, wide)))).status).toBe("fails");
+  });
+
   it("gets more time and no bound if renumbering ran out of time", async () => {
     const model = steps("var n: int = 0  action Up { n += 1 }  invariant I: n >= 0");
     const renumberingAttempt = { outcome: "out of time", variables: ["n"] } as const;

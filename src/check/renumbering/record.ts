@@ -53,11 +53,9 @@ function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): 
   const endless = variant?.proveEndless();
   const growing = (among: readonly string[] = []) =>
     among.filter((name) => [noted, endless, channels].some((names) => names?.includes(name)));
-  for (const { variables, reason, span } of listRefusals(made, attempts))
-    if (growing(variables).length > 0) {
-      const isOfChannels = channels.some((name) => variables.includes(name));
+  for (const { variables, reason, span, isOfChannels } of listRefusals(made, attempts))
+    if (growing(variables).length > 0)
       return { ...refusedAt(span, reason, attempts), variables: growing(variables), ...(isOfChannels && ofChannels) };
-    }
   if (endless === undefined) {
     const variables = growing(variant?.variables);
     // Without random runs, a finite spec seems to grow too.
@@ -86,7 +84,8 @@ function listRefusals(made: Made, { model, start }: Attempts): readonly Omit<Sta
     model.claims[claim]?.kind !== "reachable" ||
     (start?.cut?.kind === "max-states" && start.claims[claim + 1]?.status === "undecided");
   const variables = [...new Set([...made.variables, ...made.channels])];
-  return [...made.kept, ...made.refused.filter(isObstacle).map((each) => ({ ...each, variables }))];
+  const isOfChannels = made.channels.length > 0;
+  return [...made.kept, ...made.refused.filter(isObstacle).map((each) => ({ ...each, variables, isOfChannels }))];
 }
 
 function refusedAt({ start }: Span, reason: string, { model }: Attempts): Outcome {

@@ -8,7 +8,7 @@ import type { CheckNote } from "../../engine/note.js";
 import { isStateInvariant, type Outline } from "../../engine/outline.js";
 import type { ReductionUsed } from "../../engine/reduction.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
+import { isStepsModel, languageOf } from "../../languages.js";
 import { foldRepeats } from "../findings.js";
 import { joinWords, pluralize } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
@@ -104,10 +104,16 @@ function listEntries(search: Search, savings: Entry): readonly Entry[] {
   const patience = needsTime ? [`Give renumbering more time: ${again}. That hides nothing.`] : [];
   // If no attempt has begun, nothing shows that the variant is small enough.
   const ofSize = states === undefined ? [smaller, patience] : [patience, smaller];
+  const hasVariant = outcome === "too large" || (outcome === "failed" && channels.length > 0);
+  const mailboxes = hasVariant ? adviseOnMailboxes(model, growing) : [];
+  const isPiling = channels.length > 0 || all.some(({ name, isChannel }) => isChannel && filling.includes(name));
   const simulate = formatCommand("simulate", search, ["--time", "1m"]);
   return [
     isSwitchedOff(result) ? describeAttempt(result, flags !== "page").map((line) => `${line} That hides nothing.`) : [],
-    ...(isOnlyLarge ? [...ofSize, savings, first, second] : [first, second, smaller, savings]),
+    isPiling ? mailboxes : [],
+    ...(isOnlyLarge
+      ? [...ofSize, savings, isPiling ? [] : mailboxes, first, second]
+      : [first, second, smaller, savings]),
     adviseOnClaims(search),
     ...rest,
     smaller.length === 0 && (seemsFinite || isBounded) ? adviseOnLiterals(model) : [],
@@ -174,6 +180,15 @@ function adviseOnConstraint({ model, temporal }: Search, bounds: readonly Bound[
       : `\`constraint ${name}: ${conditions.join(" and ")}\``;
   const open = temporal.length > 0 ? ", and can leave liveness undecided" : "";
   return [`Bound the search: add ${edit}. That assumes that the real system stays inside${open}.`];
+}
+
+/** A variant needs no bound on numbers, but one on a mailbox in which different messages pile up. */
+function adviseOnMailboxes(model: Outline, growing: readonly string[]): Entry {
+  const channels = isStepsModel(model) ? model.channels : [];
+  const open = channels.filter(({ name, max }) => max === undefined && growing.includes(name));
+  if (open.length === 0) return [];
+  const edit = `write \`max 1\` after the type of ${joinWords(open.map(({ name }) => `\`${name}\``))}, and later \`max 2\``;
+  return [`Bound only the mailboxes: ${edit}. Real senders must wait there too, or that hides overtaking and floods.`];
 }
 
 function adviseOnGuard({ model, temporal }: Search, bounds: readonly Bound[]): Entry {
