@@ -89,6 +89,10 @@ describe("a spec that is false because two links meet has no owners", () => {
         audit("for (_, n) in {(1, sent[cursor]), (2, got[cursor])} { assert n == sent[cursor]  cursor := 3 - cursor }"),
     ],
     [
+      "a later set of a loop that writes",
+      CURSOR + audit("for j in {cursor}, _ in 1..2, k in {cursor} { assert sent[j] == got[k]  cursor := 3 - cursor }"),
+    ],
+    [
       "a later state",
       `${CURSOR}action Move { cursor := 2 }\nproperty P: cursor == 1 => always (Calm => sent[cursor] == got[1])`,
     ],

@@ -85,10 +85,15 @@ class Runner {
         this.run(statement.body, inner);
         return inner;
       }
-      case "for":
-        // The sets are evaluated before the first round, and the body after any number of rounds.
-        this.run(statement.body, this.#afterWrites(statement.body, evaluator.bindInOrder(statement.binders, scope)));
+      case "for": {
+        // It is one loop for each set. The next set, or the body, is evaluated after any number of rounds.
+        const inner = statement.binders.reduce(
+          (outer, binder) => this.#afterWrites(statement.body, evaluator.bindInOrder([binder], outer)),
+          scope,
+        );
+        this.run(statement.body, inner);
         return scope;
+      }
       case "send":
       case "receive":
         return this.#transfer(statement, scope);
