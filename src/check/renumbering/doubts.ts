@@ -147,11 +147,18 @@ function withAssumptions(doubts: CheckResult, first: CheckResult, { real, variab
   const hasRace = [first, doubts].some((each) => hasRemark(each, "depends on atomicity"));
   const message = "assumes integers without a bound: overflow is not covered";
   const ownRemarks = [
-    ...(doubts.ownRemarks ?? []).filter(({ code }) => code !== "atomicity undecided"),
+    ...(doubts.ownRemarks ?? []).filter(({ code }) => code !== "atomicity undecided").map(withAdviceOnBounds),
     ...(hasRace ? [] : assumeAtomicity(real, claims)),
     ...(variables.length === 0 ? [] : [remarkOn("no overflow assumed", { claims, span: NO_PLACE, message })]),
   ];
   return { ...doubts, ownRemarks };
+}
+
+/** The usual advice fails here: a smaller model is endless too, and no variant accepts `always possible`. */
+function withAdviceOnBounds(remark: Remark): Remark {
+  if (remark.code !== "busy wait undecided" || remark.level !== "note") return remark;
+  const message = "only some states were searched for a deadlock of busy waits: check a model with bounds too";
+  return { ...remark, message };
 }
 
 function assumeAtomicity(real: Outline, claims: readonly string[]): Remark[] {

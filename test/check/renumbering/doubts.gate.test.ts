@@ -159,6 +159,16 @@ it("a forced branch is no finding if only a mailbox that never drains needs it",
   expect([result.findings, strictStatusOfCheck(result, [])]).toEqual([[], "holds"]);
 });
 
+it("the note on a loop of retries advises no claim that would cost the verdict", async () => {
+  const model = modelOf(`spec S  channel requests of bool, lossy  channel replies of bool, lossy
+    process Client { ask: send true to requests  wait: either { receive _ from replies } or { goto ask } }
+    process Server { serve: receive _ from requests  send true to replies  goto serve }
+    done when Client at done`);
+  const { status, ownRemarks } = await check(model);
+  expect(status).toBe("holds");
+  expect(ownRemarks?.find(({ code }) => code === "busy wait undecided")?.message).toMatch(/with bounds too$/);
+});
+
 it.each(["spin", "undone"])("the doubt of %s survives a stop in each search", async (name) => {
   for (let search = 1; ; search++) {
     const controller = new AbortController();
