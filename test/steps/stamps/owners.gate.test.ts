@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import { busyWaitVariant } from "../../../src/steps/findings/busy-waits.js";
 import { COPY, CURSOR, calm, hasOwners, LINKS, NOTE, PAIRS, POST, routed, statusOf, variantOf } from "./links.js";
 
 test.each([
@@ -161,4 +163,20 @@ describe.each(ALGORITHMS)("%s", (_, text, right, broken) => {
     expect(hasOwners(variant)).toBe(true);
     expect(await statusOf(variant.model, 20_000, "generated")).toBe("fails");
   });
+});
+
+// Renumbering undoes each step of the sender, so only the bit for real changes shows its progress.
+test.each([
+  ["when not isStopped", true],
+  ["", false],
+])("with floating owners, a wait for a sender with `%s` is stuck: %s", async (guard, isStuck) => {
+  const variant = variantOf(`type Link = 1..2
+    var sent: Link -> int = [_: 0]
+    var isStopped: bool = false
+    action Send(k in Link) { ${guard}  sent[k] += 1 }
+    action Stop { isStopped := true }
+    process Waiter(k in Link) { spin: while sent[k] == sent[k] { skip } }`);
+  expect(variant.families).toMatchObject([{ isFloating: true, owners: expect.any(Map) }]);
+  const { model } = present(busyWaitVariant(variant.model));
+  expect(await statusOf(model, 2000, "reference")).toBe(isStuck ? "fails" : "holds");
 });
