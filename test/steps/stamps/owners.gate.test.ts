@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
+import { check, checkClaims } from "../../../src/check/check.js";
 import { busyWaitVariant } from "../../../src/steps/findings/busy-waits.js";
 import { COPY, CURSOR, calm, hasOwners, LINKS, NOTE, PAIRS, POST, routed, statusOf, variantOf } from "./links.js";
 
@@ -178,5 +178,5 @@ test.each([
     process Waiter(k in Link) { spin: while sent[k] == sent[k] { skip } }`);
   expect(variant.families).toMatchObject([{ isFloating: true, owners: expect.any(Map) }]);
   const { model } = present(busyWaitVariant(variant.model));
-  expect(await statusOf(model, 2000, "reference")).toBe(isStuck ? "fails" : "holds");
+  expect((await checkClaims(model, { workers: 1 })).status).toBe(isStuck ? "fails" : "holds");
 });
