@@ -89,7 +89,8 @@ function withForcedInDoubt(found: CheckResult): CheckResult {
     const { name, claims = [], span } = finding;
     const message =
       `a branch of ${name} only stutters, so fairness forces another branch. ` +
-      `It is not known whether ${joinList(claims)} would hold without that: check a model whose channels have a \`max\``;
+      `It is not known whether ${joinList(claims)} would hold without that: ` +
+      "check a model whose channels have a `max`";
     return remarkOn("forced branch undecided", { claims, span, message });
   });
   const findings = found.findings.filter(({ kind }) => kind !== "fair branch only stutters");

@@ -187,7 +187,8 @@ function adviseOnMailboxes(model: Outline, growing: readonly string[]): Entry {
   const channels = isStepsModel(model) ? model.channels : [];
   const open = channels.filter(({ name, max }) => max === undefined && growing.includes(name));
   if (open.length === 0) return [];
-  const edit = `write \`max 1\` after the type of ${joinWords(open.map(({ name }) => `\`${name}\``))}, and later \`max 2\``;
+  const names = joinWords(open.map(({ name }) => `\`${name}\``));
+  const edit = `write \`max 1\` after the type of ${names}, and later \`max 2\``;
   return [`Bound only the mailboxes: ${edit}. Real senders must wait there too, or that hides overtaking and floods.`];
 }
 

@@ -1,4 +1,3 @@
-import { List } from "immutable";
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Frame } from "../../typed/interpreter/semantics/frame.js";
@@ -15,6 +14,7 @@ import {
   keysOf,
   type SequenceValue,
   same,
+  sequenceOf,
   type Value,
 } from "../../typed/values/value.js";
 import type { Model, StampFamily } from "../model.js";
@@ -189,7 +189,7 @@ class Filling {
   }
 
   #stripMessage({ channel, key }: Mailbox, message: Value): Stripped {
-    const alone = List([message]);
+    const alone = sequenceOf([message]);
     return strip(key === undefined ? alone : denseFunction([[key, alone]]), channel.slot, this.families);
   }
 

@@ -6,8 +6,8 @@ import { setOf } from "../monitor/terms.js";
 import { fold, STAMPS, type Tables, withFewOutcomes } from "./tables.js";
 
 /*
- * A *plan* combines one table of each owner whose stamps move. It is a set of triples: an owner, an old number and a new
- * one. A step picks one plan, so the order of the owners does not show, and symmetry is kept.
+ * A *plan* combines one table of each owner whose stamps move. It is a set of triples: an owner, an old number and
+ * a new one. A step picks one plan, so the order of the owners does not show, and symmetry is kept.
  */
 
 /** @param pair the type of an owner with a stamp */

@@ -214,6 +214,10 @@ export function isSequence(value: Value): value is SequenceValue {
   return List.isList(value);
 }
 
+export function sequenceOf(items: readonly Value[]): SequenceValue {
+  return List(items);
+}
+
 export function asSequence(value: Value): SequenceValue {
   return List.isList(value) ? value : throwWrongKind(value, "a sequence");
 }
