@@ -30,6 +30,7 @@ const UNCHANGED = {
   "finite, with `int` and `symmetric`": [`${MODELS}/alike.steps`],
   "a vain proof after a constraint: raft_election": ["specs/proofs/raft_election.steps"],
   "vain attempts before a deep bug": [`${MODELS}/deep_bug.steps`],
+  "the same, after 12 million states": [`${MODELS}/deep_bug.steps`, "--const", "Long=21"],
 };
 
 async function check(clone, args) {

@@ -156,7 +156,8 @@ export class Walker {
     const hasBriefLoops = this.watch !== undefined || this.families.some(({ isFloating }) => isFloating);
     const early = hasBriefLoops ? this.#runs(work * BRIEF.share, BRIEF.length, judge) : undefined;
     const found = early ?? this.#runs(work, RUN_LENGTH, judge);
-    if (found !== undefined) return found;
+    // Each small spec with a wide range would pay for long runs. But a search with long mailboxes is too slow to wait.
+    if (found !== undefined || (effort < 1 && this.watch === undefined)) return found;
     const rounds = effort * Math.min(MAX_ROUND, roundOf(this.program.model, this.families));
     const length = rounds * PER_ROUND.length;
     return length > RUN_LENGTH ? this.#runs(rounds * PER_ROUND.work, length, judgeOfLong) : undefined;

@@ -6,8 +6,9 @@ import { findFillingChannels } from "../../../src/steps/stamps/filling.js";
 import { familiesOfSteps, stampVariant } from "../../../src/steps/stamps/stamps.js";
 import { VARIANTS } from "../../../src/steps/stamps/variants.js";
 
-/** The effort of the first stage. */
+/** The efforts of the first two stages. */
 const SMALL = 0.4;
+const SECOND = 1;
 
 function modelOf(text: string): Model {
   const { model, diagnostics } = compile(`spec T\n${text}`);
@@ -20,11 +21,11 @@ function fillingIn(text: string): readonly string[] {
   return findFillingChannels(model, SMALL, familiesOfSteps).map((at) => present(model.channels[at]).name);
 }
 
-function risingIn(text: string, row: string): readonly string[] | undefined {
+function risingIn(text: string, row: string, effort = SMALL): readonly string[] | undefined {
   const model = modelOf(text);
   const variant = stampVariant(model, [...model.claims.keys()], present(VARIANTS.find(({ name }) => name === row)));
   if (variant === undefined || !("model" in variant)) throw new Error(`no variant: ${variant?.reason}`);
-  return variant.proveEndless(SMALL);
+  return variant.proveEndless(effort);
 }
 
 const ONE = "channel c of bool\n";
@@ -199,11 +200,11 @@ describe("numbers that grow slowly", () => {
   action Tick { when ${guard}  if second == ${period - 1} { second := 0  minute += 1 } else { second += 1 } }`;
 
   test.each([200, 256, 1000])("rise once in %i steps", (period) => {
-    expect(risingIn(clock(period, `0..${period - 1}`), "renumbering")).toEqual(["minute"]);
+    expect(risingIn(clock(period, `0..${period - 1}`), "renumbering", SECOND)).toEqual(["minute"]);
   });
 
   test("rise after a counter without a closed range", () => {
-    expect(risingIn(clock(300, "int"), "renumbering")).toContain("minute");
+    expect(risingIn(clock(300, "int"), "renumbering", SECOND)).toContain("minute");
   });
 
   test("rise after 300 labels", () => {
@@ -216,7 +217,7 @@ describe("numbers that grow slowly", () => {
       ${labels}
       leave: serving += 1  goto draw
     }`;
-    expect(risingIn(text, "renumbering")).toEqual(["next", "serving", "P.mine"]);
+    expect(risingIn(text, "renumbering", SECOND)).toEqual(["next", "serving", "P.mine"]);
   });
 
   test.each([
@@ -227,6 +228,6 @@ describe("numbers that grow slowly", () => {
       action A { when left > 0  left -= 1  a += 1 }\naction B { when left > 0 and b < a  left -= 1  b += 1 }`,
     ],
   ])("have no proof if %s ends them", (_, text) => {
-    expect(risingIn(text, "renumbering")).toBeUndefined();
+    expect(risingIn(text, "renumbering", SECOND)).toBeUndefined();
   });
 });
