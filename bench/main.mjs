@@ -8,7 +8,7 @@ import { parseArgs } from "node:util";
 import { checkExample, examples, inPairs, missingFile, pairsTable } from "./examples.mjs";
 import { checkIndustrial, industrial, industrialTables, runIndustrial } from "./industrial.mjs";
 import { missingSource } from "./industrial-models.mjs";
-import { models, reducedModels } from "./models.mjs";
+import { models, promelaModels, reducedModels } from "./models.mjs";
 import { ours } from "./ours.mjs";
 import { clear, isInstalled, peers } from "./peers.mjs";
 import { inTurns } from "./rounds.mjs";
@@ -83,7 +83,7 @@ async function main(given) {
   if (second !== undefined) throw new UsageError(`--${option} cannot be used with --${second}`);
   const [suite, clone] = [suites[option], given[option]];
   const isComparison = against.length + off.length > 0;
-  const all = suite?.models ?? [...models, ...reducedModels];
+  const all = suite?.models ?? [...models, ...promelaModels, ...reducedModels];
   // A comparison has one worker, and no limit on memory.
   const known = all.filter(({ group }) => !isComparison || !["memory", "cores"].includes(group));
   const chosen = known.filter((model) => (long || !model.long) && isNamed(model, only));
@@ -114,11 +114,12 @@ async function main(given) {
 async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: jar }) {
   const results = [];
   for (const model of chosen) {
+    const hasModule = models.includes(model);
     const contenders = [
       ...ours(root, model),
       ...peers(root, model, wanted),
-      ...(tla && !model.isReduced ? oursOnModule(root, model) : []),
-      ...(jar && !model.isReduced ? tlc(root, model, absolute(jar)) : []),
+      ...(tla && hasModule ? oursOnModule(root, model) : []),
+      ...(jar && hasModule ? tlc(root, model, absolute(jar)) : []),
     ];
     results.push({ model, outcomes: await inTurns(model, contenders, rounds, report) });
     clear();

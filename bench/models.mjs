@@ -13,7 +13,7 @@
  * @property {string} source where the numbers are from
  * @property {readonly number[]} workers the numbers of workers to measure
  * @property {readonly string[]} peers names of peers.mjs
- * @property {string} invariant the claim that every run checks
+ * @property {string} [invariant] the claim that every run checks
  * @property {string} [constraint]
  * @property {Record<string, string>} [claims] further claims by their kind, each checked in a run of its own
  * @property {boolean} [isInductive] measure `induct`; `states` are the type-correct ones that satisfy the invariant
@@ -21,8 +21,13 @@
  * @property {boolean} [reference] also measure the reference interpreter
  * @property {boolean} [isReduced] measure `--reduce`; the numbers are those of the reduced search
  * @property {number} [unreducedStates] decides the size of the tables of SPIN
+ * @property {Promela} [promela] for a model with one Promela file, which has our states and steps
  * @property {string} [memory] the value of `--memory`
  * @property {boolean} [long] only with `--long`: takes minutes or most of the memory
+ *
+ * @typedef {object} Promela
+ * @property {number} depth bounds the depth-first search
+ * @property {string} [liveness] the macro that switches its LTL claim on
  */
 
 const conformance = "specs/conformance";
@@ -303,6 +308,36 @@ export const models = [
     peers: [],
     memory: "16g",
     long: true,
+  },
+];
+
+const twin = { source: "SPIN; the depth is from Everystep", workers: [1] };
+
+/** @type {readonly Model[]} These have no version in TLA+. */
+export const promelaModels = [
+  {
+    ...twin,
+    name: "window, Capacity = 5",
+    spec: "bench/models/window.steps",
+    constants: { W: 3, Capacity: 5 },
+    states: 12_368_968,
+    steps: 46_091_224,
+    depth: 87,
+    promela: { depth: 6_500_000 },
+    peers: ["spin-dfs", "spin-reduced"],
+  },
+  {
+    ...twin,
+    name: "filter N = 4",
+    spec: "bench/models/filter.steps",
+    constants: { N: 4 },
+    states: 1_810_967,
+    steps: 7_243_868,
+    depth: 135,
+    invariant: "Exclusion",
+    claims: { property: "Served" },
+    promela: { depth: 1_000_000, liveness: "Served" },
+    peers: ["spin-dfs", "spin-reduced", "spin-reduced-fair"],
   },
 ];
 

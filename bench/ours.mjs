@@ -18,7 +18,8 @@ export function ours(root, model, off) {
   const { spec, constants, invariant, claims = {}, isInductive, memory } = model;
   const values = Object.entries(constants).flatMap(([constant, value]) => ["--const", `${constant}=${value}`]);
   const action = isInductive ? ["induct"] : ["check", "--no-symmetry"];
-  const args = [builtCommand(root), ...action, spec, ...values, "--format", "json", "--claim", invariant];
+  const args = [builtCommand(root), ...action, spec, ...values, "--format", "json"];
+  if (invariant !== undefined) args.push("--claim", invariant);
   if (model.isReduced) args.push("--reduce");
   if (memory !== undefined) args.push("--memory", memory);
   const env = environmentWith({ off });

@@ -17,6 +17,7 @@ const makers = {
   "spin-dfs": (root, model) => spin(root, model, ["-DNOREDUCE"]),
   "spin-bfs": (root, model) => spin(root, model, ["-DNOREDUCE", "-DBFS"]),
   "spin-reduced": (root, model) => spin(root, model, []),
+  "spin-reduced-fair": (root, model) => spin(root, model, [], model.promela.liveness),
   rumur: (root, model) => rumur(root, model, 1),
   "rumur-2": (root, model) => rumur(root, model, 2),
 };
@@ -25,6 +26,7 @@ const titles = {
   "spin-dfs": "SPIN, depth first",
   "spin-bfs": "SPIN, breadth first",
   "spin-reduced": "SPIN, partial-order reduction",
+  "spin-reduced-fair": "SPIN, the same with `property`",
   rumur: "Rumur, 1 thread",
   "rumur-2": "Rumur, 2 threads",
 };
@@ -68,21 +70,29 @@ function build(cwd, ...commands) {
 /**
  * With partial-order reduction, SPIN gets a version with a process each, and its states are not compared with ours.
  * Hash table and stack never have to grow.
+ *
+ * @param {string} [liveness] the macro of a claim to check under weak fairness
  */
-function spin(root, { spec, constants, ...model }, search) {
+function spin(root, { spec, constants, promela, ...model }, search, liveness) {
   const folder = createBuildFolder();
   const isReduced = !search.includes("-DNOREDUCE");
-  const source = join(root, "bench/peers", `${basename(spec, ".steps")}${isReduced ? "_processes" : ""}.pml`);
+  const version = isReduced && promela === undefined ? "_processes" : "";
+  const source = join(root, "bench/peers", `${basename(spec, ".steps")}${version}.pml`);
   const defined = Object.entries(constants).map(([name, value]) => `-D${name}=${value}`);
-  build(folder, ["spin", ...defined, "-a", source], ["gcc", "-O3", "-DSAFETY", ...search, "-o", "pan", "pan.c"]);
+  const claim = liveness === undefined ? "-DSAFETY" : `-D${liveness}`;
+  build(folder, ["spin", ...defined, claim, "-a", source], ["gcc", "-O3", claim, ...search, "-o", "pan", "pan.c"]);
   const states = model.unreducedStates ?? model.states;
-  const slots = isReduced ? states / 2 : states * 2;
-  const args = [`-w${Math.ceil(Math.log2(slots))}`, `-m${Math.min(states, 2_000_000)}`];
+  const slots = version === "" ? states * 2 : states / 2;
+  const args = [`-w${Math.ceil(Math.log2(slots))}`, `-m${promela?.depth ?? Math.min(states, 2_000_000)}`];
+  if (liveness !== undefined) args.push("-a", "-f");
   return async () => {
     const { stdout, ...used } = await measured(join(folder, "pan"), args, { cwd: folder });
     const stored = Number(/^\s*(\d+) states, stored/m.exec(stdout)?.[1]);
     if (!stdout.includes("errors: 0") || stdout.includes("max search depth too small")) return { refused: stdout };
     if (isReduced) return { counts: {}, reduced: stored, ...used };
+    // It counts the arrival at the initial state as a transition.
+    const steps = Number(/^\s*(\d+) transitions/m.exec(stdout)?.[1]) - 1;
+    if (promela !== undefined) return { counts: { states: stored, steps }, ...used };
     // It counts one more: the state before the first value of a variable is chosen.
     return { counts: { states: stored - 1 }, ...used };
   };
