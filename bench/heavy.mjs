@@ -23,8 +23,16 @@ const journals = ["Ordered", "Joined", "Pick"].map((name) => ({
   states: 2 ** 9 - 1,
 }));
 
+/** Its history has no bound, so lowering it would cost time. */
+const audit = { name: "Audit", module: "Audit", config: "Audit.cfg", maxStates: 400_000, states: 400_000 };
+
 export const heavy = {
-  models: [...chains, ...journals].map((model) => ({ ...model, folder, name: `${model.name} heavy`, group: "heavy" })),
+  models: [...chains, ...journals, audit].map((model) => ({
+    ...model,
+    folder,
+    name: `${model.name} heavy`,
+    group: "heavy",
+  })),
   contenders: applications.contenders,
   tables: (results) => [pairsTable(results)],
 };

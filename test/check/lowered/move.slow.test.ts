@@ -9,6 +9,7 @@ import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { tla } from "../../../src/tla/language.js";
 import { TlaLowering } from "../../../src/tla/lower/lowering.js";
 import { Sample } from "../../../src/tla/lower/shapes/sample.js";
+import { fromInteger, tupleOf } from "../../../src/tla/values/index.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { useSmallBatches } from "../../support/small-batches.js";
@@ -147,6 +148,25 @@ describe("a search", () => {
     expect(await move(OPEN, { trial: 0 })).toContain("not faster");
   });
 
+  test.each([
+    [[3.2, 0.8], "the lowered search was not faster"],
+    [[5, 2, 1], "the lowered search was not faster"],
+    [[5, 2, 1.9, 0.1], undefined],
+    [[7, 0.1], undefined],
+  ])("is measured again while the evaluator catches up, at the costs %j", async (costs, reason) => {
+    // Each piece of the first search after the attempt has the next cost. Lowered code always has the cost 1.
+    const lower = vi.spyOn(TlaLowering.prototype, "lower");
+    let [first, pieces]: [Pace | undefined, number] = [undefined, 0];
+    vi.spyOn(Pace.prototype, "add").mockImplementation(function (this: Pace) {
+      first ??= this;
+      if (this === first && lower.mock.calls.length > 0) pieces += 1;
+    });
+    vi.spyOn(Pace.prototype, "cost", "get").mockImplementation(function (this: Pace) {
+      return this === first ? present(costs[pieces]) : 1;
+    });
+    expect(await move(OPEN, { trial: 0 })).toBe(reason);
+  });
+
   test("goes on after any exception", async () => {
     vi.spyOn(tla, "lowering").mockImplementation(() => {
       throw new TypeError("a bug");
@@ -163,6 +183,51 @@ describe("a search", () => {
     });
     const { cut, counts, engine } = await check(grid(), { signal: controller.signal });
     expect([cut?.kind, engine.isLowered, counts.states > 125]).toEqual(["interrupted", undefined, true]);
+  });
+});
+
+describe("a history", () => {
+  /** Searches up to a limit. Returns why the search was not lowered. */
+  async function checkHistory(initial: string, next: string, guard = "TRUE") {
+    Object.assign(loweringBudget, { work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
+    const body = `VARIABLES h, n
+      Init == h = ${initial} /\\ n = 0
+      Next == \\E c \\in 1..3 : ${guard} /\\ h' = (${next}) /\\ n' = n + 1`;
+    let reason: string | undefined;
+    const options: CheckOptions = { maxStates: 10_000, onProfile: ({ notLowered }) => (reason = notLowered) };
+    const result = await check(modelOf(body, OPEN), options);
+    expect(comparable(result)).toEqual(
+      comparable(await checkSwitched("OFF", modelOf(body, OPEN), { maxStates: 10_000 })),
+    );
+    return reason;
+  }
+
+  test.each([
+    ["a sequence", "<<>>", "Append(h, c)"],
+    ["a set of records", "{}", "h \\cup {[by |-> c, at |-> n]}"],
+    ["a function of sets", "[c \\in 1..3 |-> {}]", "[h EXCEPT ![c] = @ \\cup {n}]"],
+    ["a log beside a table", "[log |-> <<>>, table |-> [k \\in 1..200 |-> 0]]", "[h EXCEPT !.log = Append(@, c)]"],
+  ])("is lowered only if it has a bound: %s", async (_, initial, next) => {
+    expect(await checkHistory(initial, next)).toContain("too large when it is unrolled");
+    expect(await checkHistory(initial, next, "n < 12")).toBeUndefined();
+  });
+
+  test("is lowered if the search has met a quarter of its items", async () => {
+    expect(await checkHistory("[at \\in 1..40 |-> 1]", "Append(h, c)", "n < 30")).toBeUndefined();
+  });
+
+  test("that grows late gets shapes near those of the search", () => {
+    const body = `VARIABLES h, n
+      Init == h = <<>> /\\ n = 0
+      Next == IF n < 100000 THEN h' = h /\\ n' = n + 1 ELSE h' = Append(h, "item") /\\ n' = n`;
+    const model = modelOf(body, OPEN) as TlaModel;
+    const begun = lowering(model, [], { maxNodes: defaults.nodes, isOver: () => false });
+    const lengthOf = () => JSON.parse(begun.lower().shapes).variables[0].entries.length;
+    begun.learn([], AMPLE);
+    expect(lengthOf()).toBe(0);
+    const { heap } = model.machine;
+    begun.widen({ values: Int32Array.of(tupleOf(heap, []), fromInteger(heap, 100_000)), level: 1 });
+    expect(lengthOf()).toBeLessThan(40);
   });
 });
 

@@ -23,6 +23,8 @@ const MAX_VALUE_PARTS = 1000;
 const MAX_NESTING = 12;
 /** A lookup among more values costs as much as adding one again. */
 const MAX_SEEN = 1 << 13;
+/** A value outgrows others if it has more than these items, and more than this many times their most. */
+const OUTGROWN = { items: 32, factor: 4 };
 
 /** What all parts of the observed states share. */
 export interface Tally {
@@ -43,6 +45,8 @@ export class Observed {
   /** The keys that all functions have. Undefined if there is no function. */
   #required: readonly Value[] | undefined;
   #hasOnlyTuples = true;
+  /** The most elements or keys of one value. */
+  #mostItems = 0;
 
   constructor(
     readonly tally: Tally,
@@ -58,10 +62,11 @@ export class Observed {
     if (!isExplicit(heap, value)) throw tooLarge();
     const kind = kindOf(heap, value);
     if (kind === "integer") this.#addInteger(toInteger(heap, value));
-    else if (kind === "set") this.addElements(elementsOf(heap, value));
+    else if (kind === "set") this.#addSet(elementsOf(heap, value));
     else if (kind !== "function") this.#addTo(this.#atoms, value);
     else {
       const [keys, values] = [keysOf(heap, value), valuesOf(heap, value)];
+      this.#mostItems = Math.max(this.#mostItems, keys.length);
       this.#addDomain(keys, tupleLength(heap, value) >= 0);
       for (let at = 0; at < keys.length; at++) this.#at(present(keys[at])).add(present(values[at]));
     }
@@ -84,6 +89,14 @@ export class Observed {
   /** Returns the part at a key, if a value had it. */
   find(key: Value): Observed | undefined {
     return this.#entries.get(key);
+  }
+
+  /** True if a value, or a part of one, has far more items than all that `other` has in its place. */
+  outgrows(other: Observed | undefined): boolean {
+    const known = other === undefined ? 0 : other.#mostItems;
+    if (this.#mostItems > Math.max(OUTGROWN.items, OUTGROWN.factor * known)) return true;
+    for (const [key, part] of this.#entries) if (part.outgrows(other?.find(key))) return true;
+    return false;
   }
 
   shape(): Shape {
@@ -115,6 +128,11 @@ export class Observed {
     if (number < this.#low || number > this.#high) this.tally.changes += 1;
     this.#low = Math.min(this.#low, number);
     this.#high = Math.max(this.#high, number);
+  }
+
+  #addSet(elements: readonly Value[]): void {
+    this.#mostItems = Math.max(this.#mostItems, elements.length);
+    this.addElements(elements);
   }
 
   addElements(elements: readonly Value[]): void {
