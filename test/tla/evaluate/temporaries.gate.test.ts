@@ -1,0 +1,88 @@
+import { readFileSync } from "node:fs";
+import { afterEach, expect, test, vi } from "vitest";
+import { oneOf, seeded } from "../../support/mutations.js";
+import { countedSearch, specOf, withoutWork } from "./counted-search.js";
+
+/* The shortcuts that leave out temporary values. `SEED` and `SPECS` set the first seed and the number of modules. */
+
+const FIRST = Number(process.env.SEED ?? 0);
+const SEEDS = Array.from({ length: Number(process.env.SPECS ?? 40) }, (_, at) => FIRST + at);
+
+afterEach(() => void vi.unstubAllEnvs());
+
+function search(body: string, { off = "", force = "", memoises = true, config = "" }) {
+  vi.stubEnv("EVERYSTEP_OFF", off).stubEnv("EVERYSTEP_FORCE", force);
+  const text = `---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\nCONSTANT P\n${body}\n====`;
+  const files = { "M.tla": text, "M.cfg": `INIT Init NEXT Next CONSTANT P = {p1, p2} ${config}` };
+  return countedSearch(specOf(files), memoises);
+}
+
+const MODES = [{}, { memoises: false }, { force: "scratch" }, { force: "scratch-moves" }];
+
+test.each(MODES)("operands at the edges give TLC's results with %o", ({ force = "", memoises = true }) => {
+  vi.stubEnv("EVERYSTEP_FORCE", force);
+  const text = readFileSync(new URL("Edges.tla", import.meta.url), "utf8").replace("MODULE Edges", "MODULE M");
+  const config = "INIT Init NEXT Next CONSTANT m = m INVARIANTS Strings Lists Sums Fields Joins";
+  const { outcomes } = countedSearch(specOf({ "M.tla": text, "M.cfg": config }), memoises);
+  expect(outcomes.filter((each) => each === true)).toHaveLength(5 * 81);
+});
+
+const stepOf = (expression: string): string => `VARIABLES x, y
+Init == x \\in 0..3 /\\ y = {}
+Next == y = {} /\\ x' = x /\\ y' = {${expression}}`;
+
+test.each([
+  ["joins", String.raw`{q \in (x..40) \X (x..40) : q[1] + q[2] = 7}`],
+  ["joins", String.raw`{<<a, b>> \in (x..40) \X (x..40) : a + b = 7}`],
+])("%s saves work in %s", (off, expression) => {
+  const [quick, plain] = [search(stepOf(expression), {}), search(stepOf(expression), { off })];
+  expect(withoutWork(quick)).toEqual(withoutWork(plain));
+  expect(quick.faults).toEqual([]);
+  expect(quick.work).toBeLessThan(0.75 * plain.work);
+});
+
+test("a filter that needs its whole tuple builds it once", () => {
+  const body = stepOf(String.raw`{q \in (x..9) \X (x..9) : \A i \in 1..9 : q # <<i, 1>>}`);
+  expect(search(body, {}).work).toBe(search(body, { off: "joins" }).work);
+});
+
+/** `$N` is a number, `$S` a set, `$J` a filter, `$C` its condition, `#` a new name. Some fail, warn or are infinite. */
+const FORMS = {
+  N: String.raw`x ; x ; 1 ; 2 ; x + 1 ; 6 \div (x + 1) ; 6 \div x`,
+  S: String.raw`0..$N ; {$N, $N} ; 1..x ; {e \in 0..3 : e # x} ; (0..3) \ {$N} ; 0..2 ; {$N} \cup P`,
+  C: String.raw`q[1] < q[2] ; q[1] = $N ; q[2] \in $S ; 6 \div q[2] > q[1] ; q[3] = 1 ; q[1] # q[2] /\ $C ; ~($C) ;
+    q = <<1, $N>> ; Sum(q[2]) > 1 ; \E # \in $S : # = q[1] \/ $C ; LET # == q[2] IN # # $N ; q[1]' = x ;
+    ENABLED (x' = q[1] /\ x' = q[2]) ; (CHOOSE # \in P : TRUE) = q[1] ; [<<1>> EXCEPT ![q[1]] = 2][1] = 2`,
+  J: String.raw`{q \in $S \X $S : $C} ; {q \in $S \X $S \X $S : $C} ; {q \in Pairs($S) : $C} ; Deep(x, $S) ;
+    {<<a, b>> \in $S \X $S : LET q == <<a, b>> IN $C} ; {<<a, b>> \in $S \X $S \X $S : a = b} ;
+    {q \in Nat \X $S : $C} \cap ((0..2) \X (0..2)) ; {r \in $J \X $S : r[1][2] = r[2]} ;
+    {r \in (SUBSET $S) \X $S : r[2] \in r[1]}`,
+};
+
+const DEFINITIONS = String.raw`Pairs(S) == S \X S
+Perms == Permutations(P)
+RECURSIVE Sum(_), Deep(_, _)
+Sum(n) == IF n <= 0 THEN 0 ELSE n + Sum(n - 1)
+Deep(n, S) == {q \in S \X (0..n) : n = 0 \/ (Cardinality(Deep(n - 1, S)) > q[2] /\ q[1] # q[2])}`;
+
+function randomModule(seed: number, sort: keyof typeof FORMS): string {
+  const random = seeded(seed);
+  let names = 0;
+  const fill = (form: string): string =>
+    form
+      .replace(/#(?= \\in| ==| = q)|(?<=IN )#/g, `v${names++}`)
+      .replace(/\$([A-Z])/g, (_, inner: keyof typeof FORMS) => `(${fill(oneOf(random, FORMS[inner].split(/ ;\s+/)))})`);
+  const steps = Array.from({ length: 4 }, (_, at) => `\\/ y' = <<${at}, ${fill(`$${sort}`)}>>`);
+  return `VARIABLES x, y\n${DEFINITIONS}
+Init == x \\in 0..3 /\\ y = <<>>
+Next == y = <<>> /\\ x' = x /\\ (${steps.join(" ")})`.replace(/\\\/ y' = (?=<<\d)/g, "\n  \\/ y' = ");
+}
+
+test.each(SEEDS)("no value, error or warning depends on the shortcuts with seed %i", (seed) => {
+  for (const [off, sort] of [["joins", "J"]] as const) {
+    const body = randomModule(seed, sort);
+    const config = seed % 4 === 0 ? "SYMMETRY Perms" : "";
+    const expected = withoutWork(search(body, { off, config, memoises: false }));
+    for (const mode of MODES) expect(withoutWork(search(body, { ...mode, config })), body).toEqual(expected);
+  }
+});
