@@ -55,6 +55,11 @@ const FIRST_UNITS = 1 << 17;
 const MAX_COPIED_UNITS = 1 << 21;
 /** The arrays that a store leaves behind stay resident for a while. */
 const MAX_COPIED_SHARE = 1 / 64;
+/**
+ * For a smaller array, glibc reuses freed memory and clears it, which makes all of it resident. That would happen to
+ * the scratch heap of each new evaluator, once a search has dropped its values.
+ */
+const MIN_RESERVED_BYTES = 2 ** 25;
 const CHUNK_UNITS = 1 << 12;
 /** A chunk has room for this many nodes like its first one, unless it would exceed `MAX_CHUNK_UNITS`. */
 const NODES_PER_CHUNK = 32;
@@ -81,9 +86,11 @@ export function createStore(maxBytes = DEFAULT_BYTES, workers = 1): NodeStore {
   return store;
 }
 
-function arraysOf(units: number, isShared: boolean): Pick<NodeStore, "words" | "buckets"> {
-  const array = (length: number) => new Int32Array(new (isShared ? SharedArrayBuffer : ArrayBuffer)(4 * length));
-  return { words: array(units * UNIT_WORDS), buckets: array(2 ** Math.ceil(Math.log2(units / UNITS_PER_BUCKET))) };
+function arraysOf(units: number, isShared: boolean, minBytes = 0): Pick<NodeStore, "words" | "buckets"> {
+  const array = (length: number, bytes = 0) =>
+    new Int32Array(new (isShared ? SharedArrayBuffer : ArrayBuffer)(Math.max(4 * length, bytes)), 0, length);
+  const buckets = array(2 ** Math.ceil(Math.log2(units / UNITS_PER_BUCKET)));
+  return { words: array(units * UNIT_WORDS, minBytes), buckets };
 }
 
 /** The first free unit. */
@@ -149,7 +156,7 @@ export function endsBelow({ limit }: NodeStore, bytes: number): boolean {
 function move(store: NodeStore, least: number, units: number, isShared: boolean): boolean {
   for (let size = units; size >= least; size = Math.floor(0.75 * size)) {
     try {
-      const { words, buckets } = arraysOf(size, isShared);
+      const { words, buckets } = arraysOf(size, isShared, size === store.limit && !isShared ? MIN_RESERVED_BYTES : 0);
       words.set(store.words.subarray(0, FIRST_CHUNK * UNIT_WORDS));
       for (const [start, end] of chunksOf(store)) words.set(store.words.subarray(start, end), start);
       buckets.set(store.buckets.subarray(0, (words[cell.mask] as number) + 1));

@@ -44,3 +44,10 @@ test("threads that start late need no copy of a large store", () => {
   share(store);
   expect([store.isShared, store.words === words]).toEqual([true, true]);
 });
+
+test("a small store reserves more than it may use, so that the allocator gives it fresh pages", () => {
+  const store = createStore(2 ** 24);
+  expect(takeChunk(store, 2 ** 19)).toBeGreaterThan(0);
+  expect([store.words.byteLength, store.words.buffer.byteLength]).toEqual([2 ** 24, 2 ** 25]);
+  expect(takeChunk(store, 2 ** 19)).toBe(0);
+});
