@@ -2,7 +2,7 @@ import { withNotes } from "../engine/note.js";
 import type { CheckResult, Cut } from "../engine/result.js";
 import { type End, EXIT_REQUESTED, type SearchCounters } from "../engine/search-counters.js";
 import { languageOf } from "../languages.js";
-import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED } from "../search/packed/search.js";
+import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED, VALUES_UNSPILLED } from "../search/packed/search.js";
 import { buildResult } from "./build-result.js";
 import { standstills } from "./busy-waits/standstills.js";
 import { examineFairness } from "./examine-fairness.js";
@@ -107,6 +107,7 @@ function cutOf(
     case "memory":
       if (failure === NUMBERS_EXHAUSTED) return { kind: "max-states", limit: states };
       if (failure === STORE_EXHAUSTED) return { kind: end };
+      if (failure === VALUES_UNSPILLED) return { kind: end, limit: memory, disk: true, isByValues: true };
       return { kind: end, limit: memory, disk: disk !== undefined };
     case "disk":
     case "cluster":

@@ -9,6 +9,8 @@ export type Cut =
       readonly kind: "memory";
       readonly limit?: number | undefined;
       readonly disk?: boolean | undefined;
+      /** True if values that cannot spill have filled it: those of the initial states, or those built for one state. */
+      readonly isByValues?: boolean | undefined;
       /** Which data file does not fit, as a clause. */
       readonly reason?: string | undefined;
     }

@@ -152,6 +152,41 @@ describe("--memory", () => {
     expect(Number(stderr) / 1024).toBeLessThan(1.1 * 200);
   });
 
+  const shelves = (init: string, next: string, config = "") => ({
+    "M.tla": `---- MODULE M ----
+      EXTENDS Integers, TLC
+      VARIABLE stock
+      Init == \\E first \\in ${init} : stock = [s \\in 1..1100 |-> IF s = 1 THEN first ELSE 0]
+      Next == ${next}
+      Shallow == TLCGet("level") < 22
+      ====`,
+    "M.cfg": `INIT Init NEXT Next ${config}`,
+  });
+  const filling = "\\E s \\in 1..6 : stock[s] < 5 /\\ stock' = [stock EXCEPT ![s] = @ + 1]";
+
+  it.each([
+    [140, "", "46,656 states, 233,280 steps"],
+    [170, "CONSTRAINT Shallow", "42,155 states, 1,666 more outside, 216,606 steps"],
+  ])("goes on with wide states in %i MiB, however often it drops their values: %s", (limit, config, counts) => {
+    const cwd = folderWith(shelves("{0}", filling, config));
+    const args = ["check", "M.tla", "--no-deadlock", "--memory", `${limit}m`];
+    const { stdout, stderr, status } = everystep(args, { cwd, env: printPeak });
+    expect([status, stdout]).toEqual([0, expect.stringContaining(`\n${counts}`)]);
+    expect(stdout).toContain("were written to disk");
+    expect(Number(stderr.trim().split("\n").at(-1)) / 1024).toBeLessThan(1.1 * limit);
+  });
+
+  const fan = "spec Fan\nvar f: seq of int = [0 for i in 1..1100]\naction Put(v in 1..40000) { f[1] := v }\n";
+
+  it.each([
+    ["the initial states", "M.tla", shelves("1..40000", filling)],
+    ["one state and its successors", "M.tla", shelves("{0}", "\\E v \\in 1..40000 : stock' = [stock EXCEPT ![1] = v]")],
+    ["one state and its successors", "fan.steps", { "fan.steps": fan }],
+  ])("says that the values of %s cannot spill: %s", (owner, file, files) => {
+    const { stdout, status } = everystep(["check", file, "--memory", "170m"], { cwd: folderWith(files) });
+    expect([status, stdout]).toEqual([3, expect.stringContaining(`\nThe values of ${owner} cannot spill to disk. `)]);
+  });
+
   it("is a size, and so much at least that the process can begin", () => {
     const wrong = (size: string) => everystep(["check", "specs/dijkstra.steps", "--memory", size]);
     expect(wrong("12").stderr).toContain("It must be a size such as 300m, 12g or 1.5g.");
