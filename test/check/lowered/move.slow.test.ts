@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
@@ -10,6 +10,7 @@ import { tla } from "../../../src/tla/language.js";
 import { TlaLowering } from "../../../src/tla/lower/lowering.js";
 import { Sample } from "../../../src/tla/lower/shapes/sample.js";
 import { fromInteger, tupleOf } from "../../../src/tla/values/index.js";
+import { sizeLimits } from "../../../src/wasm/size-limits.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { useSmallBatches } from "../../support/small-batches.js";
@@ -320,6 +321,21 @@ describe("a lowered search", () => {
 
   test("leaves it to the evaluator to continue after an error", async () => {
     expect(await move("INVARIANT Wrong", {}, { continue: true })).toContain("has an error");
+  });
+
+  test.each([
+    [1000, "holds"],
+    [250, "fails"],
+  ])("needs few locals for a claim with many shared parts, up to %i", async (most, status) => {
+    const body = `VARIABLE log
+      Init == log = <<>>
+      Next == Len(log) < 300 /\\ log' = Append(log, IF Len(log) = ${most} THEN "b" ELSE "a")
+      Inv == (Len(log) > 8 => \\E i \\in 8..Len(log) : log[i] = "a") /\\ ~\\E i \\in 1..Len(log) : log[i] = "b"`;
+    const { locals } = sizeLimits;
+    onTestFinished(() => void Object.assign(sizeLimits, { locals }));
+    Object.assign(sizeLimits, { locals: 400 });
+    const result = await checkForced(() => modelOf(body, `${OPEN} INVARIANT Inv`));
+    expect(JSON.parse(formatJson(result, undefined))).toMatchObject({ status, lowered: true });
   });
 
   test("spills to disk", async () => {

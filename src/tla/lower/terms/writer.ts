@@ -9,6 +9,8 @@ import { ALWAYS, literal, type Node } from "./nodes.js";
 /* Writes nodes as IR. A shared node gets a `let` at the innermost node that contains all its uses. */
 
 const BOOL: Type = { kind: "bool" };
+/** Further names are kept in memory. V8 needs 16 bytes for each local in each block: 600 MB for 1,400 names. */
+const MAX_LOCAL_NAMES = 100;
 
 /** A `let` statement of the IR. */
 export interface Let {
@@ -58,14 +60,14 @@ export class Writer {
   }
 
   /** Gives an expression a new name. */
-  bind(value: Expr): Let {
-    const binding = { number: this.bindings, name: `t${this.bindings++}`, type: value.type };
+  bind(value: Expr, isStored = false): Let {
+    const binding = { number: this.bindings, name: `t${this.bindings++}`, type: value.type, isStored };
     return { kind: "let", span: this.span, pattern: { kind: "binding", binding }, value };
   }
 
   #lets({ shared }: Owner, names: Names): Let[] {
     return [...shared].reverse().map((node) => {
-      const statement = this.bind(this.#write(node, names));
+      const statement = this.bind(this.#write(node, names), names.size >= MAX_LOCAL_NAMES);
       names.set(node, statement.pattern.binding);
       return statement;
     });

@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
@@ -165,8 +166,19 @@ export class FunctionContext {
     this.constants.set(number, value);
   }
 
+  /** Binds a name with `isStored` to the value that `push` leaves on the stack. */
+  store(binding: Binding, push: () => Type): void {
+    this.code.i32(cached(this.context.storedNames, binding.number, () => this.context.allocate(8)));
+    const type = push();
+    this.code.memory(`${stackType(type)}.store`);
+    this.typing.types.set(binding.number, type);
+  }
+
   localOf(binding: Binding): Local {
-    return present(this.names.get(binding.number));
+    if (!binding.isStored) return present(this.names.get(binding.number));
+    const type = stackType(this.typing.ofBinding(binding));
+    this.code.i32(present(this.context.storedNames.get(binding.number))).memory(`${type}.load`);
+    return this.pop(type);
   }
 
   /** Runs the body with the label as the target of errors. */

@@ -86,6 +86,8 @@ export class ModuleContext {
   /** By value and type. */
   readonly storedConstants = new Map<Value, Map<string, StoredConstant>>();
   readonly #onceFunctions = new Map<FunctionContext["counters"], Map<Expr, OnceFunction>>();
+  /** The addresses of names, by their numbers: see `Binding.isStored`. */
+  readonly storedNames = new Map<number, number>();
   #calleeError: number | undefined;
   /** Undefined if no code uses `orbitChangeFlags`. */
   moved: number | undefined;

@@ -266,6 +266,10 @@ export function bindArguments(expr: ExprNode<"call">, f: FunctionContext): Expr 
 
 /** Binds the names of a `let`. A wide value is copied, because its source may change. */
 export function bindLet(expr: Pick<ExprNode<"let">, "pattern" | "value" | "span">, f: FunctionContext): void {
+  if (expr.pattern.kind === "binding" && expr.pattern.binding.isStored) {
+    f.store(expr.pattern.binding, () => evaluate(expr.value, f));
+    return;
+  }
   const type = evaluate(expr.value, f);
   const place = popToCopy(type, f);
   const { code } = f;
