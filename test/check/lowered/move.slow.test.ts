@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
+import { TOO_DOUBTFUL, TOO_LARGE, Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { formatJson } from "../../../src/report/formats/json.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
@@ -118,18 +119,33 @@ describe("a search", () => {
   });
 
   test("leaves a large spec to a later attempt, unless its estimate is cheap", () => {
-    const attempt = (size: number, padding: number, scale: number) => () => {
+    const attempt = (size: number, padding: number) => {
       const body = `VARIABLES s, t
         Init == s \\in {{}, 1..${size}} /\\ t = 1..300 /\\ 0 \\in {${Array(padding).fill(0)}}
         Next == s' = {a \\in s : \\E b, c \\in s : a = b + c} /\\ UNCHANGED t`;
       const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: defaults.nodes, isOver: () => false });
       begun.learn([], AMPLE);
-      begun.lower(scale);
+      return () => begun.lower();
     };
-    expect(attempt(14, 600, 1)).toThrow("so large");
-    expect(attempt(14, 600, 2)).not.toThrow();
-    expect(attempt(14, 1, 1)).not.toThrow();
-    expect(attempt(4, 600, 1)).not.toThrow();
+    const doubtful = attempt(14, 600);
+    expect(doubtful).toThrow(TOO_DOUBTFUL);
+    expect(doubtful).not.toThrow();
+    expect(attempt(14, 1)).not.toThrow();
+    expect(attempt(4, 600)).not.toThrow();
+  });
+
+  test("repeats a doubtful attempt with the same limits, long before one that was too large", async () => {
+    const lower = vi.spyOn(TlaLowering.prototype, "lower");
+    const refuseOnce = (construct: string, work: number) => {
+      lower.mockClear().mockImplementationOnce(() => {
+        throw new Unsupported(construct, undefined);
+      });
+      return move(OPEN, { work });
+    };
+    expect(await refuseOnce(TOO_DOUBTFUL, 100)).toContain("for a search of this length");
+    expect(await refuseOnce(TOO_LARGE, 30)).toContain("for a search of this length");
+    expect(await refuseOnce(TOO_DOUBTFUL, 30)).toBeUndefined();
+    expect(lower.mock.calls).toEqual([[1], [1]]);
   });
 
   test("makes no attempt near its limit on states", async () => {

@@ -74,7 +74,7 @@ function assignments(writes: readonly (readonly [Cell, Node])[], values: readonl
   const lets: Statement[] = [];
   const named = (value: Expr): Expr => {
     if (value.kind === "literal" || value.kind === "binding") return value;
-    const statement = writer.bind(value);
+    const statement = writer.bind(value, lets.length);
     lets.push(statement);
     return useOf(statement);
   };

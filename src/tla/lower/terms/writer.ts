@@ -59,15 +59,16 @@ export class Writer {
     return { lets, exprs: roots.map((root) => this.#write(root, names)) };
   }
 
-  /** Gives an expression a new name. */
-  bind(value: Expr, isStored = false): Let {
+  /** Gives an expression a new name. `others` counts the names that are in use, if it is a condition or a number. */
+  bind(value: Expr, others = 0): Let {
+    const isStored = others >= MAX_LOCAL_NAMES;
     const binding = { number: this.bindings, name: `t${this.bindings++}`, type: value.type, isStored };
     return { kind: "let", span: this.span, pattern: { kind: "binding", binding }, value };
   }
 
   #lets({ shared }: Owner, names: Names): Let[] {
     return [...shared].reverse().map((node) => {
-      const statement = this.bind(this.#write(node, names), names.size >= MAX_LOCAL_NAMES);
+      const statement = this.bind(this.#write(node, names), names.size);
       names.set(node, statement.pattern.binding);
       return statement;
     });
