@@ -196,8 +196,9 @@ export function forEachBriefly(h: Heap, set: Value, visit: Visitor): boolean {
     // By now, the enumeration has built all that it needs for the other elements.
     if (isFirst) regions.holdAll(since);
     isFirst = false;
+    h.checkEffort();
     if (!visit(element)) return false;
-    regions.free();
+    regions.freeAfterPass();
     return true;
   };
   return regions.within(() => forEach(h, set, visitAndFree));

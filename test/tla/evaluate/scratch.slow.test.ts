@@ -21,7 +21,7 @@ const MIB = 2 ** 20;
 
 afterEach(() => vi.unstubAllEnvs());
 
-function use(mode: "off" | "scratch" | "scratch-moves"): void {
+function use(mode: "off" | "scratch" | "scratch-moves" | "early-moves"): void {
   vi.stubEnv("EVERYSTEP_OFF", mode === "off" ? "scratch" : "");
   vi.stubEnv("EVERYSTEP_FORCE", mode);
 }
@@ -64,15 +64,17 @@ function branchesOf(machine: Machine): unknown[] {
 function compareFreed(seed: number): void {
   const text = randomHolders(seed);
   const config = `${CONFIG} CONSTANT M = {m1, m2} ${seed % 3 === 0 ? "SYMMETRY Symmetry" : ""}`;
-  const [expected, freed, moved] = (["off", "scratch", "scratch-moves"] as const).map((mode) => {
+  const [expected, freed, ...moved] = (["off", "scratch", "scratch-moves", "early-moves"] as const).map((mode) => {
     use(mode);
     const machine = machineFor(text, config, { memoises: seed % 2 === 0, symmetry: "verified" });
     return { branches: branchesOf(machine), hasEvents: Boolean(machine.watch?.events) };
   });
   expect(freed, text).toEqual(expected);
-  expect(moved?.branches, text).toEqual(expected?.branches);
-  // An interrupted recursion can add an event, which only makes the symmetry check compare more.
-  if (expected?.hasEvents) expect(moved?.hasEvents, text).toBe(true);
+  for (const { branches, hasEvents } of moved) {
+    expect(branches, text).toEqual(expected?.branches);
+    // An interrupted recursion can add an event, which only makes the symmetry check compare more.
+    if (expected?.hasEvents) expect(hasEvents, text).toBe(true);
+  }
 }
 
 test.each(SEEDS.slice(0, 6))("freeing at every chance changes no value of the module of seed %i", compareFreed);
@@ -154,5 +156,6 @@ test.each(SEEDS.slice(0, SEEDS.length / 4))(
     const expected = await outcomeWith("off");
     expect(await outcomeWith("scratch")).toEqual(expected);
     expect(await outcomeWith("scratch-moves")).toEqual(expected);
+    expect(await outcomeWith("early-moves")).toEqual(expected);
   },
 );

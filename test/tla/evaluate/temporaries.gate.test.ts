@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { oneOf, seeded } from "../../support/mutations.js";
+import { requireShortcuts } from "../../support/shortcuts.js";
 import { countedSearch, specOf, withoutWork } from "./counted-search.js";
 
 /* The shortcuts that leave out temporary values. `SEED` and `SPECS` set the first seed and the number of modules. */
@@ -17,7 +18,7 @@ function search(body: string, { off = "", force = "", memoises = true, config = 
   return countedSearch(specOf(files), memoises);
 }
 
-const MODES = [{}, { memoises: false }, { force: "scratch" }, { force: "scratch-moves" }];
+const MODES = [{}, { memoises: false }, { force: "scratch" }, { force: "scratch-moves" }, { force: "early-moves" }];
 
 test.each(MODES)("operands at the edges give TLC's results with %o", ({ force = "", memoises = true }) => {
   vi.stubEnv("EVERYSTEP_FORCE", force);
@@ -65,24 +66,53 @@ RECURSIVE Sum(_), Deep(_, _)
 Sum(n) == IF n <= 0 THEN 0 ELSE n + Sum(n - 1)
 Deep(n, S) == {q \in S \X (0..n) : n = 0 \/ (Cardinality(Deep(n - 1, S)) > q[2] /\ q[1] # q[2])}`;
 
-function randomModule(seed: number, sort: keyof typeof FORMS): string {
+function randomModule(seed: number): string {
   const random = seeded(seed);
   let names = 0;
   const fill = (form: string): string =>
     form
       .replace(/#(?= \\in| ==| = q)|(?<=IN )#/g, `v${names++}`)
       .replace(/\$([A-Z])/g, (_, inner: keyof typeof FORMS) => `(${fill(oneOf(random, FORMS[inner].split(/ ;\s+/)))})`);
-  const steps = Array.from({ length: 4 }, (_, at) => `\\/ y' = <<${at}, ${fill(`$${sort}`)}>>`);
+  const steps = Array.from({ length: 4 }, (_, at) => `\\/ y' = <<${at}, ${fill("$J")}>>`);
   return `VARIABLES x, y\n${DEFINITIONS}
 Init == x \\in 0..3 /\\ y = <<>>
-Next == y = <<>> /\\ x' = x /\\ (${steps.join(" ")})`.replace(/\\\/ y' = (?=<<\d)/g, "\n  \\/ y' = ");
+Next == y = <<>> /\\ x' = x /\\ (\n  ${steps.join("\n  ")})`;
 }
 
 test.each(SEEDS)("no value, error or warning depends on the shortcuts with seed %i", (seed) => {
-  for (const [off, sort] of [["joins", "J"]] as const) {
-    const body = randomModule(seed, sort);
-    const config = seed % 4 === 0 ? "SYMMETRY Perms" : "";
-    const expected = withoutWork(search(body, { off, config, memoises: false }));
-    for (const mode of MODES) expect(withoutWork(search(body, { ...mode, config })), body).toEqual(expected);
-  }
+  const body = randomModule(seed);
+  const config = seed % 4 === 0 ? "SYMMETRY Perms" : "";
+  const expected = withoutWork(search(body, { off: "joins", config, memoises: false }));
+  for (const mode of MODES) expect(withoutWork(search(body, { ...mode, config })), body).toEqual(expected);
+});
+
+/** `Waste` builds 32 KB, and is 20. The main heap is large from about the 500th state on. */
+const wasteful = (step: string): string => String.raw`VARIABLES x, y
+Wide == [i \in 1..400 |-> 0]
+Waste(n) == Cardinality({[Wide EXCEPT ![i] = n + 1] : i \in 1..20})
+Init == x = 0 /\ y = 0
+Next == x < 900 /\ x' = x + 1 /\ ${step}`;
+
+test.each([
+  ["builds as much in each state", "y' = Waste(x)"],
+  ["fails later", String.raw`y' = Waste(x) \div (800 - x)`],
+  ["draws later", "y' = Waste(x) + IF x > 700 THEN RandomElement({1}) ELSE 0"],
+  ["orders infinite sets later", "y' = Waste(x) + IF x > 700 THEN Len(<<{Nat, Int}>>) ELSE 0"],
+  [
+    "is interrupted between its successors",
+    String.raw`\E k \in 1..2 : y' = k + Waste(x) /\ (x = 700 /\ k = 2 => \A a, b \in 1..1500 : a + b + y > 0)`,
+  ],
+])("an action that %s has the same steps if it moves early", (_, step) => {
+  const expected = withoutWork(search(wasteful(step), { off: "early-moves" }));
+  requireShortcuts(["scratch heap"]);
+  expect(withoutWork(search(wasteful(step), {}))).toEqual(expected);
+});
+
+test("an action returns to the main heap if its memo saves much", () => {
+  const body = wasteful(String.raw`y' = Waste(x) + Cardinality({j \in 1..20000 : j ^ 1 < y - y})`);
+  const plain = search(body, { off: "early-moves" });
+  requireShortcuts(["scratch heap"]);
+  const moved = search(body, {});
+  expect(withoutWork(moved)).toEqual(withoutWork(plain));
+  expect(moved.powers).toBeLessThan(plain.powers + 200_000);
 });

@@ -3,6 +3,7 @@ import { isStackOverflow } from "../../../base/limits.js";
 import { isForced, isSwitchedOff } from "../../../base/shortcuts.js";
 import { type Heap, NotInScratch, OutOfCredit, UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../values/heap.js";
 import { enumerators } from "../walks/enumerators.js";
+import { EarlyMoves } from "./early-moves.js";
 import { type Original, ScratchFull, Twin } from "./twin.js";
 
 /*
@@ -46,6 +47,7 @@ const FORCED_DEBT = 16;
 export class Scratch {
   readonly isForced = isForced("scratch");
   readonly isOff = isSwitchedOff("scratch");
+  readonly earlyMode = EarlyMoves.mode;
   readonly maxDebt: number;
   readonly ownDebt: number;
   readonly allowance: number;
@@ -82,7 +84,8 @@ export class Scratch {
 export abstract class Movable<T> {
   readonly #scratch: Scratch;
   readonly #heap: Heap;
-  #place: "main" | "scratch" | "fixed" | "oversized";
+  readonly #early: EarlyMoves;
+  #place: "main" | "early" | "scratch" | "fixed" | "oversized";
   #debt = 0;
   #allowance: number;
   #moved: WeakMap<Twin, () => T> | undefined;
@@ -94,6 +97,7 @@ export abstract class Movable<T> {
     this.#heap = scratch.original.run.heap;
     this.#place = scratch.isOff ? "fixed" : scratch.isForced ? "scratch" : "main";
     this.#allowance = scratch.allowance;
+    this.#early = new EarlyMoves(scratch.earlyMode);
   }
 
   /** It may be interrupted wherever a spec can have an error, but not after an effect. */
@@ -102,13 +106,15 @@ export abstract class Movable<T> {
   protected abstract compileFor(twin: Twin): () => T;
 
   run(): T {
-    if (this.#place !== "main") return this.#place === "scratch" ? this.#runMoved() : this.#runFixed();
-    const { writer } = this.#heap;
+    if (this.#place !== "main") return this.#runElsewhere();
+    const { writer, effort } = this.#heap;
     const { maxDebt, ownDebt, debt } = this.#scratch;
     const outer = writer.credit;
     const granted = Math.max(maxDebt - debt, ownDebt - this.#debt, 0);
     const credit = granted + this.#allowance;
     writer.credit = credit;
+    this.#heap.effort = 0;
+    this.#early.runs += 1;
     try {
       return this.runOnMainHeap();
     } catch (error) {
@@ -117,8 +123,14 @@ export abstract class Movable<T> {
       const left = writer.credit;
       writer.credit = outer;
       if (left !== credit || this.#debt > 0) this.#settle(granted, left);
+      this.#heap.effort = effort;
     }
     return this.#runMoved();
+  }
+
+  #runElsewhere(): T {
+    if (this.#place === "early") return this.#runEarly();
+    return this.#place === "scratch" ? this.#runMoved() : this.#runFixed();
   }
 
   /** Hands over a state. The receiver is not interrupted, and what it builds is no debt of this evaluation. */
@@ -137,12 +149,31 @@ export abstract class Movable<T> {
     if (isAfterEffect(left)) this.#heap.writer.credit = UNLIMITED;
     else if (left < granted || this.#debt > 0) this.#owe(granted - left);
     if (left < 0) this.#place = "scratch";
+    else if (left < granted && this.#early.measure(granted - left, this.#heap)) this.#place = "early";
   }
 
   #owe(amount: number): void {
     const change = Math.max(amount, -this.#debt);
     this.#debt += change;
     this.#scratch.debt += change;
+  }
+
+  /** Whatever goes wrong on the scratch heap, it returns to the main heap, and may move again. */
+  #runEarly(): T {
+    const { writer } = this.#heap;
+    const outer = writer.credit;
+    writer.credit = UNLIMITED;
+    try {
+      if (!enumerators.has(this.#heap)) return this.#runIn(this.#scratch.twin);
+    } catch (error) {
+      if (error instanceof NotInScratch || isStackOverflow(error)) this.#scratch.dropTwin();
+      else if (!(error instanceof OutOfCredit)) throw error;
+    } finally {
+      writer.credit = outer;
+    }
+    if (this.#place === "early") this.#early.fail();
+    this.#place = "main";
+    return this.run();
   }
 
   #runMoved(): T {
@@ -179,18 +210,26 @@ export abstract class Movable<T> {
   #runIn(twin: Twin): T {
     this.#moved ??= new WeakMap();
     const code = cached(this.#moved, twin, () => this.compileFor(twin));
-    const { writer } = twin.run.heap;
+    const { heap } = twin.run;
+    const { writer, effort, maxEffort } = heap;
     const { copiedWords } = twin.border;
+    const isEarly = this.#place === "early";
     const outer = writer.credit;
     writer.credit = 0;
+    heap.effort = 0;
+    heap.maxEffort = isEarly ? this.#early.budget : Number.POSITIVE_INFINITY;
     try {
       return code();
     } catch (error) {
       twin.isSpoiled ||= isStackOverflow(error);
       throw error;
     } finally {
-      this.#review(-writer.credit, (twin.border.copiedWords - copiedWords) / UNIT_WORDS);
+      const copied = (twin.border.copiedWords - copiedWords) / UNIT_WORDS;
+      if (!isEarly) this.#review(-writer.credit, copied);
+      else if (!this.#early.review(heap.effort, -writer.credit, copied)) this.#place = "main";
       writer.credit = outer;
+      heap.effort = effort;
+      heap.maxEffort = maxEffort;
     }
   }
 
