@@ -57,6 +57,16 @@ test("a run with other arguments adds its functions, once", () => {
   expect(statSync(cache).mtimeMs).toBe(mtimeMs);
 });
 
+test("only checks add functions to the bytecode of checks", () => {
+  const { expectOutput, cache } = setUp();
+  expectOutput("early", "first");
+  expectOutput("early", "check");
+  const ofCheck = cache.replace(".steps-other.", ".steps.");
+  expectOutput("early", "second");
+  expect([cache, ofCheck].map((path) => readFileSync(path).includes("in the second part"))).toEqual([true, false]);
+  expect(readFileSync(ofCheck).includes("in the first part")).toBe(false);
+});
+
 test("many wrong calls stop adding functions, and leave room for a check", () => {
   const { expectOutput, cache } = setUp();
   for (let call = 0; call < 16; call++) expectOutput("early", `wrong${call}`, "2");

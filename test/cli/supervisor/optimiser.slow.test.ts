@@ -19,9 +19,11 @@ const SCRIPT = `
       console.log(during === before, after === before, tag() === before);
     });`;
 
+const isTuned = /^2[04]\./.test(process.versions.node);
+
 test.each([
-  ["are tuned in Node 20, and restored after a proof", [], "", !process.versions.node.startsWith("20.")],
-  ["are tuned in a process of a pool", POOL_FLAGS, "", !process.versions.node.startsWith("20.")],
+  ["are tuned in Node 20 and 24, and restored after a proof", [], "", !isTuned],
+  ["are tuned in a process of a pool", POOL_FLAGS, "", !isTuned],
   ["stay if the user has given some", ["--no-turbo-inlining"], "", true],
   ["stay if tuning is switched off", [], "v8-flags", true],
 ])("the flags of V8 %s", (_, flags, EVERYSTEP_OFF, areKept) => {
