@@ -44,6 +44,8 @@ export interface SearchOptions extends BreadthOptions {
   readonly from?: Checkpoint | undefined;
   /** See `CompileModelOptions`. */
   readonly isUnmemoised?: boolean | undefined;
+  /** True if the code for the state graph is not compiled on trial before the search. */
+  readonly skipsTrial?: boolean | undefined;
 }
 
 /** Starts a search. `claims` are those of the engine. `isReduced`: states stand for their orbits. */
