@@ -51,6 +51,13 @@ export class Bytes {
     this.byte(Number(rest & 127n));
   }
 
+  /** Like `signed` for the low 32 bits. It is the most frequent case, and a bigint is slow. */
+  signed32(value: number): void {
+    let rest = value | 0;
+    for (; rest < -64 || rest >= 64; rest >>= 7) this.byte((rest & 127) + 128);
+    this.byte(rest & 127);
+  }
+
   /** Writes an ASCII name after its length. */
   name(text: string): void {
     this.unsigned(text.length);

@@ -120,7 +120,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   /** Pushes a constant, any integer from -2^31 to 2^32 - 1. */
   i32(value: number): this {
     this.#bytes.byte(0x41);
-    this.#bytes.signed(BigInt(value | 0));
+    this.#bytes.signed32(value);
     return this;
   }
 
