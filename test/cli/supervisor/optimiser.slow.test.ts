@@ -7,16 +7,18 @@ import { temporaryFolder } from "../../support/files.js";
 
 needs("library");
 
-/** Prints whether V8 would accept the bytecode from before: in a proof that fails, after it, and once tuned. */
+/** Prints whether V8 would accept the bytecode from before: in a proof that fails, after it, tuned, and reset. */
 const SCRIPT = `
   const tag = require("node:v8").cachedDataVersionTag;
   const before = tag();
   import("./.modules/cli/supervisor/optimiser.js")
-    .then(async ({ withLessOptimising, optimiseJavaScriptLater }) => {
+    .then(async ({ withLessOptimising, optimiseJavaScriptLater, optimiseJavaScriptAsUsual }) => {
       const during = await withLessOptimising(() => Promise.reject(tag())).catch((seen) => seen);
       const after = tag();
       optimiseJavaScriptLater();
-      console.log(during === before, after === before, tag() === before);
+      const tuned = tag();
+      optimiseJavaScriptAsUsual();
+      console.log(during === before, after === before, tuned === before, tag() === before);
     });`;
 
 const isTuned = /^2[04]\./.test(process.versions.node);
@@ -28,7 +30,7 @@ test.each([
   ["stay if tuning is switched off", [], "v8-flags", true],
 ])("the flags of V8 %s", (_, flags, EVERYSTEP_OFF, areKept) => {
   const outcome = run(process.execPath, flags, { input: SCRIPT, env: { EVERYSTEP_OFF } });
-  expect(outcome).toEqual({ status: 0, stdout: `${areKept} true ${areKept}\n`, stderr: "" });
+  expect(outcome).toEqual({ status: 0, stdout: `${areKept} true ${areKept} true\n`, stderr: "" });
 });
 
 test("the library sets no flag of V8 for a proof", () => {
