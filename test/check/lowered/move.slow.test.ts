@@ -134,6 +134,16 @@ describe("a search", () => {
     expect(attempt(4, 600)).not.toThrow();
   });
 
+  test("lets a later estimate take the work of a draft", () => {
+    const body = `VARIABLE s
+      Init == s \\in 0..3
+      Next == (\\A a, b \\in 1..45 : s + a + b > 0) /\\ s' = s`;
+    const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: 5000, isOver: () => false });
+    begun.learn([], AMPLE);
+    expect(() => begun.lower()).toThrow(TOO_LARGE);
+    expect(() => begun.lower()).not.toThrow();
+  });
+
   test("repeats a doubtful attempt with the same limits, long before one that was too large", async () => {
     const lower = vi.spyOn(TlaLowering.prototype, "lower");
     const refuseOnce = (construct: string, work: number) => {
@@ -206,15 +216,15 @@ describe("a search", () => {
 describe("a history", () => {
   /** Searches up to a limit. Returns why the search was not lowered. */
   async function checkHistory(initial: string, next: string, guard = "TRUE") {
-    Object.assign(loweringBudget, { work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
+    Object.assign(loweringBudget, { work: 300, wait: Infinity, time: Infinity, trial: Infinity });
     const body = `VARIABLES h, n
       Init == h = ${initial} /\\ n = 0
       Next == \\E c \\in 1..3 : ${guard} /\\ h' = (${next}) /\\ n' = n + 1`;
     let reason: string | undefined;
-    const options: CheckOptions = { maxStates: 10_000, onProfile: ({ notLowered }) => (reason = notLowered) };
+    const options: CheckOptions = { maxStates: 20_000, onProfile: ({ notLowered }) => (reason = notLowered) };
     const result = await check(modelOf(body, OPEN), options);
     expect(comparable(result)).toEqual(
-      comparable(await checkSwitched("OFF", modelOf(body, OPEN), { maxStates: 10_000 })),
+      comparable(await checkSwitched("OFF", modelOf(body, OPEN), { maxStates: 20_000 })),
     );
     return reason;
   }
@@ -225,7 +235,9 @@ describe("a history", () => {
     ["a function of sets", "[c \\in 1..3 |-> {}]", "[h EXCEPT ![c] = @ \\cup {n}]"],
     ["a log beside a table", "[log |-> <<>>, table |-> [k \\in 1..200 |-> 0]]", "[h EXCEPT !.log = Append(@, c)]"],
   ])("is lowered only if it has a bound: %s", async (_, initial, next) => {
-    expect(await checkHistory(initial, next)).toContain("too large when it is unrolled");
+    const lower = vi.spyOn(TlaLowering.prototype, "lower");
+    expect(await checkHistory(initial, next)).toBeDefined();
+    expect(lower.mock.results.map(({ value }) => value.construct)).toEqual([TOO_DOUBTFUL, TOO_LARGE]);
     expect(await checkHistory(initial, next, "n < 12")).toBeUndefined();
   });
 
