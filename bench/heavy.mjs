@@ -5,8 +5,8 @@ import { pairsTable } from "./examples.mjs";
 
 const folder = fileURLToPath(new URL("models/heavy", import.meta.url));
 
-/** Enabling has to run long enough for an attempt at lowering. */
-const lengths = { Strings: 1500, Sorting: 1200, Closure: 600, Nested: 1300, Rounds: 70, Enabling: 2000 };
+/** TLC takes about ten seconds for each, so that its start counts little. */
+const lengths = { Strings: 20_000, Sorting: 15_000, Closure: 12_000, Nested: 15_000, Rounds: 700, Enabling: 20_000 };
 
 const chains = Object.entries(lengths).map(([module, states]) => ({
   name: module,
