@@ -190,7 +190,7 @@ export function share(store: NodeStore): void {
 
 /** Returns a store that may have been cloned. Cloning cuts the byte length of an array to 32 bits. */
 export function reopen(store: NodeStore): NodeStore {
-  store.words = new Int32Array(store.words.buffer);
+  if (store.words.buffer instanceof SharedArrayBuffer) store.words = new Int32Array(store.words.buffer);
   return store;
 }
 

@@ -3,6 +3,7 @@ import {
   createStore,
   endOf,
   type NodeStore,
+  reopen,
   sealedEnd,
   sealFirstChunks,
   share,
@@ -50,4 +51,12 @@ test("a small store reserves more than it may use, so that the allocator gives i
   expect(takeChunk(store, 2 ** 19)).toBeGreaterThan(0);
   expect([store.words.byteLength, store.words.buffer.byteLength]).toEqual([2 ** 24, 2 ** 25]);
   expect(takeChunk(store, 2 ** 19)).toBe(0);
+});
+
+test("a small store keeps its limit and can be shared after its own thread has reopened it", () => {
+  const store = createStore(2 ** 24);
+  takeChunk(store, 2 ** 19);
+  expect(takeChunk(reopen(store), 2 ** 19)).toBe(0);
+  share(store);
+  expect(store.words.byteLength).toBe(2 ** 24);
 });
