@@ -7,6 +7,7 @@ import { temporaryFolder } from "../support/files.js";
 /** The first argument selects a function, and the second is the exit status. */
 const PARTS = `const parts = { first() { return "in the first part"; }, second() { return "in the second part"; } };
   parts[process.argv[2]]?.();
+  if (process.argv.includes("large")) globalThis.kept = Buffer.alloc(2 ** 27, 1);
   process.exitCode = Number(process.argv[3] ?? 0);`;
 
 /** Runs the real script of the thread on a small `command.cjs`. The uptime would depend on the machine. */
@@ -65,6 +66,18 @@ test("only checks add functions to the bytecode of checks", () => {
   expectOutput("early", "second");
   expect([cache, ofCheck].map((path) => readFileSync(path).includes("in the second part"))).toEqual([true, false]);
   expect(readFileSync(ofCheck).includes("in the first part")).toBe(false);
+});
+
+test.each([
+  ["large --memory 150m", false],
+  ["large --memory=0.2g", false],
+  ["large -Xmx256m", false],
+  ["large --memory 2g", true],
+  ["small --memory 150m", true],
+])("a run saves its bytecode only if its limit leaves room: %s", (args, isSaved) => {
+  const { expectOutput, cache } = setUp();
+  expectOutput("early", "first", "0", ...args.split(" "));
+  expect(readFileSync(cache).includes("in the first part")).toBe(isSaved);
 });
 
 test("many wrong calls stop adding functions, and leave room for a check", () => {

@@ -6,6 +6,11 @@ const MAX_USED = 1.06;
 /** By default, V8 lets its heap grow fourfold between two collections. */
 const GROWTH_PERCENT = 15;
 
+/** True if the arguments of the command limit its memory to less than 400m. */
+export function hasTightMemory(): boolean {
+  return / (--memory[ =]|-Xmx)([1-3]?\d\dm|0\.[1-3]\d*g)/i.test(process.argv.join(" "));
+}
+
 /** Watches the resident memory from the main thread, while the command does work that cannot be stopped. */
 export class MemoryGuard {
   #timer: NodeJS.Timeout | undefined;
