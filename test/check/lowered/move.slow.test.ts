@@ -2,6 +2,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
+import { LoweredFailure } from "../../../src/check/lowered/guard.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
 import { TOO_DOUBTFUL, TOO_LARGE, Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { formatJson } from "../../../src/report/formats/json.js";
@@ -144,18 +145,52 @@ describe("a search", () => {
     expect(() => begun.lower()).not.toThrow();
   });
 
-  test("repeats a doubtful attempt with the same limits, long before one that was too large", async () => {
+  /** Searches a tree, whose queue is long, and refuses the first attempt. Returns why it was not lowered. */
+  async function refuseOnce(construct: string, work: number, maxStates?: number) {
+    Object.assign(loweringBudget, { work, wait: Infinity, time: Infinity, trial: Infinity });
     const lower = vi.spyOn(TlaLowering.prototype, "lower");
-    const refuseOnce = (construct: string, work: number) => {
-      lower.mockClear().mockImplementationOnce(() => {
-        throw new Unsupported(construct, undefined);
-      });
-      return move(OPEN, { work });
-    };
-    expect(await refuseOnce(TOO_DOUBTFUL, 100)).toContain("for a search of this length");
-    expect(await refuseOnce(TOO_LARGE, 30)).toContain("for a search of this length");
-    expect(await refuseOnce(TOO_DOUBTFUL, 30)).toBeUndefined();
-    expect(lower.mock.calls).toEqual([[1], [1]]);
+    lower.mockClear().mockImplementationOnce(() => {
+      throw new Unsupported(construct, undefined);
+    });
+    const body = `VARIABLES f, n
+      Init == f = [at \\in 1..15 |-> 0] /\\ n = 1
+      Next == n <= 15 /\\ n' = n + 1 /\\ \\E bit \\in 0..1 : f' = [f EXCEPT ![n] = bit]`;
+    let reason: string | undefined;
+    const options: CheckOptions = { maxStates, onProfile: ({ notLowered }) => (reason = notLowered) };
+    expect((await check(modelOf(body, OPEN), options)).counts.states).toBe(2 ** 16 - 1);
+    return { reason, scales: lower.mock.calls.flat() };
+  }
+
+  test("repeats a doubtful attempt with the same limits, long before one that was too large", async () => {
+    expect((await refuseOnce(TOO_DOUBTFUL, 15_000)).reason).toContain("for a search of this length");
+    expect((await refuseOnce(TOO_LARGE, 6000)).reason).toContain("for a search of this length");
+    expect(await refuseOnce(TOO_DOUBTFUL, 6000)).toEqual({ reason: undefined, scales: [1, 1] });
+  });
+
+  test("repeats no doubtful attempt early if its queue or its limit on states is small", async () => {
+    expect((await refuseOnce(TOO_DOUBTFUL, 6000, 160_000)).scales).toEqual([1]);
+    vi.mocked(TlaLowering.prototype.lower).mockImplementationOnce(() => {
+      throw new Unsupported(TOO_DOUBTFUL, undefined);
+    });
+    expect(await move(OPEN, { work: 30 })).toContain("for a search of this length");
+  });
+
+  test.each([
+    ["at once if it has lost little", 6000, 1, [1, 1, 1], undefined],
+    ["not in a short search if it has lost much", 6000, 20_000, [1, 1], "its values keep taking new shapes"],
+    ["later in a long search", 2000, 8000, [1, 1, 1], undefined],
+  ])("restarts a doubtful attempt %s", async (_, work, loss, scales, reason) => {
+    const widen = vi.spyOn(TlaLowering.prototype, "widen").mockReturnValue(true);
+    // The first lowered search fails after the work `loss`.
+    let [first, left]: [Pace | undefined, number] = [undefined, loss];
+    vi.spyOn(Pace.prototype, "add").mockImplementation(function (this: Pace, done) {
+      first ??= this;
+      if (this === first || left <= 0) return;
+      left -= done;
+      if (left <= 0) throw new LoweredFailure(undefined);
+    });
+    expect(await refuseOnce(TOO_DOUBTFUL, work)).toEqual({ reason, scales });
+    expect(widen).toHaveBeenCalledTimes(scales.length - 2);
   });
 
   test("makes no attempt near its limit on states", async () => {
