@@ -190,7 +190,9 @@ export function share(store: NodeStore): void {
 
 /** Returns a store that may have been cloned. Cloning cuts the byte length of an array to 32 bits. */
 export function reopen(store: NodeStore): NodeStore {
-  if (store.words.buffer instanceof SharedArrayBuffer) store.words = new Int32Array(store.words.buffer);
+  // A page may lack `SharedArrayBuffer`.
+  const { buffer } = store.words;
+  if (!(buffer instanceof ArrayBuffer)) store.words = new Int32Array(buffer);
   return store;
 }
 
