@@ -62,14 +62,15 @@ export function expectSameResult(local: Local, result: CheckResult, mayContinue:
   else expect(result.status).toMatch(whole.status === "fails" ? /fails|incomplete/ : /incomplete/);
 }
 
-/** A search that ends at a violation has found one of the nearest, and lets nothing hold that needs all states. */
+/** A search that ends at a violation has found one of the nearest. Other claims hold only by a search of all states. */
 function expectPartOf(whole: CheckResult, result: CheckResult): void {
   expect(result.status).toBe("fails");
   if (!result.faults.some((fault) => isAtDecision(fault, result))) expect(whole.status).toBe("fails");
   for (const [at, claim] of result.claims.entries()) {
     if (claim.status === "undecided") continue;
     expect(briefClaim(claim)).toEqual(briefClaim(whole.claims[at] as ClaimResult));
-    if (claim.status.startsWith("holds")) expect(claim.kind).toBe("reachable");
+    if (!claim.status.startsWith("holds") || claim.kind === "reachable") continue;
+    expect(result.countsAfterDeadlock?.states).toBe(whole.counts.states);
   }
   const lengths = ({ claims, faults }: CheckResult): number[] => [
     ...claims.flatMap(({ kind, status, trace }) => {

@@ -48,7 +48,9 @@ function thrown(error: unknown): { readonly thrown: string } {
 }
 
 export function byReference(model: Model, mayContinue: boolean, maxStates?: number): Promise<Outcome> {
-  return outcomeOf(() => check(withoutFinerSteps(model), { ...options(mayContinue, maxStates), engine: "reference" }));
+  // `byCompiled` has no further search after a deadlock.
+  const given = { ...options(mayContinue, maxStates), engine: "reference", endsAtDeadlock: true } as const;
+  return outcomeOf(() => check(withoutFinerSteps(model), given));
 }
 
 export async function behavioursDiffer(model: Model, seed: number): Promise<string | undefined> {
