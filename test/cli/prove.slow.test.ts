@@ -21,6 +21,15 @@ model wrong { proved Small }
 `,
 );
 writeFileSync(
+  join(cwd, "large.steps"),
+  `spec Large
+var x: 0..999999 = 0
+action Up { x := (x + 1) mod 1000000 }
+invariant Natural: x >= 0
+model right { proved Natural }
+`,
+);
+writeFileSync(
   join(cwd, "Count.tla"),
   String.raw`---- MODULE Count ----
 EXTENDS Naturals
@@ -116,7 +125,8 @@ it.each([
   ["prove count.steps --smt count.steps", 2, "it names a spec"],
   ["prove count.steps --claim Large", 2, "the spec has no claim `Large`"],
   ["check count.steps --max-states 200", 3, "See: everystep prove count.steps --model right --claim Natural"],
-  ["mutate count.steps --workers 1", 3, "expects only proofs"],
+  ["mutate count.steps --workers 1", 3, "`x` grow for ever"],
+  ["mutate large.steps --workers 1", 3, "expects only proofs"],
 ])("%s has status %i", (line, status, text) => {
   expect(call(line)).toMatchObject({ status, stderr: expect.stringContaining(text) });
 });
