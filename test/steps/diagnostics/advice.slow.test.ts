@@ -173,6 +173,7 @@ const WITHOUT_ROW: readonly string[] = [
   "the widest bound",
   "to shift ",
   "for a rendezvous",
+  "must not end like this",
   "sent: when c[i]",
   "before each `send`",
   "for names, declare",
