@@ -19,6 +19,7 @@ Next == x < 4000 /\ x' = x + 1 /\ y' = Waste(x) + Count[${key}]
 test.each([
   ["is deep when its action moves", "8 * x"],
   ["becomes deep after the move", String.raw`IF x \in 3100..3160 THEN 800 * (x - 3100) ELSE 0`],
+  ["builds on a shallow result from after the move", "IF x = 3100 THEN 2000 ELSE IF x = 3101 THEN 11000 ELSE 0"],
 ])("a constant function that %s still builds on its kept results", (_, key) => {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, "M.tla"), moduleOf(key));
