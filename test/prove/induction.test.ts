@@ -6,6 +6,7 @@ import { grantProved } from "../../src/prove/check/grant-proved.js";
 import { Induction } from "../../src/prove/check/induction.js";
 import { Obligations } from "../../src/prove/check/obligations.js";
 import { encode } from "../../src/prove/encode/encode.js";
+import { boundedOverflowsOf } from "../../src/prove/encode/overflows.js";
 import { BAGS, LISTS, type System, unlessRefused } from "../../src/prove/encode/system.js";
 import { Problem } from "../../src/prove/problem.js";
 import { type Solver, withSession } from "../../src/prove/solver/session.js";
@@ -113,6 +114,17 @@ it.each([
 });
 
 it.each([
+  ["sum(len(a[p]) + len(b[p]) + len(c[p]) for p in P)", "N"],
+  ["sum(len(a[p]) + len(b[q]) for p in P, q in P)", "N"],
+  ["sum(len(a[k[1]]) + len(b[k[1]]) + len(c[k[2]]) for k in {[p, q] for p in P, q in P})", undefined],
+])("%s has no obligation against overflow", (count, every) => {
+  const problem = problemOf(
+    `channel a: P of bool  channel b: P of bool  channel c: P of bool  invariant I: ${count} >= 0`,
+  );
+  expect(boundedOverflowsOf(every ? problem.modelForEvery(every) : problem.model).size).toBe(0);
+});
+
+it.each([
   ["an error that only a false claim excludes", "var x: 0..9 = 0  action Up { x := x + 1 }  invariant I: x < 5"],
   ["an error of an initial state", "var x: 0..9 = any  init { assert x < 9 }"],
   ["a sequence beyond its room", `${QUEUE}  invariant I: len(q) < 5`],
@@ -163,6 +175,11 @@ describe("some obligation has a solution", () => {
 
   it.each(overflows)("for the overflow in %s", (body) => {
     expect(isOpen(encode(new Problem({ text: WORDS + body }).model))).toBe(true);
+  });
+
+  it("for every N, in a sum of large numbers and lengths", () => {
+    const text = `${WORDS}var q: seq of bool = [true]  invariant I: sum(len(q) + 34000000000000 for _ in 1..N) > 0`;
+    expect(boundedOverflowsOf(new Problem({ text }).modelForEvery("N")).size).toBe(1);
   });
 
   it.each([

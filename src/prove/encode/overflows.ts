@@ -16,7 +16,7 @@ import { sizeOf } from "../../typed/ir/sizes.js";
 import { eachChild, eachStatement, hasPart, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { initialExprOf } from "../../typed/program/program.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
-import { MAX_STORED_INT } from "../../typed/values/domain.js";
+import { MAX_SET_SIZE, MAX_STORED_INT } from "../../typed/values/domain.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { combine, greatestIn, join, MAX_INT, type Magnitude, magnitudeOfType, partOf, widen } from "./magnitudes.js";
 import { countedBy } from "./message-counts.js";
@@ -28,13 +28,22 @@ import { countedBy } from "./message-counts.js";
  * A sequence without `max` has any length in a proof, so a sum of such lengths is unbounded too. But `len(s) * Huge`
  * overflows in a check. So a second pass finds the operations that overflow with lengths that a check could store.
  *
+ * In that pass, a sum has as many summands as its text allows, or else as the largest set of a check. In a proof for
+ * every N, no number bounds them, and the sum is unbounded. A third pass then finds the summands that are too large for
+ * the largest set even with short sequences.
+ *
  * The text decides this, not the bounds of a term. A claim must mean the same as a hypothesis and as a goal.
  */
 
 /** No check stores a longer sequence. */
 const MAX_LENGTH = 2 ** 32;
-/** The summands of a sum of lengths over a set that nothing bounds, like `1..N` with `--every`. */
-const USUAL_SIZE = 256;
+
+/** What a pass takes for the sizes that the text does not bound. */
+interface Sizes {
+  /** Of a sequence without `max`. */
+  readonly length: number;
+  readonly summands: number;
+}
 
 const isInteger = ({ kind }: Type): boolean => kind === "int" || kind === "range";
 
@@ -44,7 +53,13 @@ const overflowsByModel = new WeakMap<Model, ReadonlySet<Span>>();
 export function boundedOverflowsOf(model: Model): ReadonlySet<Span> {
   return cached(overflowsByModel, model, () => {
     const found = new Set<Span>();
-    for (const length of [Infinity, MAX_LENGTH]) new OverflowFinder(model, found, [], length).find();
+    const isForEvery = model.constants.some(({ isSymbolic }) => isSymbolic);
+    const passes: readonly Sizes[] = [
+      { length: Infinity, summands: Infinity },
+      { length: MAX_LENGTH, summands: isForEvery ? Infinity : MAX_SET_SIZE },
+      { length: 1, summands: MAX_SET_SIZE },
+    ];
+    for (const sizes of passes) new OverflowFinder(model, found, [], sizes).find();
     return new Set([...found].filter((span) => !model.proof?.unbounded?.has(span)));
   });
 }
@@ -53,12 +68,12 @@ class OverflowFinder {
   readonly #names = new Map<number, Magnitude>();
   readonly #results = new Map<string, Magnitude>();
 
-  /** `constants` starts with those that an abstract spec is given. `length` is that of a sequence without `max`. */
+  /** `constants` starts with those that an abstract spec is given. */
   constructor(
     readonly model: Model,
     readonly found: Set<Span>,
     readonly constants: Magnitude[],
-    readonly length: number,
+    readonly sizes: Sizes,
   ) {}
 
   find(): ReadonlySet<Span> {
@@ -75,7 +90,7 @@ class OverflowFinder {
       for (const { value } of parts) this.#of(value);
       // A conversion may reorder fields.
       const magnitudes = given.map(({ value }) => greatestIn(this.#of(value)));
-      new OverflowFinder(abstract, this.found, magnitudes, this.length).find();
+      new OverflowFinder(abstract, this.found, magnitudes, this.sizes).find();
     }
     return this.found;
   }
@@ -132,7 +147,7 @@ class OverflowFinder {
         ]);
       case "fold": {
         const [initial, counted] = [this.#of(expr.initial), countedBy(expr)];
-        if (counted === undefined) return this.#ofSum(expr, initial, join(chosen)) ?? this.#ofFold(expr, initial);
+        if (counted === undefined) return this.#ofSum(expr, initial) ?? this.#ofFold(expr, initial);
         this.#of(counted.selected);
         // It adds at most the length of the sequence.
         return this.#ofResult(counted, greatestIn(initial) + this.#lengthOf(counted.mailbox));
@@ -147,21 +162,42 @@ class OverflowFinder {
   }
 
   #lengthOf({ type }: Expr): number {
-    return type.kind === "seq" && type.max === undefined ? this.length : MAX_STORED_INT;
+    return type.kind === "seq" && type.max === undefined ? this.sizes.length : MAX_STORED_INT;
   }
 
-  /** In the second pass, bounds a fold whose last iteration adds no more than its first. */
-  #ofSum(fold: ExprNode<"fold">, initial: Magnitude, element: Magnitude): number | undefined {
-    if (this.length === Infinity || typeof initial !== "number" || !isInteger(fold.type)) return undefined;
+  /** After the first pass, bounds a fold whose last iteration adds no more than its first. */
+  #ofSum(fold: ExprNode<"fold">, initial: Magnitude): number | undefined {
+    if (this.sizes.length === Infinity || typeof initial !== "number" || !isInteger(fold.type)) return undefined;
     const growthAt = (before: number): number => {
       this.#names.set(fold.accumulator.number, before);
       return Math.max(0, greatestIn(this.#of(fold.body)) - before);
     };
-    const { of } = kindOf(unwrapped(fold.binder.set.type), "set");
-    const size = isInteger(of) ? 2 * greatestIn(element) + 1 : sizeOf(of);
     const growth = growthAt(initial);
-    const total = initial + growth * (Number.isFinite(size) ? size : USUAL_SIZE);
+    const summands = this.#countOf(fold.binder.set);
+    if (summands === Infinity) return Infinity;
+    const total = initial + growth * summands;
     return total <= MAX_INT && growthAt(total) <= growth ? total : undefined;
+  }
+
+  /** Returns the most elements of a set. */
+  #countOf(set: Expr): number {
+    const { of } = kindOf(unwrapped(set.type), "set");
+    const values = isInteger(of) ? 2 * greatestIn(this.#of(set)) + 1 : sizeOf(of);
+    const count = Math.min(values, this.#countByText(set));
+    return Number.isFinite(count) ? count : this.sizes.summands;
+  }
+
+  #countByText(set: Expr): number {
+    switch (set.kind) {
+      case "set":
+        return set.elements.length;
+      case "filter":
+        return this.#countOf(set.binder.set);
+      case "map":
+        return set.binders.reduce((count, each) => count * this.#countOf(each.set) ** each.patterns.length, 1);
+      default:
+        return Infinity;
+    }
   }
 
   #ofFold(fold: ExprNode<"fold">, before: Magnitude): Magnitude {
@@ -238,9 +274,17 @@ class OverflowFinder {
         return isOfFunction ? partOf(first, 0) : MAX_STORED_INT;
       case "range":
         return isOfFunction ? partOf(first, 1) : first;
+      case "min":
+      case "max":
+      case "head":
+      case "tail":
+      case "last":
       case "slice":
+      case "powerset":
         return first;
-      default:
+      case "least":
+      case "greatest":
+      case "append":
         return join([first, second]);
     }
   }
