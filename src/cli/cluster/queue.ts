@@ -16,6 +16,8 @@ const ANSWER_MS = 2000;
 const OLDEST = { bullmq: "6.0", ioredis: "5.4.1" };
 /** Does what jobs do: a script writes to a stream, and uses keys of several hash slots. It leaves nothing behind. */
 const PROBE = "redis.call('xadd', KEYS[1], '*', 'a', 'b') return redis.call('del', KEYS[1], KEYS[2])";
+/** The errors of a primary that has become a replica. After such a failover, only new connections reach the primary. */
+const DEMOTED = /\b(READONLY|MASTERDOWN|UNBLOCKED)\b/;
 
 export interface Connection {
   readonly bullmq: typeof BullMQ;
@@ -79,6 +81,8 @@ export async function connect(url: string): Promise<Connection> {
     connectTimeout: CONNECT_MS,
     socketTimeout: SILENCE_MS,
     retryStrategy: () => RECONNECT_MS,
+    // The command still fails, so that its caller can name a server that remains a replica.
+    reconnectOnError: ({ message }) => DEMOTED.test(message),
   });
   const failure = new Promise<never>((_, reject) =>
     redis.on("error", (error: NodeJS.ErrnoException) => error.code === "ETIMEDOUT" || reject(error)),

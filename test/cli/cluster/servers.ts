@@ -2,7 +2,7 @@
 import { execFileSync, spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
+import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -73,6 +73,26 @@ export async function startQueue({ password, tls, isCluster }: QueueOptions = {}
       await kill();
       rmSync(folder, { recursive: true, force: true });
     },
+  };
+}
+
+/** One address for several queues, as managed services have. `moveTo` affects only new connections. */
+export async function startRelay(first: QueueServer) {
+  let target = first.port;
+  const server = createServer((client) => {
+    const queue = connect(target, HOST);
+    client.pipe(queue).pipe(client);
+    client.on("error", () => {}).on("close", () => queue.destroy());
+    queue.on("error", () => {}).on("close", () => client.destroy());
+  });
+  const port = await freePort();
+  await new Promise<void>((resolve) => server.listen(port, HOST, resolve));
+  return {
+    url: `redis://${HOST}:${port}`,
+    moveTo(queue: QueueServer): void {
+      target = queue.port;
+    },
+    stop: () => void server.close(),
   };
 }
 
