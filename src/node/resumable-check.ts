@@ -121,7 +121,10 @@ export function openResumableCheck(
       }
       if (from !== undefined && from !== resumed) {
         refuseDifferentOptions(from, settings);
-        listener.onNotice(`Resuming the checkpoint ${sanitize(path)}. To start again, add --anew.`);
+        const gain = mayBeSlow(from)
+          ? " With `symmetric` and wide numbers, that can be much faster in this release."
+          : "";
+        listener.onNotice(`Resuming the checkpoint ${sanitize(path)}. To start again, add --anew.${gain}`);
       }
       const onSaving = (isSaved: boolean | undefined): void => {
         // A search that starts again has not read its checkpoint to the end.
@@ -138,6 +141,11 @@ export function openResumableCheck(
       from && seconds !== undefined ? explainStall(result, from, writer?.position) : "",
     close,
   };
+}
+
+/** True if a release before 0.10.0 has chosen the representatives of orbits. The resumed search has to keep its way. */
+function mayBeSlow({ head, fileHead }: OpenCheckpoint): boolean {
+  return head.reduced === true && /^0\.\d\./.test(fileHead.version);
 }
 
 function explainStall(result: CheckResult, from: OpenCheckpoint, position: string | undefined): string {
