@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check, type InternalOptions } from "../../../src/check/check.js";
+import { isUnfinished } from "../../../src/check/further/unfinished.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { modelOf } from "../../support/spec.js";
 import { codesOf, specNamed } from "./support.js";
@@ -18,6 +19,16 @@ describe("no doubt is lost", () => {
     expect(result.renumbering).toBeDefined();
     expect(codesOf(result)).toContain(code);
     expect([result.status, strictStatusOfCheck(result, [])]).toEqual(["holds", strict]);
+  });
+
+  it("a signal before the search for races leaves the check unfinished", async () => {
+    const stop = new AbortController();
+    const options: InternalOptions = { signal: stop.signal, onProvisional: () => stop.abort() };
+    const result = await check(specNamed("no_flag"), options);
+    expect(result.ownRemarks).toContainEqual(
+      expect.objectContaining({ code: "variant unfinished", message: expect.stringContaining("races within steps") }),
+    );
+    expect([result.status, isUnfinished(result)]).toEqual(["holds", true]);
   });
 
   it("a busy wait beyond a constraint is a caveat, with a real trace", async () => {
