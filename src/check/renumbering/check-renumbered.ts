@@ -48,7 +48,8 @@ export function switchOf({ model, options }: Attempts): RenumberingAttempt["opti
 
 /**
  * A resumed search makes up for the earlier attempts, and so has the same result. One that ran out of time may then
- * take the whole slice. The checkpoint remembers that too, so later slices of that length go to the real search.
+ * take the whole slice. The checkpoint remembers that too, so later slices of that length go to the other
+ * variants, and then to the real search.
  */
 export function renumberInPauses(attempts: Attempts): Pause | undefined {
   const { options, clock } = attempts;
@@ -65,7 +66,8 @@ export function renumberInPauses(attempts: Attempts): Pause | undefined {
         if (trial.last === undefined) continue;
         const ended = trial.last.finer ?? trial.last.found;
         const isCutShort = ended.cut?.kind === "time" || attempts.isStopped;
-        allowed = isCutShort ? 0 : Math.max(0, allowed - ended.seconds);
+        // An attempt that only comes from the checkpoint has taken no time.
+        allowed = isCutShort && ended.seconds > 0 ? 0 : Math.max(0, allowed - ended.seconds);
         attempts.last = trial.last;
         attempts.isFar = !isPromising(trial.last) && (attempts.isFar || !isCutShort);
       }

@@ -50,5 +50,5 @@ export function needsSearch({ last }: Trial, { budget }: Stage): boolean {
 }
 
 function isAtBudget({ cut, faults, constraints }: CheckResult): boolean {
-  return cut !== undefined && cut.kind !== "memory" && faults.length + constraints.length === 0;
+  return cut !== undefined && cut.kind !== "memory" && cut.kind !== "time" && faults.length + constraints.length === 0;
 }

@@ -180,4 +180,11 @@ describe("a check in slices", () => {
     expect(describeAttempt(present(results[2])).join()).toContain(`Try \`--time ${third?.seconds}s\``);
     expect((await slice(present(third?.seconds))).renumbering?.growing).toEqual(["number"]);
   });
+
+  it("gives the next variant its turn after one that no slice can finish", async () => {
+    useCountingClock(1);
+    const slice = slicesOf(modelOf(textOf("test/compat/182b76f8/specs/diaries.steps")));
+    expect((await slice(0.1)).renumberingAttempt?.variants).toEqual(["renumbering"]);
+    expect((await slice(0.1)).renumberingAttempt?.variants).toEqual(["renumbering", "owners"]);
+  });
 });
