@@ -21,6 +21,7 @@ it("there is a release to compare with", () => {
       "cb69f6fd",
       "197e6e62",
       "88e6d12f",
+      "182b76f8",
     ]),
   );
 });
@@ -32,20 +33,16 @@ it("a sentence may change, and the message of a channel may not", () => {
 
 describe.each([LATEST])("what is stored in %s", testStoredFiles);
 
-describe("the release 88e6d12f", () => {
-  const cwd = join(here, "88e6d12f/specs");
+describe("the release 182b76f8", () => {
+  const cwd = join(here, "182b76f8/specs");
 
   it.each([
-    ["register", ["svg"], "cook 1 knocks"],
-    ["endless", ["csv", "--column", "4708 + board"], ",4711"],
+    ["intended_stop", ["scene"], "Arrives is violated"],
+    ["behind_deadlock", ["csv", "--column", "4708 + size(bag)"], ",4711"],
+    ["symmetric_int", ["csv", "--column", "4708 + epoch"], ",4711"],
   ])("has a run %s that is shown as %j", (name, format, word) => {
     const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
     expect([status, stdout.includes(word)]).toEqual([0, true]);
-  });
-
-  it("has a run that was cut from a lasso, and opens in `step`", () => {
-    const options = { cwd, input: "state 3\nprint 4708 + rung\n" };
-    expect(everystep(["step", "bell.steps", "--from", "../runs/prefix.run"], options).stdout).toContain("4711");
   });
 });
 

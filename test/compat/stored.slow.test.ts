@@ -182,6 +182,23 @@ describe("the release 197e6e62", () => {
   });
 });
 
+describe("the release 88e6d12f", () => {
+  const cwd = join(here, "88e6d12f/specs");
+
+  it.each([
+    ["register", ["svg"], "cook 1 knocks"],
+    ["endless", ["csv", "--column", "4708 + board"], ",4711"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run that was cut from a lasso, and opens in `step`", () => {
+    const options = { cwd, input: "state 3\nprint 4708 + rung\n" };
+    expect(everystep(["step", "bell.steps", "--from", "../runs/prefix.run"], options).stdout).toContain("4711");
+  });
+});
+
 it.each([
   ["121a01e9", "return"],
   ["c896862c", "atomic"],

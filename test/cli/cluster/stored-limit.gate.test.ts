@@ -21,3 +21,17 @@ it.skipIf(isMissing("queue")).for(["usual_limit", "low_limit"])(
     await expectEnded([worker]);
   },
 );
+
+it.skipIf(isMissing("queue"))("a check and its worker finish the store of 182b76f8", async (context) => {
+  const release = join(here, "182b76f8");
+  const queue = await startQueue();
+  context.onTestFinished(() => queue.stop());
+  const site = new Site(context, queue.url);
+  cpSync(join(release, "stores/symmetric_int"), site.path(site.store), { recursive: true });
+  const { args, end } = read(join(release, "stores/symmetric_int.json"));
+  const worker = site.worker(LONG_LEASE);
+  const check = site.check(join(release, "specs", args[0]), ...args.slice(1), "--continue");
+  expect(await resultOf(check, 1)).toMatchObject(end);
+  expect(check.stderr).toContain("Attached to the search");
+  await expectEnded([worker]);
+});
