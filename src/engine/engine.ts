@@ -107,6 +107,10 @@ export interface Engine<S> {
 /** Reachable states within the constraints. Of a large model, it has only some. */
 export interface StateSample<S> {
   some(test: (state: S) => boolean): boolean;
+  /** True if `some` has seen all reachable states. */
+  isComplete(): boolean;
+  /** Returns another sample, with this budget. */
+  upTo(steps: number): StateSample<S>;
 }
 
 export interface EndedSearch<S> {

@@ -91,8 +91,8 @@ async function stopIn(search: number, text: string, states: number) {
   return controller.signal.aborted ? { result, saved } : undefined;
 }
 
-/** The first needs two checks, and a search that draws has no checkpoints. */
-const WITHOUT_ROW = ["finding in other version", "random sample"];
+/** The first needs two checks, a search that draws has no checkpoints, and the last needs no further search. */
+const WITHOUT_ROW = ["finding in other version", "random sample", "swallowed disjunct"];
 
 it("each doubt that needs a search has a row", () => {
   const codes = Object.entries(REMARKS).flatMap(([code, { level, basis }]) =>

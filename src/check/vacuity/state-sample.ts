@@ -7,9 +7,12 @@ const MAX_INITIAL = 1000;
 const MAX_STEPS = 20_000;
 
 /** Finds states only when they are asked for, in turn near the start and far from it. */
-export function sampleOf<S>(system: TransitionSystem<S>): StateSample<S> {
+export function sampleOf<S>(system: TransitionSystem<S>, maxSteps = MAX_STEPS): StateSample<S> {
   const found: S[] = [];
-  const rest = statesOf(system);
+  let isComplete = false;
+  const rest = statesOf(system, maxSteps, () => {
+    isComplete = true;
+  });
   return {
     some: (test) => {
       if (found.some(test)) return true;
@@ -19,10 +22,12 @@ export function sampleOf<S>(system: TransitionSystem<S>): StateSample<S> {
       }
       return false;
     },
+    isComplete: () => isComplete,
+    upTo: (steps) => sampleOf(system, steps),
   };
 }
 
-function* statesOf<S>(system: TransitionSystem<S>): Generator<S> {
+function* statesOf<S>(system: TransitionSystem<S>, maxSteps: number, onComplete: () => void): Generator<S> {
   if (system.hasEffects) return;
   const visited = new VisitedSet(system);
   const constraints = Array.from({ length: system.constraints }, (_, index) => index);
@@ -35,9 +40,11 @@ function* statesOf<S>(system: TransitionSystem<S>): Generator<S> {
     return ++steps < limit;
   };
   system.initial({ state: (state) => add(state, MAX_INITIAL), fault: () => false });
+  const hasAllInitial = steps < MAX_INITIAL;
   for (let turn = 0; open.length > 0; turn++) {
     const state = present(turn % 2 === 0 ? open.shift() : open.pop());
     yield state;
-    if (steps < MAX_STEPS) system.successors(state, { step: (next) => add(next, MAX_STEPS), fault: () => false });
+    if (steps < maxSteps) system.successors(state, { step: (next) => add(next, maxSteps), fault: () => false });
   }
+  if (hasAllInitial && steps < maxSteps) onComplete();
 }

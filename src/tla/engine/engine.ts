@@ -27,6 +27,7 @@ import { load, type State } from "./state.js";
 import { reductionFindings, symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
 import { withEmptyClaims } from "./vacuity/empty-claims.js";
+import { remarksOnSwallowed } from "./vacuity/swallowed.js";
 
 /** Makes the reference engine. */
 export function engineOf(
@@ -81,8 +82,13 @@ export function engineOf(
       })),
     counters: countersOf(machine),
     untakenArms: (taken) => findUntakenArms(model, taken),
-    withEmptyClaims: (result, arms, sample) =>
-      withEmptyClaims(withRemarks(result, machine.randomCalls.remarksOnSearch(result, arms)), machine, arms, sample),
+    withEmptyClaims: (result, arms, sample) => {
+      const remarks = [
+        ...machine.randomCalls.remarksOnSearch(result, arms),
+        ...remarksOnSwallowed(result, machine, sample),
+      ];
+      return withEmptyClaims(withRemarks(result, remarks), machine, arms, sample);
+    },
     watch: (counters) => machine.effects.watch(counters),
     effects: effectsOf(machine),
     reportSlowdowns: (listener) => {

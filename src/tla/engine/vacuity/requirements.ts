@@ -216,11 +216,11 @@ function within(outer: Position, around: Around, fork?: Fork): Position {
   };
 }
 
-function truth(value: boolean, { span }: Expr): Expr {
+export function truth(value: boolean, { span }: Expr): Expr {
   return { kind: "boolean", value, span };
 }
 
-function withArms(fork: ExprNode<"if" | "case">, valueAt: (index: number) => Expr): Expr {
+export function withArms(fork: ExprNode<"if" | "case">, valueAt: (index: number) => Expr): Expr {
   if (fork.kind === "if") {
     const then = valueAt(0);
     return { ...fork, then, else: valueAt(1) };
@@ -229,7 +229,7 @@ function withArms(fork: ExprNode<"if" | "case">, valueAt: (index: number) => Exp
   return { ...fork, arms, other: fork.other && valueAt(arms.length) };
 }
 
-function callOf(target: Definition, call: ExprNode<"call">): Expr {
+export function callOf(target: Definition, call: ExprNode<"call">): Expr {
   const body = { ...call, target };
   return target.isInLet ? { kind: "let", definitions: [target], body, span: call.span } : body;
 }
