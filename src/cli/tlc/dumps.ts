@@ -8,21 +8,26 @@ import type { CheckResult, NamedValue } from "../../engine/result.js";
 import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
 import { replaceFile, writeFully } from "../../node/atomic-write.js";
 import { orCannotWrite, writeOutput } from "../../node/files.js";
+import { defaultMemory } from "../../node/free-memory.js";
+import { isHeapExhausted, reclaimMemory } from "../../node/heap-watch.js";
 import { escapeDot } from "../../report/printable-text.js";
+import { withRoomBesideHeap } from "./heap-size.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
 import { formatAction, formatState, formatValue } from "./traces.js";
 
 /* `-dump`, `-coverage` and `-dumpTrace`. The first two visit the states of the check again, in one thread. */
 
-/** VS Code always asks for coverage, so it must not slow down a large check. */
-const MAX_COVERED_STATES = 200_000;
+/** The coverage measures its memory after this many steps. */
+const MEASURED_STEPS = 2 ** 16;
 const CHUNK_LENGTH = 2 ** 16;
 const COLOURS = 12;
 
 function visit({ view, out }: Job, { exact, counts }: CheckResult, visitor: GraphVisitor): void {
   const count = view.visitGraph(visitor, exact ? counts.states + 1 : counts.states);
-  if (count !== counts.states)
+  if (visitor.isStopped?.())
+    out.caution(`The coverage counts only the first ${count} states, because the memory is full.`);
+  else if (count !== counts.states)
     out.caution("The dump and the coverage are wrong, because the steps depend on registers or on the search.");
 }
 
@@ -97,20 +102,22 @@ function writeGraph(job: Job, result: CheckResult, options: readonly string[], w
 }
 
 /** Prints for each action how many states it has found first, and how many it has generated. */
-export function printCoverage(job: Job, result: CheckResult): void {
+export async function printCoverage(job: Job, result: CheckResult): Promise<void> {
   const { flags, out, view, model } = job;
   if (!flags.switches.has("-coverage") || model.hasOnlyAssumptions) return;
-  if (result.counts.states > MAX_COVERED_STATES) {
-    out.caution(`Coverage is left out above ${MAX_COVERED_STATES} states. \`everystep check --profile\` counts steps.`);
-    return;
-  }
+  const memory = flags.memory === undefined ? defaultMemory().bytes : withRoomBesideHeap(flags.memory);
+  await reclaimMemory(memory);
   const rows = new Map<string, { readonly action: TlcAction; distinct: number; generated: number }>();
   const rowOf = (action: TlcAction) =>
     cached(rows, `${action.name} ${action.head.start}`, () => ({ action, distinct: 0, generated: 0 }));
-  view.actions().forEach(rowOf);
+  const byAction = new Map(view.actions().map((action) => [action, rowOf(action)]));
+  let steps = 0;
+  let isFull = false;
   visit(job, result, {
+    isStopped: () => isFull,
     step: (_from, _to, action, isNew) => {
-      const row = rowOf(action);
+      if (++steps % MEASURED_STEPS === 0) isFull = process.memoryUsage.rss() > memory || isHeapExhausted();
+      const row = byAction.get(action) ?? rowOf(action);
       row.generated += 1;
       row.distinct += Number(isNew);
     },

@@ -14,7 +14,7 @@ type Claims = Pick<Engine<State>, "invariants" | "stepInvariants">;
 export class OrderedSystem extends TlaSystem {
   readonly isMemoised: boolean;
   hasWrongMemo = false;
-  readonly #machine: Machine;
+  readonly machine: Machine;
   readonly #agrees: ((number: number) => boolean) | undefined;
   #expanded = 0;
 
@@ -23,18 +23,18 @@ export class OrderedSystem extends TlaSystem {
     const machine = mayMemoise ? memoising(plain) : plain;
     super(machine, invariants, stepInvariants);
     this.isMemoised = mayMemoise;
-    this.#machine = machine;
+    this.machine = machine;
     this.#agrees = mayMemoise ? memoCheck(machine, invariants, stepInvariants) : undefined;
   }
 
   createList(): StateList<State> {
-    return new StateRows(this.#machine.spec.variables.length);
+    return new StateRows(this.machine.spec.variables.length);
   }
 
   override successors(state: State, visitor: StepVisitor<State>): void {
     const number = this.#expanded++;
     if (this.#agrees !== undefined && isSampled(number)) {
-      load(this.#machine, state);
+      load(this.machine, state);
       this.hasWrongMemo ||= !this.#agrees(number);
     }
     super.successors(state, visitor);

@@ -22,6 +22,7 @@ import { isWriting, reachedFrom } from "../evaluate/index.js";
 import { livenessOf } from "../temporal/liveness.js";
 import { isTautologyForTlc, tlcStatusOfViolation } from "../temporal/tlc-status.js";
 import { fromDatum, toDatum } from "../values/index.js";
+import { OrderedSystem } from "./ordered-system.js";
 
 export interface TlcState {
   /** The action of the step to it; undefined for an initial state. */
@@ -47,6 +48,8 @@ export interface GraphVisitor {
   step(from: number | undefined, to: number | undefined, action: TlcAction, isNew: boolean): void;
   /** Follows a step that a constraint excludes. `constraint` is the body of the first false one. */
   excluded?(from: number, to: Omit<TlcState, "action">, action: TlcAction, constraint: Span): void;
+  /** True to end the visit early. */
+  isStopped?(): boolean;
 }
 
 /** Describes a model and its results in the terms of TLC's output. */
@@ -185,7 +188,9 @@ export class TlcView {
     const machine = this.#machine;
     const initial = initialActionOf(machine);
     if (initial === undefined) return 0;
-    const system = new TlaSystem(machine, [], []);
+    const noClaims = { invariants: [], stepInvariants: [] };
+    const ordered = this.observesOrder() ? undefined : new OrderedSystem(machine, noClaims, false);
+    const system = ordered ?? new TlaSystem(machine, [], []);
     /** By the numbers of the traversal, which include states outside the constraints. */
     const numbers: (number | undefined)[] = [];
     /** The states to expand, if the newest comes first. */
@@ -204,12 +209,13 @@ export class TlcView {
       return true;
     };
     const expand = (state: State, id: number): void => {
-      for (const { next, instance } of endingsOf(machine, state))
+      for (const { next, instance } of endingsOf(ordered?.machine ?? machine, state))
         if (next !== undefined) add(next, numbers[id], this.#action(instance));
     };
-    const traversal: Traversal<State> = new Traversal(system, { mayContinue: () => count < most, expand });
+    const mayContinue = (): boolean => count < most && !visitor.isStopped?.();
+    const traversal: Traversal<State> = new Traversal(system, { mayContinue, expand });
     system.initial({ state: (state) => add(state, undefined, initial), fault: () => false });
-    for (let id = stack.pop(); id !== undefined && count < most; id = stack.pop()) expand(traversal.state(id), id);
+    for (let id = stack.pop(); id !== undefined && mayContinue(); id = stack.pop()) expand(traversal.state(id), id);
     while (!system.isNewestFirst && traversal.advance(1024));
     return count;
   }

@@ -159,6 +159,17 @@ describe("flags", () => {
     expect(forged.text).not.toContain("@!@!@STARTMSG 2193");
   });
 
+  test("-coverage counts the actions of a large model", async () => {
+    const body = String.raw`VARIABLES a, b
+Init == a = 0 /\ b = 0
+Left == a < 450 /\ a' = a + 1 /\ b' = b
+Right == b < 450 /\ b' = b + 1 /\ a' = a
+Reset == a = 450 /\ b = 450 /\ a' = 0 /\ b' = 0
+Next == Left \/ Right \/ Reset`;
+    const { text } = await tlc(write("Grid", body, "INIT Init NEXT Next"), "-coverage", "1");
+    expect(text.match(/(?<=>: )\d+:\d+/g)).toEqual(["1:1", "450:202950", "202950:202950", "0:1"]);
+  });
+
   test("-tool names the file of each module, and the place of each error", async () => {
     const parsing = (text: string) => /ENDMSG 2220 @!@!@\n(.*?)@!@!@STARTMSG 2219/s.exec(text)?.[1];
     write("Inner", "Wrong == y + 1", "");
