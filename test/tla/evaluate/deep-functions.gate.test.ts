@@ -28,3 +28,24 @@ test.each([
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
   expect(stdout).toContain("4,001 states, 4,000 steps");
 });
+
+const COUNT = String.raw`f[n \in Nat] == IF n = 0 THEN 0 ELSE f[n - 1] + 1`;
+const PAIRS = String.raw`f[s \in {"a"}, n \in Nat] == IF n = 0 THEN 0 ELSE f[s, n - 1] + 1`;
+
+test.each([
+  [COUNT, "x' = 52000", "f[x] = x", 0, "2 states"],
+  [COUNT, "x' = 12000 \\/ x' = 6000", "f[x] = x", 0, "3 states"],
+  [COUNT, "x' \\in {6000, 12000}", "f[x] < 12000", 1, "Same is false"],
+  [PAIRS, "x' = 12000", 'f["a", x] = x', 0, "2 states"],
+  [String.raw`f[n \in Nat] == f[n + 1]`, "x' = 1", "f[x] = x", 1, "check that the recursion ends"],
+  [String.raw`f[n \in Nat] == f[(n + 1) % 7]`, "x' = 1", "f[x] = x", 1, "check that the recursion ends"],
+])("the depth of %s does not depend on kept results: %s", (definition, step, claim, expected, text) => {
+  const cwd = temporaryFolder();
+  const units = `${definition}\nInit == x = 0\nNext == x = 0 /\\ (${step})\nSame == ${claim}`;
+  writeFileSync(join(cwd, "M.tla"), `---- MODULE M ----\nEXTENDS Integers\nVARIABLE x\n${units}\n====`);
+  writeFileSync(join(cwd, "M.cfg"), "INIT Init NEXT Next INVARIANT Same CHECK_DEADLOCK FALSE");
+  const { status, stdout, stderr } = everystep(["check", "M.tla", "--workers", "1"], { cwd });
+  expect({ status, stderr }).toEqual({ status: expected, stderr: "" });
+  expect(stdout).toContain(text);
+  expect(stdout).not.toContain("Please report");
+});
