@@ -1,6 +1,9 @@
+import type { EvaluationFault } from "../../engine/transition-system.js";
+import type { Expr } from "../core.js";
 import { NO_CHANGE, type Probe } from "../memo/index.js";
-import { equal, isStorable, UNSET, type Value } from "../values/index.js";
+import { brief, equal, isStorable, UNSET, type Value } from "../values/index.js";
 import type { Goal } from "./actions.js";
+import { setsOf } from "./children.js";
 import { truth, value } from "./compile.js";
 import {
   type Code,
@@ -9,11 +12,12 @@ import {
   failing,
   fault,
   located,
-  notStorable,
+  type Runtime,
   type Step,
   type Test,
 } from "./context.js";
 import { componentsOf, unchanged } from "./logic.js";
+import { bodyOf, reachedFrom } from "./reach.js";
 import { noteVariable } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
 import { Level } from "./summary.js";
@@ -77,7 +81,7 @@ export function assignment(index: number, code: Code, { expr }: Term, context: C
     const present = values[index] as Value;
     if (present !== UNSET && memo?.isOn === true) noteVariable(goal.state, index, memo);
     if (present !== UNSET) return !isSame(present, wanted) || rest();
-    if ((wanted & 1) === 0 && !isStorable(heap, wanted)) throw notStorable(heap, wanted, expr.span);
+    if ((wanted & 1) === 0 && !isStorable(heap, wanted)) throw notStorable(run, wanted, expr);
     values[index] = wanted;
     if (patches !== undefined) patches[index] = UNSET;
     const goesOn = rest();
@@ -169,4 +173,34 @@ function copy(indices: readonly number[], term: Term, context: Context, { state 
     for (let at = 0; copied !== 0; at++, copied >>= 1) if ((copied & 1) === 1) to[indices[at] as number] = UNSET;
     return goesOn;
   };
+}
+
+/** Returns the error of an assignment whose value has an infinite part. */
+export function notStorable(run: Runtime, value: Value, assignment: Expr): EvaluationFault {
+  const message = `a variable cannot hold ${brief(run.heap, value)}, which has an infinite part`;
+  return fault("limit", assignment.span, message + adviceOn(assignment, run));
+}
+
+/** Names an infinite set of numbers that a model can replace. The domains of functions come first. */
+function adviceOn(assignment: Expr, { spec }: Runtime): string {
+  const reached = [...reachedFrom([assignment])];
+  const domains = reached.flatMap((expr) => (expr.kind === "function" ? setsOf(expr.binders) : []));
+  for (const expr of [...reachedFrom(domains), ...reached]) {
+    const body = bodyOf(expr);
+    if (body === undefined || expr.kind !== "call" || expr.args.length > 0) continue;
+    const { name } = expr.target;
+    const isStandard = isInfinite(expr);
+    if (spec.names.get(name) !== expr.target || !(isStandard || isInfinite(body))) continue;
+    const meaning = isStandard ? "" : `\`${name}\` is \`${spec.source.slice(body.span).replace(/\s+/g, " ")}\`. `;
+    return `. ${meaning}To check a finite part, pass \`--const '${name}=0..2'\`, or write \`${name} <- …\` in the configuration`;
+  }
+  return "";
+}
+
+function isInfinite(set: Expr): boolean {
+  if (set.kind === "filter") return setsOf([set.binder]).some(isInfinite);
+  if (set.kind === "binary" && set.operator === "union") return isInfinite(set.left) || isInfinite(set.right);
+  if (set.kind === "binary" && set.operator === "difference") return isInfinite(set.left);
+  const body = bodyOf(set);
+  return body?.kind === "native" && ["Nat", "Int"].includes(body.name);
 }

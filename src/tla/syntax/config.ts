@@ -1,5 +1,5 @@
 /* The configuration of a model: a `.cfg` file, or a CONFIG block in a `.tla` file. It has the tokens of TLA+. */
-import { didYouMean } from "../../base/diagnostic.js";
+import { type Diagnostic, didYouMean, warning } from "../../base/diagnostic.js";
 import { suggest } from "../../base/suggest.js";
 import type { Config, ConfigConstant, ConfigValue, Name, ParsedConfig } from "./ast.js";
 import { Cursor, isWord, nameOf } from "./cursor.js";
@@ -26,8 +26,9 @@ export function parseConfig(text: string, start: number): ParsedConfig {
     checkSize(text, start);
     const { from, to } = findBlock(text) ?? { from: 0, to: text.length };
     const parser = new ConfigParser(new Cursor(tokenize(text.slice(0, to), start, from)));
-    const diagnostics = findSwallowedLines(text.slice(from, to), start + from);
-    return { config: parser.config(), interned: { tokens: [...parser.interned], strings: [] }, diagnostics };
+    const config = parser.config();
+    const diagnostics = [...findSwallowedLines(text.slice(from, to), start + from), ...parser.warnings];
+    return { config, interned: { tokens: [...parser.interned], strings: [] }, diagnostics };
   });
   if (!(result instanceof Refusal)) return result;
   return { config: undefined, interned: { tokens: [], strings: [] }, diagnostics: [result.diagnostic] };
@@ -50,6 +51,7 @@ function findBlock(text: string): { readonly from: number; readonly to: number }
 
 class ConfigParser {
   readonly interned = new Set<string>();
+  readonly warnings: Diagnostic[] = [];
   readonly #names = new Map<string, Name[]>();
   readonly #constants: ConfigConstant[] = [];
   readonly #once = new Map<string, Token>();
@@ -58,7 +60,10 @@ class ConfigParser {
   constructor(readonly cursor: Cursor) {}
 
   config(): Config {
-    while (!this.cursor.at("end")) this.#section();
+    while (!this.cursor.at("end")) {
+      if (this.cursor.token.text === "_PERIODIC") this.#skipPeriodic();
+      else this.#section();
+    }
     const names = (keyword: string): Name[] => this.#names.get(keyword) ?? [];
     return {
       specification: names("SPECIFICATION")[0],
@@ -97,6 +102,15 @@ class ConfigParser {
     } else {
       while (this.#isInSection()) names.push(this.#name("a name or a keyword"));
     }
+  }
+
+  #skipPeriodic(): void {
+    const keyword = this.cursor.next();
+    this.#claimOnce(keyword);
+    const { text } = this.#name("a name after `_PERIODIC`");
+    const message = `\`_PERIODIC\` has no effect: \`${text}\` is not evaluated`;
+    const hint = "TLC evaluates it from time to time, and stops if it is false; to end a search early, pass `--time`";
+    this.warnings.push(warning("W0303", this.cursor.from(keyword), message, { hint }));
   }
 
   #isInSection(): boolean {

@@ -179,3 +179,29 @@ Claim == ${claim}`;
   const { status, counts } = await run(text, `${STEPS} INVARIANT Claim ${config}`);
   expect([status, counts.states]).toEqual(["holds", 3]);
 });
+
+test("a component of a tuple has the error of another one, also if that is an argument of a recursion", async () => {
+  const body = String.raw`RECURSIVE Second(_, _)
+Second(a, b) == IF b = 0 THEN <<a, b>>[2] ELSE Second(a, b - 1)
+Init == x = 0 /\ y = 0
+Next == x' = Second(1 \div y, 1) /\ y' = y`;
+  expect((await run(body)).faults).toHaveLength(1);
+});
+
+test.each([
+  ["Round == Nat", "[r \\in Round |-> 0]", "`Round` is `Nat`. To check a finite part, pass `--const 'Round=0..2'`"],
+  ["Id == Nat \\ {0}\nAll == Id\nZero == [r \\in All |-> 0]", "<<Zero>>", "`Id` is `Nat \\ {0}`"],
+  ["Round == Int\nOn(S) == [r \\in S |-> 0]", "On(Round)", "`Round <- …`"],
+  ["", "[r \\in Nat |-> 0]", "part. To check a finite part, pass `--const 'Nat=0..2'`"],
+])("names the infinite set to replace: %s %s", async (units, value, advice) => {
+  const { faults } = await run(`${units}\nInit == x = ${value} /\\ y = 0\nNext == UNCHANGED <<x, y>>`);
+  expect(faults[0]?.fault.message).toContain(advice);
+});
+
+test("`_PERIODIC` is skipped with a warning", () => {
+  const config = { name: "M.cfg", text: `INVARIANT Init _PERIODIC Init ${STEPS}` };
+  const text = moduleOf({ body: "Init == x = 0 /\\ y = 0\nNext == UNCHANGED <<x, y>>" });
+  const { model, diagnostics } = compileTla(text, { name: "M.tla", config });
+  expect(model).toBeDefined();
+  expect(diagnostics).toMatchObject([{ code: "W0303", severity: "warning" }]);
+});

@@ -80,7 +80,7 @@ const configurations = [
   "SPECIFICATON Spec",
   "invariant A",
   "TYPE A",
-  "_PERIODIC A",
+  "_RL_REWARD A",
   "SPECIFICATION: Spec",
   "INIT NEXT Next",
   "INIT A INIT B",
