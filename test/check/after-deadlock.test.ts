@@ -99,6 +99,12 @@ it("keeps the doubts and bounds of a claim that holds after a deadlock", async (
   expect(result.findings.map(({ kind }) => kind)).toContain("cut off by a constraint");
 });
 
+it("decides only the selected claims after a deadlock", async () => {
+  const claims = "invariant Small: n <= 9\ninvariant Other: n != 5";
+  const { result } = await run(modelOf(counter(9, claims)), { claims: ["deadlock", "Small"] });
+  expect(statusesOf(result)).toEqual(["fails", "holds", "not selected"]);
+});
+
 it("searches no further for a model that only expects the deadlock", async () => {
   const claims = "action Break { when n == 9  assert false }\ninvariant Small: n < 5\nmodel m { deadlock }";
   const model = modelOf(counter(9, claims), "m");
