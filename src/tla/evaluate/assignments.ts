@@ -192,7 +192,8 @@ function adviceOn(assignment: Expr, { spec }: Runtime): string {
     const isStandard = isInfinite(expr);
     if (spec.names.get(name) !== expr.target || !(isStandard || isInfinite(body))) continue;
     const meaning = isStandard ? "" : `\`${name}\` is \`${spec.source.slice(body.span).replace(/\s+/g, " ")}\`. `;
-    return `. ${meaning}To check a finite part, pass \`--const '${name}=0..2'\`, or write \`${name} <- …\` in the configuration`;
+    const remedies = `pass \`--const '${name}=0..2'\`, or write \`${name} <- …\` in the configuration`;
+    return `. ${meaning}To check a finite part, ${remedies}`;
   }
   return "";
 }

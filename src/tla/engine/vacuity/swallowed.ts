@@ -161,6 +161,7 @@ function describe(swallowed: Swallowed, machine: Machine, isLost: boolean): Pick
   const advice = rest.some((each) => usesNameOf(exists, each))
     ? "move it before the `\\E`"
     : `end the \`\\E\` before it: \`(${closed}) \\/ …\``;
-  const message = `the disjunct ${quoteStart(oneLine(evaluator, disjunct))} lies inside \`${head}\`, so ${effect}; ${advice}`;
+  const quoted = quoteStart(oneLine(evaluator, disjunct));
+  const message = `the disjunct ${quoted} lies inside \`${head}\`, so ${effect}; ${advice}`;
   return { span: spec.source.origin(disjunct.span), message };
 }
