@@ -1,6 +1,7 @@
 import { statSync } from "node:fs";
+import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
-import type { Parameter, Signature } from "../engine/calls.js";
+import type { Calls, Parameter, Signature } from "../engine/calls.js";
 import type { Outline } from "../engine/outline.js";
 import { isInternal } from "../engine/scopes.js";
 import type { Type } from "../engine/types.js";
@@ -25,6 +26,8 @@ export function formatDriverTypes(model: Outline): string {
   const engine = languageOf(model).engine(model, []);
   const calls = engine.calls();
   const { signatures: chains, definitions } = calls;
+  const names = new TypeNames(calls.records ?? []);
+  const action = (signature: Signature, mark = ""): string => formatAction(signature, mark, names);
   const variables = engine.variables.filter((variable) => !isInternal(variable));
   const shown = variables.map((each) => ({ ...each, ...viewOf(engine, calls, engine.variables.indexOf(each)) }));
   const queries = definitions.map((name) => ({ name, ...engine.query(name, "value") }));
@@ -41,15 +44,13 @@ export function formatDriverTypes(model: Outline): string {
     return `(\n  | ${byLabels}\n  | ${byProcess}\n)`;
   });
   const all = [...(actions.length > 0 || processes.size === 0 ? [block(actions.map((each) => action(each)))] : [])];
-  return `${MARK} from the spec ${model.name}. Do not edit.
-
-/** What \`start\` receives. */
-export type State = ${block(variables.map(({ name, type }) => `${key(name)}: ${given(present(type))}`))};
+  const body = `/** What \`start\` receives. */
+export type State = ${block(variables.map(({ name, type }) => `${key(name)}: ${given(present(type), names)}`))};
 
 /** What \`observe\` returns. */
 export type Observed = ${block([
     ...[...groupBy(observed, ({ name }) => name).values()].map(
-      ([{ name, type }]) => `${key(name)}?: ${accepted(present(type))}`,
+      ([{ name, type }]) => `${key(name)}?: ${accepted(present(type), names)}`,
     ),
     `[part: \`\${string}\${"[" | "(" | "."}\${string}\`]: unknown`,
   ])};
@@ -63,6 +64,37 @@ export type Driver<System> = {
   observe(system: System): Observed | PromiseLike<Observed>;
 };
 `;
+  return [`${MARK} from the spec ${model.name}. Do not edit.`, ...names.declarations, body].join("\n\n");
+}
+
+/** The names that the module uses itself, and those that TypeScript refuses for a type. */
+const TAKEN = /^(State|Observed|Actions|Driver|System|Map|Set|Array|ReadonlyArray|Iterable|PromiseLike|[a-z]+)$/;
+
+/** Gives the declared variants and records their names. */
+class TypeNames {
+  readonly #texts = new Map<string, string>();
+
+  constructor(readonly records: NonNullable<Calls<unknown>["records"]>) {}
+
+  get declarations(): string[] {
+    return [...this.#texts].map(([name, text]) => `export type ${name} = ${text};`);
+  }
+
+  /** Returns the name of a type, or its text if it has none of its own. */
+  refer(type: Type, text: string, prefix = ""): string {
+    const declared = this.#nameOf(type)?.replaceAll(".", "_");
+    if (declared === undefined || !/^[a-z_]\w*$/i.test(declared)) return text;
+    const name = prefix + declared + (TAKEN.test(prefix + declared) ? "Value" : "");
+    return cached(this.#texts, name, () => text) === text ? name : text;
+  }
+
+  #nameOf(type: Type): string | undefined {
+    if (type.kind === "variants" || type.kind === "symmetric") return type.name;
+    if (type.kind !== "record") return undefined;
+    const own = type.fields.map(({ name }) => name).toSorted();
+    const [only, other] = this.records.filter(({ fields }) => fields.toSorted().join() === own.join());
+    return other === undefined ? only?.name : undefined;
+  }
 }
 
 function block(members: readonly string[], indent = ""): string {
@@ -73,14 +105,17 @@ function key(name: string): string {
   return /^[a-z_]\w*$/i.test(name) ? name : JSON.stringify(name);
 }
 
-function action({ name, parameters, choices }: Signature, mark = ""): string {
-  return `${key(name)}${mark}: (system: System, args: ${members(parameters)}, choices: ${members(choices)}) => unknown`;
+function formatAction({ name, parameters, choices }: Signature, mark: string, names: TypeNames): string {
+  const [args, chosen] = [members(parameters, names), members(choices, names)];
+  return `${key(name)}${mark}: (system: System, args: ${args}, choices: ${chosen}) => unknown`;
 }
 
-function members(all: readonly Parameter[]): string {
+function members(all: readonly Parameter[], names: TypeNames): string {
   const texts = [...groupBy(all, ({ name }) => name)].map(([name, own]) => {
     const types = new Set(
-      own.flatMap(({ type, otherTypes = [] }) => (type ? [type, ...otherTypes].map(given) : "string")),
+      own.flatMap(({ type, otherTypes = [] }) =>
+        type ? [type, ...otherTypes].map((each) => given(each, names)) : "string",
+      ),
     );
     return `${key(name)}${own.every(({ isOptional }) => isOptional) ? "?" : ""}: ${[...types].join(" | ")}`;
   });
@@ -88,22 +123,29 @@ function members(all: readonly Parameter[]): string {
 }
 
 /** Returns the type of the plain form. */
-function given(type: Type): string {
-  if (type.kind === "option") return `${given(type.of)} | null`;
-  if (type.kind === "set") return `Set<${given(type.of)}>`;
-  if (type.kind === "seq") return `Array<${given(type.of)}>`;
-  return type.kind === "function" ? `Map<${given(type.key)}, ${given(type.value)}>` : shapeOf(type, given);
+function given(type: Type, names: TypeNames): string {
+  const part = (each: Type): string => given(each, names);
+  if (type.kind === "option") return `${part(type.of)} | null`;
+  if (type.kind === "set") return `Set<${part(type.of)}>`;
+  if (type.kind === "seq") return `Array<${part(type.of)}>`;
+  if (type.kind === "function") return `Map<${part(type.key)}, ${part(type.value)}>`;
+  return names.refer(type, shapeOf(type, part));
 }
 
 /** Returns the type of the values that can equal one of the spec. */
-function accepted(type: Type): string {
-  if (type.kind === "option") return `${accepted(type.of)} | null | undefined`;
-  if (type.kind === "set" || type.kind === "seq") return `Iterable<${accepted(type.of)}>`;
+function accepted(type: Type, names: TypeNames): string {
+  const part = (each: Type): string => accepted(each, names);
+  if (type.kind === "option") return `${part(type.of)} | null | undefined`;
+  if (type.kind === "set" || type.kind === "seq") return `Iterable<${part(type.of)}>`;
   if (type.kind === "int" || type.kind === "range") return "number | bigint";
-  if (type.kind !== "function") return shapeOf(type, accepted);
-  const value = accepted(type.value);
+  if (type.kind !== "function") {
+    const text = shapeOf(type, part);
+    const isPlain = text === shapeOf(type, (each) => given(each, names));
+    return names.refer(type, text, isPlain ? "" : "Observed");
+  }
+  const value = part(type.value);
   const array = type.key.kind === "range" ? ` | ReadonlyArray<${value}>` : "";
-  return `Iterable<readonly [${accepted(type.key)}, ${value}]> | { readonly [key: string]: ${value} }${array}`;
+  return `Iterable<readonly [${part(type.key)}, ${value}]> | { readonly [key: string]: ${value} }${array}`;
 }
 
 function shapeOf(type: Type, part: (type: Type) => string): string {

@@ -77,7 +77,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     shows: (state) => model.shows.flatMap((show) => linesOf(show, system.frame(state))),
     describeStep: (state, branch) => describeBranch(system, state, branch),
     branches: (state) => describeBranches(system, state),
-    calls: () => callsOf(system, definitionNames(model)),
+    calls: () => ({ ...callsOf(system, definitionNames(model)), records: declaredRecords(model) }),
     query: (text, kind) => queries.compile(text, kind),
     code: stepCodeOf(system, (step, executed) => executedSpans(model, step, executed)),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
@@ -100,6 +100,14 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
 function definitionNames({ tree }: Model): readonly string[] {
   return tree.spec.declarations.flatMap((each) =>
     each.kind === "def" && each.parameters.length === 0 ? [each.name.text] : [],
+  );
+}
+
+function declaredRecords({ tree }: Model) {
+  return tree.spec.declarations.flatMap((each) =>
+    each.kind === "type" && each.definition.kind === "recordType"
+      ? { name: each.name.text, fields: each.definition.fields.map(({ name }) => name.text) }
+      : [],
   );
 }
 

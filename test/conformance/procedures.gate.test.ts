@@ -112,7 +112,7 @@ describe("a driver of a spec with procedures", () => {
 
   it("has types without copies or temporaries", () => {
     const types = formatDriverTypes(shop);
-    expect(types).toContain('"P.rpc.await": (system: System, args: { i: number; service: "stock" | "bank" }');
+    expect(types).toContain('"P.rpc.await": (system: System, args: { i: number; service: Service }');
     expect(types).not.toMatch(/"P\.charge\.rpc|\bn"?\??:/);
     expect(formatDriverTypes(locks)).toContain('args: { i: number; l: string; "take.i": number | boolean }');
     expect(formatDriverTypes(locks)).not.toMatch(/pending|key1/);
