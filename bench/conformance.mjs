@@ -15,6 +15,10 @@ const planning = `import { compileFile } from "everystep/node";
   import { planPaths } from "./dist/conformance/itf-paths.js";
   const { model } = compileFile("specs/conformance/bakery_slide.steps", { constants: { N: "3", MaxTicket: "4" } });
   console.log(planPaths(model, {}).coverage.report);`;
+const testing = `import { testProgram } from "everystep/testing";
+  const start = () => ({ count: [0, 0, 0] });
+  const actions = { Up: ({ count }, { i }) => count[i - 1]++, Reset: ({ count }, { i }) => (count[i - 1] = 0) };
+  console.log((await testProgram("bench/models/dials.steps", { start, actions, observe: (all) => all })).report);`;
 const folder = mkdtempSync(join(tmpdir(), "everystep-bench-"));
 
 /** A program that follows the ledger. Each line has the action, its arguments and all variables. */
@@ -74,6 +78,7 @@ try {
     const args = [command, "paths", ...spec, "--out", mkdtempSync(join(folder, "paths-"))];
     await row(`the same, written as ITF, ${language}`, args, 156_681, /cover all ([\d,]+) steps/);
   }
+  await row("test of three dials", ["--input-type=module", "-e", testing], 23_808, /cover all ([\d,]+) steps/);
   const log = join(folder, "ledger.jsonl");
   writeLog(log);
   for (const [language, spec] of Object.entries({ ".steps": "ledger.steps", "TLA+": "Ledger.tla" }))

@@ -110,7 +110,7 @@ export class Graph {
   /** Returns the outcomes out of a state that agree with an edge in its call and in some of its choices. */
   outcomesLike(node: Node, like: Edge, names: readonly string[]): readonly Edge[] {
     const outcomes = this.outcomes(node, like.call);
-    if (names.length === 0) return outcomes;
+    if (names.length === 0 || (outcomes.length === 1 && outcomes[0] === like)) return outcomes;
     const keyOf = (edge: Edge): string => {
       const choices = this.choices(edge);
       return JSON.stringify(names.map((name) => choices.find((each) => each.name === name)));

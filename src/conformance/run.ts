@@ -1,13 +1,14 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
+import type { Datum } from "../engine/datum.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { actionOf, type Driver } from "./driver.js";
 import { hintFor, quote } from "./errors.js";
 import type { Edge, Graph, Node } from "./graph.js";
-import { type Observed, Observer } from "./observer.js";
-import { isObject, type Members, toJson, toMembers } from "./plain-values.js";
+import { type Observable, type Observed, Observer } from "./observer.js";
+import { isObject, type Members, toJson, toMembers, toPlain } from "./plain-values.js";
 import type { Reply } from "./planner.js";
-import { settle, Timeout, within } from "./time-limit.js";
+import { awaitWithin, settle, Timeout, within } from "./time-limit.js";
 
 /** What all paths of a test share. */
 export class Subject {
@@ -19,6 +20,8 @@ export class Subject {
   /** The variables in which possible states have differed. */
   readonly undetermined = new Set<string>();
   readonly #choices = new Map<string, readonly string[]>();
+  /** By the id of a node. Paths pass each state many times. */
+  readonly #values = new WeakMap<Observable, (Datum | undefined)[]>();
 
   /** `timeout`: milliseconds for each call of the driver. */
   constructor(
@@ -27,6 +30,14 @@ export class Subject {
     readonly timeout: number,
   ) {
     this.observer = new Observer(graph.engine, graph.calls);
+  }
+
+  agrees({ id, state }: Node, observed: readonly Observed[]): boolean {
+    return observed.every(({ of, value }) => {
+      const values = cached(this.#values, of, () => []);
+      values[id] ??= of.valueIn(state);
+      return this.observer.isSame(values[id], value, of.type);
+    });
   }
 
   namesOfChoices({ from, call }: Edge): readonly string[] {
@@ -42,6 +53,11 @@ export class Subject {
 export interface Made {
   readonly edge: Edge;
   readonly read: Set<string>;
+}
+
+interface Call extends Made {
+  readonly choices: Members;
+  during: Failure["during"];
 }
 
 export type Failure = { readonly during: "start" | "step" | "observe" | "stop"; readonly offered: readonly Edge[] } & (
@@ -60,6 +76,7 @@ export class Run {
   /** For each call that has passed, the edges that agree with it. */
   readonly taken: (readonly Edge[])[] = [];
   failure: Failure | undefined;
+  #running: Call | undefined;
   #states: readonly Node[];
   #system: { readonly value: unknown } | undefined;
 
@@ -74,30 +91,83 @@ export class Run {
 
   /** Makes the call of an edge. If it fails, the reply is `lost`. */
   async take(edge: Edge): Promise<Reply> {
-    const { graph, driver, observer, timeout } = this.subject;
-    if (this.#states.some((node) => graph.outcomes(node, edge.call).length === 0)) {
-      this.subject.refused.add(edge.call.name);
-      return "refused";
-    }
-    this.subject.called.add(edge.call.name);
-    const read = new Set<string>();
-    const choices = this.#choicesOf(edge, read);
-    let during: Failure["during"] = edge.from === graph.root ? "start" : "step";
+    const call = this.#prepare(edge);
+    if (call === undefined) return "refused";
+    const acted = within(this.subject.timeout, () => this.#act(call));
+    return this.#complete(call, acted);
+  }
+
+  /** Like `take`, under a time limit of the caller. If the program is not idle, returns the rest of the call. */
+  takeAtOnce(edge: Edge, isIdle: () => boolean): Reply | (() => Promise<Reply>) {
+    const call = this.#prepare(edge);
+    if (call === undefined) return "refused";
+    const { driver, timeout } = this.subject;
     let values: unknown;
-    let thrown: { readonly error: unknown } | undefined;
     try {
-      if (during === "start") {
-        this.#system = { value: await within(timeout, () => driver.start(choices)) };
-      } else {
-        const [action, args] = [present(actionOf(driver, edge.call.name)), toMembers(edge.call.args)];
-        await within(timeout, () => action.call(driver.actions, this.#system?.value, args, choices));
-      }
-      await settle();
-      during = "observe";
-      values = await this.#observe();
+      const result = this.#act(call);
+      if (isThenable(result) || !isIdle()) return () => this.#complete(call, awaitWithin(timeout, result));
+      this.#keep(call, result);
+      values = this.#copy(driver.observe(this.#system?.value));
+      if (!isIdle()) return () => this.#judgeLater(call, awaitWithin(timeout, values));
     } catch (error) {
-      thrown = { error };
+      return this.#judge(call, undefined, { error });
     }
+    return this.#judge(call, values);
+  }
+
+  /** Ends a call that the time limit of `takeAtOnce` has stopped. Returns false if the program was not running. */
+  timeOut(timeout: Timeout): boolean {
+    if (this.#running === undefined) return false;
+    this.#judge(this.#running, undefined, { error: timeout });
+    return true;
+  }
+
+  /** Returns undefined if the call is refused. */
+  #prepare(edge: Edge): Call | undefined {
+    const { graph, refused, called } = this.subject;
+    if (this.#states.some((node) => graph.outcomes(node, edge.call).length === 0)) {
+      refused.add(edge.call.name);
+      return undefined;
+    }
+    called.add(edge.call.name);
+    const read = new Set<string>();
+    return { edge, read, choices: this.#choicesOf(edge, read), during: edge.from === graph.root ? "start" : "step" };
+  }
+
+  #act(call: Call): unknown {
+    const { driver } = this.subject;
+    const { edge, choices, during } = call;
+    this.#running = call;
+    if (during === "start") return driver.start(choices);
+    const action = present(actionOf(driver, edge.call.name));
+    return action.call(driver.actions, this.#system?.value, toMembers(edge.call.args), choices);
+  }
+
+  #keep(call: Call, result: unknown): void {
+    if (call.during === "start") this.#system = { value: result };
+    call.during = "observe";
+  }
+
+  #complete(call: Call, acted: Promise<unknown>): Promise<Reply> {
+    const { driver, timeout } = this.subject;
+    const observed = acted.then(async (result) => {
+      this.#keep(call, result);
+      await settle();
+      return within(timeout, () => this.#copy(driver.observe(this.#system?.value)));
+    });
+    return this.#judgeLater(call, observed);
+  }
+
+  #judgeLater(call: Call, observed: Promise<unknown>): Promise<Reply> {
+    return observed.then(
+      (values) => this.#judge(call, values),
+      (error: unknown) => this.#judge(call, undefined, { error }),
+    );
+  }
+
+  #judge({ edge, read, during }: Call, values: unknown, thrown?: { readonly error: unknown }): Reply {
+    const { graph, observer } = this.subject;
+    this.#running = undefined;
     const outcomes = this.#states.map((node) => graph.outcomesLike(node, edge, [...read]));
     this.made.push({ edge, read });
     // The driver has followed a choice that the true state may not allow.
@@ -118,7 +188,7 @@ export class Run {
       );
     });
     this.subject.hasObserved ||= observed.length > 0;
-    const taken = offered.filter(({ to }) => observer.agrees(to.state, observed));
+    const taken = offered.filter(({ to }) => this.subject.agrees(to, observed));
     if (isLost && taken.length === 0) throw undecided(values);
     if (isLost) return "lost";
     if (taken.length === 0) return this.#fail({ kind: "mismatch", during, offered, observed });
@@ -167,23 +237,21 @@ export class Run {
   }
 
   /** The copy is made at once and within the time limit, because an iterator may be endless. */
-  #observe(): Promise<unknown> {
-    const { driver, timeout } = this.subject;
-    const copy = (values: unknown) => (isObject(values) && !(Symbol.iterator in values) ? toJson(values) : undefined);
-    return within(timeout, () => {
-      const values = driver.observe(this.#system?.value);
-      const isLater = isObject(values) && typeof values.then === "function";
-      return isLater ? Promise.resolve(values).then((later) => within(timeout, () => copy(later))) : copy(values);
-    });
+  #copy(values: unknown): unknown {
+    const copy = (all: unknown) => (isObject(all) && !(Symbol.iterator in all) ? toJson(all) : undefined);
+    if (!isThenable(values)) return copy(values);
+    return Promise.resolve(values).then((later) => within(this.subject.timeout, () => copy(later)));
   }
 
   #choicesOf(edge: Edge, read: Set<string>): Members {
     const choices = {};
     const names = this.subject.namesOfChoices(edge);
-    const values = names.length === 0 ? {} : toMembers(this.subject.graph.choices(edge));
+    const all = names.length === 0 ? [] : this.subject.graph.choices(edge);
+    const values = new Map<string, unknown>();
     const choose = (name: string): unknown => {
       read.add(name);
-      return Object.hasOwn(values, name) ? values[name] : undefined;
+      const choice = all.find((each) => each.name === name);
+      return choice && cached(values, name, () => toPlain(choice.value));
     };
     // The branches are no property, so a driver that copies or logs its choices need not follow them.
     for (const name of names.filter((each) => each !== this.subject.graph.calls.branchChoice))
@@ -198,6 +266,10 @@ export class Run {
       },
     });
   }
+}
+
+function isThenable(value: unknown): boolean {
+  return typeof (value as Partial<PromiseLike<unknown>> | undefined)?.then === "function";
 }
 
 function failureOf(error: unknown, during: Failure["during"], offered: readonly Edge[]): Failure {

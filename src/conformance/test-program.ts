@@ -11,12 +11,12 @@ import { type Coverage, coverageOf, type UncoveredStep } from "./coverage.js";
 import { chooserOf, type Driver, refuseInvalidDriver } from "./driver.js";
 import { listSome, quote } from "./errors.js";
 import { ConformanceError } from "./failure.js";
+import { follow, Stalled } from "./follow.js";
 import { Graph, type GraphOptions } from "./graph.js";
 import { isObject, toMembers } from "./plain-values.js";
-import type { Plan } from "./planner.js";
+import { progressOf } from "./progress.js";
 import { repeat } from "./replay.js";
-import { Run, Subject } from "./run.js";
-import { shrink } from "./shrink.js";
+import { Subject } from "./run.js";
 import { now } from "./time-limit.js";
 import { Tour, type TourOptions } from "./tour.js";
 
@@ -38,8 +38,6 @@ export interface TestOptions
 }
 
 const TIMEOUT_MS = 1000;
-/** Shrinking takes at most this long, or as long as the test before it. Vitest ends a test after 5 s. */
-const SHRINK_MS = 2500;
 
 const RULES: Readonly<Record<keyof TestOptions, Rule>> = {
   ...SPEC_RULES,
@@ -69,6 +67,20 @@ export async function testProgram<System>(
   options: TestOptions = {},
 ): Promise<Coverage> {
   refuseInvalid("", options, RULES);
+  try {
+    return await runTest(spec, driver, options, true);
+  } catch (error) {
+    if (!(error instanceof Stalled)) throw error;
+    return runTest(spec, driver, options, false);
+  }
+}
+
+async function runTest(
+  spec: string | URL | Outline,
+  driver: Driver,
+  options: TestOptions,
+  mayHurry: boolean,
+): Promise<Coverage> {
   const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, skip, replay } = options;
   const model = await load(spec, options);
   withHint(() => requireWholeSteps(model, "a test driver"));
@@ -97,10 +109,8 @@ export async function testProgram<System>(
   const subject = new Subject(graph, driver, timeout);
   const tour = new Tour(graph);
   if (replay === undefined) {
-    await follow(
-      subject,
-      tour.plan(options, () => isPast(1)),
-    );
+    const plan = tour.plan(options, () => isPast(1));
+    await follow(subject, plan, mayHurry, progressOf(tour, begin));
     return refuseVacuous(subject, tour);
   }
   const run = await repeat(subject, tour, replay);
@@ -131,29 +141,6 @@ function withHint<T>(compute: () => T): T {
     if (error instanceof CallError) error.message += `; ${error.diagnostic.hint}`;
     throw error;
   }
-}
-
-async function follow(subject: Subject, plan: Plan): Promise<void> {
-  const begin = now();
-  let next = plan.next();
-  while (!next.done) {
-    const run = new Run(subject);
-    try {
-      do {
-        const reply = await run.take(next.value);
-        if (run.failure === undefined) next = plan.next(reply);
-      } while (run.failure === undefined && !next.done && next.value.from !== subject.graph.root);
-    } finally {
-      await run.stop();
-    }
-    if (run.failure === undefined) continue;
-    const shortest = await shrink(run, now() + Math.max(SHRINK_MS, 2.5 * finite(subject.timeout), now() - begin));
-    throw new ConformanceError(shortest.run, shortest.isRepeatable);
-  }
-}
-
-function finite(milliseconds: number): number {
-  return milliseconds === Infinity ? 0 : milliseconds;
 }
 
 /** A test that passes without its calls would look like one that has found nothing. */

@@ -1,3 +1,4 @@
+import { createHook } from "node:async_hooks";
 import timers from "node:timers";
 import { createContext, Script } from "node:vm";
 
@@ -19,9 +20,9 @@ const scope: { call?: () => unknown } = createContext({});
 /** Only a script can be interrupted in an endless loop. */
 const script = new Script("call()");
 
-/** Calls a function, and waits for its result. Rejects with `Timeout`, or with what the function throws. */
-export async function within<T>(milliseconds: number, call: () => T): Promise<Awaited<T>> {
-  if (milliseconds === Infinity) return await call();
+/** Calls a function. Throws `Timeout`, or what the function throws. Each limit costs a thread, and about 0.15 ms. */
+export function computeWithin<T>(milliseconds: number, call: () => T): T {
+  if (milliseconds === Infinity) return call();
   let result: T | undefined;
   let thrown: { readonly error: unknown } | undefined;
   scope.call = () => {
@@ -37,14 +38,39 @@ export async function within<T>(milliseconds: number, call: () => T): Promise<Aw
     throw new Timeout(true);
   }
   if (thrown !== undefined) throw thrown.error;
+  return result as T;
+}
+
+/** Calls a function, and waits for its result. Rejects with `Timeout`, or with what the function throws. */
+export async function within<T>(milliseconds: number, call: () => T): Promise<Awaited<T>> {
+  return awaitWithin(milliseconds, computeWithin(milliseconds, call));
+}
+
+export async function awaitWithin<T>(milliseconds: number, result: T): Promise<Awaited<T>> {
+  if (milliseconds === Infinity) return await result;
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     // If the whole process was paused, a result may be due, too.
     timer = setTimeout(() => setImmediate(() => reject(new Timeout(false))), milliseconds);
   });
   try {
-    return await Promise.race([result as T, late]);
+    return await Promise.race([result, late]);
   } finally {
     clearTimeout(timer);
+  }
+}
+
+/** `call` gets a function that returns true until a promise, a timer or other asynchronous work is begun or resolved. */
+export function watchingAsync<T>(call: (isIdle: () => boolean) => T): T {
+  let events = 0;
+  const count = (): void => void events++;
+  const hook = createHook({ init: count, promiseResolve: count }).enable();
+  try {
+    // Other runtimes never call the hook.
+    void Promise.resolve();
+    const before = events;
+    return call(() => before > 0 && events === before);
+  } finally {
+    hook.disable();
   }
 }

@@ -97,6 +97,10 @@ export class Tour {
     return mark === known.covered ? undefined : mark === known.declined ? "not taken" : "ambiguous";
   }
 
+  countCovered(): number {
+    return this.#known.subarray(this.graph.root.edges.length).filter((mark) => mark === known.covered).length;
+  }
+
   countPairs(): { readonly total: number; readonly covered: number } {
     const { edges, root } = this.graph;
     const isStep = (edge: Edge): boolean => edge.from !== root && this.#firstOf(edge) === edge;
