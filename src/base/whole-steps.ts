@@ -1,3 +1,4 @@
+import { formatCommand } from "./advised-command.js";
 import { callError } from "./call-error.js";
 import { type Diagnostic, error } from "./diagnostic.js";
 import type { Span } from "./source.js";
@@ -23,8 +24,8 @@ export function describeWholeModel({ hasOtherConstants }: WholeModel): string {
 }
 
 export function proofWithMemory(span: Span, file: string, whole: WholeModel | undefined): Diagnostic {
-  const path = /\s/.test(file) ? `"${file}"` : file;
-  const command = whole && `run \`everystep prove ${path} --model ${whole.name}\`, which ${describeWholeModel(whole)}`;
+  const proof = formatCommand("prove", file, { "--model": [whole?.name] });
+  const command = whole && `run \`${proof}\`, which ${describeWholeModel(whole)}`;
   return error("E0621", span, "a proof needs a model without `memory`", {
     hint: `${command ?? USE_WHOLE_STEPS}. For a proof about single accesses, give each access a label of its own`,
   });

@@ -1,3 +1,4 @@
+import { formatCommand } from "../base/advised-command.js";
 import { present } from "../base/present.js";
 import type { Checked } from "../check/both-versions.js";
 import { checkThenWalk } from "../check/check.js";
@@ -7,11 +8,11 @@ import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Profile, Progress } from "../index.js";
 import { type FileCompilation, filesOf } from "../node/compile-file.js";
-import type { DataOptions } from "../node/data-files.js";
 import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
 import { checkWithin } from "../node/resource-limits.js";
+import { settingsOf, storedOptionsOf } from "../node/result-options.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
 import { failsAsExpected, formatSurprises } from "../report/expected-result.js";
@@ -38,7 +39,7 @@ import { onLargeSpec, readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
-import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
+import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOptions, ClusterFlags {
   /** Seconds. */
@@ -52,7 +53,7 @@ export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOpt
 
 const checkLocally: Host["check"] = (model, options, resources) =>
   checkWithin(model, options, resources, (each, bounded) =>
-    checkThenWalk(each, { ...bounded, onInterim: interimPrinter() }),
+    checkThenWalk(each, { ...bounded, onInterim: interimPrinter(resources) }),
   );
 
 const host: Host = {
@@ -124,9 +125,10 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const style = styleFor(command.format === "text" ? process.stdout : process.stderr);
   // It is not known how far the checkpoint of a terminated thread got.
   const stall = termination()?.isSaved ? "" : (check.saved?.explainStall(result, command.time) ?? "");
-  const notes = check.explainCut(result, model) + stall + (isOfModel ? formatSurprises(result, model, style) : "");
+  const surprises = isOfModel ? formatSurprises(result, model, style) : "";
+  const notes = (await check.explainCut(result, model)) + stall + surprises;
   if (notes !== "") (command.format === "text" ? writeOut : writeError)(notes);
-  if (check.saved !== undefined && isUnfinished(result)) printResumeHint(check.saved, check.settings, result);
+  if (check.saved !== undefined && isUnfinished(result)) printResumeHint(check.saved, check, result);
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");
@@ -156,23 +158,18 @@ function refuseInputs(out: string, { input, dataPaths = [] }: FileCompilation<Ou
 }
 
 /** Prints how to resume the check, or that it cannot be resumed. */
-function printResumeHint(
-  { writer, from }: ResumableCheck,
-  { allowRead = [], allowWrite = [], env = [] }: DataOptions,
-  result: CheckResult,
-): void {
+function printResumeHint({ writer, from }: ResumableCheck, check: FileCheck, result: CheckResult): void {
   if (writer === undefined) return;
   const { path } = writer;
   const isSaved = writer.hasSaved || termination()?.isSaved || from?.path === path;
-  // A checkpoint grants no access.
-  const lists = Object.entries({ "--allow-read": allowRead, "--allow-write": allowWrite, "--env": env });
-  const access = lists.flatMap(([name, list]) => list.map((each) => ` ${name} ${quoteForShell(each)}`)).join("");
   if (isSaved && result.status === "fails" && result.walks !== undefined)
     writeError("The checkpoint lacks what the random runs found, so a resumed check may not report this failure.\n");
   for (const line of isSaved ? describeResuming(result) : []) writeError(`${line}\n`);
   const seconds = result.renumberingAttempt?.seconds;
-  const time = seconds === undefined ? "" : ` --time ${seconds}s`;
-  if (isSaved) writeError(`To resume the search: everystep check --resume ${quoteForShell(path)}${time}${access}\n`);
+  const names = Object.keys(storedOptionsOf(settingsOf(check.file, "", check.settings)));
+  const stored = Object.fromEntries(names.map((name) => [name, false]));
+  const options = { ...stored, "--resume": [path], "--time": seconds === undefined ? [] : [`${seconds}s`] };
+  if (isSaved) writeError(`To resume the search: ${sanitize(formatCommand("check", check.file, options))}\n`);
   else if (!writer.hasFailed) writeError(`${writer.describeUnsaved()}\n`);
 }
 

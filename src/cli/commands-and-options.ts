@@ -1,4 +1,5 @@
 import { Command, Option } from "commander";
+import { quoteForShell } from "../base/advised-command.js";
 import { withoutLogin } from "../node/errors.js";
 import { readVersion } from "../node/version.js";
 import { simulationFormats } from "../report/formats/formats.js";
@@ -36,6 +37,7 @@ import { mutate } from "./pool/mutate-command.js";
 import { POOL_PROCESS } from "./pool/pool-protocol.js";
 import { prove } from "./prove/command.js";
 import { tlc } from "./tlc/command.js";
+import { recordOptions } from "./typed-options.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
 
@@ -94,14 +96,16 @@ export function createProgram(first?: string): Command {
     .helpOption("-h, --help", "show the help of a command")
     .configureHelp({ helpWidth: 110, groupItems })
     .showHelpAfterError("(everystep --help lists the commands, everystep COMMAND --help their options)")
-    .configureOutput({ outputError: (text, write) => write(withCheck(withoutLogin(text))) })
+    .configureOutput({ outputError: (text, write) => write(withoutLogin(withCheck(text))) })
     .exitOverride();
   const entries = Object.entries(COMMANDS).flatMap(([heading, commands]) =>
     Object.entries(commands).map(([name, [create, summary]]) => ({ heading, name, create, summary })),
   );
   const named = entries.filter(({ name }) => name === first);
-  for (const { heading, create, summary } of named.length > 0 ? named : entries)
-    everystep.addCommand(groupOptions(create()).summary(summary).helpGroup(heading).copyInheritedSettings(everystep));
+  for (const { heading, create, summary } of named.length > 0 ? named : entries) {
+    const command = recordOptions(create(), (other) => entries.find(({ name }) => name === other)?.create());
+    everystep.addCommand(groupOptions(command).summary(summary).helpGroup(heading).copyInheritedSettings(everystep));
+  }
   for (const create of [editorCheck, poolProcess, clusterThread])
     everystep.addCommand(create().copyInheritedSettings(everystep), { hidden: true });
   const examples = formatExamples(
@@ -121,8 +125,9 @@ export function createProgram(first?: string): Command {
 
 /** Adds the likely command to commander's message about `everystep bakery.steps`. */
 function withCheck(text: string): string {
-  const file = /^error: unknown command '(.+\.(?:steps|tla|cfg))'/.exec(text)?.[1];
-  return file === undefined ? text : `${text.trimEnd()}\n(Did you mean everystep check ${file}?)\n`;
+  if (!/^error: unknown command '.+\.(?:steps|tla|cfg)'/.test(text)) return text;
+  const words = process.argv.slice(2).map((word) => quoteForShell(word));
+  return `${text.trimEnd()}\n(Did you mean everystep check ${words.join(" ")}?)\n`;
 }
 
 function check(): Command {

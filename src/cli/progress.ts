@@ -1,6 +1,7 @@
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, InductionProgress, Progress } from "../index.js";
+import { commandFlagsOf, type FileCheckSettings } from "../node/file-check.js";
 import { describeInterim } from "../report/advice/large-search.js";
 import { formatSlowdown } from "../report/findings.js";
 import { formatTypeCorrect } from "../report/induction.js";
@@ -38,11 +39,12 @@ export function onSlowdown(note: CheckNote, { source }: Outline): void {
 }
 
 /** Returns a listener that prints the first news of a long search, and the next if renumbering has not ended. */
-export function interimPrinter(): (interim: CheckResult, model: Outline) => void {
+export function interimPrinter(settings: FileCheckSettings): (interim: CheckResult, model: Outline) => Promise<void> {
   let printed: "nothing" | "running" | "all" = "nothing";
-  return (interim, model) => {
+  return async (interim, model) => {
+    const flags = await commandFlagsOf(model, settings);
     const news = interim.renumberingAttempt?.outcome === "running" ? "running" : "all";
-    const lines = printed === "all" || printed === news ? [] : describeInterim(interim, model, "Ctrl-C");
+    const lines = printed === "all" || printed === news ? [] : describeInterim(interim, model, "Ctrl-C", flags);
     if (lines.length === 0) return;
     printed = news;
     writeError(`${styleFor(process.stderr).caution("Long search:")} ${lines.join("\n")}\n`);

@@ -5,6 +5,7 @@ import { isStackOverflow } from "../base/limits.js";
 import type { DiskError } from "../index.js";
 import { CallError, errorCode, isOutOfMemory, systemError, usageError } from "../node/errors.js";
 import { readAddressLimit } from "../node/free-memory.js";
+import { readOldSpaceFlag } from "../node/heap-watch.js";
 import { whereToReport } from "../node/version.js";
 import { formatDiagnostic, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { sanitize } from "../report/printable-text.js";
@@ -40,7 +41,7 @@ export function reportFailure(error: unknown, args: readonly string[] = process.
     return status.incomplete;
   }
   if (isOutOfMemory(error)) {
-    writeError(`${formatOutOfMemory(style)}\n`);
+    writeError(`${formatOutOfMemory(style, args, error)}\n`);
     return status.incomplete;
   }
   if (errorCode(error) !== undefined) {
@@ -53,12 +54,18 @@ export function reportFailure(error: unknown, args: readonly string[] = process.
   return status.internal;
 }
 
-function formatOutOfMemory(style: Style): string {
-  const isLimited = readAddressLimit() < Infinity;
-  const hint = isLimited
-    ? "The address space is limited (`ulimit -v`): everystep needs 3 GB of it, with Node 22.0 and 22.1 far more."
-    : "With --workers 1, it needs less.";
-  return `${style.bad("error")}: the system does not give this process more memory\n  ${hint}`;
+function formatOutOfMemory(style: Style, args: readonly string[], error: unknown): string {
+  return `${style.bad("error")}: the system does not give this process more memory\n  ${adviseOnMemory(args, error)}`;
+}
+
+function adviseOnMemory(args: readonly string[], error: unknown): string {
+  const heap = readOldSpaceFlag() / 2 ** 20;
+  if (heap < Infinity && String(error).includes("ERR_WORKER_OUT_OF_MEMORY"))
+    return `Node's heap is limited: raise or remove \`--max-old-space-size=${heap}\` in NODE_OPTIONS.`;
+  if (readAddressLimit() < Infinity)
+    return "The address space is limited (`ulimit -v`): everystep needs 3 GB of it, with Node 22.0 and 22.1 far more.";
+  const hasOneWorker = / --workers[ =]1( |$)/.test(args.join(" "));
+  return hasOneWorker ? "Free some memory, or check a smaller model." : "With --workers 1, it needs less.";
 }
 
 /** True if the last `--format` is `json`. The rest of the command line may be invalid, so it cannot be parsed. */

@@ -1,4 +1,3 @@
-import { sanitize } from "../report/printable-text.js";
 import { coloured, plain, type Style } from "../report/style.js";
 
 let hasOutput = false;
@@ -23,11 +22,4 @@ export function styleFor(stream: NodeJS.WriteStream): Style {
   if (NO_COLOR !== undefined && NO_COLOR !== "") return plain;
   if (FORCE_COLOR !== undefined && FORCE_COLOR !== "" && FORCE_COLOR !== "0") return coloured;
   return stream.isTTY && TERM !== "dumb" ? coloured : plain;
-}
-
-/** Returns a path as one word of a command, for POSIX shells or those of Windows. */
-export function quoteForShell(path: string, platform = process.platform): string {
-  const text = sanitize(path.startsWith("-") ? `./${path}` : path);
-  if (platform === "win32") return /^[\p{L}\p{N}_./\\:-]+$/u.test(text) ? text : `"${text}"`;
-  return /^[\p{L}\p{N}_./:+@-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { formatCommand, type OptionChanges } from "../base/advised-command.js";
 import type { ChosenModel } from "../base/claims.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
@@ -37,7 +38,7 @@ import { readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { continueAfterReport, send, termination } from "./supervisor/supervisor-messages.js";
-import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
+import { styleFor, writeError, writeOut } from "./terminal.js";
 import { doubtsIn, errorsIn, errorText, lineOf, type TestCase, TestFile, type TestSuite } from "./test-cases.js";
 
 export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "allowRead" | "env"> {
@@ -104,16 +105,14 @@ async function testFiles(
       const previous = before[outcomes.length];
       if (process.stderr.isTTY) showPhase(`${sanitize(each.file)} ${each.model ?? ""}`);
       const tested = previous ?? (await tryCase(each, command, signal));
-      const { outcome, hasRun, isUndecided, unnamed = [] } = tested;
+      const { outcome, hasRun, isUndecided, unnamed = [], flags } = tested;
       hasInvalidSpec ||= !hasRun;
       hasFailure ||= outcome.failures.length > 0 && !isUndecided;
       hasUndecided ||= isUndecided;
       if (unnamed.length > 0) unchecked.set(each.file, unnamed);
       if (tested.doubts !== undefined) warnings.add(tested.doubts);
       if (outcome.counts && outcome.proved === undefined && outcome.failures.length > 0)
-        checkOfFailure ??= [quoteForShell(each.file), ...(tested.flags ?? ["--model", each.model, "--continue"])].join(
-          " ",
-        );
+        checkOfFailure ??= formatCommand("check", each.file, flags);
       outcomes.push(outcome);
       if (previous !== undefined) continue;
       send({ kind: "tested", outcome: tested });
@@ -128,7 +127,7 @@ async function testFiles(
   for (const { file, reason } of skipped) print(`${style.faint(`– ${sanitize(file)}: skipped, ${reason}`)}\n`);
   for (const text of warnings) print(`\n${text}\n`);
   print(`\n${formatSummary(outcomes, style)}${remaining.length === 0 ? "" : `, ${remaining.length} not run`}\n`);
-  if (checkOfFailure !== undefined) print(`See: everystep check ${checkOfFailure}\n`);
+  if (checkOfFailure !== undefined) print(`See: ${sanitize(checkOfFailure)}\n`);
   if (command.junit !== undefined) {
     // The reports of all shards together list each skipped file once.
     const ownSkipped = (command.shard?.part ?? 1) === 1 ? skipped : [];
@@ -158,8 +157,8 @@ interface CaseResult {
   readonly isUndecided: boolean;
   /** Claims of the spec that no model checks. */
   readonly unnamed?: readonly string[];
-  /** The options with which `check` repeats the search of a configuration. */
-  readonly flags?: readonly string[];
+  /** The options with which `check` repeats the search. */
+  readonly flags?: OptionChanges;
   readonly doubts?: string | undefined;
 }
 
@@ -195,7 +194,9 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   const tested = await addProofs(searched, model, compilation, command, signal);
   const { isUndecided, ...outcome } = settleRemarks(tested, model.source.slice(present(model.chosen).span), command);
   const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
-  return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed, doubts: doubtsIn(compilation) };
+  const flags = { "--model": [each.model], "--continue": true };
+  const doubts = doubtsIn(compilation);
+  return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed, flags, doubts };
 }
 
 async function runConfig(
@@ -238,8 +239,11 @@ async function runConfig(
       .replace(/\\\*.*/g, "")
       .split(/\s+/)
       .includes(claim);
-  const flags = claims.every(isListed) ? [] : claims.map((claim) => `--claim ${claim}`);
-  if (!expectsOneFailure(chosen)) flags.push("--continue");
+  const flags = {
+    "--claim": claims.every(isListed) ? [] : claims,
+    "--continue": !expectsOneFailure(chosen),
+    "--reduce": chosen.isReduced === true,
+  };
   return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, flags, doubts: doubtsIn(compilation) };
 }
 
@@ -324,7 +328,7 @@ async function runSearch(
 async function addProofs(
   searched: ModelResult,
   model: Outline,
-  compilation: Pick<FileCompilation<Outline>, "renewed" | "diagnostics">,
+  compilation: Pick<FileCompilation<Outline>, "renewed" | "diagnostics" | "input">,
   { time, memory }: TestCommand,
   signal: AbortSignal,
 ): Promise<ModelResult> {

@@ -1,5 +1,6 @@
 import { closeSync, constants, existsSync, mkdirSync, openSync, readlinkSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
+import { quoteForShell } from "../base/advised-command.js";
 import { limits } from "../base/limits.js";
 import type { DataHost, WriteMode } from "../tla/core.js";
 import { writeFully } from "./atomic-write.js";
@@ -63,7 +64,7 @@ function isBelow(file: string, folders: readonly string[]): boolean {
 
 function confine(verb: "read" | "write", path: string, file: string, folders: readonly string[]): string {
   if (isBelow(file, folders)) return file;
-  const hint = `to allow it, add \`--allow-${verb} ${dirname(file)}\``;
+  const hint = `to allow it, add \`--allow-${verb} ${quoteForShell(dirname(file))}\``;
   throw callError("E1440", `the spec may not ${verb} \`${path}\``, hint);
 }
 

@@ -1,3 +1,4 @@
+import { formatCommand } from "../base/advised-command.js";
 import { CallError, callError, FILE_NOT_FOUND } from "../base/call-error.js";
 import { type Diagnostic, didYouMean, joinCode } from "../base/diagnostic.js";
 import { NOT_UTF8 } from "../base/source.js";
@@ -35,8 +36,8 @@ export function fileNotFound(path: string, likely: string | undefined): CallErro
 export function folderGiven(path: string, module?: string): CallError {
   const hint =
     module === undefined
-      ? `to check all specs in it, run \`everystep test ${path}\``
-      : `name one of its TLA+ modules, as in \`everystep check ${module}\``;
+      ? `to check all specs in it, run \`${formatCommand("test", path)}\``
+      : `name one of its TLA+ modules, as in \`${formatCommand("check", module)}\``;
   return callError("E0702", `\`${path}\` is a folder, not a file`, hint);
 }
 

@@ -78,7 +78,7 @@ function measureSemiSpace(): number {
 }
 
 /** Returns the bytes of `--max-old-space-size`, or infinity. A small heap is full before its semi-spaces have grown. */
-function readOldSpaceFlag(): number {
+export function readOldSpaceFlag(): number {
   const flags = [process.env.NODE_OPTIONS, ...process.execArgv].join(" ");
   const last = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1);
   return Number(last?.[1]) * 2 ** 20 || Number.POSITIVE_INFINITY;

@@ -1,3 +1,4 @@
+import type { TypedOption } from "../base/advised-command.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { ProverOptions } from "../prove/options.js";
 import type { ProofInput } from "../prove/problem.js";
@@ -10,6 +11,8 @@ export interface ProofJob {
   readonly options: Omit<ProverOptions, "onProgress">;
   /** The `Date.now()` from which the time limit counts. */
   readonly startTime: number;
+  /** For the command in the hint of a refusal. */
+  readonly typed?: readonly TypedOption[];
 }
 
 /** The last message about a job. The sources of diagnostics arrive without their methods. */

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
+import { useOptions } from "../base/advised-command.js";
 import { ProofRefused } from "../prove/problem.js";
 import { prove } from "../prove/prove.js";
 import type { ProofProgress } from "../prove/result.js";
@@ -10,7 +11,8 @@ import { loadZ3 } from "./z3.js";
 
 const send = (message: ProofMessage): void => parentPort?.postMessage(message);
 
-async function answer({ input, options, startTime }: ProofJob): Promise<ProofAnswer> {
+async function answer({ input, options, startTime, typed = [] }: ProofJob): Promise<ProofAnswer> {
+  useOptions(() => typed);
   const solver = await loadZ3();
   if (solver === undefined) return { kind: "no solver" };
   const onProgress = (progress: ProofProgress): void => send({ kind: "progress", progress });

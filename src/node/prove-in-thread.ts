@@ -1,4 +1,5 @@
 import { Worker } from "node:worker_threads";
+import { listKeptOptions } from "../base/advised-command.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { Source } from "../base/source.js";
 import type { Outline } from "../engine/outline.js";
@@ -64,7 +65,8 @@ export async function proveInThread(
   const start = performance.now();
   let known = emptyResult(model, options.claims);
   const spareSeconds = why ? Number.POSITIVE_INFINITY : undefined;
-  const job = { input, options: { ...others, seconds, spareSeconds }, startTime: Date.now() };
+  const typed = listKeptOptions("prove", model.source.name);
+  const job = { input, options: { ...others, seconds, spareSeconds }, startTime: Date.now(), typed };
   const end = await runThread(script, job, { signal, mayKeepThread }, (progress) => {
     known = progress.result;
     onProgress?.(progress);

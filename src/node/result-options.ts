@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { listOptions, type OptionChanges } from "../base/advised-command.js";
 import { languageOfFile } from "../engine/language.js";
 import type { OpenCheckpoint } from "./checkpoint-file.js";
 import type { SpecOptions } from "./compile-file.js";
@@ -94,25 +95,32 @@ export function refuseDifferentOptions(
   }
 }
 
+/** Returns the options that a checkpoint stores, by name: their values, or whether a flag is given. */
+export function storedOptionsOf(settings: CheckSettings): OptionChanges {
+  const constants = settings.constants.toSorted(([one], [other]) => (one < other ? -1 : 1));
+  return {
+    "--root": [settings.root],
+    "--model": [settings.model],
+    "--config": [settings.config],
+    "--library": settings.library ?? [],
+    "--pluscal": settings.pluscal === "auto" ? [] : [settings.pluscal],
+    "--const": constants.map(([name, value]) => `${name}=${value}`),
+    // An empty list selects only deadlock. No list selects the claims of the model.
+    "--claim": settings.claims?.length === 0 ? ["deadlock"] : (settings.claims ?? []),
+    "--continue": settings.continue,
+    "--max-states": [settings.maxStates?.toString()],
+    "--max-depth": [settings.maxDepth?.toString()],
+    "--no-symmetry": !settings.symmetry,
+    "--no-deadlock": settings.deadlock === false,
+    "--reduce": settings.reduce === true,
+  };
+}
+
 /** Returns the options by name, in the syntax of the command line; undefined for those that are not given. */
 function optionsOf(settings: CheckSettings): ReadonlyMap<string, string | undefined> {
-  const option = (name: string, ...values: readonly (string | number | undefined)[]) =>
-    [name, values[0] === undefined ? undefined : values.map((value) => `\`${name} ${value}\``).join(" ")] as const;
-  const constants = settings.constants.toSorted(([one], [other]) => (one < other ? -1 : 1));
-  return new Map([
-    option("--root", settings.root),
-    option("--model", settings.model),
-    option("--config", settings.config),
-    option("--library", ...(settings.library ?? [])),
-    option("--pluscal", settings.pluscal === "auto" ? undefined : settings.pluscal),
-    option("--const", ...constants.map(([name, value]) => `${name}=${value}`)),
-    // An empty list selects only deadlock. No list selects the claims of the model.
-    option("--claim", ...(settings.claims?.length === 0 ? ["deadlock"] : (settings.claims ?? []))),
-    ["--continue", settings.continue ? "`--continue`" : undefined],
-    option("--max-states", settings.maxStates),
-    option("--max-depth", settings.maxDepth),
-    ["--no-symmetry", settings.symmetry ? undefined : "`--no-symmetry`"],
-    ["--no-deadlock", settings.deadlock === false ? "`--no-deadlock`" : undefined],
-    ["--reduce", settings.reduce ? "`--reduce`" : undefined],
-  ]);
+  const texts = Object.entries(storedOptionsOf(settings)).map(([name, values]) => {
+    const words = listOptions({ [name]: values }).map((option) => `\`${option.join(" ")}\``);
+    return [name, words.join(" ") || undefined] as const;
+  });
+  return new Map(texts);
 }

@@ -71,7 +71,7 @@ Init == inside = {}  Next == \\E p \\in Proc: inside' = inside \\cup {p}  One ==
 
 it("a command repeats the options of the check, and the page gets none", async () => {
   const model = steps(`const N = 5  const On = false\n${RACE}\nmodel a {}  model b {}`, { On: "not false" }, "b");
-  expect((await entriesFor(model, 1, { deadlock: false }))[0]).toContain(
+  expect((await entriesFor(model, 1, { options: { "--no-deadlock": true } }))[0]).toContain(
     "`everystep check s.steps --model b --const 'On=not false' --const N=3 --no-deadlock`",
   );
   expect((await entriesFor(model, 1, "page"))[0]).toContain("set `N = 3`");

@@ -367,6 +367,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "prove/report",
       "prove",
       "prove/tla",
+      "prove/tla/translate",
       "index",
     ],
     packages: ["msgpackr", "z3-solver", "node:"],

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
+import { quoteForShell } from "../../base/advised-command.js";
 import { present } from "../../base/present.js";
 import type { CheckOptions } from "../../check/check.js";
 import { checkOnCluster, type RemoteSearch, WITHOUT_GRAPH } from "../../check/cluster-search.js";
@@ -22,7 +23,7 @@ import type { Expander } from "../../search/cluster/expander.js";
 import { createJson, missing, readJson, type SearchFiles } from "../../search/cluster/files.js";
 import { type Store, StoreError } from "../../search/cluster/store.js";
 import { checkSupervised } from "../supervisor/supervised-check.js";
-import { quoteForShell, writeError } from "../terminal.js";
+import { writeError } from "../terminal.js";
 import { type ClusterFlags, MAX_PARTITIONS } from "./commands.js";
 import { flagMissing, notOnCluster, orStoreUnusable, otherCode, otherSearch } from "./errors.js";
 import { Jobs } from "./jobs.js";

@@ -1,3 +1,4 @@
+import { quoteForShell } from "../../base/advised-command.js";
 import { type CallError, callError } from "../../node/errors.js";
 import { StoreError } from "../../search/cluster/store.js";
 
@@ -27,7 +28,8 @@ export function foreignRunFile(store: string): CallError {
 
 /** @param difference such as `with another spec` */
 export function otherSearch(store: string, difference: string): CallError {
-  const hint = `use another store, or remove that search with \`everystep cluster remove --store ${store}\``;
+  const command = `everystep cluster remove --store ${quoteForShell(store)}`;
+  const hint = `use another store, or remove that search with \`${command}\``;
   return callError("E0782", `the store ${store} has a search ${difference}`, hint);
 }
 

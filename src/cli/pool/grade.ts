@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename } from "node:path";
+import { formatCommand } from "../../base/advised-command.js";
 import { storedReader } from "../../base/sources/read-log.js";
 import { handoutOf } from "../../lab/handout.js";
 import { type Lab, REMARKS_SKIPPED } from "../../lab/lab.js";
@@ -22,7 +23,7 @@ import { plain } from "../../report/style.js";
 import { SYNC_FILE, SYNC_TEXT } from "../../steps/modules/sync.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import { type ExitStatus, status } from "../exit-status.js";
-import { quoteForShell, styleFor, writeError, writeOut } from "../terminal.js";
+import { styleFor, writeError, writeOut } from "../terminal.js";
 import { findSubmissions, isSameInode, type Submission } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
 import type { GradeJob, GradeSetup } from "./grade-job.js";
@@ -226,13 +227,14 @@ function failingSolution(
   { source: { name: path }, tests, proofs }: Lab,
   { status, cause, model, constants }: Verdict,
 ): CallError {
-  const values = Object.entries(constants ?? {}).map(([name, text]) => ` --const ${quoteForShell(`${name}=${text}`)}`);
-  const choice = model === undefined ? "" : ` --model ${model}${values.join("")}`;
-  const every = proofs.find((each) => each.model === model)?.every.map((name) => ` --every ${name}`);
-  const call = every ? `prove ${path} --model ${model}${every.join("")}` : `check ${path}${choice} --continue`;
+  const values = Object.entries(constants ?? {}).map(([name, text]) => `${name}=${text}`);
+  const every = proofs.find((each) => each.model === model)?.every;
+  const call = every
+    ? formatCommand("prove", path, { "--model": [model], "--every": every })
+    : formatCommand("check", path, { "--model": [model], "--const": values, "--continue": true });
   const check = tests.some(({ name }) => name.text === model)
     ? `correct the solution, or the test \`${model}\``
-    : `\`everystep ${call}\` shows more`;
+    : `\`${call}\` shows more`;
   const hint = status === "limit" ? "raise `--time` or `--memory`, or make the models smaller" : check;
   return callError("E0820", `the solution in \`${path}\` does not pass its own lab: ${cause}`, hint);
 }

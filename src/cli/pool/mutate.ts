@@ -1,3 +1,4 @@
+import { formatCommand } from "../../base/advised-command.js";
 import { joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { type Budget, budgetsOf, FACTOR, LEAST_SECONDS } from "../../mutate/budget.js";
@@ -13,7 +14,7 @@ import { sanitize } from "../../report/printable-text.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { showPhase, ThrottledLine } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
-import { quoteForShell, styleFor, writeError, writeOut } from "../terminal.js";
+import { styleFor, writeError, writeOut } from "../terminal.js";
 import type { MutateJob, MutateResult, MutateSetup } from "./mutate-job.js";
 import { type PlanOptions, planMutants } from "./mutate-plan.js";
 import type { JobOutcome } from "./pool-protocol.js";
@@ -53,7 +54,7 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
     if (line !== undefined) showPhase("checking the original");
     const first = await pool.run({ budget: { maxStates: command.maxStates }, seconds: Number.POSITIVE_INFINITY });
     const original = originalOf(first);
-    if (original.status === "wrong") throw wrongOriginal(path, command, original);
+    if (original.status === "wrong") throw wrongOriginal(path, original);
     if (original.status !== "checked") {
       writeError(`The check of the original did not end, so there is no result: ${sanitize(original.reason)}.\n`);
       return status.incomplete;
@@ -124,9 +125,8 @@ function outcomeOf(ended: JobOutcome<MutateResult>): Outcome {
   return { status: "undecided", reason };
 }
 
-function wrongOriginal(path: string, { config }: MutateCommand, wrong: { reason: string; remedy?: string }): CallError {
-  const words = [path, ...(config === undefined ? [] : ["--config", config])].map((word) => quoteForShell(word));
-  const correct = `correct that first: \`everystep check ${words.join(" ")}\` shows how it happens`;
+function wrongOriginal(path: string, wrong: { reason: string; remedy?: string }): CallError {
+  const correct = `correct that first: \`${formatCommand("check", path)}\` shows how it happens`;
   const hint = wrong.remedy === undefined ? correct : `${correct}. ${wrong.remedy}`;
   return callError("E0831", `\`${path}\` is wrong without any change: ${wrong.reason}`, hint);
 }

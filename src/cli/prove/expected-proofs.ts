@@ -29,7 +29,7 @@ type Limits = Pick<SerialProofOptions, "seconds" | "signal" | "mayKeepThread">;
 export async function testProofs(
   model: Outline,
   { seconds = TEST_SECONDS, ...limits }: Limits,
-  { renewed, diagnostics }: Pick<FileCompilation<Outline>, "renewed" | "diagnostics">,
+  { renewed, diagnostics, input }: Pick<FileCompilation<Outline>, "renewed" | "diagnostics" | "input">,
 ): Promise<TestedProofs> {
   const start = performance.now();
   const failures: string[] = [];
@@ -45,7 +45,8 @@ export async function testProofs(
       { ranges, unconfirmed, remarks },
     );
     proved += group.claims.length - unmet.length;
-    if (unmet.length > 0) failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group)}`);
+    if (unmet.length > 0)
+      failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group, input?.config.name)}`);
   }
   return {
     proved,

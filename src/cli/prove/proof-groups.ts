@@ -1,6 +1,6 @@
+import { formatCommand } from "../../base/advised-command.js";
 import type { Outline } from "../../engine/outline.js";
 import { groupBy } from "../../report/plain-data.js";
-import { quoteForShell } from "../terminal.js";
 
 /** The claims that a model expects to be proved for every value of the same constants. One proof serves them all. */
 export interface ProofGroup {
@@ -13,9 +13,11 @@ export function groupProofs({ chosen }: Outline): ProofGroup[] {
   return groups.map((proofs) => ({ claims: proofs.map(({ claim }) => claim), every: proofs[0].every }));
 }
 
-export function formatProveCommand({ source, chosen }: Outline, { claims, every }: ProofGroup): string {
-  const flags = [...claims.map((name) => `--claim ${name}`), ...every.map((name) => `--every ${name}`)];
-  return `everystep prove ${quoteForShell(source.name)} --model ${chosen?.name} ${flags.join(" ")}`;
+/** `config`: the TLA+ configuration that `test` has found. It takes the place of a model. */
+export function formatProveCommand({ source, chosen }: Outline, group: ProofGroup, config?: string): string {
+  const model = config === undefined ? [chosen?.name] : [];
+  const options = { "--model": model, "--claim": group.claims, "--every": group.every };
+  return formatCommand("prove", config ?? source.name, options);
 }
 
 /** Returns the notice of `check` about a model that expects only proofs. */

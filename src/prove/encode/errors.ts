@@ -22,11 +22,10 @@ export function refuseOrder(): never {
   );
 }
 
+export const TOO_LARGE = "this, because its formula is too large";
+
 export function refuseTooLarge(): never {
-  return refuse(
-    "this, because its formula is too large",
-    "use smaller constants; the proof then says nothing about larger ones",
-  );
+  return refuse(TOO_LARGE, "use smaller constants; the proof then says nothing about larger ones");
 }
 
 export function locate<T>(span: Span, source: Source, run: () => T): T {

@@ -91,6 +91,7 @@ export class Universe {
     readonly overflows: ReadonlySet<Span>,
     readonly hasBags = false,
     readonly hasLists = false,
+    readonly maxWork = MAX_WORK,
   ) {}
 
   /** Chooses an order for conditions of which one can end the evaluation. */
@@ -119,7 +120,7 @@ export class Universe {
   }
 
   restartWork(): void {
-    this.#workLimit = nodeCount() + MAX_WORK;
+    this.#workLimit = nodeCount() + this.maxWork;
   }
 
   countWork(amount = 1): void {

@@ -1,50 +1,47 @@
+import { formatCommand, type OptionChanges } from "../../base/advised-command.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { GivenConstants } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { languageOf } from "../../languages.js";
 
-/** The options of a check that its model does not show. */
+/** What is known of a check, beyond its model and its result. */
 export interface CommandFlags {
-  readonly root?: string | undefined;
-  readonly library?: readonly string[] | undefined;
-  readonly deadlock?: boolean | undefined;
   readonly symmetry?: boolean | undefined;
-  readonly reduce?: boolean | undefined;
+  /** The settings of the check, without limits. They may come from a checkpoint or from a program. */
+  readonly options?: OptionChanges;
+  /** The checkpoint from which a check without limits can go on. */
+  readonly resumable?: string | undefined;
+  /** Returns those of some invariants that the prover takes. */
+  readonly listProvable?: ((claims: readonly string[]) => readonly string[]) | undefined;
 }
 
+const ONLY_OF_CHECK = { "--continue": false, "--no-symmetry": false, "--reduce": false };
+const DROPPED = { check: {}, simulate: ONLY_OF_CHECK, prove: { ...ONLY_OF_CHECK, "--no-deadlock": false } };
+
 interface Subject {
+  readonly flags: CommandFlags | "page";
   readonly model: Outline;
   readonly claims: readonly string[];
-  readonly flags: CommandFlags | "page";
 }
 
 /** Returns a command in backquotes, for the same model and without limits. */
-export function formatCommand(
-  command: "check" | "prove" | "simulate",
+export function formatCommandFor(
+  command: keyof typeof DROPPED,
   { model, claims, flags }: Subject,
-  further: readonly string[] = [],
+  further: OptionChanges = {},
   constants: GivenConstants = {},
 ): string {
-  const { root, library = [], deadlock, reduce }: CommandFlags = flags === "page" ? {} : flags;
   const { config, given, addsClaims } = languageOf(model).instance?.(model) ?? {};
   const file = model.source.name;
   const usual = new Set(selectClaims(model, undefined).map((at) => model.claims[at]?.name));
   const isUsual = !addsClaims && claims.length === usual.size && claims.every((name) => usual.has(name));
   const options = {
-    "--root": [root],
-    "--library": library,
     "--config": config === file.replace(/\.tla$/, ".cfg") ? [] : [config],
     "--model": [model.chosen?.name],
     "--const": Object.entries({ ...given, ...constants }).map(([name, value]) => `${name}=${value}`),
     "--claim": isUsual ? [] : claims.length > 0 ? claims : ["deadlock"],
   };
-  const words = [
-    file,
-    ...Object.entries(options).flatMap(([name, values]) => values.flatMap((value) => (value ? [name, value] : []))),
-    ...(deadlock === false && command !== "prove" ? ["--no-deadlock"] : []),
-    ...(reduce && command === "check" ? ["--reduce"] : []),
-    ...further,
-  ];
-  const quoted = words.map((word) => (/^[\w./:=+@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`));
-  return `\`everystep ${command} ${quoted.join(" ")}\``;
+  const settings = flags === "page" ? undefined : flags.options;
+  const others = Object.entries(settings ?? {}).filter(([name]) => !(name in options));
+  return `\`${formatCommand(command, file, { ...options, ...Object.fromEntries(others), ...DROPPED[command], ...further })}\``;
 }
