@@ -110,7 +110,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
     warnings,
     ...selectionOf(model, command.claims),
   };
-  const timed = profile && { start, compile, ...profile };
+  const timed = profile && { start, compile, total: process.uptime(), ...profile };
   const { format } = command;
   if (!isOfKind(format, "result")) printVerdict(result, timed, failsAsExpected(result, options.chosen), warnings);
   const drawn = isFigureFormat(format) ? await figureOfRun(run, format, command) : undefined;

@@ -11,7 +11,11 @@ export interface StartupTimes {
   readonly compile: number;
 }
 
-export type TimedProfile = Profile & StartupTimes;
+export type TimedProfile = Profile &
+  StartupTimes & {
+    /** From the start of the program to the report. */
+    readonly total?: number;
+  };
 
 const NOTES = {
   generated:
@@ -31,7 +35,8 @@ export function formatProfile(profile: TimedProfile, style: Style): string {
   return `\n${joinBlocks(blocks)}`;
 }
 
-function formatPhaseRows({ prepare, search, behaviours, conclude, start, compile }: TimedProfile): readonly string[][] {
+function formatPhaseRows(profile: TimedProfile): readonly string[][] {
+  const { prepare, search, behaviours, conclude, start, compile, total = 0 } = profile;
   const named: readonly (readonly [number, string])[] = [
     [start, "starting the program"],
     [compile, "parsing and type checking"],
@@ -40,7 +45,11 @@ function formatPhaseRows({ prepare, search, behaviours, conclude, start, compile
     [behaviours, "checking temporal claims"],
     [conclude, "building verdicts, traces and findings"],
   ];
-  return named.map(([seconds, name]) => [formatDuration(seconds), name]);
+  const rest = Math.max(0, total - named.reduce((sum, [seconds]) => sum + seconds, 0));
+  return [...named, [rest, "random runs and other searches"] as const].map(([seconds, name]) => [
+    formatDuration(seconds),
+    name,
+  ]);
 }
 
 const WORKERS = ["worker", "expand", "probe", "accept", "idle"];

@@ -11,7 +11,7 @@ import { Simulation, type SimulationSettings } from "../../search/walk/simulatio
 import { walkCode } from "../../search/walk/walk-code.js";
 import { describeWalks } from "../describe-walks.js";
 import { optionsBeside } from "../further/search-beside.js";
-import { withoutGrowth } from "../growth.js";
+import { gainsElements, withoutGrowth } from "../growth.js";
 import { type Failures, monitor, restateFailures, withoutLinearizable } from "../monitor/monitored.js";
 import type { InternalOptions } from "../options.js";
 import { listStanding } from "../outcome/assumed.js";
@@ -57,8 +57,8 @@ const MIN_WALKS = 4;
 /** Of the loops in one step. More end the round. */
 const MAX_ITERATIONS = 1 << 26;
 
-/** In TLA+, a step of a walk costs more than one of a large search, which has caches and may be lowered. */
-const STEP_COST = { steps: 1, tla: 4 };
+/** In TLA+, a step of a walk costs more than one of a large search, which has caches. Walks are never lowered. */
+const STEP_COST = { steps: 1, tla: 4, lowered: 32 };
 
 /** Starting a thread pays only for this much work. */
 const WORK_PER_THREAD = 2_000_000;
@@ -193,7 +193,7 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     return walkCode(code, true, true, MAX_ITERATIONS);
   });
   // Interpreters do not count their loops, so only the clock notices that their states have grown.
-  const guard = Math.max(MIN_GUARD_SECONDS, (options.isInPause ? SHARE : 1) * result.seconds);
+  const guard = Math.max(MIN_GUARD_SECONDS, SHARE * result.seconds);
   const isGuarded = compiled === undefined || code?.isHosted === true;
   const limit = isGuarded ? Math.min(seconds, guard) : seconds;
   if (isGuarded && options.known) options.onProvisional?.(options.known, limit + GRACE_SECONDS);
@@ -262,9 +262,12 @@ function settingsOf(
 ): SimulationSettings {
   const counts = isInPause ? PAUSE_SIZE : result.counts;
   const searched = counts.states + counts.steps;
-  const affordable = Math.max(PAUSE_SIZE.states + PAUSE_SIZE.steps, searched / STEP_COST[result.language ?? "steps"]);
+  const cost = STEP_COST[result.engine.isLowered ? "lowered" : (result.language ?? "steps")];
+  const affordable = Math.max(PAUSE_SIZE.states + PAUSE_SIZE.steps, searched / cost);
   const work = (Math.min(searched, affordable) * share * SHARE) / (1 - SHARE);
   const baseLength = Math.max(100, 3 * (isSurvey ? result.counts : counts).depth);
+  // The evaluator of TLA+ counts no loops, so the depth stands for the size of a collection that grows.
+  const isGrowing = result.language === "tla" && result.notes?.some(gainsElements);
   const count = Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
   return {
     seed,
@@ -274,6 +277,7 @@ function settingsOf(
     // The search has left that time to the walks.
     maxWork: result.cut?.kind === "time" && !isInPause ? Infinity : work,
     maxWalkWork: work / MIN_WALKS,
+    growth: isGrowing ? { from: baseLength, depth: result.counts.depth } : undefined,
     isEndedByViolation: !mayContinue,
     isEndedByExhaustion: true,
     helpers: threads !== undefined && count > 0 ? { threads, count } : undefined,

@@ -38,6 +38,8 @@ export interface WalkSettings {
   readonly length: number;
   /** A walk also ends after this much `Walk.work`, beyond that of the initial states. */
   readonly maxWalkWork?: number | undefined;
+  /** For states that gain elements with each step: after `from` steps, step n counts `n / depth` times. */
+  readonly growth?: { readonly from: number; readonly depth: number } | undefined;
   /** True to weight the branches in some walks. Otherwise all walks are uniform. */
   readonly isMixed?: boolean | undefined;
   /**
@@ -78,6 +80,7 @@ export class Walk implements Cursor, Branches {
   readonly rewind: (() => void) | undefined;
   readonly #length: number;
   #maxWork: number;
+  readonly #growth: WalkSettings["growth"];
   readonly #seed: number;
   readonly #uniform: Policy;
   readonly #policy: Policy<Branches>;
@@ -92,6 +95,7 @@ export class Walk implements Cursor, Branches {
     this.start = start;
     this.#length = Math.max(0, length);
     this.#maxWork = maxWalkWork;
+    this.#growth = settings.growth;
     const random = new Random(seed, start);
     this.#uniform = uniform(random);
     this.#policy = isMixed && !picksActionFirst ? mixed(random, keyAt(seed, start)) : this.#uniform;
@@ -142,7 +146,8 @@ export class Walk implements Cursor, Branches {
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
     const branches = expandUntilCertain(walker);
-    this.work += 1 + branches + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
+    const weight = this.#growth && this.draws > this.#growth.from ? Math.ceil(this.draws / this.#growth.depth) : 1;
+    this.work += weight * (1 + branches) + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
     if (this.draws === 0) this.#maxWork += this.work;
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();

@@ -119,7 +119,7 @@ export class Simulation {
 
   /** Starts the threads and a round of ranges when it is time. Returns undefined while this worker is alone. */
   #assignRanges(): WalksAhead | undefined {
-    const { helpers, seed, length, maxWalkWork, isMixed, picksActionFirst, runs } = this.#settings;
+    const { helpers, seed, length, maxWalkWork, growth, isMixed, picksActionFirst, runs } = this.#settings;
     const position = this.#position;
     if (this.#ahead !== undefined && (this.#ahead.isBusy || position < this.#ahead.end)) return this.#ahead;
     if (helpers === undefined || this.#compiled === undefined || this.last === undefined) return undefined;
@@ -128,6 +128,7 @@ export class Simulation {
       seed,
       length,
       maxWalkWork,
+      growth,
       isMixed,
       picksActionFirst,
     });
