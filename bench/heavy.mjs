@@ -23,11 +23,12 @@ const journals = ["Ordered", "Joined", "Pick"].map((name) => ({
   states: 2 ** 9 - 1,
 }));
 
-/** Its history has no bound, so lowering it would cost time. */
+/** Their histories have no bound. The time includes the random runs after the cut-off. */
 const audit = { name: "Audit", module: "Audit", config: "Audit.cfg", maxStates: 400_000, states: 400_000 };
+const history = { name: "History", module: "History", config: "History.cfg", maxStates: 1_500_000, states: 1_500_000 };
 
 export const heavy = {
-  models: [...chains, ...journals, audit].map((model) => ({
+  models: [...chains, ...journals, audit, history].map((model) => ({
     ...model,
     folder,
     name: `${model.name} heavy`,

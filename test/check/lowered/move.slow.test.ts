@@ -276,6 +276,13 @@ describe("a history", () => {
     expect(await checkHistory(initial, next, "n < 12")).toBeUndefined();
   });
 
+  test("without a bound is lowered if a large search multiplies its states with each level", async () => {
+    Object.assign(loweringBudget, { work: 20_000, wait: Infinity, time: Infinity, trial: Infinity });
+    const body = "VARIABLE h  Init == h = <<>>  Next == \\E c \\in 1..3 : h' = Append(h, c)";
+    const result = await check(modelOf(body, OPEN), { maxStates: 150_000 });
+    expect([result.engine.isLowered, result.counts.states]).toEqual([true, 150_000]);
+  });
+
   test("is lowered if the search has met a quarter of its items", async () => {
     expect(await checkHistory("[at \\in 1..40 |-> 1]", "Append(h, c)", "n < 30")).toBeUndefined();
   });
