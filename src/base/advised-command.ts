@@ -25,7 +25,7 @@ export function listKeptOptions(command: AdvisedCommand, path: string): readonly
 export function listOptions(changes: OptionChanges): readonly TypedOption[] {
   return Object.entries(changes).flatMap(([name, values]): TypedOption[] => {
     if (typeof values === "boolean") return values ? [[name]] : [];
-    return values.filter((value) => value !== undefined).map((value) => [name, value]);
+    return values.flatMap((value): TypedOption[] => (value ? [[name, value]] : []));
   });
 }
 

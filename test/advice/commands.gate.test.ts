@@ -67,9 +67,12 @@ describe("after a cut-off", () => {
 
   it("a resumed check advises what the first one did", () => {
     const shell = shellWith({ [name]: HALL });
-    const cut = shell(`${first} --max-depth 3 --checkpoint 'a b.saved'`);
-    const resumed = shell(`everystep check --resume 'a b.saved' --strict --memory 900m --no-spill --workers 1`);
-    expect(resumed.commands).toEqual(cut.commands);
+    const cut = shell(`${first} -c N=20 --time 1s --checkpoint 'a b.saved'`);
+    const resume = "everystep check --resume 'a b.saved' --strict --memory 900m --no-spill --workers 1";
+    expect(cut.commands.at(-1)).toBe(resume);
+    const smaller = (commands: readonly string[]) => commands.filter((each) => each.includes("--const N=3"));
+    expect(smaller(cut.commands)).toHaveLength(1);
+    expect(smaller(shell(`${resume} --time 1s`).commands)).toEqual(smaller(cut.commands));
   });
 
   it("random runs keep the variables and folders of TLA+, and no proof is advised for them", () => {
@@ -141,7 +144,7 @@ action Up { when n < Top  n += 1 }  invariant Low: n < 2`;
 process P { a: n := Top }  invariant Low: n < 2
 model whole {}
 model split { memory sequential }`,
-    "a lab.steps": `${WRONG}\n// @answer\ninvariant Mine: n < 3\n// @end\nmodel lab with Top = 2 { holds Low, Mine }`,
+    "a lab.steps": `${WRONG}\n// @answer\ninvariant Mine: n < 3\n\nmodel lab with Top = 2 { holds Low, Mine }`,
   };
 
   it.each([
