@@ -43,5 +43,6 @@ export function formatCommandFor(
   };
   const settings = flags === "page" ? undefined : flags.options;
   const others = Object.entries(settings ?? {}).filter(([name]) => !(name in options));
-  return `\`${formatCommand(command, file, { ...options, ...Object.fromEntries(others), ...DROPPED[command], ...further })}\``;
+  const changes = { ...options, ...Object.fromEntries(others), ...DROPPED[command], ...further };
+  return `\`${formatCommand(command, file, changes)}\``;
 }
