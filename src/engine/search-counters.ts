@@ -46,6 +46,7 @@ export class SearchCounters {
   standstill: Standstill = "unwatched";
   /** See branch-counter.ts. */
   wideStep: WideStep | undefined;
+  #onFirstLevel: (() => void) | undefined;
   #hasPassedInitialStates = false;
 
   /** States that satisfy all constraints and are not completely expanded. */
@@ -64,6 +65,12 @@ export class SearchCounters {
     this.level = 1;
     this.initial = this.states;
     this.#hasPassedInitialStates = this.end === undefined;
+    this.#onFirstLevel?.();
+  }
+
+  /** Calls the listener at the end of `enterFirstLevel`. */
+  onFirstLevel(listener: () => void): void {
+    this.#onFirstLevel = listener;
   }
 
   /** Counts a batch that was expanded completely. */
