@@ -1,5 +1,6 @@
 // Measures the industrial models: complete searches beside TLC, and searches under a memory limit.
 import { applications } from "./applications.mjs";
+import { cliffs } from "./cliffs.mjs";
 import { cores } from "./cores.mjs";
 import { meanLine, speedup } from "./examples.mjs";
 import { heavy } from "./heavy.mjs";
@@ -21,6 +22,7 @@ const groups = {
   application: applications,
   "held-out": heldOut,
   heavy,
+  cliff: cliffs,
   memory: { models: limits, contenders: limitRuns, tables: limitTables },
   simulation: simulations,
   cores,

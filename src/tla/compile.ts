@@ -19,6 +19,7 @@ import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
 import { tla } from "./language.js";
 import { type Loaded, type LoadOptions, loadSpec, withData } from "./modules/index.js";
+import { dropUnreadWrites } from "./reduce/unread-registers.js";
 import { withRenewed } from "./renewal.js";
 import { livenessOf } from "./temporal/liveness.js";
 import { unreadModel } from "./unread-model.js";
@@ -95,6 +96,7 @@ function compileLoaded(
     return { model: undefined, models: [], diagnostics: found.map((each) => locateDiagnostic(each, source)), source };
   };
   if (loaded === undefined) return refuse(diagnostics.filter(isError));
+  dropUnreadWrites(loaded);
   try {
     const spec = readData(withData(loaded, options.data), options.host, options);
     const data = spec.input.data && { data: spec.input.data };

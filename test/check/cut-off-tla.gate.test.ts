@@ -68,10 +68,13 @@ describe("runs after a cut-off of TLA+", () => {
     expect(lines).toEqual(["1", "1", "1", "1", "1"]);
   });
 
-  it.each(["n < 20 \\/ TLCSet(1, n)", "n < 20 \\/ RandomElement({1, 2}) > 0"])("leave out %s", async (guard) => {
-    const { status, walks } = await checkThenWalk(tlaModel(deep(guard), "INVARIANT Small"), LIMIT);
-    expect([status, walks]).toEqual(["incomplete", undefined]);
-  });
+  it.each(["n < 20 \\/ (TLCSet(1, n) /\\ TLCGet(1) = n)", "n < 20 \\/ RandomElement({1, 2}) > 0"])(
+    "leave out %s",
+    async (guard) => {
+      const { status, walks } = await checkThenWalk(tlaModel(deep(guard), "INVARIANT Small"), LIMIT);
+      expect([status, walks]).toEqual(["incomplete", undefined]);
+    },
+  );
 
   it("check no claim after a small search", async () => {
     const result = await checkThenWalk(tlaModel(deep(), "INVARIANTS Small Type"), { maxStates: 50_000 });

@@ -18,6 +18,7 @@ import { Shard } from "../../src/search/visited/shard.js";
 import { CompiledWalker } from "../../src/search/walk/compiled-walker.js";
 import { WalksAhead } from "../../src/search/walk/walks-ahead.js";
 import { Border } from "../../src/tla/evaluate/scratch/border.js";
+import { SharedAction } from "../../src/tla/evaluate/solving/shared-action.js";
 import { Memo } from "../../src/tla/memo/memo.js";
 import { SleepSets } from "../../src/typed/compiler/steps/sleep-sets.js";
 
@@ -54,6 +55,7 @@ export const SHORTCUTS = {
   "parked records": callOf(ValueBudget, "relieveInBatch"),
   "restarted code": { prototype: GraphBlock.prototype, name: "clearHeap", needsResult: false },
   "scratch heap": callOf(Border, "term"),
+  "shared actions": callOf(SharedAction, "instance"),
   "shared archive": callOf(FlatQueue, "appendForms"),
   "shared batches": resultOf(Workers, "shareIfWide"),
   "sleep sets": callOf(SleepSets, "entryOf"),

@@ -1,12 +1,24 @@
 import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { cover, type Span } from "../../base/source.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { MAX_LISTED } from "../../engine/draws.js";
 import type { Transition } from "../../engine/transition-system.js";
-import type { Definition, Expr, ExprNode } from "../core.js";
-import type { Evaluator, Term } from "../evaluate/index.js";
+import type { Definition, Expr, ExprNode, Parameter } from "../core.js";
+import { Cell } from "../evaluate/context.js";
+import { type Evaluator, is, setsOf, type Term, type TermOf } from "../evaluate/index.js";
+import type { Template, TemplateUse } from "../evaluate/solving/shared-action.js";
 import type { Behaviour } from "./behaviour.js";
-import { type Binding, calledDefinition, constantCases, isConstant, MAX_DEPTH, partOf } from "./terms.js";
+import {
+  type Binding,
+  type Conjunct,
+  calledDefinition,
+  constantCases,
+  isConstant,
+  MAX_DEPTH,
+  partOf,
+} from "./terms.js";
 
 /*
  * Splits the next-state action into disjuncts, through `\/`, `LET`, instances, `\E` over constant sets, and calls with
@@ -19,17 +31,17 @@ export interface NamedAction {
   readonly name: string;
   readonly span: Span;
   /** The body of the definition. It is elsewhere if the configuration has replaced it. */
-  readonly body?: Span;
-  readonly definition?: Definition;
-  readonly call?: ExprNode<"call">;
+  readonly body?: Span | undefined;
+  readonly definition?: Definition | undefined;
+  readonly call?: ExprNode<"call"> | undefined;
   /** The action in which that call occurs. */
-  readonly outer?: NamedAction;
+  readonly outer?: NamedAction | undefined;
   readonly doc: string | undefined;
   readonly arguments: readonly Term[];
   /** The names that `\E` has bound since the definition was entered. */
   readonly bindings: readonly Binding[];
   /** The index of its disjunct in each `\/` since then. */
-  readonly choices?: readonly number[];
+  readonly choices?: readonly number[] | undefined;
   /** Its disjunct in each `\/` from `Next` on, with the name of the action there. */
   readonly disjuncts?: readonly { readonly fork: Expr; readonly index: number; readonly name: string }[] | undefined;
   /** True if an `\E` around it ranges over a wide set: see engine/draws.ts. */
@@ -46,42 +58,110 @@ export interface ActionInstance extends NamedAction {
   /** Index into `Machine.transitions`. */
   readonly transition: number;
   readonly origin: Omit<BranchOrigin, "transition">;
+  /** Defined if it shares its code with other instances. */
+  readonly use: TemplateUse | undefined;
 }
 
-/** Each instance has code of its own, so an `\E` that would exceed this number stays whole. */
+/** A template, with those of its disjuncts. All cases of an `\E` have the same. */
+interface Fork extends Template {
+  readonly parts: Map<number, Fork | undefined>;
+  /** True for a `LET` that is known to stay whole. */
+  isWhole?: boolean;
+  /** The cases of an `\E` whose sets are the same in all instances. */
+  cases?: readonly Conjunct[] | undefined;
+}
+
+/** An instance can get code of its own, so an `\E` that would exceed this number stays whole. */
 const MAX_INSTANCES = 4096;
+/** From this many instances on, they begin with shared code. */
+const MANY_INSTANCES = 512;
 
 export function splitNext(
   evaluator: Evaluator,
   next: Behaviour["next"] | undefined,
 ): { readonly transitions: readonly Transition[]; readonly instances: readonly ActionInstance[] } {
   const found: NamedAction[] = [];
-  const split = (action: NamedAction, copies: number, depth: number): void => {
-    const parts = depth < MAX_DEPTH ? disjunctsOf(evaluator, action, MAX_INSTANCES / copies) : undefined;
-    const factor = action.term.expr.kind === "exists" ? (parts?.length ?? 1) : 1;
+  const uses: (TemplateUse | undefined)[] = [];
+  const split = (
+    action: NamedAction,
+    fork: Fork | undefined,
+    values: Binding[],
+    copies: number,
+    depth: number,
+  ): void => {
+    const parts =
+      depth < MAX_DEPTH && !fork?.isWhole ? disjunctsOf(evaluator, action, fork, MAX_INSTANCES / copies) : undefined;
+    const isExists = action.term.expr.kind === "exists";
+    const factor = isExists ? (parts?.length ?? 1) : 1;
     const before = found.length;
     if (parts === undefined) found.push(named(action));
-    else for (const part of parts) split(part, copies * factor, depth + 1);
+    parts?.forEach((part, at) => {
+      const bound = isExists ? values.concat(part.bindings.slice(action.bindings.length)) : values;
+      split(part, fork && partOfFork(evaluator, fork, at), bound, copies * factor, depth + 1);
+    });
     // A `LET` keeps the values of its definitions only in code that includes it.
     const only = found.length === before + 1 ? found[before] : undefined;
     const isSame = only?.path === action.path && only.bindings.length === action.bindings.length;
-    if (isSame && action.term.expr.kind === "let") found[before] = action;
+    if (isSame && action.term.expr.kind === "let") {
+      found[before] = action;
+      // Only an `\E` is split in some instances and not in others.
+      if (fork !== undefined && only.term.expr.kind !== "exists" && only.term.expr.kind !== "let") fork.isWhole = true;
+    }
+    if (parts === undefined || found[before] === action) uses[before] = fork && { template: fork, values };
   };
-  if (next !== undefined) split({ ...next, doc: undefined, arguments: [], bindings: [], prefix: "", path: [] }, 1, 0);
+  if (next !== undefined) {
+    const whole = { ...next, doc: undefined, arguments: [], bindings: [], prefix: "", path: [] };
+    split(whole, { term: next.term, cells: [], parts: new Map() }, [], 1, 0);
+  }
+  const mayShare = found.length >= MANY_INSTANCES && !isSwitchedOff("shared-actions");
   const transitions: Transition[] = [];
   const numbers = new Map<string, number>();
   const actors = new Map<NamedAction["member"], number>();
-  const instances = found.map((action) => {
+  const transitionOf = (action: NamedAction): number => {
     const owner = action.path.length > 1 ? action : named({ ...action, term: withoutExists(action.term) });
     const [{ name }, span] = [owner, wholeSpan(owner, evaluator)];
     const key = `${name} ${span.start}`;
     const transition = numbers.get(key) ?? transitions.push({ kind: "action", name, span }) - 1;
     numbers.set(key, transition);
+    return transition;
+  };
+  const ofTemplates = new Map<object, { readonly transition: number; readonly isShared: boolean }>();
+  const instances = found.map((action, at) => {
+    const use = uses[at];
+    const { transition, isShared } = cached(ofTemplates, use?.template ?? action, () => ({
+      transition: transitionOf(action),
+      isShared: mayShare && use !== undefined && use.values.length > 0 && !evaluator.hasEffect(use.template.term),
+    }));
     const actor = cached(actors, action.member, () => actors.size);
     const alternative = (action.choices ?? []).reduce((sum, index) => sum + index, 0);
-    return { ...action, transition, origin: { actor, alternative } };
+    return changed(action, { transition, origin: { actor, alternative }, use: isShared ? use : undefined });
   });
   return { transitions, instances };
+}
+
+/** Like `{ ...action, ...changes }`, for which V8 makes a new shape each time. That is several times slower. */
+function changed<T extends Partial<ActionInstance>>(action: NamedAction, changes: T): NamedAction & T {
+  const { term, name, span, body, definition, call, outer, doc, bindings, choices, disjuncts } = action;
+  const { isOfWideSet, member, prefix, path } = action;
+  const copy = {
+    term,
+    name,
+    span,
+    body,
+    definition,
+    call,
+    outer,
+    doc,
+    arguments: action.arguments,
+    bindings,
+    choices,
+    disjuncts,
+    isOfWideSet,
+    member,
+    prefix,
+    path,
+  } satisfies Record<keyof NamedAction, unknown>;
+  return Object.assign(copy, changes);
 }
 
 /** Returns the numbers of the arms that contain an action. */
@@ -103,31 +183,75 @@ export function wholeSpan(
   return source.fileAt(span.start).start === source.fileAt(body.start).start ? cover(span, body) : span;
 }
 
-function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): readonly NamedAction[] | undefined {
+/** Goes the way that `disjunctsOf` goes to its part at an index. */
+function partOfFork(evaluator: Evaluator, { term, cells, parts }: Fork, at: number): Fork | undefined {
+  const { expr, scope } = term;
+  return cached(parts, expr.kind === "or" ? at : 0, () => {
+    if (expr.kind !== "exists") {
+      const inner = expr.kind === "or" ? partOf(term, present(expr.items[at])) : evaluator.unfold(term);
+      return inner && { term: inner, cells, parts: new Map() };
+    }
+    const bound = namesOf(expr).map((name) => [name, { kind: "cell", cell: new Cell() }] as const);
+    const body = { expr: expr.body, scope: scope.with(bound) };
+    return { term: body, cells: [...cells, ...bound.map(([, { cell }]) => cell)], parts: new Map() };
+  });
+}
+
+function namesOf({ binders }: ExprNode<"exists">): readonly Parameter[] {
+  return binders.flatMap(({ names }) => names);
+}
+
+/** Like `constantCases`. It evaluates the sets only once if they do not depend on the instance. */
+function casesOf(evaluator: Evaluator, term: TermOf<"exists">, fork: Fork | undefined, most: number) {
+  const { expr, scope } = term;
+  if (fork?.cases !== undefined) {
+    const names = namesOf(expr);
+    return fork.cases.map(({ bindings }) => {
+      const bound = bindings.map(({ value }, at) => [present(names[at]), { kind: "value", value }] as const);
+      return { term: { expr: expr.body, scope: scope.with(bound) }, bindings };
+    });
+  }
+  const cases = constantCases(evaluator, term, most) ?? [];
+  const isClosed = fork && setsOf(expr.binders).every((set) => evaluator.isClosed(partOf(fork.term, set)));
+  if (isClosed && cases.length < most - 1) fork.cases = cases;
+  return cases;
+}
+
+function disjunctsOf(
+  evaluator: Evaluator,
+  action: NamedAction,
+  fork: Fork | undefined,
+  room: number,
+): readonly NamedAction[] | undefined {
   const { term, bindings, choices = [], disjuncts = [], name } = action;
   const { expr } = term;
   if (expr.kind === "or")
-    return expr.items.map((item, at) => ({
-      ...action,
-      term: partOf(term, item),
-      choices: [...choices, at],
-      disjuncts: [...disjuncts, { fork: expr, index: at, name }],
-    }));
-  if (expr.kind === "exists") {
-    const cases = constantCases(evaluator, term, room + 1) ?? [];
+    return expr.items.map((item, at) =>
+      changed(action, {
+        term: partOf(term, item),
+        choices: [...choices, at],
+        disjuncts: [...disjuncts, { fork: expr, index: at, name }],
+      }),
+    );
+  if (is(term, "exists")) {
+    const cases = casesOf(evaluator, term, fork, room + 1);
     if (cases.length === 0 || cases.length > room) return undefined;
     const widthAt = (at: number): number => new Set(cases.map((each) => each.bindings[at]?.value)).size;
-    const isOfWideSet = action.isOfWideSet || cases[0]?.bindings.some((_, at) => widthAt(at) > MAX_LISTED);
-    return cases.map((each) => ({
-      ...action,
-      isOfWideSet,
-      member: action.member ?? each.bindings[0]?.value,
-      term: each.term,
-      bindings: [...bindings, ...each.bindings],
-    }));
+    const isOfWideSet =
+      action.isOfWideSet || cases[0]?.bindings.some((_, at) => cases.length > MAX_LISTED && widthAt(at) > MAX_LISTED);
+    return cases.map((each) =>
+      changed(action, {
+        isOfWideSet,
+        member: action.member ?? each.bindings[0]?.value,
+        term: each.term,
+        bindings: [...bindings, ...each.bindings],
+      }),
+    );
   }
   const isFixed = (each: Term): boolean => each.expr.kind === "lambda" || isConstant(evaluator, each);
-  if (expr.kind === "call" && !expr.args.every((each) => isFixed(partOf(term, each)))) return undefined;
+  // Each instance has the levels of its template, which has a part only if one was entered.
+  const isKnown = fork !== undefined && fork.parts.size > 0;
+  if (expr.kind === "call" && !isKnown && !expr.args.every((each) => isFixed(partOf(term, each)))) return undefined;
   const inner = entered(evaluator, action);
   return inner && [inner];
 }
@@ -138,7 +262,7 @@ function entered(evaluator: Evaluator, action: NamedAction): NamedAction | undef
   if (term === undefined) return undefined;
   const definition = calledDefinition(action.term);
   const prefix = action.prefix + (definition?.name.slice(0, definition.name.lastIndexOf("!") + 1) ?? "");
-  return { ...named(action), term, prefix };
+  return changed(named(action), { term, prefix });
 }
 
 /** Gives an action the name of the definition that its term calls, if any. */

@@ -4,7 +4,7 @@ import type { CheckResult, Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
-import { nativeOf } from "../library/index.js";
+import { nativeOf, UNREAD_WRITE } from "../library/index.js";
 import { withoutDeliberate } from "./arms/idle-actions.js";
 import { CONSTANT_KEYS, STABLE_KEYS } from "./effects.js";
 import { levelBoundOf } from "./level-bounds.js";
@@ -51,7 +51,7 @@ function effectsIn(named: readonly (Named | undefined)[], { evaluator }: Machine
 
 /** Returns a call in the search whose result, or that of a later call, can differ if it is evaluated again. */
 export function unrepeatableCall(machine: Machine): ExprNode<"call"> | undefined {
-  return effectsInSearch(machine).find((call) => !isPrint(call));
+  return effectsInSearch(machine).find((call) => !isUnobserved(call));
 }
 
 /** Returns a call in the steps, the fairness or a property whose result depends on more than the variables. */
@@ -64,7 +64,7 @@ export function pathDependentCall(machine: Machine, claim: number): ExprNode<"ca
     ...([next, ...temporal].some(hasEffect) ? [spec.specification, spec.next] : []),
     ...(conjuncts.some(hasEffect) ? spec.properties.filter((each) => each.name === name) : []),
   ];
-  return effectsIn(named, machine).find((call) => !isPrint(call) && !hasFixedResult(call));
+  return effectsIn(named, machine).find((call) => !isUnobserved(call) && !hasFixedResult(call));
 }
 
 function hasFixedResult({ target: { name }, args: [key] }: ExprNode<"call">): boolean {
@@ -77,7 +77,7 @@ export function hasVolatileConstraints(machine: Machine): boolean {
   const { spec, evaluator } = machine;
   const keysIn = (named: readonly Named[]) =>
     effectsIn(named, machine)
-      .filter((call) => !isPrint(call))
+      .filter((call) => !isUnobserved(call))
       .map(({ args: [key] }) => (key?.kind === "string" ? key.value : ""));
   // An action constraint runs only on steps to states inside.
   if (spec.constraints.length > 0 && keysIn(spec.actionConstraints).some((key) => !STABLE_KEYS.includes(key)))
@@ -92,7 +92,7 @@ export function hasVolatileConstraints(machine: Machine): boolean {
 export function volatileCall(machine: Machine): ExprNode<"call"> | undefined {
   const { constraints, actionConstraints } = machine.spec;
   if (!hasVolatileConstraints(machine)) return undefined;
-  return effectsIn([...constraints, ...actionConstraints], machine).find((call) => !isPrint(call));
+  return effectsIn([...constraints, ...actionConstraints], machine).find((call) => !isUnobserved(call));
 }
 
 /** Returns a `TLCGet("level")` of the constraints. */
@@ -100,6 +100,12 @@ export function levelCall(machine: Machine): ExprNode<"call"> | undefined {
   return effectsIn(machine.spec.constraints, machine).find(
     ({ args: [key] }) => key?.kind === "string" && key.value === "level",
   );
+}
+
+/** True if no evaluation can tell whether the call took place. */
+function isUnobserved(call: ExprNode<"call">): boolean {
+  const body = bodyOf(call);
+  return isPrint(call) || (body?.kind === "native" && body.name === UNREAD_WRITE);
 }
 
 export function isPrint({ target }: ExprNode<"call">): boolean {

@@ -2,7 +2,7 @@ import type { Refused } from "../../engine/engine.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import type { ExprNode } from "../core.js";
 import { accessOf, reachedFrom, searchedIn } from "../evaluate/index.js";
-import { nativeOf } from "../library/index.js";
+import { nativeOf, UNREAD_WRITE } from "../library/index.js";
 import { Heap } from "../values/index.js";
 import { lateAccess, takeFirstStep } from "./data.js";
 import { CONSTANT_KEYS } from "./effects.js";
@@ -75,6 +75,7 @@ export function refusalAt(machine: Machine, offset: number | undefined): Refused
 /** True if a call that reaches outside the spec changes nothing, and has the same result in every thread. */
 export function isPure({ module, name, args: [key] }: ExprNode<"native">, plan: EffectPlan, isInConstant = false) {
   if (name === "TLCGet") return key?.kind === "string" && CONSTANT_KEYS.includes(key.value);
+  if (name === UNREAD_WRITE) return true;
   if (name.startsWith("Random")) return isInConstant;
   return nativeOf(module, name)?.hasEffect !== true && !plan.hasLateAccess;
 }

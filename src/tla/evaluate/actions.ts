@@ -27,6 +27,7 @@ import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
 import { part, type Scope, type Term, type TermOf } from "./scope.js";
 import { sharedFilter } from "./shared-filters.js";
+import { withEarlyTests } from "./solving/early-tests.js";
 import { Level } from "./summary.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
 import { isCountedOnce, placeOf, primed } from "./unfold.js";
@@ -53,6 +54,8 @@ export interface Goal {
   readonly arms?: Arms | undefined;
   /** Compiles a choice from a set, if a walk may draw it. */
   readonly choice?: typeof loop | undefined;
+  /** Defined in `Init`, unless the code can be entered from its own rest. True if no choice is drawn. */
+  readonly isListing?: (() => boolean) | undefined;
 }
 
 export interface Fresh {
@@ -113,6 +116,8 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
   const branching = (branches: Step): Step => unlessSolved(branches, deferred(asTest), goal);
   switch (expr.kind) {
     case "and": {
+      const early = isGuard ? undefined : withEarlyTests([term], context, goal, rest);
+      if (early !== undefined) return early;
       const first = expr.items.findIndex((item) => run.analysis.facts(part(term, item)).level >= goal.level);
       const goalAt = (at: number): Goal => (first < 0 || at <= first ? goal : { ...goal, fresh: undefined });
       const from = (at: number, items: readonly Expr[], last: Step): Step =>
@@ -130,7 +135,7 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
     case "exists":
       return branching(exists({ expr, scope }, context, isGuard ? { ...goal, choice: undefined } : goal, rest));
     case "forall":
-      return branching(forall({ expr, scope }, context, { ...goal, fresh: undefined }, rest));
+      return branching(forall({ expr, scope }, context, reentered(goal), rest));
     case "if":
     case "case":
       return conditional({ expr, scope } as TermOf<"if">, context, compile, asArm);
@@ -151,7 +156,7 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
       const f = part(term, expr.function);
       const formula = isGuard && !isBranchingFormula(f, context) ? undefined : formulaOf(f, context);
       if (formula === undefined) return asGuard();
-      const body: Compile<boolean> = (inner, own) => action(inner, own, { ...goal, fresh: undefined }, rest);
+      const body: Compile<boolean> = (inner, own) => action(inner, own, reentered(goal), rest);
       return limited(bodyAt(formula, value(part(term, expr.key), context), term, context, body), term, context);
     }
     default: {
@@ -159,6 +164,10 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
       return code === undefined ? asGuard() : trail?.isWhole ? recordedCall(term, context, trail, code) : code;
     }
   }
+}
+
+function reentered(goal: Goal): Goal {
+  return { ...goal, fresh: undefined, isListing: undefined };
 }
 
 function recordedCall(term: Term, context: Context, trail: Trail, code: Step): Step {

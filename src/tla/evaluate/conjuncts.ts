@@ -19,7 +19,7 @@ const FEW_VARIABLES = 2;
 
 type Conjunct = Test | ValueSite;
 
-function conjunctsOf(term: Term, context: Context, depth: number): Term[] {
+export function conjunctsOf(term: Term, context: Context, depth: number): Term[] {
   const { run } = context;
   if (depth === MAX_DEPTH || run.analysis.facts(term).level === Level.constant) return [term];
   if (is(term, "and")) return term.expr.items.flatMap((item) => conjunctsOf(part(term, item), context, depth + 1));

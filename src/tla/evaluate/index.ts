@@ -1,3 +1,4 @@
+export { UNREAD_WRITE } from "../library/index.js";
 export type { AsymmetryWatch } from "./asymmetry.js";
 export { childrenOf, setsOf } from "./children.js";
 export { accessOf, aroundSearch, expressionsOf, isWriting, namesVariable, searchedIn, storeOf } from "./data.js";

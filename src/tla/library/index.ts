@@ -17,6 +17,7 @@ export { missingVariable } from "./data/errors.js";
 export { NumberPlaces, type PlaceKey } from "./data/number-places.js";
 export { DataStore } from "./data/store.js";
 export type { ArgumentKind, Deferred, Hooks, Native, NativeContext, Operator } from "./native.js";
+export { UNREAD_WRITE } from "./tlc.js";
 
 const standard = {
   _Possible,

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { BusyWaitVariant } from "../../engine/language.js";
-import { effectsInSearch, unrepeatableCall } from "../engine/findings.js";
+import { effectsInSearch, isPrint } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";
 import { modelOf, type TlaModel } from "../engine/model.js";
 import { Heap } from "../values/index.js";
@@ -59,7 +59,8 @@ function placesOf(locals: readonly DeadLocal[]): string {
 /** True if a result may depend on which states are visited, or how many. */
 function mayObserveSearch(machine: Machine): boolean {
   const { view, postconditions, possible, input } = machine.spec;
-  return postconditions.length + possible.length > 0 || (view ?? input.data ?? unrepeatableCall(machine)) !== undefined;
+  if (postconditions.length + possible.length > 0 || (view ?? input.data) !== undefined) return true;
+  return !effectsInSearch(machine).every(isPrint);
 }
 
 function resettableLocals(

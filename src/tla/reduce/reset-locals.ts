@@ -15,13 +15,16 @@ import { withBusyWaitGoal } from "./busy-waits.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
 import { splitTimeBounds } from "./time-bounds.js";
+import { dropUnreadWrites } from "./unread-registers.js";
 
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
 export function specWithResets(
   input: SpecInput,
   { resets: names = [], hasNewResets, isUntimed, busyWaitGoal }: MachineOptions,
 ): Spec {
-  const spec = isUntimed ? splitTimeBounds(specOf(input)).spec : specOf(input);
+  const loaded = specOf(input);
+  dropUnreadWrites(loaded);
+  const spec = isUntimed ? splitTimeBounds(loaded).spec : loaded;
   if (busyWaitGoal) return present(withBusyWaitGoal(spec, busyWaitGoal.mayIdle));
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));

@@ -218,7 +218,7 @@ Counted == TLCGet("distinct") = 0`;
 
   test.each([
     ['TLCGet("level") < 3', "`TLCGet` during the search"],
-    ["TLCSet(1, x)", "`TLCSet` during the search"],
+    ["TLCSet(1, x) /\\ TLCGet(1) = x", "`TLCSet` during the search"],
     ["PrintT(x)", "`PrintT` during the search"],
     ["RandomElement({1, 2}) = 1", "`RandomElement` during the search"],
   ])("is refused before the search with %s", async (guard, construct) => {
@@ -242,7 +242,7 @@ Counted == TLCGet("distinct") = 0`;
   test("goes on after a later Print, and is refused only if another effect runs", async () => {
     const withEffectAt = (x: number) =>
       tla(
-        `VARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % 4 /\\ (x # 2 \\/ PrintT(x)) /\\ (x # ${x} \\/ TLCSet(1, x))`,
+        `VARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % 4 /\\ (x # 2 \\/ PrintT(x)) /\\ (x # ${x} \\/ (TLCSet(1, x) /\\ TLCGet(1) = x))`,
         "",
       );
     const result = await checkOnLocalCluster(withEffectAt(4), {}, { partitions: 1 });

@@ -48,7 +48,7 @@ async function expectAsInterpreted(parts: Parts, options: InternalOptions = {}, 
 }
 
 const at = (x: number, effect: string) => `IF x = ${x} THEN ${effect} ELSE TRUE`;
-const OTHERS = ['TLCGet("level") > 4', "TLCSet(1, x)", "RandomElement(1..2) = 1", "JavaTime > 0"];
+const OTHERS = ['TLCGet("level") > 4', "TLCSet(1, x) /\\ TLCGet(1) = x", "RandomElement(1..2) = 1", "JavaTime > 0"];
 
 test.each(["PrintT(x)", ...OTHERS])("%s is compiled and lowered if it never runs", async (effect) => {
   const never = at(7, effect);
@@ -99,7 +99,9 @@ test.each<Parts>([
 });
 
 test("the loss is reported before the interpreter searches, with the call that has run", async () => {
-  const { lines, model } = grid({ step: `(${at(7, "TLCSet(1, 0)")}) /\\ ${at(2, "TLCSet(2, x) /\\ PrintT(x)")}` });
+  const { lines, model } = grid({
+    step: `(${at(7, "TLCSet(1, 0)")}) /\\ ${at(2, "TLCSet(2, x) /\\ PrintT(TLCGet(2))")}`,
+  });
   const options: InternalOptions = { onSlowdown: ({ span }) => lines.push(model.source.slice(span)) };
   const { notes } = await check(model, options);
   expect(lines.slice(0, 2)).toEqual(["TLCSet(2, x)", "2"]);

@@ -54,10 +54,13 @@ export class SwitchedOff {
     this.#guards = new Guards(evaluator, this.#switches, this.#addStarts());
     this.#kept = new KeptValues(evaluator);
     this.#addSettings();
-    const roots = instances.map(({ term, transition, choices = [] }) => {
+    const conditions = new Map<Term, Condition>();
+    const of = (term: Term): Condition => cached(conditions, term, () => lazily(() => this.#guards.conditionOf(term)));
+    const roots = instances.map(({ term, use, transition, choices = [] }) => {
       const action = transitions[transition]?.name ?? "";
       const mayBeOff = idle.has(action) || choices.length > 0;
-      const condition = mayBeOff ? lazily(() => this.#guards.conditionOf(term)) : ALWAYS;
+      // What disables a template disables all its instances.
+      const condition = mayBeOff ? allOf([use ? of(use.template.term) : ALWAYS, of(term)]) : ALWAYS;
       cached(this.#entries, action, () => []).push(condition);
       return { term, action, condition };
     });

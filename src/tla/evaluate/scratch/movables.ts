@@ -71,6 +71,8 @@ export interface Solver {
   /** Both compile code that has the same solutions in the same order. */
   usual(emit: Step): { run(): boolean };
   plain(terms: readonly Term[], context: Context, state: StateCells, emit: Step): Step;
+  /** The same, for code that is tried first: see solving/shared-action.ts. */
+  readonly shared?: ((emit: Step) => () => boolean | undefined) | undefined;
   /** Code that draws cannot start again. */
   readonly wideSets: WideSets;
 }
@@ -82,7 +84,8 @@ export interface Solver {
 export class MovableSolver extends Movable<boolean> {
   #found = 0;
   #emitted = 0;
-  readonly #usual: { run(): boolean };
+  #usual: { run(): boolean } | undefined;
+  readonly #shared: (() => boolean | undefined) | undefined;
   readonly #wideSets: WideSets;
   readonly #emit: Step;
   readonly #solver: Solver;
@@ -92,7 +95,7 @@ export class MovableSolver extends Movable<boolean> {
     this.#wideSets = solver.wideSets;
     this.#emit = emit;
     this.#solver = solver;
-    this.#usual = solver.usual(() => this.#emitNew());
+    this.#shared = solver.shared?.(() => this.#emitNew());
   }
 
   solve(): boolean {
@@ -102,6 +105,10 @@ export class MovableSolver extends Movable<boolean> {
 
   protected runOnMainHeap(): boolean {
     this.#found = 0;
+    const goesOn = this.#shared?.();
+    if (goesOn !== undefined) return goesOn;
+    this.#found = 0;
+    this.#usual ??= this.#solver.usual(() => this.#emitNew());
     return this.#usual.run();
   }
 

@@ -2,6 +2,7 @@ import { present } from "../../../base/present.js";
 import type { Declaration } from "../../core.js";
 import { NotInScratch } from "../../values/heap.js";
 import { Heap, UNSET, type Value } from "../../values/index.js";
+import { UNASKED_WARNING } from "../calls/arguments.js";
 import { type Context, Frame, type Runtime, type StateCells } from "../context.js";
 import { accessOf, isWriting } from "../data.js";
 import { Analysis } from "../facts.js";
@@ -41,6 +42,10 @@ export class Twin {
       analysis: new Analysis(isWriting(run.spec)),
       natives: { ...run.natives, heap },
       watch: run.watch && this.border.watch(run.watch),
+      warn: (warning) => {
+        if (this.run.unasked > 0) throw UNASKED_WARNING;
+        run.warn(warning);
+      },
       onConstant: undefined,
       gate: {
         before: (call) => {

@@ -2,7 +2,7 @@ import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import { part, type TermOf } from "../../evaluate/index.js";
 import { isLazy as staysLazy } from "../../evaluate/sets.js";
-import { nativeOf } from "../../library/index.js";
+import { nativeOf, UNREAD_WRITE } from "../../library/index.js";
 import { force, type Value } from "../../values/index.js";
 import { requireSymmetricNative } from "../symmetry/events.js";
 import { ALWAYS, not } from "../terms/index.js";
@@ -28,6 +28,8 @@ export function native(term: TermOf<"native">, frame: Frame): Symbolic {
     run.fail(not(frame.truth(part(term, present(args[0])))));
     return boolean(run, ALWAYS);
   }
+  if (name === UNREAD_WRITE)
+    return storable(run, frame.value(part(term, present(args[1])))) === NOTHING ? run.failed() : boolean(run, ALWAYS);
   const found = nativeOf(module, name);
   if (found?.hasEffect) return run.failed();
   const fold = FOLDS[key];
