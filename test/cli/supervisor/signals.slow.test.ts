@@ -332,6 +332,19 @@ describe("a limit of time", () => {
     expect(status).toBe(1);
   });
 
+  it.each([
+    ["Init", true],
+    ["Next", false],
+  ])("says whether it was listing initial states, if %s finds no state", (name, isAmongInitial) => {
+    const never = String.raw`\E a, b, c, d \in 1..5000 : x = a + b + c + d /\ x < 0`;
+    const units = name === "Init" ? `Init == ${never}\nNext == x' = x` : `Init == x = 0\nNext == x' = x /\\ ${never}`;
+    const cwd = folderWith({ "M.tla": `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\n${units}\n====` });
+    const env = stuckAfter("begun", 1);
+    const { status, stdout, stderr } = everystep(["check", "M.tla", "--time", "4s"], { cwd, env });
+    const said = [stdout.includes("while listing the initial states"), (stdout + stderr).includes("simulate")];
+    expect([status, ...said]).toEqual([3, isAmongInitial, !isAmongInitial]);
+  });
+
   it("reports on a spec from a pipe, and repeats no warning", () => {
     const cwd = folderWith({ "a.steps": `${busy["evaluating one claim"]}var unread: 0..1 = 0\n` });
     const check = [process.execPath, builtCommand(), "check", "/dev/stdin", "--time", "300ms"];
