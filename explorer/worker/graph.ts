@@ -12,7 +12,7 @@ import { cached } from "../../src/base/cached.js";
 import { present } from "../../src/base/present.js";
 import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
 import { engineOf } from "../../src/explore/engine-of.js";
-import { describeRenumbered, type FiniteGraph, finiteGraphOf } from "../../src/explore/finite-graph.js";
+import { type FiniteGraph, finiteGraphOf } from "../../src/explore/finite-graph.js";
 import { stateGraph } from "../../src/explore/state-graph.js";
 import { layoutDots, MAX_LABELLED } from "../../src/pictures/graph-dots.js";
 import { formatNodeLines } from "../../src/pictures/graph-text.js";
@@ -71,7 +71,7 @@ export async function drawGraph(
   { signal }: Context,
 ): Promise<GraphDrawing> {
   const model = await modelOf(spec);
-  const { model: drawn, growing } = await cached(finiteGraphs, model, () => finiteGraphOf(model));
+  const { model: drawn, growing, note } = await cached(finiteGraphs, model, () => finiteGraphOf(model));
   if (drawn === undefined) return { kind: "endless", growing: present(growing[0]) };
   const isRenumbered = drawn !== model;
   const { graph, diagnostics } = await stateGraph(drawn, {
@@ -89,7 +89,6 @@ export async function drawGraph(
   const hasLabels = withLabels ?? (by.length > 0 || nodes.length <= MAX_LABELLED);
   const label = (node: GraphNode) => linesOf(node, graph, model);
   const layout = hasLabels ? layoutGraph(graph, dagre, label) : layoutDots(graph, dagre);
-  const note = isRenumbered ? describeRenumbered(growing) : undefined;
   return { kind: "done", graph: { nodes, edges, states, layout, labels: nodes.map(label), hasLabels }, note };
 }
 

@@ -100,6 +100,7 @@ function hasNoInitialState<S>({ counters: { end, states, outside }, verdicts }: 
 
 /** Returns the members of a result that identify the model. */
 export function headOf<S>({ model, constants }: Engine<S>) {
+  const derivedConstants = model.constants.flatMap(({ name, isDerived }) => (isDerived ? name : []));
   return {
     ...languageMember(model),
     spec: model.name,
@@ -109,5 +110,6 @@ export function headOf<S>({ model, constants }: Engine<S>) {
     // A model that consists of constants from outside has no name.
     model: model.chosen?.name || undefined,
     constants: model.constants.map(({ name }, index) => ({ name, value: present(constants[index]) })),
+    ...(derivedConstants.length > 0 && { derivedConstants }),
   };
 }

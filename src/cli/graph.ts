@@ -1,5 +1,5 @@
 import { createRequire } from "node:module";
-import { describeRenumbered, finiteGraphOf } from "../explore/finite-graph.js";
+import { finiteGraphOf } from "../explore/finite-graph.js";
 import { type StateGraph, stateGraph } from "../explore/state-graph.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { infiniteGraph, tooManyNodes } from "../node/errors.js";
@@ -34,7 +34,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
   if (termination() !== undefined) return status.incomplete;
   const { model: written } = await loadFile(path, command);
   if (written === undefined) return status.wrong;
-  const { model, growing } = await finiteGraphOf(written);
+  const { model, growing, note } = await finiteGraphOf(written);
   if (model === undefined) throw infiniteGraph(growing);
   const { by = [], format } = command;
   if (command.labels === false && format !== "svg")
@@ -57,7 +57,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
     if (!graph.isComplete) throw tooManyNodes(maxNodes, by.length > 0, format !== "json");
     const text = formatGraph(graph, command);
     writeOut(text);
-    if (model !== written) writeError(`${describeRenumbered(growing)}\n`);
+    if (note !== undefined) writeError(`${note}\n`);
     const excess = format === "mermaid" ? excessForMermaid(graph, text) : undefined;
     if (excess !== undefined)
       writeError(`warning: ${excess}\nhint: group states with \`--by\`, or use \`--format svg\`\n`);

@@ -1,6 +1,6 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
-import type { Wait } from "./result.js";
+import type { IdleActor, Wait } from "./result.js";
 
 /* Orders blocked branches by how near they are to being enabled. docs/internals/reports.md has the rule. */
 
@@ -33,21 +33,25 @@ export function gapBetween(left: unknown, right: unknown): number {
 
 /** Returns a function that rates one of these branches. A requirement counts more if fewer of them get as near. */
 export function nearnessAmong(all: readonly Needs[]): (branch: Needs) => number {
+  const copies = new Map<Needs, number>();
+  for (const needs of all) copies.set(needs, (copies.get(needs) ?? 0) + 1);
   const within = new Map<string, number>();
-  for (const needs of all)
+  for (const [needs, count] of copies)
     for (const [key, gap] of gapsOf(needs))
-      for (let most = gap; most <= FAR; most++) within.set(most + key, (within.get(most + key) ?? 0) + 1);
+      for (let most = gap; most <= FAR; most++) within.set(most + key, (within.get(most + key) ?? 0) + count);
   const weigh = ([key, gap]: readonly [string, number]): number => {
     const [asNear, total] = [present(within.get(gap + key)), present(within.get(FAR + key))];
     return gap > 0 && asNear === total ? 1 / FAR : (total + 1) / asNear / Math.max(1, gap);
   };
-  return (needs) => {
+  const rate = (needs: Needs): number => {
     if (needs.requirements.some(({ isFixed, gap }) => isFixed && gap > 0)) return 0;
     const nearness = [...gapsOf(needs)].reduce((product, each) => product * weigh(each), needs.isProcess ? 2 : 1);
     // Among equals, a branch that has passed its first requirement comes first.
     const hasPassed = needs.requirements.find(({ isFixed }) => !isFixed)?.gap === 0;
     return Math.round(nearness * 1e6) + (hasPassed ? 0.5 : 0);
   };
+  const rates = new Map<Needs, number>();
+  return (needs) => cached(rates, needs, () => rate(needs));
 }
 
 function gapsOf({ owner, requirements }: Needs): ReadonlyMap<string, number> {
@@ -62,12 +66,15 @@ interface Entry {
   /** The text of the condition without the arguments of a call. */
   readonly written: string | undefined;
   readonly isSampled: boolean | undefined;
+  /** Set by `list`. */
+  rank: number;
 }
 
 /** Collects blocked branches, and describes only those that may be listed. */
 export class BlockedBranches {
   readonly #all: Entry[] = [];
-  readonly #alike = new Map<string, number>();
+  /** Equal branches share their `needs`, so that these are rated once. */
+  readonly #alike = new Map<string, Entry[]>();
 
   /** `point` identifies the condition, and the process that it blocks. */
   add(
@@ -75,11 +82,11 @@ export class BlockedBranches {
     { needs, describe }: { readonly needs: Needs; describe(): Wait },
     { written, isSampled }: { written?(): string; readonly isSampled?: boolean | undefined } = {},
   ): void {
-    const key = point + JSON.stringify(needs);
-    const earlier = this.#alike.get(key) ?? 0;
-    this.#alike.set(key, earlier + 1);
-    const wait = earlier < MAX_BRANCHES ? describe() : undefined;
-    this.#all.push({ point, needs, wait, written: wait && written?.(), isSampled });
+    const alike = cached(this.#alike, point + JSON.stringify(needs), (): Entry[] => []);
+    const wait = alike.length < MAX_BRANCHES ? describe() : undefined;
+    const entry = { point, needs: alike[0]?.needs ?? needs, wait, written: wait && written?.(), isSampled, rank: 0 };
+    alike.push(entry);
+    this.#all.push(entry);
   }
 
   /** Returns a wait for each point, with its nearest branches. Both keep the order in which they were added. */
@@ -87,15 +94,12 @@ export class BlockedBranches {
     const nearnessOf = nearnessAmong(this.#all.map(({ needs }) => needs));
     const rated = this.#all.map((entry) => ({ entry, nearness: nearnessOf(entry.needs) }));
     const sorted = rated.sort((one, other) => other.nearness - one.nearness);
-    const ranks = new Map(sorted.map(({ entry }, rank) => [entry, rank]));
-    const byPoint = new Map<string, RankedEntry[]>();
-    for (const entry of this.#all)
-      cached(byPoint, entry.point, () => []).push({ ...entry, rank: present(ranks.get(entry)) });
+    for (const [rank, { entry }] of sorted.entries()) entry.rank = rank;
+    const byPoint = new Map<string, Entry[]>();
+    for (const entry of this.#all) cached(byPoint, entry.point, () => []).push(entry);
     return [...byPoint.values()].map(mergeBranches);
   }
 }
-
-type RankedEntry = Entry & { readonly rank: number };
 
 const byRank = (one: { readonly rank?: number | undefined } = {}, other: typeof one = {}): number =>
   (one.rank ?? 0) - (other.rank ?? 0);
@@ -107,7 +111,12 @@ export function nearestFirst(waits: readonly Wait[]): readonly Wait[] {
   return ordered.map((wait) => ({ ...wait, ways: wait.ways.map(({ rank, ...way }) => way) }));
 }
 
-function mergeBranches(entries: readonly RankedEntry[]): Wait {
+/** Leaves out the blocked steps that would not have to be taken even if they were enabled. */
+export function withoutUnfair<Actor extends Pick<IdleActor, "lacksFairness">>(idle: readonly Actor[] = []): Actor[] {
+  return idle.filter(({ lacksFairness }) => !lacksFairness);
+}
+
+function mergeBranches(entries: readonly Entry[]): Wait {
   const nearest = entries.toSorted(byRank).slice(0, MAX_BRANCHES);
   const told = entries
     .filter((entry) => nearest.includes(entry))

@@ -29,7 +29,7 @@ export interface Outline {
   readonly source: Source;
   /** Undefined if the spec has no models or is checked without one. */
   readonly chosen: ChosenModel | undefined;
-  readonly constants: readonly { readonly name: string }[];
+  readonly constants: readonly { readonly name: string; readonly isDerived?: true }[];
   /** Several claims may have one name, as parts of one formula. The name then selects all of them. */
   readonly claims: readonly ClaimOutline[];
   /** The names of the conditions that follow a complete search, whichever claims it selects. */

@@ -17,6 +17,8 @@ export interface SimulationResult {
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   readonly model: string | undefined;
   readonly constants: readonly NamedValue[];
+  /** Those of `constants` that the spec computes from others. Omitted if there are none. */
+  readonly derivedConstants?: readonly string[] | undefined;
   readonly seed: Count;
   /** True if some runs were weighted. Omitted if all were uniform. */
   readonly mix?: boolean | undefined;

@@ -91,6 +91,8 @@ export interface StepAccess {
   readonly keys: readonly Datum[];
   /** Present if the parts of the variable that the step reads are too many, or unknown. */
   readonly isAssumed?: true | undefined;
+  /** Present if the step changes the variable, but learns of it only whether a set or sequence is empty. */
+  readonly isOfEmptiness?: true | undefined;
   /** The value of a read through the buffer of the process. It can differ from that in the state. */
   readonly seen?: Datum | undefined;
   /** The expression that a write copies: `got + 1`. */

@@ -1,34 +1,55 @@
 import { joinCode } from "../base/diagnostic.js";
 import { checkClaims } from "../check/check.js";
 import { isComplete } from "../check/renumbering/attempts.js";
-import { endlessVariantOf } from "../check/renumbering/trial.js";
+import { isPromising } from "../check/renumbering/schedule.js";
+import { listFilling, listRows, Trial } from "../check/renumbering/trial.js";
+import type { StampVariant } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 
 /** What stands for the state graph of a spec. */
 export interface FiniteGraph {
-  /** The spec itself if no number grows, else its variant with renumbered stamps. Undefined if that is of no use. */
+  /** The spec itself if nothing grows, else its first finite variant. Undefined if none is of use. */
   readonly model: Outline | undefined;
   /** The variables that are shown to grow for ever. */
   readonly growing: readonly string[];
+  /** Present for a variant: how its graph differs from that of the spec. */
+  readonly note?: string;
 }
 
-const LIMITS = { maxStates: 250_000, maxDepth: 10_000 };
+/** A later row gets the large budget only if the small one brings it near its end. */
+const [SMALL, LARGE] = [16_000, 250_000];
+const OPTIONS = { maxDepth: 10_000, claims: [], continue: true, reduce: false, isVariant: true };
 
 /** Chooses the model whose graph is drawn. A projection visits all states, however few nodes it has. */
 export async function finiteGraphOf(model: Outline): Promise<FiniteGraph> {
   const invariants = model.claims.filter(({ kind, refusal }) => kind.endsWith("invariant") && refusal === undefined);
   const names = invariants.map(({ name }) => name);
-  const endless = endlessVariantOf(model, names);
-  if (endless === undefined) return { model, growing: [] };
-  const { variant, growing } = endless;
-  // A graph marks the violations of invariants, and a refused one needs the true values.
-  if (variant.refused.length > 0) return { model: undefined, growing };
-  const options = { ...LIMITS, claims: [], continue: true, reduce: false, isVariant: true };
-  return { model: isComplete(await checkClaims(variant.model, options)) ? variant.model : undefined, growing };
+  const trials = listRows(model, names).map((row) => new Trial(row));
+  const variants = trials.map((trial) => trial.make());
+  const isFilling = trials.some(({ made }) => listFilling(made).length > 0);
+  let growing: readonly string[] = [];
+  for (const [row, variant] of variants.entries()) {
+    const proved = variant?.real === model ? variant.proveEndless() : undefined;
+    if (variant === undefined || proved === undefined) continue;
+    growing = proved;
+    // A graph marks the violations of invariants, and a refused one needs the true values.
+    if (variant.refused.length > 0 || (isFilling && variant.channels.length === 0)) continue;
+    const search = (maxStates: number) => checkClaims(variant.model, { ...OPTIONS, maxStates });
+    let found = await search(row === 0 ? LARGE : SMALL);
+    if (row > 0 && !found.exact && isPromising({ found })) found = await search(LARGE);
+    if (isComplete(found)) return { model: variant.model, growing, note: describeVariant(variant, growing) };
+  }
+  return { model: growing.length === 0 ? model : undefined, growing };
 }
 
-/** Says how the graph of a variant differs from that of the spec. */
-export function describeRenumbered(growing: readonly string[]): string {
-  const kept = `The values of ${joinCode(growing)} are renumbered: only their order and small gaps are real.`;
-  return `${kept} That can add steps and failures.`;
+function describeVariant({ channels, variables }: StampVariant, growing: readonly string[]): string {
+  const numbers = channels.length === 0 ? growing : variables;
+  return [
+    numbers.length > 0 &&
+      `The values of ${joinCode(numbers)} are renumbered: only their order and small gaps are real.`,
+    channels.length > 0 && `In ${joinCode(channels)}, one message stands for its repeats.`,
+    "That can add steps and failures.",
+  ]
+    .filter(Boolean)
+    .join(" ");
 }

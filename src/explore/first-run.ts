@@ -1,4 +1,5 @@
 import type { CheckResult } from "../engine/result.js";
+import { isWalk } from "../report/claims.js";
 import { listTraces } from "../report/titled-traces.js";
 import type { FirstRun } from "./two-runs.js";
 
@@ -7,7 +8,11 @@ export function firstRunOf(result: CheckResult, name?: string): FirstRun | undef
   const trace =
     name === undefined ? listTraces(result)[0]?.trace : result.claims.find((each) => each.name === name)?.trace;
   if (trace === undefined || trace.states.length === 0) return undefined;
-  const claim = result.claims.find((each) => each.trace === trace && each.status === "fails")?.name;
+  const failed = result.claims.filter(({ status }) => status === "fails");
+  const ofWalk = result.claims.some((each) => each.trace === trace && isWalk(each)) ? failed : [];
+  const length = trace.states.length;
+  const own = failed.find((each) => each.trace === trace);
+  const claim = (own ?? ofWalk.find((each) => each.isFalseAtEnd || each.trace?.states.length === length))?.name;
   const fault = result.faults.find((each) => each.trace === trace);
   const errorIn = fault?.step === undefined ? fault?.during : undefined;
   return { trace, model: result.model, constants: result.constants, claim, failingStep: fault?.step, errorIn };

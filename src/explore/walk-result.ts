@@ -1,14 +1,13 @@
+import { present } from "../base/present.js";
 import { grantHolds } from "../check/outcome/grant-holds.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
+import { LAST_STATE } from "../report/claims.js";
 import type { Stepper } from "./stepper.js";
 import type { Visit } from "./walk-text.js";
 
-/** The claim name of a walk that violates nothing. */
-const LAST_STATE = "LastState";
-
 /**
- * Returns a walk as the result of a check, so that it can be saved and shown like one. The claims that are false in its
- * last state have it as their counterexample.
+ * Returns a walk as the result of a check, so that it can be saved and shown like one. The counterexample of a claim
+ * ends in the first state that violates it. Unless each of them is the whole walk, that is the witness of `LAST_STATE`.
  */
 export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckResult {
   const [first, ...others] = visits;
@@ -19,8 +18,16 @@ export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckRes
     others.flatMap(({ step }) => (step === undefined ? [] : [step])),
   );
   const base = { doc: undefined, span: undefined, within: [], reason: undefined, trace } as const;
-  const broken = stepper.claims(last.state).flatMap(({ name, kind, value, why }): ClaimResult[] => {
-    return kind === "reachable" || value !== false ? [] : [{ ...base, kind, name, status: "fails", why }];
+  const atStart = stepper.claims(first.state).filter(({ kind, value }) => kind !== "reachable" && value === false);
+  const breaks = [atStart.map(({ name }) => name), ...others.map(({ step }) => step?.breaks ?? [])];
+  const broken = [...new Set(breaks.flat())].map((name): ClaimResult => {
+    const at = breaks.findIndex((names) => names.includes(name));
+    const own = stepper.claims(present(visits[at]).state).find((each) => each.name === name && each.value === false);
+    const { kind } = own ?? present(stepper.model.claims.find((each) => each.name === name));
+    const claim = { ...base, kind, name, status: "fails", why: own?.why } as const;
+    if (at === others.length) return claim;
+    const start = { ...trace, states: trace.states.slice(0, at + 1) };
+    return { ...claim, trace: start, ...(breaks.at(-1)?.includes(name) && { isFalseAtEnd: true }) };
   });
   if (stepper.ending(last.state) === "deadlock") {
     const waits = stepper.blocked(last.state);
@@ -28,6 +35,7 @@ export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckRes
   }
   const granted = grantHolds({ of: "witness", trace });
   const reached: ClaimResult = { ...base, kind: "reachable", name: LAST_STATE, ...granted, why: undefined };
+  const isWhole = broken.length > 0 && broken.every((claim) => claim.trace === trace);
   return {
     ...stepper.about,
     status: broken.length > 0 ? "fails" : "incomplete",
@@ -36,7 +44,7 @@ export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckRes
     cut: broken.length > 0 ? undefined : { kind: "interrupted" },
     unexplored: 1,
     seconds: 0,
-    claims: broken.length > 0 ? broken : [reached],
+    claims: isWhole ? broken : [...broken, reached],
     faults: [],
     findings: [],
     constraints: [],

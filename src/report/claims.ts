@@ -83,6 +83,13 @@ export function inOrderOfTraces(result: Pick<CheckResult, "claims" | "countsAfte
   return [...claims.filter(isAhead), ...claims.filter((claim) => !isAhead(claim))];
 }
 
+/** The `reachable` claim whose witness is a saved walk of `step`. */
+export const LAST_STATE = "LastState";
+
+export function isWalk({ kind, name, span }: ClaimResult): boolean {
+  return kind === "reachable" && name === LAST_STATE && span === undefined;
+}
+
 /** Returns the number of checked claims besides deadlock, if all of them hold and there is no error. */
 export function countOthersIfAllHold({ claims, faults }: CheckResult): number | undefined {
   const others = claims.filter(({ kind, status }) => kind !== "deadlock" && status !== "not selected");

@@ -1,5 +1,6 @@
 import { actorKeyOf, asLabelStep } from "../engine/label-step.js";
 import { isFlicker } from "../engine/memory/buffers.js";
+import { withoutUnfair } from "../engine/nearest-first.js";
 import type { AlgorithmProcess, AvoidedBranch, IdleActor, Loop, LoopFairness, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
@@ -43,7 +44,7 @@ interface FairnessReasons {
 /** Speaks of processes and actions. A fair group gets a sentence only if none of them accounts for it. */
 export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS): FairnessReasons {
   const { fairness, back, start } = loop;
-  const idle = (loop.idle ?? []).filter(({ step }) => !isFlicker(step));
+  const idle = withoutUnfair(loop.idle).filter(({ step }) => !isFlicker(step));
   const explained = new Set(idle.flatMap(({ groups = [] }) => groups));
   const unblocked = idle.filter(({ cause }) => cause !== "blocked");
   const alike = groupBy(unblocked, (each) => describeCause(each, loop));

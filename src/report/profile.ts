@@ -70,6 +70,6 @@ function formatStepTable(steps: readonly StepProfile[]): readonly string[] {
 }
 
 function formatTimeCells(step: StepProfile | undefined): readonly string[] {
-  if (step?.seconds === undefined) return ["", ""];
+  if (step?.seconds === undefined || step.tried === 0) return ["", ""];
   return [groupDigits(Math.round((step.seconds * 1e9) / step.tried)), formatDuration(step.seconds)];
 }

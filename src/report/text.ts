@@ -2,7 +2,7 @@ import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { Source } from "../base/source.js";
 import { WIDE_STEP } from "../engine/note.js";
 import type { Remark } from "../engine/remark.js";
-import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
+import type { CheckResult, ClaimResult, Explanation, NamedValue, Trace } from "../engine/result.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { type Caveat, caveatsOf, describeUndecided } from "./advice/crashes.js";
 import { advice } from "./advice.js";
@@ -22,6 +22,7 @@ import { foldRepeats, formatFindingLines, formatNoteLines } from "./findings.js"
 import { formatHistoryLines } from "./history/text.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
+import { hasForm } from "./plain-data.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatRejectionLines } from "./rejected-log.js";
@@ -177,18 +178,26 @@ function formatMissingNoReturnLines({ claims, walks }: CheckResult, { why, style
 
 /** Longer values of constants are truncated in a heading. */
 const MAX_CONSTANT_LENGTH = 60;
+/** The first fields of a longer record say little. */
+const MAX_RECORD_LENGTH = 30;
 const MAX_DATA_FILES = 8;
+
+function formatConstant({ name, value }: NamedValue): string {
+  const text = formatBrief(value, MAX_CONSTANT_LENGTH);
+  const isFolded = hasForm(value, "record") && text.length > MAX_RECORD_LENGTH;
+  return `${sanitize(name)} = ${isFolded ? `${text[0]}…${text.at(-1)}` : text}`;
+}
 
 /** Returns the heading: `DijkstraMutex, model two with N = 2`. */
 export function formatHeadingLines(
-  head: Pick<CheckResult, "spec" | "model" | "constants" | "dataFiles" | "defaultConfig">,
+  head: Pick<CheckResult, "spec" | "model" | "constants" | "derivedConstants" | "dataFiles" | "defaultConfig">,
   style: Style,
   source?: Source,
 ): string[] {
-  const { spec, model, constants, dataFiles = [], defaultConfig = [] } = head;
+  const { spec, model, constants, derivedConstants = [], dataFiles = [], defaultConfig = [] } = head;
   const isChanged = hasOtherConstants(source);
   const chosen = model === undefined ? "" : `, ${isChanged ? "based on " : ""}model ${sanitize(model)}`;
-  const values = constants.map(({ name, value }) => `${sanitize(name)} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`);
+  const values = constants.filter(({ name }) => !derivedConstants.includes(name)).map(formatConstant);
   const files = dataFiles.slice(0, MAX_DATA_FILES).map(sanitize);
   if (dataFiles.length > files.length) files.push(`${dataFiles.length - files.length} more`);
   const read = files.length === 0 ? "" : `, reading ${joinWords(files)}`;

@@ -5,7 +5,7 @@ import type { Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Explanation, Trace, TraceStep } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatBlocked } from "./blocked-steps.js";
-import { formatClaimName, inOrderOfTraces } from "./claims.js";
+import { formatClaimName, inOrderOfTraces, isWalk } from "./claims.js";
 import { formatWhen } from "./loop-fairness.js";
 import { isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
@@ -79,8 +79,14 @@ export function listTraces(
       failing: fault.step,
       error: formatFaultTitle(fault),
     })),
+    // The counterexamples of a walk are only parts of it.
+    ...listClaimTraces(result.claims.filter(isWalk), "holds", "is reached"),
     ...listClaimTraces(inOrderOfTraces(result), "fails", "fails"),
-    ...listClaimTraces(result.claims, "holds", "is reached"),
+    ...listClaimTraces(
+      result.claims.filter((claim) => !isWalk(claim)),
+      "holds",
+      "is reached",
+    ),
     ...result.constraints.flatMap(({ name, example }) =>
       example === undefined ? [] : [{ title: `outside ${name}`, trace: example }],
     ),

@@ -6,7 +6,9 @@ import { programOf } from "../typed/interpreter/semantics/program.js";
 import { compileQueries, type Queries } from "./compile-queries.js";
 import type { Model } from "./model.js";
 import { queryOf } from "./queries.js";
+import type { Recipe } from "./stamps/rule.js";
 import { separatedStampVariant } from "./stamps/separate-reads.js";
+import { origins } from "./stamps/stamps.js";
 
 /*
  * What the states of a graph are grouped by. A process is no value of the language, but here `P(1)` stands for its
@@ -20,12 +22,13 @@ export function compileGrouping(
   by: readonly string[],
   hasMarks = false,
 ): CompiledGrouping<Model> | { readonly diagnostics: readonly Diagnostic[] } {
-  const model = given.renumbering?.original ?? given;
+  const origin = origins.get(given);
+  const model = origin?.original ?? given;
   const invariants = model.claims.filter(isStateInvariant);
   const marks = [...[...invariants, ...model.constraints].map(({ name }) => name), terminationText(model)];
   const { model: compiled, expressions, diagnostics } = compileTexts(model, by, hasMarks ? marks : []);
   if (compiled === undefined) return { diagnostics };
-  const copy = given.renumbering === undefined ? compiled : renumber(compiled);
+  const copy = origin === undefined ? compiled : renumber(compiled, origin.recipe);
   return {
     model: copy,
     queries: expressions.slice(0, by.length).map((expr) => queryOf(expr, programOf(copy))),
@@ -34,9 +37,9 @@ export function compileGrouping(
 }
 
 /** A copy is compiled from the text, so that of a variant has to be renumbered again. */
-function renumber(copy: Model): Model {
+function renumber(copy: Model, recipe: Recipe): Model {
   const invariants = copy.claims.flatMap(({ kind }, at) => (kind.endsWith("invariant") ? at : []));
-  const variant = separatedStampVariant(copy, invariants);
+  const variant = separatedStampVariant(copy, invariants, recipe);
   if (variant === undefined || !("model" in variant)) throw new Error("internal error: the copy has no stamps");
   return variant.model;
 }

@@ -65,6 +65,18 @@ action Serve { when served < drawn  served += 1 }
     expect([status, stderr]).toEqual([2, expect.stringMatching(/E0742: the graph (is infinite|has more)/)]);
   });
 
+  it("merges the repeats in mailboxes, also in a projection", () => {
+    const file = join(root, "specs/alternating_bit.steps");
+    const { stdout, stderr } = everystep(["graph", file, "-f", "json"]);
+    expect([JSON.parse(stdout).nodes.length, stderr]).toEqual([64, expect.stringContaining("stands for its repeats")]);
+    expect(JSON.parse(everystep(["graph", file, "-f", "json", "--by", "bit"]).stdout).states).toBe(64);
+  });
+
+  it("says that a variant with owners has too many nodes", () => {
+    const { stderr } = everystep(["graph", join(root, "specs/vector_clocks_endless.steps")]);
+    expect(stderr).toContain("the graph has more than 300 nodes");
+  });
+
   it("has as many nodes for the bakery as a check has states", () => {
     const { status, stdout } = everystep(["graph", join(root, "examples/bakery.steps"), "-f", "json"]);
     expect([status, JSON.parse(stdout).nodes.length]).toEqual([0, 288]);

@@ -25,7 +25,7 @@ describe("everystep step", () => {
   it("saves a trace that `trace` shows and `--from` takes up, also in another model", () => {
     const cwd = folderWith({});
     everystep(["step", spec, "--model", "swapped"], { cwd, input: "1 1 1 1\nsave a.run\n" });
-    expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("LastState is reached after 4 steps");
+    expect(everystep(["trace", "a.run"], { cwd }).stdout).toMatch(/LastState is reached after 4 steps.*one walk/s);
     const again = everystep(["step", spec, "--model", "swapped", "--from", "a.run"], { cwd });
     expect(again.stdout).toContain("State 4, after P(0): wait → cs");
     const other = everystep(["step", spec, "--model", "right", "--from", "a.run"], { cwd });
@@ -33,6 +33,30 @@ describe("everystep step", () => {
     const foreign = everystep(["step", join(root, "specs/byzantine.steps"), "--from", "a.run"], { cwd });
     expect([foreign.status, foreign.stderr]).toEqual([2, expect.stringContaining("error E0724")]);
     expect(everystep(["step", spec], { cwd, input: "save no/folder.run\n" })).toMatchObject({ status: 2 });
+  });
+
+  it("saves the first violation of each claim, and the whole walk", () => {
+    const cwd = folderWith({
+      "a.steps": `spec Count
+var x: 0..9 = 0
+action Up { when x < 9  x += 1 }
+invariant NotOne: x != 1
+invariant Low: x < 2
+invariant Started: x > 0
+step invariant Early: x' != 3
+`,
+    });
+    everystep(["step", "a.steps"], { cwd, input: "1 1 1 1\nsave a.run\n" });
+    const { stdout } = everystep(["trace", "a.run"], { cwd });
+    expect(stdout.match(/^\w+ (fails|is reached) .*:$/gm)).toEqual([
+      "Started fails in an initial state:",
+      "NotOne fails after 1 step:",
+      "Low fails after 2 steps:",
+      "Early fails after 3 steps:",
+      "LastState is reached after 4 steps:",
+    ]);
+    expect(JSON.parse(everystep(["trace", "a.run", "-f", "itf"], { cwd }).stdout).states).toHaveLength(5);
+    expect(everystep(["step", "a.steps", "--from", "a.run"], { cwd }).stdout).toContain("State 4");
   });
 
   it("takes up the steps of a saved trace, also if others lead to the same states", () => {

@@ -1,20 +1,23 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
+import { withoutUnfair } from "../../src/engine/nearest-first.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { check, compile } from "../../src/index.js";
 import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
+import { formatFairnessLines } from "../../src/report/loop-fairness.js";
+import { plain } from "../../src/report/style.js";
 import { compileTla } from "../../src/tla/index.js";
 
 /** Returns the blocked steps of the first failure, as the terminal and the picture list them. */
 async function listsOf({ model }: { readonly model: Outline | undefined }) {
   const { claims } = await check(present(model));
   const { name, trace, waits, why } = present(claims.find(({ status }) => status === "fails"));
-  const idle = trace?.loop?.idle?.flatMap((actor) => actor.waits);
+  const idle = withoutUnfair(trace?.loop?.idle).flatMap((actor) => actor.waits);
   const { causality, nearest = "" } = storyOf(present(trace), present(model), { violated: name, why });
   return {
-    lines: formatBlocked(waits ?? present(idle)),
+    lines: formatBlocked(waits ?? idle),
     clauses: causality.waits?.[causality.columns.indexOf(nearest)],
   };
 }
@@ -88,6 +91,14 @@ test("a declaration of fairness selects the instances that are listed", async ()
     done when true  property Live: eventually x == 1`),
   );
   expect(lines.join().match(/A\(\d\)/g)).toEqual(["A(2)", "A(3)"]);
+});
+
+test("a result keeps the blocked steps without fairness, and the report hides them", async () => {
+  const model = present(compile(readFileSync("examples/07-bridge.steps", "utf8")).model);
+  const result = await check(model);
+  const trace = present(result.claims.find((claim) => claim.trace?.loop)?.trace);
+  expect(trace.loop?.idle?.map(({ step }) => step.name)).toEqual(["Enter", "Come", "Leave"]);
+  expect(formatFairnessLines(trace, plain).join()).not.toContain("Come(North)");
 });
 
 describe("a conjunct that a false one keeps from taking for ever", () => {

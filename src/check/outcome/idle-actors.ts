@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import { takeVaried } from "../../base/take-varied.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
-import { BlockedBranches, type Needs, nearestFirst, nearnessAmong } from "../../engine/nearest-first.js";
+import { BlockedBranches, type Needs, nearestFirst, nearnessAmong, withoutUnfair } from "../../engine/nearest-first.js";
 import type { Explanation, IdleActor, Loop, Trace, TraceStep } from "../../engine/result.js";
 import type { BlockedBranch } from "../../engine/step-code.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -80,7 +80,10 @@ export function findIdleActors<S>(
   const varied = firstOfEach(all, 1, ({ step, cause }) =>
     cause === "blocked" ? actorKeyOf({ ...step, arguments: step.arguments.slice(0, 1) }) : actorKeyOf(step),
   );
-  const listed = takeVaried(firstOfEach(varied, MAX_ALIKE, kindOf), MAX_ACTORS, kindOf);
+  const take = (some: readonly Candidate[]) => takeVaried(firstOfEach(some, MAX_ALIKE, kindOf), MAX_ACTORS, kindOf);
+  // Those that reports hide must not displace the others.
+  const taken = new Set([...take(varied), ...take(withoutUnfair(varied))]);
+  const listed = varied.filter((each) => taken.has(each));
   const waits = describeWaits(engine, cycle, listed);
   const idle = listed
     .map(({ actor, ...facts }) => ({ ...facts, waits: nearestFirst(waits.get(actor)?.list() ?? []) }))
@@ -139,8 +142,9 @@ function classify<S>(actor: SurveyedActor, survey: LoopSurvey<S>): Candidate | u
   if (stuttering) return { actor, cause: "stuttering", ...stuttering };
   const { start: state, states } = survey.cycle;
   // The set of a parameter can depend on the state, so an instance need not exist in all states.
-  if (blocked.size < states.length || actor.isUnfair) return undefined;
-  return { actor, step: present(blocked.get(state)).step, cause: "blocked", state };
+  if (blocked.size < states.length) return undefined;
+  const { step } = present(blocked.get(state));
+  return { actor, step, cause: "blocked", state, ...(actor.isUnfair && { lacksFairness: true }) };
 }
 
 function classifyEnabled<S>(actor: SurveyedActor, { enabledGroups, takenGroups }: LoopSurvey<S>): Candidate {

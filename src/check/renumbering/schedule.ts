@@ -38,7 +38,7 @@ function mayEndSearch({ real, refused }: StampVariant, { model, options }: Attem
   return options.continue === true || refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
 }
 
-export function isPromising(last: Renumbered | undefined): boolean {
+export function isPromising(last: Pick<Renumbered, "found"> | undefined): boolean {
   const found = last?.found;
   return found !== undefined && (found.exact || found.unexplored <= MAX_QUEUED_SHARE * found.counts.states);
 }

@@ -1,6 +1,7 @@
 import { findIdleActors, isIntendedStop } from "../../check/outcome/idle-actors.js";
 import { cycleOf } from "../../check/outcome/loop-survey.js";
 import { asLabelStep } from "../../engine/label-step.js";
+import { withoutUnfair } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
 import type { IdleActor, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
 import type { Part } from "../../engine/transition-system.js";
@@ -48,7 +49,7 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
   const engine = engineOf(model);
   const stateAt = (at: number) => engine.stateOf(states[at]?.values ?? []);
   const cycle = cycleOf(trace, stateAt);
-  const idle = loop?.idle ?? findIdleActors(engine, cycle, failure.why).idle ?? [];
+  const idle = withoutUnfair(loop?.idle ?? findIdleActors(engine, cycle, failure.why).idle);
   const isEnd = isIntendedStop(trace, engine, stateAt, idle);
   const isNews = (actor: IdleActor) => !actor.waits.every(isOfTranslation) && (!isEnd || isHalfway(actor, trace));
   const relevant = idle.filter((actor) => actor.cause !== "blocked" || isNews(actor));

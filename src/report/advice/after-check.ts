@@ -1,5 +1,5 @@
 import type { Source } from "../../base/source.js";
-import { nearestFirst } from "../../engine/nearest-first.js";
+import { nearestFirst, withoutUnfair } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
@@ -75,7 +75,7 @@ export function adviseOnClaim(claim: ClaimResult, { source, outline, holding }: 
     return (sentences ?? []).map((text) => ({ text: sanitize(text) }));
   }
   if (trace.language !== "tla" && outline === undefined) return [];
-  const blocked = trace.loop.idle?.flatMap((actor) => actor.waits) ?? [];
+  const blocked = withoutUnfair(trace.loop.idle).flatMap((actor) => actor.waits);
   const ofLabels = outline ? adviseOnLateWaits(blocked, outline) : [];
   const ofFairness = adviseOnFairness(trace, trace.loop);
   const link = ofLabels.length > 0 && ofFairness.length > 0 ? [{ text: "If the failure remains after that:" }] : [];

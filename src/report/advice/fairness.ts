@@ -1,3 +1,4 @@
+import { withoutUnfair } from "../../engine/nearest-first.js";
 import type { Loop, Trace } from "../../engine/result.js";
 import { lacksOnlyFairness, listUnfair, processesOf, unfairBranchesOf } from "../loop-fairness.js";
 import { joinWords } from "../phrases.js";
@@ -15,7 +16,7 @@ export function adviseOnFairness(trace: Trace, loop: Loop): readonly Suggestion[
     ? "Without fairness, no step has to happen."
     : "This may be a bug of the design.";
   const advice = sentences.length === 0 ? [] : [{ text: `${cause} ${sentences.join(" ")}` }];
-  const { idle = [] } = loop;
+  const idle = withoutUnfair(loop.idle);
   const bounded = idle.flatMap(({ waits }) => waits.filter(({ replaced }) => replaced));
   if (bounded.length === 0 || lacksOnlyFairness(loop)) return advice;
   // The actor for which the property is false comes first.

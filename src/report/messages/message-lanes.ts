@@ -83,9 +83,8 @@ export class Lanes {
     const texts = [...equal.values()].map((each) => formatTransfer(each[0].label, each));
     const isObvious = received?.sent !== undefined && this.#routes.get(routeOf(received))?.length === 1;
     if (received !== undefined && (received.isInVariable || !isObvious)) {
-      const variable = received.isInVariable ? ` from ${received.mailbox}` : "";
-      const { label, isBroadcast } = received;
-      const receipt = isBroadcast ? formatTransfer(label, [received]) : `receives ${label}${variable}`;
+      const { label, isInVariable } = received;
+      const receipt = isInVariable ? formatTransfer(label, [received]) : `receives ${label}`;
       texts.unshift(`${receipt}${this.formatSent(index, arrows.indexOf(received))}`);
     }
     const heading = this.#drawSigns(received === undefined ? [] : [received]).with(

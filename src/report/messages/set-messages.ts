@@ -1,6 +1,7 @@
 import { type End, hasWord, isNameOfData, type WordGroup } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
+import type { StepAccess } from "../../engine/trace-step.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { formatMailbox } from "../step.js";
@@ -16,11 +17,12 @@ import {
   withoutRecords,
 } from "./message-variables.js";
 import { laneOf, participantsIn } from "./step-lane.js";
+import { crashOf } from "./step-tags.js";
 
 /*
  * Reads the steps of a spec that keeps its messages in variables as sends, receives and losses, and finds the
  * participant of each step. A step sends the messages that it adds. It receives those that it removes, binds to a name,
- * or finds by a condition. A message that stays can be received many times.
+ * or finds by a condition. A message that stays can be received many times. One that it removes unread is lost.
  *
  * A variable counts only if one participant takes or finds what another has added.
  *
@@ -175,8 +177,12 @@ class StepReader {
     const kept = [...new Set([...bound, ...news])].filter(
       (letter) => !isForOther(letter) && (letter.author !== actor || isToSelf(letter)),
     );
+    const isReply = added.length > 0 && crashOf(step, false) === undefined;
+    const isLost = (letter: Letter): boolean =>
+      (step.kind === "action" && isForOther(letter)) ||
+      (!found.includes(letter) && this.#isUnread(letter, step, isReply));
     const events = [
-      ...removed.map((letter) => eventOf(step.kind === "action" && isForOther(letter) ? "lose" : "receive", letter)),
+      ...removed.map((letter) => eventOf(isLost(letter) ? "lose" : "receive", letter)),
       ...kept.map((letter) => ({ ...eventOf("receive", letter), isKept: true })),
       ...added.map((letter) => eventOf("send", letter)),
     ];
@@ -191,6 +197,19 @@ class StepReader {
       letter.readers.clear();
     }
     return { participant, isLoss: false, events, duplicates: [] };
+  }
+
+  /**
+   * True if the step does not name the message, and either takes another one or uses none of that variable. For a
+   * reply, it is enough to test whether there is any.
+   */
+  #isUnread({ channel, message }: Letter, step: TraceStep, isReply: boolean): boolean {
+    const named = [...step.arguments, ...step.bindings.map(({ value }) => value)];
+    if (named.some((value) => isEqual(value, message))) return false;
+    if (this.#findBound(step).some((other) => other.channel === channel)) return true;
+    const isUse = ({ kind, variable, isOfEmptiness }: StepAccess): boolean =>
+      kind === "read" && variable === channel && (isReply || !isOfEmptiness);
+    return step.accesses !== undefined && !step.accesses.some(isUse) && !this.#hasWord(step, "receives");
   }
 
   #findParticipant(move: Move, taken: readonly Letter[], found: readonly Letter[], added: readonly Letter[]) {

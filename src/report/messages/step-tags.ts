@@ -40,7 +40,7 @@ export function findCrashes(steps: readonly (DiagramStep | undefined)[]): readon
   });
 }
 
-function crashOf(step: TraceStep, isDown: boolean): Crash | undefined {
+export function crashOf(step: TraceStep, isDown: boolean): Crash | undefined {
   const [words] = tagsOf(step).flatMap((tag) => CRASH.exec(wordsOf(tag))?.[1] ?? []);
   if (words === undefined) return undefined;
   // A branch `restart` of a process is more often a retry.

@@ -2,7 +2,7 @@ import { joinWords } from "../phrases.js";
 import { groupBy } from "../plain-data.js";
 import { formatDatum } from "../values.js";
 import { formatDifference } from "./differences.js";
-import { isOverlapping } from "./places.js";
+import { isOverlapping, isWithin } from "./places.js";
 import type { StepAccount, StepChange, StepEffect } from "./step-account.js";
 
 /* Words a step as statements, in the order of its code: `reads turn = 1`, `fork[1] := 0 (was 1)`. */
@@ -45,9 +45,13 @@ export function expandSummaries(account: StepAccount): StepAccount {
       return { ...summary, kind: "assignment", text: places + value };
     });
   };
+  // The changes of a summary include those of an assignment to one of its parts.
+  const isCovered = ({ kind, target: part }: StepEffect): boolean =>
+    kind === "assignment" && summaries.some(({ target }) => part && target && isWithin(part, target));
+  const others = effects.filter((effect) => !isCovered(effect));
   return {
     ...account,
-    effects: effects.flatMap((effect) => (effect.kind === "summary" ? expand(effect) : [effect])),
+    effects: others.flatMap((effect) => (effect.kind === "summary" ? expand(effect) : [effect])),
     changes: changes.filter((_, at) => owners[at]?.kind !== "summary"),
   };
 }

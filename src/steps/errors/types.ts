@@ -112,6 +112,12 @@ export function neverNone(span: Span, value: ast.Expr, is: string): Diagnostic {
   });
 }
 
+/** Replaces the hint to declare `T?` if the argument of `range` has such values already. */
+export function withoutNoneInRange(diagnostic: Diagnostic, argument: ast.Expr): Diagnostic {
+  const hint = `\`range\` leaves out \`none\`: it has only the other values of ${quote(argument)}`;
+  return diagnostic.code === "E0309" ? { ...diagnostic, hint } : diagnostic;
+}
+
 /** The name of a type in the position of one of its values. */
 export function typeAsValue(e: ast.Expr, but: string, hint: string): Diagnostic {
   return error("E0310", e.span, `${quote(e)} is a type, so it means the set of its values, but ${but}`, { hint });

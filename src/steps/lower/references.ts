@@ -1,4 +1,5 @@
 import type * as ir from "../../typed/ir/ir.js";
+import { hasPart } from "../../typed/ir/visit.js";
 import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamedBy } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { labelsOfPath } from "./calls/copies.js";
@@ -110,7 +111,9 @@ export function lowerConstant(declaration: ast.ConstDeclaration, at: ast.Node, c
     const type = context.declaredType(declaration);
     const value = lowerValueOfConstant(declaration, type, context);
     const constant = { name: declaration.name.text, type, ...value, inTypes: context.inTypes.has(declaration) };
-    const index = context.constants.push({ ...constant, span: declaration.span }) - 1;
+    const usesConstant = hasPart(value.value, context.definitions, ({ kind }) => kind === "constant");
+    const isDerived = usesConstant && !context.values.has(declaration);
+    const index = context.constants.push({ ...constant, ...(isDerived && { isDerived }), span: declaration.span }) - 1;
     context.constantOf.set(declaration, index);
     return index;
   });

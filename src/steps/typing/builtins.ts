@@ -1,6 +1,8 @@
+import { isInside } from "../../base/source.js";
 import { quote } from "../errors/quote-expression.js";
-import { mismatch, orderOfSymmetric, undeterminedType } from "../errors/types.js";
+import { mismatch, orderOfSymmetric, undeterminedType, withoutNoneInRange } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
+import { expressionsIn } from "../syntax/visit.js";
 import { elementHint } from "./collections.js";
 import type { Inference } from "./context.js";
 import { addEachHint, indexHint } from "./error-hints.js";
@@ -159,5 +161,19 @@ function inferRangeOrDomain(t: Inference, name: "range" | "domain", e: ast.Expr)
     },
     () => t.report(undeterminedType(e, quote(e), "declare its type: a function `K -> V` or a `seq of T`")),
   );
+  if (name === "range") t.finalChecks.push(() => explainMissingNone(t, e, type));
   return setOf(t.types.prune(of));
+}
+
+/** Corrects the hint of each `none` that is refused in an expression with `range(e)`, if `e` has optional values. */
+function explainMissingNone(t: Inference, e: ast.Expr, type: Type): void {
+  const resolved = t.types.nonOptional(type);
+  if (t.diagnostics.length === 0 || resolved.kind !== "function") return;
+  if (t.types.prune(resolved.value).kind !== "option") return;
+  const outer = t.resolved.spec.declarations.flatMap(expressionsIn).filter(({ span }) => isInside(e.span, span));
+  for (const [at, diagnostic] of t.diagnostics.entries()) {
+    const common = outer.findLast(({ span }) => isInside(diagnostic.span, span));
+    const isApart = common === undefined || (common.kind === "binary" && ["and", "or", "=>"].includes(common.operator));
+    if (!isApart) t.diagnostics[at] = withoutNoneInRange(diagnostic, e);
+  }
 }

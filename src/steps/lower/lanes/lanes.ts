@@ -9,7 +9,7 @@ import type { ResolvedSpec } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf, expressionsIn } from "../../syntax/visit.js";
 import { type DeclaredSet, keysOf, setOfExpr, setOfType, splitKey } from "./declared-sets.js";
-import { findReceivingParameters, useFinder } from "./link-ends.js";
+import { findCollectors, findReceivingParameters, useFinder } from "./link-ends.js";
 
 /* Chooses the lanes of actions from the declarations. docs/internals/reports.md has the rules. */
 
@@ -95,7 +95,9 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
   for (const process of declarationsOf(declarations, "process")) actors.set(process, process.parameter?.name.text);
   for (const { declaration, all } of choices) actors.set(declaration, all[0]?.name);
   const receivers = findReceivingParameters(declarations, actors);
-  const actions = choices.map(({ declaration, name, all }) => {
+  const collectors = findCollectors(declarations, actors);
+  const actions = choices.map(({ declaration, name, all: own }, at) => {
+    const all = collectors.has(declaration) && model.actions[at]?.by === undefined ? own.slice(1) : own;
     const receiver = all.find((each) => each.part === undefined && each.name === receivers.get(declaration));
     if (receiver !== undefined) return { name, sources: [receiver] };
     return { name, sources: all[0]?.part === undefined ? all.slice(0, 1) : all };

@@ -50,6 +50,37 @@ export function findReceivingParameters(
   return receivers;
 }
 
+/**
+ * Returns the actions whose default parameter only names the sender, as in `receive m from toOwner[p]`: all steps send
+ * to that channel at their own key. An action that works on the variables of `p` stays with `p`, as that of a timer.
+ */
+export function findCollectors(
+  declarations: readonly ast.Declaration[],
+  actors: ReadonlyMap<ast.Declaration, string | undefined>,
+): ReadonlySet<ast.Declaration> {
+  const usesIn = useFinder(declarations);
+  const steps = [...actors].map(([owner, actor]) => {
+    const uses = usesIn(owner).map((use) => ({ ...use, isOwn: actor !== undefined && use.keys[0] === actor }));
+    const of = (kind: LinkUse["kind"]) => uses.filter((use) => use.kind === kind);
+    const assigns = of("assign");
+    const written = assigns.flatMap(({ isOwn, channel }) => (isOwn ? [channel] : []));
+    const isLocal = owner.kind === "process" || (written.length > 0 && written.length === assigns.length);
+    return { owner, sends: of("send"), receives: of("receive"), written, isLocal };
+  });
+  const collectors = steps.filter(({ isLocal, receives: [receive], written }) => {
+    if (isLocal || !receive?.isOwn || receive.keys.length > 1) return false;
+    const isToIt = ({ channel }: LinkUse): boolean => channel === receive.channel;
+    const senders = steps.filter(({ sends }) => sends.some(isToIt));
+    return (
+      senders.every(({ sends }) => sends.filter(isToIt).every(({ isOwn }) => isOwn)) &&
+      // A reply goes to the key of the request, which is not that of the replying step.
+      senders.some((sender) => sender.isLocal || sender.receives.length === 0) &&
+      !senders.some((sender) => sender.written.some((name) => written.includes(name)))
+    );
+  });
+  return new Set(collectors.map(({ owner }) => owner));
+}
+
 /** Returns a function that lists the mailboxes that a declaration uses, and the places that it assigns. */
 export function useFinder(declarations: readonly ast.Declaration[]): (owner: ast.Declaration) => readonly LinkUse[] {
   const macros = new Map(declarationsOf(declarations, "macro").map((macro) => [macro.name.text, macro]));

@@ -12,6 +12,7 @@ import { isPlace } from "../semantics/access.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { evaluate } from "../semantics/expressions.js";
 import type { Assignment, Frame, Place, Read } from "../semantics/frame.js";
+import { findUnread } from "./unread.js";
 
 /*
  * Describes a branch by what it read and assigned. The texts have these forms:
@@ -62,10 +63,12 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
   const kept = all.filter(
     (effect) => texts.has(effect) || !names.isOwn(effect.use) || (hasTexts && !isAssigning[effect.at]),
   );
+  const unread = findUnread(uses, frame);
   const recorded = recordAccesses(
     kept.map((effect) => {
       const { text, ...form } = texts.get(effect) ?? {};
-      return [{ ...accessOf(effect, names), ...form }, text];
+      const isOfEmptiness = effect.use.kind === "read" && unread.has(effect.use.slot);
+      return [{ ...accessOf(effect, names), ...form, ...(isOfEmptiness && { isOfEmptiness }) }, text];
     }),
   );
   const readSpans = [...new Set(cells.map(({ use }) => use.span))].map(({ start, end }) => ({ start, end }));
