@@ -62,6 +62,7 @@ function isLeftAtViolation({ status, reason = "" }: ClaimResult): boolean {
 export function formatBusyWait(isDeadlock: boolean, remarks: readonly Remark[] = []): string {
   const has = (wanted: string): boolean => isDeadlock && remarks.some(({ code }) => code === wanted);
   if (has("busy wait")) return ", but a busy wait never ends";
+  if (has("loop may hang")) return ", but a loop may hang";
   return has("ends while done when is false") ? ', but a run can end without meeting "done when"' : "";
 }
 

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
+import type { BusyWaitVariant, WaitLoop } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { AlgorithmProcess, Trace, TraceStep, Wait } from "../../engine/result.js";
@@ -15,8 +16,26 @@ const MAX_NAMED = 4;
 const REASON = "no step can change a shared variable again";
 const NO_END = { steps: "no `done when` condition allows stopping there", tla: "the algorithm has not terminated" };
 
+/** Makes the remarks for a trace that breaks the claim of a variant. */
+export function describeHang<S>(engine: Engine<S>, found: Trace, variant: BusyWaitVariant): Remark[] {
+  if (variant.purpose !== "exits") return [describeBusyWait(engine, found, variant.mayIdle)];
+  const branches = engine.branches(engine.stateOf(present(found.states.at(-1)).values), true);
+  const running = branches.map(({ step }) => nameOf({ ...step, ...step.written }));
+  const stuck = variant.loops.filter(({ steps }) => steps.some((name) => running.includes(name)));
+  return (stuck.length > 0 ? stuck : variant.loops).map(describeOpenLoop);
+}
+
+export function describeOpenLoop({ process, label, span, property }: WaitLoop): Remark {
+  const message = `${process} may loop at \`${label}\` for ever: with fairness, \`${property.text}\` decides it`;
+  return remarkOn("loop may hang", { claims: ["deadlock"], span, message });
+}
+
+function nameOf({ name, from }: Pick<TraceStep, "name" | "from">): string {
+  return from === undefined ? name : `${name}.${from}`;
+}
+
 /** Makes the remark for a trace that ends in a deadlock of busy waits. It goes on until each process is in its loop. */
-export function describeBusyWait<S>(engine: Engine<S>, found: Trace, mayIdle = false): Remark {
+function describeBusyWait<S>(engine: Engine<S>, found: Trace, mayIdle = false): Remark {
   const path: PathState<S>[] = [{ state: engine.stateOf(present(found.states.at(-1)).values), branch: 0 }];
   const last = (): PathState<S> => present(path.at(-1));
   const loops = new Map<string, readonly TraceStep[]>();
@@ -36,7 +55,7 @@ export function describeBusyWait<S>(engine: Engine<S>, found: Trace, mayIdle = f
   });
   const reason = `${REASON}, and ${NO_END[language]}`;
   const claim = claimResult("deadlock", { status: "fails", trace, waits, reason });
-  const names = [...loops.values()].flat().map(({ name, from }) => (from === undefined ? name : `${name}.${from}`));
+  const names = [...loops.values()].flat().map(nameOf);
   const span = engine.system.transitions.find(({ name }) => names.includes(name))?.span ?? NO_PLACE;
   const message = `busy waiting ${mayIdle ? "may hide" : "hides"} a deadlock: ${describeLoops(loops)} for ever`;
   const code = mayIdle ? "busy wait may be meant" : "busy wait";

@@ -1,5 +1,5 @@
 import { present } from "../../base/present.js";
-import type { BusyWaitVariant } from "../../engine/language.js";
+import type { BusyWaitVariant, WaitLoop } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { remarkOn, withRemarks } from "../../engine/remark.js";
@@ -9,7 +9,7 @@ import { isCutByCaller, STOPPED, withUnfinished } from "../further/unfinished.js
 import type { Amendment, CheckVariant, Question, VariantOptions } from "../further/variant-search.js";
 import type { InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
-import { describeBusyWait } from "./describe.js";
+import { describeHang, describeOpenLoop } from "./describe.js";
 import { standstills } from "./standstills.js";
 import { walkToBusyWait } from "./walks.js";
 
@@ -28,32 +28,54 @@ const MAX_INTERPRETED_STATES = 200;
 const SEARCH = "the search for a deadlock of busy waits";
 const PARTIAL = "only some states were searched for a deadlock of busy waits";
 
-export function listBusyWaitQuestions(first: CheckResult, model: Outline, options: InternalOptions): Question[] {
-  const variant = isAsked(first) ? languageOf(model).busyWaitVariant?.(model) : undefined;
-  if (variant === undefined) return [];
-  if (variant.needsStandstill && first.exact && standstills.get(first.counts) === "none") return [];
+/** @param isEndless true if no search of the model or of a variant can show that its loops end */
+export function listBusyWaitQuestions(
+  first: CheckResult,
+  model: Outline,
+  options: InternalOptions,
+  isEndless = false,
+): Question[] {
+  const hasNoStandstill = first.exact && standstills.get(first.counts) === "none";
+  const variants = listVariants(first, model).filter(({ needsStandstill }) => !(needsStandstill && hasNoStandstill));
+  if (variants.length === 0) return [];
   const alternative = isStepsModel(model) ? ", or claim that the goal is `always possible`" : "";
   const message = `${PARTIAL}: check a smaller model too${alternative}`;
   const note = remarkOn("busy wait undecided", { claims: ["deadlock"], span: NO_PLACE, message });
-  const undecided: Amendment = (result) => withRemarks(result, first.exact && variant.hasWaitLoop ? [note] : []);
+  const caveats = variants.flatMap(({ purpose, loops }) =>
+    isEndless && purpose === "exits" ? loops.map(describeOpenLoop) : [],
+  );
+  const notes = first.exact && variants.some(({ loops }) => loops.length > 0) ? [note] : [];
+  const undecided: Amendment = (result) => withRemarks(result, caveats.length > 0 ? caveats : notes);
   const unfinished: Amendment = (result) => withUnfinished(result, SEARCH, ["deadlock"]);
-  const answer = async (asked: BusyWaitVariant, check: CheckVariant): Promise<Amendment> => {
-    const { claim, cut } = await decide(asked, first, check);
-    if (claim !== undefined && claim.status !== "fails")
-      return asked.next ? answer(asked.next, check) : (result) => result;
-    const engine = engineFactoryOf(model)(asked.model, []);
-    const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
-    const remarks = trace === undefined ? [] : [describeBusyWait(engine, trace, asked.mayIdle)];
-    if (isCutByCaller(cut, options)) return (result) => unfinished(withRemarks(result, remarks));
-    return trace === undefined ? undecided : (result) => withRemarks(result, remarks);
+  const answer = async (check: CheckVariant): Promise<Amendment> => {
+    let isOpen = caveats.length > 0;
+    let isTooLarge = false;
+    for (const asked of variants.filter(({ purpose }) => !isEndless || purpose !== "exits")) {
+      const { claim, cut }: Decision = isTooLarge ? {} : await decide(asked, first, check);
+      if (claim !== undefined && claim.status !== "fails") continue;
+      const engine = engineFactoryOf(model)(asked.model, []);
+      const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
+      const remarks = trace === undefined ? [] : describeHang(engine, trace, asked);
+      if (isCutByCaller(cut, options)) return (result) => unfinished(withRemarks(result, remarks));
+      if (trace !== undefined) return (result) => withRemarks(result, remarks);
+      isOpen ||= asked.loops.length > 0;
+      isTooLarge ||= cut !== undefined;
+    }
+    return isOpen ? undecided : (result) => result;
   };
-  return [
-    {
-      name: "busy waits",
-      leaveOpen: (reason) => (reason === STOPPED ? unfinished : undecided),
-      answer: (check) => answer(variant, check),
-    },
-  ];
+  return [{ name: "busy waits", leaveOpen: (reason) => (reason === STOPPED ? unfinished : undecided), answer }];
+}
+
+/** A loop needs no caveat if the check includes its property. */
+export function listVariants(first: CheckResult, model: Outline): BusyWaitVariant[] {
+  const variants: BusyWaitVariant[] = [];
+  const isChecked = ({ property }: WaitLoop): boolean =>
+    first.claims.some(({ name, status }) => name === property.name && status !== "not selected");
+  for (let each = isAsked(first) ? languageOf(model).busyWaitVariant?.(model) : undefined; each; each = each.next) {
+    const loops = each.loops.filter((loop) => !isChecked(loop));
+    if (loops.length > 0 || each.purpose !== "exits") variants.push({ ...each, loops });
+  }
+  return variants;
 }
 
 function isAsked({ claims, faults, exact, cut, counts }: CheckResult): boolean {
@@ -79,17 +101,23 @@ function optionsFor(first: CheckResult, maxUnreduced: number | undefined): Varia
   return { engine: counts.states > MAX_INTERPRETED_STATES ? undefined : "reference", workers: 1 };
 }
 
-/** Checks the claim of the variant, if that is worth its cost. `claim` is missing if it stays undecided. */
+interface Decision {
+  /** Missing if it stays undecided. */
+  readonly claim?: ClaimResult | undefined;
+  readonly cut?: Cut | undefined;
+}
+
+/** Checks the claim of the variant, if that is worth its cost. */
 async function decide(
-  { model, hasWaitLoop, premise }: BusyWaitVariant,
+  { model, hasWaitLoop, premise, purpose }: BusyWaitVariant,
   first: CheckResult,
   check: CheckVariant,
-): Promise<{ readonly claim?: ClaimResult | undefined; readonly cut?: Cut | undefined }> {
+): Promise<Decision> {
   const maxStates = hasWaitLoop ? MAX_STATES : MAX_STATES_WITHOUT_WAIT_LOOP;
   const standstill = standstills.get(first.counts);
-  const isSuspect = standstill === "seen" || standstill === "unknown";
+  const isSuspect = purpose !== "exits" && (standstill === "seen" || standstill === "unknown");
   if (!first.exact || (first.counts.states > maxStates && !isSuspect)) return {};
-  const options = optionsFor(first, isSuspect ? undefined : maxStates);
+  const options = { ...optionsFor(first, isSuspect ? undefined : maxStates), ...(purpose && { purpose }) };
   const { name } = present(model.claims[0]);
   // As in any deadlock, a crash is no way out.
   const hasCrashes = model.processes?.some(({ mayCrash }) => mayCrash);

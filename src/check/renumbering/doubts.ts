@@ -5,7 +5,7 @@ import type { Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { splitVariantsOf } from "../atomicity/question.js";
-import { listBusyWaitQuestions } from "../busy-waits/question.js";
+import { listBusyWaitQuestions, listVariants } from "../busy-waits/question.js";
 import { listQuestions, listWithinStack } from "../caveats.js";
 import { checkClaims } from "../check-claims.js";
 import { answerAll, type CheckVariant, type Question } from "../further/variant-search.js";
@@ -39,17 +39,18 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
   // What a search has seen of standstills is stored by its counts. A variant with further moves may have seen none.
   const base = addsMoves ? { ...carried, counts: { ...carried.counts } } : carried;
   const ofReal = listQuestions(base, real, options, clock);
-  const [screen] = addsMoves
-    ? []
-    : listWithinStack(() => listBusyWaitQuestions(base, renumbered.variant.model, options));
+  const screened = addsMoves ? real : renumbered.variant.model;
+  const [waits] = listWithinStack(() => listBusyWaitQuestions(base, screened, options, addsMoves));
+  const screen = (question: Question, ofReal?: Question): Question =>
+    addsMoves ? question : screenBusyWaits(question, base, screened, ofReal);
   const questions = ofReal.map((question): Question => {
-    if (question.name === "busy waits") return screen ? screenBusyWaits(screen, base, question) : question;
+    if (question.name === "busy waits") return waits ? screen(waits, question) : question;
     // The search for races has a small budget of its own, and its silence proves nothing.
     if (question.name === "accesses") return question;
     return { ...question, answer: (search) => question.answer(renumberFirst(search, renumbered.name)) };
   });
   // A loop that counts its tries has a cycle only in the variant.
-  if (screen && !ofReal.some(({ name }) => name === screen.name)) questions.push(screenBusyWaits(screen, base));
+  if (waits && !ofReal.some(({ name }) => name === waits.name)) questions.push(screen(waits));
   // A variant that is compiled from the text has all constraints again.
   const dropped = model.constraints.filter((each) => !hasConstraint(real, each.name)).map(({ name }) => name);
   const checkWithout: Check = (variant, own) => checkClaims(withoutConstraints(variant, dropped), own);
@@ -112,7 +113,7 @@ function renumberFirst(search: CheckVariant, name: string): CheckVariant {
 }
 
 /** Only the variant has a complete graph. Unless it rules out a deadlock of busy waits, `ofReal` seeks the trace. */
-function screenBusyWaits(ofVariant: Question, base: CheckResult, ofReal?: Question): Question {
+function screenBusyWaits(ofVariant: Question, base: CheckResult, model: Outline, ofReal?: Question): Question {
   return {
     ...ofVariant,
     async answer(search) {
@@ -123,17 +124,24 @@ function screenBusyWaits(ofVariant: Question, base: CheckResult, ofReal?: Questi
       const amend = await ofReal?.answer((model, claims, own) => search(model, claims, { ...own, engine: undefined }));
       if (amend && hasRemark(amend(base), "busy wait")) return amend;
       // It replaces the note of the real search.
-      const isKept = amend !== undefined && !hasRemark(amend(base), "busy wait undecided");
-      return (result) => withRemarks(isKept ? amend(result) : result, [remarkWithoutTrace(stuck)]);
+      const isKept = amend && !["busy wait undecided", "loop may hang"].some((code) => hasRemark(amend(base), code));
+      const remark = stuck ? remarkWithoutTrace(stuck) : remarkOnOpenWaits(base, model);
+      return (result) => withRemarks(isKept ? amend(result) : result, [remark]);
     },
   };
 }
 
-/** @param stuck the busy wait of the variant, if it has one */
-function remarkWithoutTrace(stuck: Remark | undefined): Remark {
+/** No smaller model settles this question, so it is more than a note. */
+function remarkOnOpenWaits(base: CheckResult, model: Outline): Remark {
+  const loops = listVariants(base, model).flatMap((variant) => variant.loops);
+  const properties = new Map(loops.map(({ property }) => [property.name, `\`${property.text}\``]));
+  const message = `${NOT_RULED_OUT}. With fairness, check ${joinList([...properties.values()])}`;
+  return { ...remarkOn("busy wait undecided", { claims: ["deadlock"], span: NO_PLACE, message }), level: "caveat" };
+}
+
+/** @param stuck the busy wait of the variant */
+function remarkWithoutTrace(stuck: Remark): Remark {
   const about = { claims: ["deadlock"], span: NO_PLACE };
-  // No smaller model settles this question, so it is more than a note.
-  if (!stuck) return { ...remarkOn("busy wait undecided", { ...about, message: NOT_RULED_OUT }), level: "caveat" };
   const loops = stuck.message.replace("hides a deadlock:", "may hide a deadlock: after renumbering,");
   return remarkOn("possible busy wait", { ...about, message: `${loops}, but no real trace was found` });
 }

@@ -1,7 +1,7 @@
 import { hasLastingCycle } from "../../base/cycles.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import type { BusyWaitVariant } from "../../engine/language.js";
+import type { BusyWaitVariant, WaitLoop } from "../../engine/language.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { holds } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
@@ -17,15 +17,20 @@ import { Builder } from "../memory/terms.js";
 import { asWritten, type Model } from "../model.js";
 import { joined } from "../partial-order/conditions.js";
 import { type Watched, withRealChanges } from "../stamps/rewrite.js";
-import { equalBesides, hasStatistic, statisticsOf } from "./statistics.js";
+import { toOneLine } from "./false-ends.js";
+import { kindOfLoop, type LoopKind, ownPlacesOf, type Touch, touchesOf } from "./loop-kinds.js";
+import { equalBesides, hasStatistic, placeOf, statisticsOf } from "./statistics.js";
 
 /*
  * A state is *stalled* if the spec may not stop there, no step changes a shared variable, and either a process runs in
  * a wait loop or no step changes anything. A deadlock of busy waits is a state from which only stalled ones follow.
- * A change of a statistic is none of a shared variable.
  *
  * A *wait loop* is the labels between a jump back and its target, if they have an exit and use a shared variable. So
- * the endless main loop of a process is none, and a reader may go on after the last writer is done.
+ * the endless main loop of a process is none, and a reader may go on after the last writer is done. A loop that
+ * counts is *work*, and no wait loop, if no process can open its exit, or if each round blocks in `receive`.
+ *
+ * A second variant ignores the changes of statistics, and of entries that only one process touches. A third has the
+ * loops that keep changing something. In it, a state is stalled if a process runs in one, and none can leave one.
  */
 
 /** No name of a spec has a blank. */
@@ -37,46 +42,143 @@ export function busyWaitVariant(model: Model): BusyWaitVariant | undefined {
   const { done, renumbering } = model;
   const written = asWritten(renumbering?.original ?? model);
   if (written.processes.length === 0 || (done?.kind === "literal" && done.value === true)) return undefined;
-  if (renumbering) {
-    const stamps = renumbering.families.flatMap(({ slots }) => slots);
-    return variantBesides(statisticsOf(written, stamps), model, written);
-  }
-  const first = variantBesides([], model, written);
-  const counts = statisticsOf(written);
-  const second = counts.length > 0 ? variantBesides(counts, model, written) : undefined;
-  if (!second?.hasWaitLoop) return first;
-  // A number that goes round may be the work of its loop, as in a clock.
-  const next = { ...second, mayIdle: true };
-  return first ? { ...first, needsStandstill: first.needsStandstill && next.needsStandstill, next } : next;
+  const stamps = renumbering?.families.flatMap(({ slots }) => slots) ?? [];
+  const statistics = statisticsOf(written, stamps);
+  const touches = touchesOf(written);
+  const shared = sharedSlotsOf(written);
+  const loops = written.processes.flatMap((_, process) => loopsOf(process, shared, touches, written));
+  const scope = { model, written, shared, stamps };
+
+  const isWork = ({ whole, isBlocking }: Loop): boolean =>
+    (whole.counts || whole.rounds.some((each) => each.kind === "assign" && statistics.includes(placeOf(each)))) &&
+    (isBlocking || !(whole.isOpenedByCount || whole.isOpenedByOther));
+  const work = loops.filter(isWork);
+  const waits = loops.flatMap((loop) =>
+    isWork(loop) ? [] : { ...loop, work: work.filter((each) => isWithin(each, loop)).flatMap(({ labels }) => labels) },
+  );
+  const first = variantBesides(statistics, waits, scope);
+
+  const ignored = [...new Set([...statistics, ...statisticsOf(written), ...ownPlacesOf(touches, written)])];
+  const forOthers = waits.filter(({ whole, isBlocking }) => whole.isOpenedByOther && !isBlocking);
+  const isWider = ignored.some((each) => !statistics.includes(each)) && forOthers.length > 0;
+  const second = isWider ? variantBesides(ignored, forOthers, scope) : undefined;
+
+  const changing = waits.filter((loop) => keepsChanging(loop, scope));
+  const outermost = changing.filter((loop, at) => !changing.slice(at + 1).some((each) => isWithin(loop, each)));
+  const third = outermost.length > 0 ? variantOfExits(outermost, scope) : undefined;
+  const next = second?.hasWaitLoop ? { ...second, purpose: "counts" as const, next: third } : third;
+  return first ? { ...first, next } : next;
 }
 
-function variantBesides(statistics: readonly string[], model: Model, written: Model): BusyWaitVariant | undefined {
-  const { memory, renumbering } = model;
+interface Scope {
+  readonly model: Model;
+  readonly written: Model;
+  readonly shared: ReadonlySet<number>;
+  readonly stamps: readonly number[];
+}
+
+function variantBesides(ignored: readonly string[], loops: readonly Loop[], scope: Scope): BusyWaitVariant | undefined {
+  const { model, written, shared, stamps } = scope;
   const { processes } = written;
-  const shared = sharedSlotsOf(written);
-  const whole = new Set([...shared].filter((slot) => !hasStatistic(`${slot}.`, statistics)));
-  const equal: Watched["equal"] = (slot, one, other, t) => equalBesides(statistics, `${slot}.`, one, other, t);
-  // A loop can count its tries for ever in a stamp that is local or a statistic.
-  const endless = renumbering?.families.flatMap(({ slots }) => slots).filter((slot) => !whole.has(slot)) ?? [];
-  const waits = processes.map((process) => waitLabelsOf(process, shared, written, endless));
-  const hasWaitLoop = waits.some((labels) => labels.length > 0);
-  const hasSpin = processes.some((each, at) => waits[at]?.length && maySpin(each, whole, written, endless));
+  const whole = new Set([...shared].filter((slot) => !hasStatistic(`${slot}.`, ignored)));
+  const equal: Watched["equal"] = (slot, one, other, t) => equalBesides(ignored, `${slot}.`, one, other, t);
+  // A loop can count its tries for ever in a stamp that is local or ignored.
+  const endless = stamps.filter((slot) => !whole.has(slot));
+  const spinning = loops.flatMap((loop) => {
+    const labels = labelsAround(
+      loop,
+      progressIn(loop.bodies.slice(loop.first, loop.last + 1).flat(), written, endless),
+    );
+    return labels.length === 0 ? [] : { ...loop, labels };
+  });
+  const hasSpin = processes.some(
+    (each, at) => spinning.some(({ process }) => process === at) && maySpin(each, whole, written, endless),
+  );
   // If no process can spin, a state stays stalled only if no step changes anything.
   const isInPlace = !hasSpin || processes.every((each) => idlesOnlyInPlace(each, whole, written));
   if (isInPlace && !mayStutter(written)) return undefined;
-  const { span } = model.tree.spec.name;
   const watched = withRealChanges(model, { slots: shared, whole, equal });
-  const t = new Builder(watched.model, span);
+  const t = new Builder(watched.model, model.tree.spec.name.span);
   const changes = [...watched.slots].map((slot) => {
     const now = t.place({ slot, path: [] });
     return t.not(equal(slot, now, t.node("prime", now.type, { operand: now }), t));
   });
-  const predicate = isNotStalled(watched.model, changes, waits, span);
+  const spins = processes.flatMap((each, index): Expr[] => {
+    const labels = [...new Set(spinning.flatMap(({ process, labels }) => (process === index ? labels : [])))];
+    const step = { ...stepOf(each, index), part: { text: "", labels, branches: [] } };
+    return labels.length === 0 ? [] : [t.node("enabled", BOOL, { step })];
+  });
+  const variant = withClaim(watched, t, { changes, spins }, spinning, written);
+  return { ...variant, needsStandstill: !model.memory && isInPlace };
+}
+
+/** True if a loop that waits for another process can go round for ever with a send, a count or a shared write. */
+function keepsChanging(loop: Loop, { written, shared, stamps }: Scope): boolean {
+  const { rounds, counts, isOpenedByCount, isOpenedByOther } = loop.kind;
+  const slots = slotsWrittenIn(
+    rounds.filter((each) => blocksOf(each).length === 0),
+    written,
+  );
+  const isChange = (each: Statement): boolean =>
+    each.kind === "assign"
+      ? shared.has(each.slot) &&
+        (each.value.kind !== "literal" || slots.indexOf(each.slot) < slots.lastIndexOf(each.slot))
+      : each.kind === "send";
+  if (!isOpenedByOther || !(counts || rounds.some(isChange))) return false;
+  const isProgress = progressIn(loop.bodies.slice(loop.first, loop.last + 1).flat(), written, stamps);
+  const isLimited = (each: Statement): boolean =>
+    each.kind === "receive" || (each.kind === "assign" && isOpenedByCount && isProgress(each));
+  return labelsAround(loop, isLimited).length > 0;
+}
+
+function variantOfExits(loops: readonly Loop[], { model, written }: Scope): BusyWaitVariant {
+  const watched = withRealChanges(model, { slots: new Set(), whole: new Set(), equal: (_, a, b, t) => t.equal(a, b) });
+  const t = new Builder(watched.model, model.tree.spec.name.span);
+  const forSome = (conditionOn: (isInside: Expr) => Expr): Expr[] =>
+    loops.map(({ process, labels }) => {
+      const isFalse = (instance?: Expr): Expr => t.not(conditionOn(t.node("at", BOOL, { process, instance, labels })));
+      return t.not(t.forMembers(present(watched.model.processes[process]), isFalse));
+    });
+  const leaves = forSome((operand) => t.all([operand, t.not(t.node("prime", BOOL, { operand }))]));
+  const spins = forSome((isInside) => isInside);
+  return { ...withClaim(watched, t, { changes: leaves, spins }, loops, written), purpose: "exits" };
+}
+
+interface Stall {
+  /** A step ends a stall if it meets one of these conditions. */
+  readonly changes: readonly Expr[];
+  /** One of these is true if a process runs in a loop. */
+  readonly spins: readonly Expr[];
+}
+
+function withClaim(
+  { model, guessed }: ReturnType<typeof withRealChanges>,
+  t: Builder,
+  stall: Stall,
+  loops: readonly Loop[],
+  written: Model,
+): BusyWaitVariant {
+  const { span } = model.tree.spec.name;
+  const predicate = isNotStalled(model, stall, span);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
-  const variant: Model = { ...watched.model, bindings: t.bindings, claims: [claim], fairness: [] };
-  const found = { model: variant, hasWaitLoop, needsStandstill: !memory && isInPlace };
-  if (!hasWaitLoop || watched.guessed === undefined) return found;
-  return { ...found, model: withFewGuesses(variant, watched.guessed, predicate), premise: PREMISE };
+  const variant: Model = { ...model, bindings: t.bindings, claims: [claim], fairness: [] };
+  const described = loops
+    .filter(({ isBlocking, kind }) => !isBlocking && kind.hasTest)
+    .map((loop) => describeLoop(loop, written));
+  const found = { model: variant, hasWaitLoop: loops.length > 0, loops: described, needsStandstill: false };
+  if (loops.length === 0 || guessed === undefined) return found;
+  return { ...found, model: withFewGuesses(variant, guessed, predicate), premise: PREMISE };
+}
+
+function describeLoop({ process, first, labels }: Loop, { processes, source }: Model): WaitLoop {
+  const { name, parameter, set, labels: all } = present(processes[process]);
+  const names = labels.map((label) => present(all[label]).name);
+  const isInside = `${name}${parameter ? `(${parameter.name})` : ""} at ${names.length > 1 ? `{${names.join(", ")}}` : names}`;
+  const each = parameter && set ? `forall ${parameter.name} in ${toOneLine(source.slice(set.span))}: ` : "";
+  const { name: label, span } = present(all[first]);
+  const claim = `Leaves_${name}_${label}`.replace(/[.[\]]+/g, "_");
+  const text = `property ${claim}: ${each}${isInside} ~> not ${isInside}`;
+  return { process: name, label, span, steps: names.map((step) => `${name}.${step}`), property: { name: claim, text } };
 }
 
 /** Claims that no fair cycle of stalled states guesses a wide gap. A wrong guess could lead out of a real deadlock. */
@@ -191,31 +293,78 @@ function sharedSlotsOf(model: Model): ReadonlySet<number> {
   return new Set([...shared].filter((slot) => model.variables[slot]?.scope?.kind !== "temporary"));
 }
 
-function waitLabelsOf(
-  { labels }: Process,
-  shared: ReadonlySet<number>,
-  model: Model,
-  endless: readonly number[] = [],
-): number[] {
+interface Loop {
+  readonly process: number;
+  /** The steps at all labels of the process. */
+  readonly bodies: readonly Block[];
+  /** The target and the source of the jump back. */
+  readonly first: number;
+  readonly last: number;
+  readonly labels: readonly number[];
+  /** The labels of the loops within it that are work. */
+  readonly work?: readonly number[];
+  /** True if each round blocks in `receive`. */
+  readonly isBlocking: boolean;
+  readonly kind: LoopKind;
+  /** Includes the longer rounds of the same `while`. */
+  readonly whole: LoopKind;
+}
+
+/** Returns the loops that have an exit and use a shared variable. A loop follows those within it. */
+function loopsOf(process: number, shared: ReadonlySet<number>, touches: readonly Touch[], model: Model): Loop[] {
+  const { labels } = present(model.processes[process]);
   const bodies = labels.map(({ body }) => withoutConstantTests(withoutCrash(body), model));
   const targets = bodies.map((body) => targetsOf(body));
   // A process that neither ends nor writes has nothing to wait for.
   const mayWrite = slotsWrittenIn(bodies.flat(), model).some((slot) => shared.has(slot));
   if (!mayWrite && !targets.flat().includes(labels.length - 1)) return [];
 
-  const loopOf = (first: number, last: number): number[] => {
-    const isInside = (label: number): boolean => first <= label && label <= last;
-    const code = bodies.slice(first, last + 1).flat();
-    const hasExit = targets.some((each, label) => isInside(label) && !each.every(isInside));
-    if (!hasExit || !usesAny(code, shared, model)) return [];
-    const isProgress = progressIn(code, model, endless);
-    const next = (label: number): number[] => targetsOf(present(bodies[label]), isProgress).filter(isInside);
-    const reached = new Set(next(first));
-    for (const label of reached) for (const target of next(label)) reached.add(target);
-    return reached.has(first) ? [...reached] : [];
+  const cycleOf = (first: number, last: number): number[] => {
+    const found = new Set([first]);
+    for (const to of found) for (let at = first; at <= last; at++) if (targets[at]?.includes(to)) found.add(at);
+    return [...found].sort((one, other) => one - other);
   };
-  const loops = targets.flatMap((each, last) => each.flatMap((first) => (first <= last ? loopOf(first, last) : [])));
-  return [...new Set(loops)];
+  const kindOf = (labels: readonly number[]): LoopKind =>
+    kindOfLoop({ process, labels, code: labels.map((at) => withOneIteration(present(bodies[at]))) }, touches, model);
+  // The jumps from the end of a `while` have its span or that of its label.
+  const originsOf = (from: number, to: number): string[] =>
+    statementsOf(present(bodies[from])).flatMap((each) => {
+      if (each.kind !== "goto" || each.label !== to) return [];
+      const { start, end } = /^while\b/.test(model.source.slice(each.span)) ? present(labels[to]).span : each.span;
+      return `${start} ${end}`;
+    });
+  const loopOf = (first: number, last: number): Loop[] => {
+    const isInside = (label: number): boolean => first <= label && label <= last;
+    const hasExit = targets.some((each, label) => isInside(label) && !each.every(isInside));
+    if (!hasExit || !usesAny(bodies.slice(first, last + 1).flat(), shared, model)) return [];
+    const own = originsOf(last, first);
+    const end = bodies.findLastIndex((_, from) => originsOf(from, first).some((each) => own.includes(each)));
+    const labels = cycleOf(first, last);
+    const kind = kindOf(labels);
+    const loop = { process, bodies, first, last, labels, kind, whole: end > last ? kindOf(cycleOf(first, end)) : kind };
+    return [{ ...loop, isBlocking: labelsAround(loop, ({ kind }) => kind === "receive").length === 0 }];
+  };
+  return targets.flatMap((each, last) =>
+    each
+      .toSorted((one, other) => other - one)
+      .flatMap((first) => (0 <= first && first <= last ? loopOf(first, last) : [])),
+  );
+}
+
+function isWithin(inner: Loop, outer: Loop): boolean {
+  return inner.process === outer.process && outer.first <= inner.first && inner.last <= outer.last;
+}
+
+/** Returns the labels that a loop reaches without an excluded statement, or none if it cannot go round like that. */
+function labelsAround(
+  { bodies, first, last, work }: Pick<Loop, "bodies" | "first" | "last" | "work">,
+  isExcluded: (statement: Statement) => boolean,
+): number[] {
+  const next = (label: number): number[] =>
+    targetsOf(present(bodies[label]), isExcluded).filter((target) => first <= target && target <= last);
+  const reached = new Set(next(first));
+  for (const label of reached) for (const target of next(label)) reached.add(target);
+  return reached.has(first) ? [...reached].filter((label) => !work?.includes(label)) : [];
 }
 
 function usesAny(code: Block, slots: ReadonlySet<number>, model: Model): boolean {
@@ -284,23 +433,20 @@ function withoutConstantTests(block: Block, model: Model): Block {
   });
 }
 
-/** @param waits for each process, the labels of its wait loops */
-function isNotStalled(model: Model, changes: readonly Expr[], waits: readonly number[][], span: Span): Expr {
+function stepOf({ parameter }: Process, index: number): StepReference {
+  return { kind: "process", index, arguments: parameter ? [undefined] : [] };
+}
+
+function isNotStalled(model: Model, { changes, spins }: Stall, span: Span): Expr {
   const node = { type: BOOL, span };
   const some = (parts: readonly Expr[]): Expr => joined("or", parts, span);
   const all = (parts: readonly Expr[]): Expr => joined("and", parts, span);
-  const processes = model.processes.map(
-    ({ parameter }, index): StepReference => ({ kind: "process", index, arguments: parameter ? [undefined] : [] }),
-  );
+  const processes = model.processes.map(stepOf);
   const actions = model.actions.map(({ parameters }, index): StepReference => {
     return { kind: "action", index, arguments: parameters.flatMap(({ patterns }) => patterns.map(() => undefined)) };
   });
   const mayMove = (how: { readonly outcome?: Expr }): Expr =>
     some([...processes, ...actions].map((step): Expr => ({ kind: "enabled", ...node, step, moves: true, ...how })));
-  const spins = processes.flatMap((step): Expr[] => {
-    const part = { text: "", labels: present(waits[step.index]), branches: [] };
-    return part.labels.length === 0 ? [] : [{ kind: "enabled", ...node, step: { ...step, part } }];
-  });
   return some([
     mayMove({ outcome: some(changes) }),
     all([{ kind: "not", ...node, operand: some(spins) }, mayMove({})]),

@@ -67,6 +67,6 @@ function disabledText({ name, parameters }: Action): string {
   return `not enabled ${name}${any.length === 0 ? "" : `(${any.join(", ")})`}`;
 }
 
-function toOneLine(code: string): string {
+export function toOneLine(code: string): string {
   return code.replace(/("(?:\\.|[^"\\])*")|(?:\s|\/\/.*)+/g, (_, literal?: string) => literal ?? " ");
 }

@@ -9,12 +9,21 @@ import type { Builder } from "../memory/terms.js";
  * updates of other such places read it. A place is a slot and its fields, without keys: "3.1." for `lock[i].spins`.
  */
 
-function placeOf({ slot, path }: { readonly slot: number; readonly path: readonly Access[] }): string {
+export function placeOf({ slot, path }: { readonly slot: number; readonly path: readonly Access[] }): string {
   return `${slot}.${path.map((step) => (step.kind === "field" ? `${step.field}.` : "")).join("")}`;
 }
 
-/** Returns the statistics among `stamps`. Without them, returns the computed ones that no `property` reads. */
-export function statisticsOf(model: Model, stamps?: readonly number[]): readonly string[] {
+export function overlap(one: string, other: string): boolean {
+  return one.startsWith(other) || other.startsWith(one);
+}
+
+/** Returns the needed statements, and those that they or the expressions depend on. */
+export function sliceOf(
+  statements: readonly Statement[],
+  isNeeded: (statement: Statement) => boolean,
+  model: Model,
+  exprs: readonly Expr[] = [],
+): readonly Statement[] {
   const places = new Set<string>();
   const names = new Set<number>();
   const walk = new AccessWalk(model, {
@@ -22,23 +31,16 @@ export function statisticsOf(model: Model, stamps?: readonly number[]): readonly
     expr: (expr) => expr.kind === "binding" && names.add(expr.binding.number),
   });
   const steers = (statement: Statement): boolean => {
-    if (statement.kind === "assign") {
-      const place = placeOf(statement);
-      return [...places].some((read) => read.startsWith(place) || place.startsWith(read));
-    }
+    if (statement.kind === "assign") return [...places].some((read) => overlap(read, placeOf(statement)));
     if (statement.kind === "let") {
       const bound: number[] = [];
       eachBinding(statement.pattern, ({ number }) => bound.push(number));
       return bound.some((number) => names.has(number));
     }
-    const inner = blocksOf(statement);
-    return inner.length === 0 || statement.kind === "pick" ? statement.kind !== "assert" : inner.flat().some(steers);
+    return isNeeded(statement) || blocksOf(statement).flat().some(steers);
   };
-  for (const { set } of model.actions.flatMap(({ parameters }) => parameters)) walk.visitExpr(set);
-  for (const { kind, predicate } of stamps ? [] : model.claims)
-    if (kind === "property" && predicate) walk.visitExpr(predicate);
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
-  const rest = new Set(steps.flatMap(({ body }) => statementsIn(body)));
+  for (const expr of exprs) walk.visitExpr(expr);
+  const rest = new Set(statements);
   for (let size = 0; size !== rest.size; ) {
     size = rest.size;
     for (const each of [...rest].filter(steers)) {
@@ -46,11 +48,24 @@ export function statisticsOf(model: Model, stamps?: readonly number[]): readonly
       for (const expr of ownExpressions(each)) walk.visitExpr(expr);
     }
   }
+  return statements.filter((each) => !rest.has(each));
+}
+
+/** Returns the statistics among `stamps`. Without them, returns the computed ones that no `property` reads. */
+export function statisticsOf(model: Model, stamps?: readonly number[]): readonly string[] {
+  const sets = model.actions.flatMap(({ parameters }) => parameters.map(({ set }) => set));
+  const properties = model.claims.flatMap(({ kind, predicate }) => (!stamps && kind === "property" && predicate) || []);
+  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
+  const all = steps.flatMap(({ body }) => statementsIn(body));
+  const isNeeded = (each: Statement): boolean =>
+    each.kind === "pick" || (each.kind !== "assert" && blocksOf(each).length === 0);
+  const steering = new Set(sliceOf(all, isNeeded, model, [...sets, ...properties]));
+  const rest = all.filter((each) => !steering.has(each));
   const isCount = (slot: number, value: Expr): boolean => {
     const isComputed = hasPart(value, model.definitions, ({ kind }) => kind === "arithmetic");
     return stamps ? stamps.includes(slot) && (isComputed || ["int", "range"].includes(value.type.kind)) : isComputed;
   };
-  return [...rest].flatMap((each) =>
+  return rest.flatMap((each) =>
     each.kind === "assign" && model.variables[each.slot]?.role.kind === "variable" && isCount(each.slot, each.value)
       ? placeOf(each)
       : [],

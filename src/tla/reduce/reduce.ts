@@ -5,7 +5,7 @@ import { effectsInSearch, isPrint } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";
 import { modelOf, type TlaModel } from "../engine/model.js";
 import { Heap } from "../values/index.js";
-import { withBusyWaitGoal } from "./busy-waits.js";
+import { BUSY_WAIT_GOALS, busyWaitGoalsOf } from "./busy-waits.js";
 import { controlFlowOf } from "./control-flow.js";
 import { type DeadLocal, findDeadLocals, observedVariables } from "./dead-locals.js";
 import { variablesIn } from "./patterns.js";
@@ -32,15 +32,21 @@ export function resetDeadLocals(
 }
 
 /** See `Language.busyWaitVariant`. `everystep tlc` reports no findings. */
-export function busyWaitVariant(model: TlaModel, mayIdle = false): BusyWaitVariant | undefined {
+export function busyWaitVariant(model: TlaModel): BusyWaitVariant | undefined {
   const { options } = model.machine;
-  const spec = options.staysInConstraints ? undefined : withBusyWaitGoal(model.spec, mayIdle);
-  const next = mayIdle ? undefined : busyWaitVariant(model, true);
-  if (spec === undefined) return next;
-  const machine = new Machine(spec, Heap.create(spec.order), { ...options, busyWaitGoal: { mayIdle } });
-  if (mayObserveSearch(machine)) return undefined;
-  const variant = { ...model, ...modelOf(machine, [], model.constants) };
-  return { model: variant, hasWaitLoop: true, needsStandstill: false, mayIdle, next };
+  if (options.staysInConstraints) return undefined;
+  const withGoal = busyWaitGoalsOf(model.spec);
+  let next: BusyWaitVariant | undefined;
+  for (const goal of BUSY_WAIT_GOALS.toReversed()) {
+    const found = withGoal(goal);
+    if (found === undefined) continue;
+    const machine = new Machine(found.spec, Heap.create(found.spec.order), { ...options, busyWaitGoal: goal });
+    if (mayObserveSearch(machine)) return undefined;
+    const variant = { ...model, ...modelOf(machine, [], model.constants) };
+    const flags = { mayIdle: goal === "main loops", purpose: goal === "counts" || goal === "exits" ? goal : undefined };
+    next = { model: variant, hasWaitLoop: true, loops: found.loops, needsStandstill: false, ...flags, next };
+  }
+  return next;
 }
 
 /** See `Language.maySearchAgain`. */

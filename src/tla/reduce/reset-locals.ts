@@ -11,7 +11,7 @@ import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../cor
 import type { MachineOptions } from "../engine/machine.js";
 import { specOf } from "../modules/index.js";
 import { type BranchTree, type Conjunct, type Fork, variablesSetBy } from "./branch-tree.js";
-import { withBusyWaitGoal } from "./busy-waits.js";
+import { busyWaitGoalsOf } from "./busy-waits.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
 import { splitTimeBounds } from "./time-bounds.js";
@@ -25,7 +25,7 @@ export function specWithResets(
   const loaded = specOf(input);
   dropUnreadWrites(loaded);
   const spec = isUntimed ? splitTimeBounds(loaded).spec : loaded;
-  if (busyWaitGoal) return present(withBusyWaitGoal(spec, busyWaitGoal.mayIdle));
+  if (busyWaitGoal) return present(busyWaitGoalsOf(spec)(busyWaitGoal)).spec;
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));
   const { edges, locals: dead } = findDeadLocals(flow, spec, !hasNewResets);

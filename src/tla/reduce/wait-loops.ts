@@ -1,11 +1,13 @@
 /* Finds the wait loops of a PlusCal algorithm, as steps/findings/busy-waits.ts defines them. */
 import { hasLastingCycle } from "../../base/cycles.js";
+import { present } from "../../base/present.js";
 import type { Declaration, Spec } from "../core.js";
 import { reachedFrom } from "../evaluate/index.js";
 import { findLabels } from "../pluscal/labels.js";
 import { allStatements, isEndless, type Routine, targetsIn } from "../pluscal/tree.js";
 import type { BranchTree } from "./branch-tree.js";
 import { type ControlFlow, type Jump, type LabelledAction, newEntryOf } from "./control-flow.js";
+import { assignmentsOf, kindOfLoop, type LoopKind } from "./loop-kinds.js";
 import { isSameTree, isUseOf, variablesIn } from "./patterns.js";
 import { Uses } from "./uses.js";
 
@@ -35,10 +37,6 @@ export function edgesOf({ actions }: ControlFlow, spec: Spec): readonly Edge[] {
       return { ...jump, action, routine, returnLabel, from, to: labels[next]?.routine === routine ? next : -1 };
     });
   });
-}
-
-function assignmentsOf({ conjuncts }: Jump) {
-  return conjuncts.flatMap((each) => (each.kind === "assign" ? [each] : []));
 }
 
 function returnLabelOf(jump: Jump): string | undefined {
@@ -73,28 +71,68 @@ export function withCallees(callers: readonly Edge[], edges: readonly Edge[]): r
   return [...found];
 }
 
-/** @param mayIdle selects the rounds of main loops, which may just have nothing more to do, or else the other loops */
-export function waitEdgesOf(edges: readonly Edge[], shared: readonly Declaration[], mayIdle: boolean): Edge[] {
+export interface Loop {
+  readonly head: Edge;
+  /** All edges from the labels of its cycle. */
+  readonly body: readonly Edge[];
+  /** The edges by which it can go round without progress. */
+  readonly idle: readonly Edge[];
+  /** True for the rounds of a main loop, which may just have nothing more to do. */
+  readonly mayIdle: boolean;
+  readonly kind: LoopKind;
+  /** Includes the longer rounds of the same `while`. */
+  readonly whole: LoopKind;
+}
+
+/** Returns the loops that have an exit and use a shared variable. A loop follows those within it. */
+export function loopsOf(edges: readonly Edge[], shared: readonly Declaration[], spec: Spec): Loop[] {
   const usesShared = ({ conjuncts }: Edge): boolean =>
     conjuncts.slice(1).some((each) => "expr" in each && variablesIn([each.expr]).some((used) => shared.includes(used)));
   const writesShared = (edge: Edge): boolean => assignmentsOf(edge).some(({ variable }) => shared.includes(variable));
-  const loopOf = ({ to: first, from: last, routine }: Edge): readonly Edge[] => {
+  const loopOf = (back: Edge): Loop[] => {
+    const { to: first, from: last, routine } = back;
     // A process that neither ends nor writes has nothing to wait for.
     const all = edges.filter((edge) => edge.routine === routine);
     if (all.every(({ to }) => to >= 0) && !withCallees(all, edges).some(writesShared)) return [];
     const isInside = (label: number): boolean => first <= label && label <= last;
-    const body = all.filter(({ from }) => isInside(from));
-    const code = withCallees(body, edges);
-    const hasExit = body.some((edge) => !isInside(edge.to) && !hasOnlyConstantTests(edge));
+    const inside = all.filter(({ from }) => isInside(from));
+    const code = withCallees(inside, edges);
+    const hasExit = inside.some((edge) => !isInside(edge.to) && !hasOnlyConstantTests(edge));
     if (!hasExit || !code.some(usesShared)) return [];
-    const idle = body.filter((edge) => isInside(edge.to) && !isProgress(edge, code));
+    const idle = inside.filter((edge) => isInside(edge.to) && !isProgress(edge, code));
     const reached = new Set(idle.filter(({ from }) => from === first));
     for (const { to } of reached) for (const edge of idle) if (edge.from === to) reached.add(edge);
-    return [...reached].some(({ to }) => to === first) ? [...reached] : [];
+
+    const cycleOf = (among: readonly Edge[]): readonly Edge[] => {
+      const labels = new Set([first]);
+      for (const label of labels) for (const { from, to } of among) if (to === label) labels.add(from);
+      return among.filter(({ from }) => labels.has(from));
+    };
+    const kindOf = (body: readonly Edge[]): LoopKind => {
+      const stays = ({ to }: Edge): boolean => body.some(({ from }) => from === to);
+      const exits = body.filter((edge) => !stays(edge) && !hasOnlyConstantTests(edge));
+      return kindOfLoop({ routine, rounds: withCallees(body.filter(stays), edges), exits }, edges, spec);
+    };
+    const body = cycleOf(inside);
+    const labels = labelsOfWhile(back);
+    const kind = kindOf(body);
+    const whole = labels.includes(back.action.label)
+      ? kindOf(cycleOf(all.filter(({ action }) => labels.includes(action.label))))
+      : kind;
+    const head = present(body.find(({ from }) => from === first));
+    const spins = [...reached].some(({ to }) => to === first);
+    return [{ head, body, idle: spins ? [...reached] : [], mayIdle: endsRound(back), kind, whole }];
   };
   const backwards = edges.filter(({ from, to }) => 0 <= to && to <= from);
   const distinct = new Map(backwards.map((edge) => [`${edge.from} ${edge.to}`, edge]));
-  return [...new Set([...distinct.values()].filter((edge) => endsRound(edge) === mayIdle).flatMap(loopOf))];
+  return [...distinct.values()].sort((one, other) => one.from - other.from || other.to - one.to).flatMap(loopOf);
+}
+
+/** Returns the labels of the `while` to whose head an edge leads, unless a `goto` in it does that too. */
+function labelsOfWhile({ routine, returnLabel, target }: Edge): readonly string[] {
+  const loop = allStatements(routine.body).find(({ label }) => label === (returnLabel ?? target));
+  if (loop?.kind !== "while" || targetsIn([loop]).includes(loop.label)) return [];
+  return allStatements([loop]).map(({ label }) => label);
 }
 
 /** False if each cycle in the routines of `waits` makes progress, or has a label at which it is free to leave. */

@@ -75,11 +75,13 @@ describe("no doubt is lost", () => {
 
   it.each([
     ["process P { var j: int = 0  a: while not go { j := 0  b: while j < 2 { n += 1  j += 1 } } }", true],
-    ["process P { var j: int = 0  a: while not go { j := 0  b: while j < 2 { when n >= 0  n += 1  j += 1 } } }", false],
+    ["process P { var j: int = 0  a: while not go { j := 0  b: while j < 2 { when n >= 0  n += 1  j += 1 } } }", true],
+    ["process P(i in 1..2) { a: while not go { when n >= 0  n += 1 } }", false],
     ["process P { var k: int = 0  spin: while not go { let t = k + 1  k := t } }", true],
     ["process P { spin: while not go { skip } }  process Q { var k: int = 0  w: while true { k += 1 } }", true],
   ])("only a shared stamp that steers a step is progress: %s", async (processes, isStuck) => {
-    const result = await check(modelOf(`spec S  var n: int = 0  var go: bool = false  ${processes}`));
+    const opener = "process Opener { o: either { go := true } or { skip } }";
+    const result = await check(modelOf(`spec S  var n: int = 0  var go: bool = false  ${processes}  ${opener}`));
     expect(result.renumbering).toBeDefined();
     expect(codesOf(result).some((code) => code.endsWith("busy wait"))).toBe(isStuck);
   });
@@ -170,11 +172,20 @@ it("a forced branch is no finding if only a mailbox that never drains needs it",
   expect([result.findings, strictStatusOfCheck(result, [])]).toEqual([[], "holds"]);
 });
 
-it("the note on a loop of retries advises no claim that would cost the verdict", async () => {
-  const model = modelOf(`spec S  channel requests of bool, lossy  channel replies of bool, lossy
+it("the caveat on a loop of retries advises a claim that costs no verdict", async () => {
+  const text = `spec S  channel requests of bool, lossy  channel replies of bool, lossy
     process Client { ask: send true to requests  wait: either { receive _ from replies } or { goto ask } }
     process Server { serve: receive _ from requests  send true to replies  goto serve }
-    done when Client at done`);
+    done when Client at done`;
+  const { status, ownRemarks } = await check(modelOf(text));
+  expect([status, ownRemarks]).toMatchObject(["holds", [{ code: "loop may hang" }]]);
+  expect(ownRemarks?.[0]?.message).toContain("Client at {ask, wait} ~> not Client at {ask, wait}");
+});
+
+it("the note on a spin beside a mailbox that fills advises bounds", async () => {
+  const model = modelOf(`spec S  channel log of bool  var go: bool = false
+    action Note { send true to log }  action Go { go := true }
+    process P { a: while not go { b: skip } }`);
   const { status, ownRemarks } = await check(model);
   expect(status).toBe("holds");
   expect(ownRemarks?.find(({ code }) => code === "busy wait undecided")?.message).toMatch(/with bounds too$/);

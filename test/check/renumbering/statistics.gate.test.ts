@@ -31,7 +31,7 @@ describe.each([
   ["own[i] += 1", OPEN],
   ["lock[i].spins += 1", OPEN],
   ["let next = spins + 1  spins := next  if spins > worst { worst := spins }  assert worst > 0", OPEN],
-  ["lock[i].phase := (lock[i].phase + 1) mod 3", ["holds", "busy wait may be meant: caveat"]],
+  ["lock[i].phase := (lock[i].phase + 1) mod 3", ["fails", "busy wait: doubt"]],
   ["spins := min(spins + 1, 3)", ["fails", "busy wait: doubt"]],
 ])("the statistic `%s`", (count, hang) => {
   it("hides no hang", async () => expect(await outcomeOf(locks("i", count))).toEqual(hang));
@@ -57,7 +57,7 @@ it.each([
 it.each([
   ["a property reads", "n := (n + 1) mod 3", "property Round: always eventually n == 0", []],
   ["is no count", "pick k in 0..2 { n := k }", "invariant Small: n < 3", []],
-  ["may be a count", "n := (n + 1) mod 3", "invariant Small: n < 3", ["busy wait may be meant: caveat"]],
+  ["is its work", "n := (n + 1) mod 3", "invariant Small: n < 3", []],
 ])("a loop passes `--strict` if it keeps changing a bounded number that %s", async (_, body, claim, remarks) => {
   const text = `var on: bool = true  var n: 0..3 = 0  fair process P { w: while on { ${body} } }  ${claim}`;
   expect(await outcomeOf(text)).toEqual(["holds", ...remarks]);
