@@ -1,5 +1,6 @@
 import { parse } from "node:path";
 import { isError } from "../base/diagnostic.js";
+import type { OtherModel } from "../check/vacuity/taken-elsewhere.js";
 import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
@@ -22,6 +23,8 @@ export interface TestCase {
   readonly isConfig?: boolean;
   /** Undefined if the spec has errors, and for a configuration. */
   readonly compilation: (() => FileCompilation) | undefined;
+  /** The other models of its spec, also those of other shards. */
+  readonly others?: readonly OtherModel[];
   readonly error: string | undefined;
 }
 
@@ -84,8 +87,10 @@ export class TestFile {
     if (errors !== undefined && first.models.slice(1).every(hasSameErrors))
       return [errorCase(file, errors, lineOf(first))];
     if (first.models.length === 0) throw noModels(file);
-    return first.models.map((model) => {
-      return { file, model, line: undefined, compilation: () => compile({ model }), error: undefined };
+    const all = first.models.map((model) => () => compile({ model }).model);
+    return first.models.map((model, at) => {
+      const others = all.toSpliced(at, 1);
+      return { file, model, line: undefined, compilation: () => compile({ model }), others, error: undefined };
     });
   }
 }

@@ -6,6 +6,7 @@ import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
 import { expectsOnlyProofs, listSkippedCounts, listUnmet, unreducedOptions } from "../check/expectations.js";
+import { type OtherModel, withoutTakenElsewhere } from "../check/vacuity/taken-elsewhere.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
@@ -190,7 +191,7 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
   const searched = expectsOnlyProofs(model.chosen)
     ? withoutSearch(model, model.chosen)
-    : (await runSearch(model, model.chosen, diagnostics, command, signal)).searched;
+    : (await runSearch(model, model.chosen, diagnostics, command, signal, each.others)).searched;
   const tested = await addProofs(searched, model, compilation, command, signal);
   const { isUndecided, ...outcome } = settleRemarks(tested, model.source.slice(present(model.chosen).span), command);
   const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
@@ -297,6 +298,7 @@ async function runSearch(
   warnings: readonly Diagnostic[],
   command: TestCommand,
   signal: AbortSignal,
+  others: readonly OtherModel[] = [],
 ): Promise<{ readonly searched: ModelResult; readonly result: CheckResult }> {
   const { symmetry, engine, time: seconds } = command;
   const config = isStepsModel(model) ? undefined : chosen;
@@ -318,7 +320,9 @@ async function runSearch(
   const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;
   if (failures.length > 0 && isAtLimit) failures.push(`memory was full. ${origin ?? "Use more --memory."}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
-  const remarks = listTestRemarks(result, model.source, warnings);
+  const shown =
+    end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
+  const remarks = listTestRemarks(shown, model.source, warnings);
   const boundLines = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
   const counts = shownCountsOf(result);
   const searched = { ...compared, failures, remarks, boundLines, counts, seconds: result.seconds, isUndecided };

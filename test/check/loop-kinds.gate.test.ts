@@ -56,7 +56,7 @@ describe("a loop that counts", () => {
   });
 
   it("hides neither a loop that changes nothing nor another wait", async () => {
-    const beats = `${UP} var b: 0..1 = 0  ${node("b := 1 - b")}\n`;
+    const beats = `${UP} ${node("b := 1 - b", "var b: 0..1 = 0")}\n`;
     expect(codesIn(await checkSteps(`${beats} process I { a: while up[1] { z: skip } }`))).toEqual(["busy wait"]);
     expect(codesIn(await checkSteps(beats + locks("i", "", "skip")))).toEqual(["busy wait"]);
   });

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import { check } from "../../src/check/check.js";
+import { withoutTakenElsewhere } from "../../src/check/vacuity/taken-elsewhere.js";
+import { modelOf } from "../support/spec.js";
+
+const modelWith = (max: number) =>
+  modelOf(`spec S  const Max = ${max}
+    var crashes: 1..2 -> 0.. = [_: 0]  var x: 0..1 = 0
+    action Work { x := 1 - x }
+    action Crash(n in 1..2) { when sum(crashes[k] for k in 1..2) < Max  crashes[n] += 1 }
+    action Repair { when crashes[1] == 2 + x  x := 1 }`);
+
+it.each([
+  [[], ["Crash", "Repair"]],
+  [[0, 1], ["Repair"]],
+  [[1, 2], []],
+])("beside models with the bounds %j, the untaken steps are %j", async (bounds, names) => {
+  const others = bounds.map((max) => () => modelWith(max));
+  const { findings } = await withoutTakenElsewhere(await check(modelWith(0)), [() => undefined, ...others], {});
+  expect(findings.filter(({ kind }) => kind === "step never taken")).toMatchObject(names.map((name) => ({ name })));
+});
