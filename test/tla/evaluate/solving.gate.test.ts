@@ -101,6 +101,8 @@ Next == \/ \E i \in 1..20 : \E j \in 1..13, p \in P : Step(i, j, p)
 
   test.each([
     ["disabled instances", String.raw`x = 7 * k /\ UNCHANGED <<x, y>>`],
+    ["a first guard that some share", String.raw`x + 1 = j /\ i = 3 /\ UNCHANGED <<x, y>>`],
+    ["an error in the first guard", String.raw`(x > 0 \/ 1 \div (x - j) = 7) /\ k = 0 /\ UNCHANGED <<x, y>>`],
     ["enabled instances", String.raw`x' = x /\ y = {} /\ x = 2 /\ y' \in {{k % 2}, {-1}}`],
     ["an error after a successor", String.raw`x = i /\ x' = x /\ \E d \in 1..3 : y' = {1 \div (j - d)}`],
     ["a warning", String.raw`x = k /\ x' = [<<x>> EXCEPT ![j] = 0][1] /\ y' = y`],
