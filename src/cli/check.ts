@@ -167,8 +167,9 @@ function printResumeHint({ writer, from }: ResumableCheck, check: FileCheck, res
   for (const line of isSaved ? describeResuming(result) : []) writeError(`${line}\n`);
   const seconds = result.renumberingAttempt?.seconds;
   const names = Object.keys(storedOptionsOf(settingsOf(check.file, "", check.settings)));
-  const stored = Object.fromEntries(names.map((name) => [name, false]));
-  const options = { ...stored, "--resume": [path], "--time": seconds === undefined ? [] : [`${seconds}s`] };
+  // A search may be resumed with any number of workers.
+  const omitted = Object.fromEntries([...names, "--workers"].map((name) => [name, false]));
+  const options = { ...omitted, "--resume": [path], "--time": seconds === undefined ? [] : [`${seconds}s`] };
   if (isSaved) writeError(`To resume the search: ${sanitize(formatCommand("check", check.file, options))}\n`);
   else if (!writer.hasFailed) writeError(`${writer.describeUnsaved()}\n`);
 }

@@ -68,11 +68,11 @@ describe("after a cut-off", () => {
   it("a resumed check advises what the first one did", () => {
     const shell = shellWith({ [name]: HALL });
     const cut = shell(`${first} -c N=20 --time 1s --checkpoint 'a b.saved'`);
-    const resume = "everystep check --resume 'a b.saved' --strict --memory 900m --no-spill --workers 1";
+    const resume = "everystep check --resume 'a b.saved' --strict --memory 900m --no-spill";
     expect(cut.commands.at(-1)).toBe(resume);
     const smaller = (commands: readonly string[]) => commands.filter((each) => each.includes("--const N=3"));
     expect(smaller(cut.commands)).toHaveLength(1);
-    expect(smaller(shell(`${resume} --time 1s`).commands)).toEqual(smaller(cut.commands));
+    expect(smaller(shell(`${resume} --workers 1 --time 1s`).commands)).toEqual(smaller(cut.commands));
   });
 
   it("random runs keep the variables and folders of TLA+, and no proof is advised for them", () => {
