@@ -173,7 +173,8 @@ function withClaim(
 function describeLoop({ process, first, labels }: Loop, { processes, source }: Model): WaitLoop {
   const { name, parameter, set, labels: all } = present(processes[process]);
   const names = labels.map((label) => present(all[label]).name);
-  const isInside = `${name}${parameter ? `(${parameter.name})` : ""} at ${names.length > 1 ? `{${names.join(", ")}}` : names}`;
+  const place = names.length > 1 ? `{${names.join(", ")}}` : present(names[0]);
+  const isInside = `${name}${parameter ? `(${parameter.name})` : ""} at ${place}`;
   const each = parameter && set ? `forall ${parameter.name} in ${toOneLine(source.slice(set.span))}: ` : "";
   const { name: label, span } = present(all[first]);
   const claim = `Leaves_${name}_${label}`.replace(/[.[\]]+/g, "_");

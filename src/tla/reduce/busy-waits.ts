@@ -1,4 +1,4 @@
-/* States the claims of steps/findings/busy-waits.ts for PlusCal. A state is stalled only if a process runs in a loop. */
+/* States the claims of steps/findings/busy-waits.ts for PlusCal. A stalled state has a process in a loop. */
 import { present } from "../../base/present.js";
 import type { WaitLoop } from "../../engine/language.js";
 import type { Declaration, Expr, Name, Parameter, Spec, UnaryOperator } from "../core.js";
