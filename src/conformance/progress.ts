@@ -14,7 +14,8 @@ export function progressOf(tour: Tour, begin: number): () => void {
     const spent = now() - begin;
     due = now() + Math.max(PAUSE.milliseconds, PAUSE.share * spent);
     const { engine, steps } = tour.graph;
-    const covered = `${groupDigits(tour.countCovered())} of ${groupDigits(steps)} steps of ${sanitize(engine.model.name)}`;
+    const all = `${groupDigits(steps)} steps of ${sanitize(engine.model.name)}`;
+    const covered = `${groupDigits(tour.countCovered())} of ${all}`;
     process.stderr.write(`everystep: ${covered} are covered after ${Math.round(spent / 1000)} s\n`);
   };
 }

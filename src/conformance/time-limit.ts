@@ -60,7 +60,7 @@ export async function awaitWithin<T>(milliseconds: number, result: T): Promise<A
   }
 }
 
-/** `call` gets a function that returns true until a promise, a timer or other asynchronous work is begun or resolved. */
+/** `call` gets a function that returns true until a promise is made or resolved, or a callback is scheduled. */
 export function watchingAsync<T>(call: (isIdle: () => boolean) => T): T {
   let events = 0;
   const count = (): void => void events++;
