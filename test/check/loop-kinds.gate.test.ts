@@ -83,6 +83,21 @@ describe("a retry loop", () => {
     expect(codesIn(await checkSteps(locks("1", declarations, retry)))).toEqual([]);
   });
 
+  it.each([
+    "if held[3 - i] { n := (n + 1) mod 4 } else { got := true }",
+    "if held[3 - i] { n := (n + 1) mod 4 } else { take: got := true }",
+    "if held[3 - i] { n := (n + 1) mod 4  goto second }  got := true",
+  ])("that sets its own flag is a wait: %s", async (body) => {
+    const text = `var held: 1..2 -> bool = [_: false]
+      process W(i in 1..2) {
+        var got: bool = false  var n: 0..3 = 0
+        first: held[i] := true
+        second: while not got { ${body} }
+        free: held[i] := false
+      }`;
+    expect(codesIn(await checkSteps(text))).toEqual(["busy wait"]);
+  });
+
   it("has an entry as its local if no other process has its key", async () => {
     const pair = (key: number): string => `var a: bool = false  var b: bool = false  var s: 1..2 -> bool = [_: false]
       process A { x: a := true  w: while b { s[1] := not s[1] }  y: a := false }
@@ -132,6 +147,14 @@ ${property}
   ])("a retry loop with `%s` and `%s` has the remark `%s` only if it hangs", async (variable, retry, code) => {
     expect(codesIn(await checkPlusCal(`${HELD}, ${variable}`, workers("self", retry)))).toEqual([code]);
     expect(codesIn(await checkPlusCal(`${HELD}, ${variable}`, workers("1", retry)))).toEqual([]);
+  });
+
+  it.each(["", "take:"])("a retry loop that sets its own flag is a wait, with the label `%s`", async (label) => {
+    const code = `process (W \\in 1..2) variables got = FALSE, n = 0; {
+      first: held[self] := TRUE;
+      second: while (~got) { if (held[3 - self]) { n := (n + 1) % 4 } else { ${label} got := TRUE } };
+      free: held[self] := FALSE }`;
+    expect(codesIn(await checkPlusCal(HELD, code))).toEqual(["busy wait"]);
   });
 
   it("the property of a loop that may hang decides it", async () => {

@@ -98,10 +98,15 @@ export function kindOfLoop(
   const rounds = code.flatMap((body) => leadingTo(body, (label) => labels.includes(label)));
   const exits = code.flatMap((body) => leadingTo(body, (label) => !labels.includes(label)));
   const decides = ({ kind }: Statement): boolean => ["goto", "when", "receive", "pick"].includes(kind);
-  const tests = new Set(exits.filter((each) => statementsIn([each]).some(decides)));
-  const slice = sliceOf([...rounds, ...exits], (each) => tests.has(each), model);
-  const read = touchesIn(slice, process, model);
+  const sliceOfTests = (among: Block): Block => {
+    const tests = new Set(among.filter((each) => statementsIn([each]).some(decides)));
+    return sliceOf([...rounds, ...exits], (each) => tests.has(each), model);
+  };
+  const slice = sliceOfTests(exits);
   const counts = rounds.filter((each) => isCount(each, rounds, model));
+  // If the loop sets its own flag, as in `got := true`, each of its tests may decide whether it gets there.
+  const setsFlag = rounds.some((each) => each.kind === "assign" && slice.includes(each) && !counts.includes(each));
+  const read = touchesIn(setsFlag ? sliceOfTests([...rounds, ...exits]) : slice, process, model);
   const isOfOther = (each: Touch): boolean =>
     each.isChange && each.process !== undefined && read.some((own) => mayMeet(own, each));
   return {

@@ -84,15 +84,20 @@ export function kindOfLoop(
   spec: Spec,
 ): LoopKind {
   const code = [...rounds, ...exits];
-  const read = sliceOf(exits.flatMap(testsOf), code);
+  const slice = sliceOf(exits.flatMap(testsOf), code);
   const counts = countsIn(rounds);
+  // If the loop sets its own flag, as in `got := TRUE`, each of its tests may decide whether it gets there.
+  const setsFlag = rounds
+    .flatMap(assignmentsOf)
+    .some(({ variable }) => slice.has(variable) && !counts.includes(variable));
+  const read = setsFlag ? sliceOf(code.flatMap(testsOf), code) : slice;
   const isOfOther = (edge: Edge, variable: Declaration): boolean =>
     (edge.routine !== routine || edge.action.members !== undefined) &&
     [edge, ...code].some((each) => foreignTo(each, spec).has(variable));
   return {
     rounds,
     counts: counts.length > 0,
-    isOpenedByCount: counts.some((variable) => read.has(variable)),
+    isOpenedByCount: counts.some((variable) => slice.has(variable)),
     isOpenedByOther: edges.some((edge) =>
       assignmentsOf(edge).some(({ variable }) => read.has(variable) && isOfOther(edge, variable)),
     ),
