@@ -63,6 +63,12 @@ describe("early tests", () => {
     expect(expectAsInOrder(init).faults).toHaveLength(1);
   });
 
+  test("can apply a recursive constant function", () => {
+    const before = String.raw`f[n \in Nat] == IF n = 0 THEN 0 ELSE f[n - 1] + 1`;
+    const text = moduleOf(String.raw`${SETS} /\ f[a] = 59 /\ b + c = 2`, before);
+    for (const force of ["", "scratch", "scratch-moves"]) expect(search(text, { force }).outcomes).toEqual(["59 1 1"]);
+  });
+
   function randomInit(random: Random): string {
     const name = (known: readonly string[]): string => oneOf(random, known);
     const condition = (known: readonly string[]): string => {

@@ -211,13 +211,14 @@ export abstract class Movable<T> {
     this.#moved ??= new WeakMap();
     const code = cached(this.#moved, twin, () => this.compileFor(twin));
     const { heap } = twin.run;
-    const { writer, effort, maxEffort } = heap;
+    const { writer, effort, maxEffort, hasEarlyMove } = heap;
     const { copiedWords } = twin.border;
     const isEarly = this.#place === "early";
     const outer = writer.credit;
     writer.credit = 0;
     heap.effort = 0;
     heap.maxEffort = isEarly ? this.#early.budget : Number.POSITIVE_INFINITY;
+    heap.hasEarlyMove = heap.maxEffort < Number.POSITIVE_INFINITY;
     try {
       return code();
     } catch (error) {
@@ -230,6 +231,7 @@ export abstract class Movable<T> {
       writer.credit = outer;
       heap.effort = effort;
       heap.maxEffort = maxEffort;
+      heap.hasEarlyMove = hasEarlyMove;
     }
   }
 
