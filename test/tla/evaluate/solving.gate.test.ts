@@ -69,6 +69,19 @@ describe("early tests", () => {
     for (const force of ["", "scratch", "scratch-moves"]) expect(search(text, { force }).outcomes).toEqual(["59 1 1"]);
   });
 
+  test("do not finish a huge constant that no state reaches", () => {
+    const before = String.raw`Huge == Cardinality({s \in SUBSET (1..28) : Cardinality(s) = 1})`;
+    const init = String.raw`a \in 1..1300 /\ b \in a..1 /\ c = 1 /\ (a > 1 => a < Huge)`;
+    expect(search(moduleOf(init, before)).outcomes).toEqual(["1 1 1"]);
+  });
+
+  test("evaluate a constant that costs more than one test", () => {
+    const before = String.raw`Falling == {f \in [1..5 -> 1..5] : \A i, j \in 1..5 : i < j => f[i] > f[j]}
+Only == CHOOSE f \in Falling : \A n \in 1..50000 : n + f[1] > 1`;
+    const { outcomes } = search(moduleOf([SEATS, "a = Only", B, C].join(" /\\ "), before));
+    expect(outcomes).toEqual(["<<5, 4, 3, 2, 1>> <<1, 2, 3, 4, 5>> <<3, 3, 3, 3, 3>>"]);
+  });
+
   function randomInit(random: Random): string {
     const name = (known: readonly string[]): string => oneOf(random, known);
     const condition = (known: readonly string[]): string => {

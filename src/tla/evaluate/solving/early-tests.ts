@@ -23,6 +23,8 @@ import { Trait } from "../summary.js";
 const PLAIN_PASSES = 1000;
 /** The most `Heap.effort` of an early test. The conjuncts before it may be there to keep it short. */
 const MAX_EFFORT = 10_000;
+/** All runs of a test together may exceed that by this much, as when they evaluate a constant. */
+const SPARE_EFFORT = 300_000;
 
 interface Conjunct {
   readonly term: Term;
@@ -122,11 +124,12 @@ function earlyTest(term: Term, context: Context, { level, countsWitnesses }: Goa
   const state = { id: -1, values: Int32Array.of(isSolved ? TRUE : UNSET) };
   let solutions = 0;
   let isTooLong = false;
+  let spare = SPARE_EFFORT;
   const code = deferred(() => action(term, context, { state, level, countsWitnesses }, () => ++solutions > 0));
   return (): boolean | undefined => {
     if (isTooLong) return undefined;
-    const { maxEffort } = heap;
-    heap.maxEffort = Math.min(maxEffort, heap.effort + MAX_EFFORT);
+    const { effort, maxEffort } = heap;
+    heap.maxEffort = Math.min(maxEffort, effort + MAX_EFFORT + spare);
     run.unasked += 1;
     solutions = 0;
     try {
@@ -140,6 +143,7 @@ function earlyTest(term: Term, context: Context, { level, countsWitnesses }: Goa
     } finally {
       run.unasked -= 1;
       heap.maxEffort = maxEffort;
+      spare -= Math.max(0, heap.effort - effort - MAX_EFFORT);
     }
   };
 }
