@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
@@ -77,6 +78,8 @@ export class Run {
   readonly taken: (readonly Edge[])[] = [];
   failure: Failure | undefined;
   #running: Call | undefined;
+  /** What the last call of `takeAtOnce` has observed. */
+  #early: unknown;
   #states: readonly Node[];
   #system: { readonly value: unknown } | undefined;
 
@@ -112,7 +115,17 @@ export class Run {
     } catch (error) {
       return this.#judge(call, undefined, { error });
     }
+    this.#early = values;
     return this.#judge(call, values);
+  }
+
+  /** True if the program has moved on since `takeAtOnce`. A message to an open port starts work that no hook sees. */
+  hasMovedOn(): Promise<boolean> {
+    const { driver, timeout } = this.subject;
+    return within(timeout, () => this.#copy(driver.observe(this.#system?.value))).then(
+      (values) => !isDeepStrictEqual(values, this.#early),
+      () => false,
+    );
   }
 
   /** Ends a call that the time limit of `takeAtOnce` has stopped. Returns false if the program was not running. */

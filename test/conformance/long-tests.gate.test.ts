@@ -1,3 +1,4 @@
+import { MessageChannel } from "node:worker_threads";
 import { describe, expect, it, vi } from "vitest";
 import { formatDriverTypes } from "../../src/conformance/driver-types.js";
 import { type Driver, testProgram } from "../../src/conformance/index.js";
@@ -55,6 +56,15 @@ describe("a long test", () => {
     ["an immediate", (run) => void setImmediate(run)],
   ])("waits for %s", async (_, late) => {
     expect((await testProgram(model, driverOf(late), { timeout: Infinity })).isComplete).toBe(true);
+  });
+
+  it("waits for a message to a port that was open before", async () => {
+    const { port1, port2 } = new MessageChannel();
+    const due: (() => void)[] = [];
+    port2.on("message", () => due.shift()?.());
+    const driver = driverOf((increment) => port1.postMessage(due.push(increment)));
+    const coverage = await testProgram(model, driver, { timeout: Infinity }).finally(() => port1.close());
+    expect(coverage.isComplete).toBe(true);
   });
 
   it.each<[string, () => unknown]>([
