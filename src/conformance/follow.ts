@@ -18,7 +18,7 @@ const CAREFUL_CALLS = 2000;
 /** A path hurries for this share of the time limit, and at most this long. The limit grows by as much. */
 const HURRY = { share: 0.1, milliseconds: 50 };
 
-/** Thrown if hurrying has spoilt the test: a shared time limit has stopped its own code, or it has observed too early. */
+/** Thrown if a shared time limit has stopped the test's own code, or if the test has observed too early. */
 export class Stalled {}
 
 /** @throws ConformanceError, or `Stalled` if `mayHurry` is true */
