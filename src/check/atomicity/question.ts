@@ -6,7 +6,6 @@ import type { Outline } from "../../engine/outline.js";
 import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
-import { withUnfinished } from "../further/unfinished.js";
 import type { Question } from "../further/variant-search.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { type Limits, type Race, RaceSearch } from "./race-search.js";
@@ -44,10 +43,6 @@ export function listAtomicityQuestions(first: CheckResult, model: Outline, limit
         const search = new RaceSearch(check, first, limits);
         const race = await search.findAtAnyDepth(variants.split(variants.steps), variants.claims);
         const remarks = race === undefined ? [] : await explainRace(race, variants, search);
-        const { signal } = limits();
-        // The checkpoint stays, so that a resumed check can still find the race.
-        if (remarks.length === 0 && signal?.aborted && signal.reason !== "memory")
-          return (result) => withUnfinished(result, "the search for races within steps", claims);
         return (result) => withRemarks(result, remarks.length === 0 && search.isWalking ? [note] : remarks);
       },
     },

@@ -8,6 +8,7 @@ import { splitVariantsOf } from "../atomicity/question.js";
 import { listBusyWaitQuestions, listVariants } from "../busy-waits/question.js";
 import { listQuestions, listWithinStack } from "../caveats.js";
 import { checkClaims } from "../check-claims.js";
+import { listUnrefuted, withUnfinished } from "../further/unfinished.js";
 import { answerAll, type CheckVariant, type Question } from "../further/variant-search.js";
 import type { Check, InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
@@ -54,7 +55,12 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
   // A variant that is compiled from the text has all constraints again.
   const dropped = model.constraints.filter((each) => !hasConstraint(real, each.name)).map(({ name }) => name);
   const checkWithout: Check = (variant, own) => checkClaims(withoutConstraints(variant, dropped), own);
-  return finish(await answerAll(questions, base, options, checkWithout, clock));
+  const answered = await answerAll(questions, base, options, checkWithout, clock);
+  const isStopped = options.signal?.aborted && options.signal.reason !== "memory";
+  const mayHaveRace = questions.some(({ name }) => name === "accesses") && !hasRemark(answered, "depends on atomicity");
+  // The checkpoint then stays, so that a resumed check can still find the race.
+  const open = isStopped && mayHaveRace ? listUnrefuted(answered) : [];
+  return finish(withUnfinished(answered, "the search for races within steps", open));
 }
 
 function hasConstraint({ constraints }: Outline, name: string): boolean {

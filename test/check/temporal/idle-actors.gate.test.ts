@@ -275,8 +275,9 @@ function confirm(
   const enabled = indices.filter((at) => states[at]?.values[slot] !== rule.excluded);
   const actor = present(idle).find(({ step }) => asLabelStep(step).name === rule.name);
   const taken = [back, ...states.slice(start + 1).map(({ step }) => step)];
-  const isUnlisted = enabled.length === 0 && rule.fairness === 0 && rules.some(({ fairness }) => fairness > 0);
-  expect(actor === undefined).toBe(isUnlisted || taken.some((step) => step && asLabelStep(step).name === rule.name));
+  const isHidden = enabled.length === 0 && rule.fairness === 0 && rules.some(({ fairness }) => fairness > 0);
+  expect(actor?.lacksFairness === true).toBe(isHidden);
+  expect(actor === undefined).toBe(taken.some((step) => step && asLabelStep(step).name === rule.name));
   if (actor === undefined) return "moving";
   expect(actor.cause).toBe(enabled.length === 0 ? "blocked" : ["unfair", "interrupted"][rule.fairness]);
   expect(actor.enabledIn).toBe(enabled.length < indices.length ? enabled[0] : undefined);
