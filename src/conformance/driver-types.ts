@@ -26,7 +26,7 @@ export function formatDriverTypes(model: Outline): string {
   const engine = languageOf(model).engine(model, []);
   const calls = engine.calls();
   const { signatures: chains, definitions } = calls;
-  const names = new TypeNames(calls.records ?? []);
+  const names = new TypeNames(calls.types ?? []);
   const action = (signature: Signature, mark = ""): string => formatAction(signature, mark, names);
   const variables = engine.variables.filter((variable) => !isInternal(variable));
   const shown = variables.map((each) => ({ ...each, ...viewOf(engine, calls, engine.variables.indexOf(each)) }));
@@ -74,7 +74,7 @@ const TAKEN = /^(State|Observed|Actions|Driver|System|Map|Set|Array|ReadonlyArra
 class TypeNames {
   readonly #texts = new Map<string, string>();
 
-  constructor(readonly records: NonNullable<Calls<unknown>["records"]>) {}
+  constructor(readonly declared: NonNullable<Calls<unknown>["types"]>) {}
 
   get declarations(): string[] {
     return [...this.#texts].map(([name, text]) => `export type ${name} = ${text};`);
@@ -89,10 +89,11 @@ class TypeNames {
   }
 
   #nameOf(type: Type): string | undefined {
-    if (type.kind === "variants" || type.kind === "symmetric") return type.name;
+    if (type.kind === "variants" || type.kind === "symmetric")
+      return this.declared.find(({ name }) => name === type.name)?.name;
     if (type.kind !== "record") return undefined;
     const own = type.fields.map(({ name }) => name).toSorted();
-    const [only, other] = this.records.filter(({ fields }) => fields.toSorted().join() === own.join());
+    const [only, other] = this.declared.filter(({ fields }) => fields.toSorted().join() === own.join());
     return other === undefined ? only?.name : undefined;
   }
 }

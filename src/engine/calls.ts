@@ -13,8 +13,8 @@ export interface Calls<S> {
   readonly signatures: readonly (readonly Signature[])[];
   /** The constants, and the definitions without parameters. `Engine.query` refuses those that are about steps. */
   readonly definitions: readonly string[];
-  /** The declared record types. A `Type` has no name for them. */
-  readonly records?: readonly { readonly name: string; readonly fields: readonly string[] }[];
+  /** The declared types, with the fields of the records. The `Type` of a record has no name. */
+  readonly types?: readonly { readonly name: string; readonly fields: readonly string[] }[];
   /**
    * Lists the branches out of a state in their fixed order. It may leave out those that are not `wanted`.
    *

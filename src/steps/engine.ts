@@ -77,7 +77,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     shows: (state) => model.shows.flatMap((show) => linesOf(show, system.frame(state))),
     describeStep: (state, branch) => describeBranch(system, state, branch),
     branches: (state) => describeBranches(system, state),
-    calls: () => ({ ...callsOf(system, definitionNames(model)), records: declaredRecords(model) }),
+    calls: () => ({ ...callsOf(system, definitionNames(model)), types: declaredTypes(model) }),
     query: (text, kind) => queries.compile(text, kind),
     code: stepCodeOf(system, (step, executed) => executedSpans(model, step, executed)),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
@@ -103,12 +103,12 @@ function definitionNames({ tree }: Model): readonly string[] {
   );
 }
 
-function declaredRecords({ tree }: Model) {
-  return tree.spec.declarations.flatMap((each) =>
-    each.kind === "type" && each.definition.kind === "recordType"
-      ? { name: each.name.text, fields: each.definition.fields.map(({ name }) => name.text) }
-      : [],
-  );
+function declaredTypes({ tree }: Model) {
+  return tree.spec.declarations.flatMap((each) => {
+    if (each.kind !== "type") return [];
+    const fields = each.definition.kind === "recordType" ? each.definition.fields : [];
+    return { name: each.name.text, fields: fields.map(({ name }) => name.text) };
+  });
 }
 
 /** Constants from outside follow the text in any order, so their values count. */
