@@ -9,7 +9,9 @@ import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { isStateInvariant } from "../../src/engine/outline.js";
 import type { Remark, RemarkLevel } from "../../src/engine/remark.js";
+import type { Bounded } from "../../src/engine/result.js";
 import type { Failure } from "../../src/explore/failure.js";
+import { languageOf } from "../../src/languages.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
 import { formatAssumedLines } from "../../src/report/advice/assumed.js";
 import { caveatsOf, isSerious } from "../../src/report/advice/crashes.js";
@@ -30,6 +32,7 @@ import { explainFairness } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatRejectionLines } from "../../src/report/rejected-log.js";
 import { formatRemarkSentence } from "../../src/report/remarks/format.js";
+import { describeNewRungs, describeRungs } from "../../src/report/remarks/ladder.js";
 import { LEVELS, levelOf } from "../../src/report/remarks/levels.js";
 import { levelOfWarning, type Warning, withoutAccepted } from "../../src/report/remarks/of-warnings.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
@@ -55,6 +58,9 @@ export type CheckReport =
       readonly errors?: undefined;
       readonly status: CheckResult["status"];
       readonly isTimedOut: boolean;
+      /** What searches within bounds have shown, and whether to offer them the whole time. */
+      readonly rungs: readonly string[];
+      readonly offersBounds: boolean;
       /** `Fails: MutualExclusion.` */
       readonly headline: string;
       /** Stands beside the headline: `As expected.` */
@@ -134,6 +140,7 @@ export const MEMORY = 2 ** 31;
 interface CheckRequest {
   readonly spec: SpecInput;
   readonly seconds?: number | undefined;
+  readonly isBounded?: boolean | undefined;
   /** A saved result, which replaces the search. */
   readonly result?: CheckResult | undefined;
 }
@@ -144,7 +151,7 @@ export interface CheckProgress extends Progress {
 }
 
 export async function checkSpec(
-  { spec, seconds, result: saved }: CheckRequest,
+  { spec, seconds, isBounded, result: saved }: CheckRequest,
   { signal, progress }: Context<CheckProgress>,
 ): Promise<CheckReport> {
   const proposal = !saved && mayPropose(spec) ? await (await import("./tla.js")).newProposal(spec) : undefined;
@@ -154,11 +161,16 @@ export async function checkSpec(
     return { errors: compiled.diagnostics.map((each) => specError(each, compiled.source, spec)) };
   const all = spec.allClaims ? { claims: compiled.model.claims.map(({ name }) => name), continue: true } : {};
   let news: readonly string[] = [];
+  let rungs: readonly string[] = [];
   const onInterim = (interim: CheckResult, searched: Outline): void => {
     news = describeInterim(interim, searched, "Cancel");
   };
-  const onProgress = (now: Progress): void => progress({ ...now, news });
-  const options = { ...all, signal, memory: MEMORY, onProgress, onInterim };
+  const onProgress = (now: Progress): void => progress({ ...now, news: [...news, ...rungs] });
+  const onRung = (bounded: Bounded): void => {
+    rungs = describeNewRungs(bounded).map((line) => `Within bounds: ${line}`);
+  };
+  const listeners = { onProgress, onInterim, onRung };
+  const options = { ...all, signal, memory: MEMORY, bounded: isBounded || undefined, ...listeners };
   const { result, compilation } = saved
     ? { result: saved, compilation: compiled }
     : await checkBothVersions(compiled, {
@@ -195,6 +207,8 @@ export async function checkSpec(
   return {
     status: result.status,
     isTimedOut: result.cut?.kind === "time",
+    rungs: describeRungs(result, false).map((line) => line.trim()),
+    offersBounds: result.status === "incomplete" && result.cut !== undefined && !isBounded && hasBounds(model),
     noStart: formatBlocked(result.noStart ?? []),
     rejection: result.rejection && formatRejectionLines(result.rejection, plain).slice(1).join("\n"),
     crashTraces: formatEvidence(result, source),
@@ -236,6 +250,10 @@ function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table
   if (span.end === 0) return { message, line: undefined };
   const { source, span: inFile } = table.locate(span);
   return { message, ...placeIn(source, inFile, source.name === table.name) };
+}
+
+function hasBounds(model: Outline): boolean {
+  return Object.keys(languageOf(model).rungs?.(model).lowest ?? {}).length > 0;
 }
 
 function hasGap(result: CheckResult, warnings: readonly Warning[]): boolean {

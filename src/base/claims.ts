@@ -1,3 +1,4 @@
+import type { Bounds } from "./bounds.js";
 import type { Span } from "./source.js";
 
 /* What a spec claims and a model expects, in any language. */
@@ -32,6 +33,8 @@ export interface ChosenModel {
   readonly expectations: readonly Expectation[];
   /** Present if it has the word `reduced`. */
   readonly isReduced?: true;
+  /** Present if it has the line `bounded`. Its expectations are then about that rung. */
+  readonly bounds?: Bounds;
   /** Absent if there are none. */
   readonly proofs?: readonly ExpectedProof[];
   /** If it expects a failure: a model that expects none, and the failing claims that the latter omits. */

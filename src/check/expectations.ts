@@ -25,10 +25,11 @@ export interface ExpectationOutcome {
  *   it, a reduced check of claims about steps or behaviours passes if only that check could show a mismatch
  */
 export function compareExpectations(
-  result: CheckResult,
+  given: CheckResult,
   model: ChosenModel,
   unreduced?: CheckResult,
 ): readonly ExpectationOutcome[] {
+  const result = model.bounds ? asSeenFromRung(given) : given;
   const hasStepClaims = result.claims.some((claim) => isAboutSteps(claim) && claim.status !== "not selected");
   const isAccepted = (expected: Expectation): boolean =>
     isOfOtherReduction(expected, result, model) ||
@@ -41,6 +42,18 @@ export function compareExpectations(
   );
   const all = model.expectations.length === 0 && !expectsOnlyProofs(model) ? expectEveryClaim(result) : [];
   return [...written, ...all, ...listRefutedProofs(result, model), ...implicitExpectations(result, model)];
+}
+
+/** In a model with bounds, `holds` expects that its rung covers the claim. */
+function asSeenFromRung(result: CheckResult): CheckResult {
+  const rung = result.bounded?.rung ?? result.bounded?.renumbered;
+  if (rung === undefined) return result;
+  const covered = [...rung.claims, ...rung.loops];
+  const claims = result.claims.map((claim): ClaimResult => {
+    if (claim.status !== "undecided") return claim;
+    return covered.includes(claim.name) ? { ...claim, status: "holds" } : claim;
+  });
+  return { ...result, claims, exact: true };
 }
 
 /** Returns a sentence for each expectation that the result does not meet. */

@@ -33,7 +33,7 @@ import { limitAssumptions, onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, figureOfRun, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
-import { interimPrinter, ProgressLine, showPhase } from "./progress.js";
+import { interimPrinter, ProgressLine, rungPrinter, showPhase } from "./progress.js";
 import { describeProofs } from "./prove/proof-groups.js";
 import { onLargeSpec, readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
@@ -53,7 +53,7 @@ export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOpt
 
 const checkLocally: Host["check"] = (model, options, resources) =>
   checkWithin(model, options, resources, (each, bounded) =>
-    checkThenWalk(each, { ...bounded, onInterim: interimPrinter(resources) }),
+    checkThenWalk(each, { ...bounded, onInterim: interimPrinter(resources), onRung: rungPrinter() }),
   );
 
 const host: Host = {

@@ -25,6 +25,7 @@ import {
   collectNames,
   graphFormats,
   normalizeName,
+  parseBounds,
   parseCount,
   parseDuration,
   parseSeed,
@@ -144,6 +145,11 @@ function check(): Command {
     .option("--strict", "fail on findings and doubts; `holds within` is incomplete")
     .option("--no-symmetry", "visit every state, without symmetry reduction")
     .option("--reduce", "visit fewer states, with the same verdicts")
+    .addOption(
+      new Option("--bounded [bounds]", "search within rising bounds, or within messages=3,numbers=2")
+        .argParser(parseBounds)
+        .conflicts(["checkpoint", "resume", "cluster", "store"]),
+    )
     .option("--why", "show where the failure became unavoidable")
     .addOption(formatOption())
     .option("-o, --out <file>", "save the run; `everystep trace` shows it again")

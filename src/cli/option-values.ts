@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from "commander";
+import { type Bounds, DIMENSIONS } from "../base/bounds.js";
 import { limits } from "../base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
@@ -11,6 +12,16 @@ export function parseCount(text: string): number {
   if (!Number.isSafeInteger(value) || value < 1)
     throw new InvalidArgumentError("It must be a whole number of 1 or more.");
   return value;
+}
+
+/** Parses `messages=3,numbers=2`. */
+export function parseBounds(text: string): Bounds {
+  const pairs = text.split(",").map((each) => /^([a-z]+)=(\d{1,9})$/.exec(each.trim()) ?? []);
+  const names = new Set(pairs.map(([, name]) => DIMENSIONS.find((each) => each === name)));
+  if (!names.has(undefined) && names.size === pairs.length)
+    return Object.fromEntries(pairs.map(([, name, most]) => [name, Number(most)]));
+  const order = text.includes("=") ? "" : " Write the file before `--bounded`.";
+  throw new InvalidArgumentError(`It must be like messages=3,numbers=2,lists=1, with each name at most once.${order}`);
 }
 
 /** Maximum number of useful threads. Each uses some 9 MiB. */

@@ -1,11 +1,13 @@
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
+import type { Bounded } from "../engine/result.js";
 import type { CheckResult, InductionProgress, Progress } from "../index.js";
 import { commandFlagsOf, type FileCheckSettings } from "../node/file-check.js";
 import { describeInterim } from "../report/advice/large-search.js";
 import { formatSlowdown } from "../report/findings.js";
 import { formatTypeCorrect } from "../report/induction.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
+import { describeNewRungs } from "../report/remarks/ladder.js";
 import { send } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError } from "./terminal.js";
 
@@ -48,6 +50,16 @@ export function interimPrinter(settings: FileCheckSettings): (interim: CheckResu
     if (lines.length === 0) return;
     printed = news;
     writeError(`${styleFor(process.stderr).caution("Long search:")} ${lines.join("\n")}\n`);
+  };
+}
+
+/** Returns a listener that prints each complete rung. */
+export function rungPrinter(): (bounded: Bounded) => void {
+  let before: Bounded = {};
+  return (bounded) => {
+    for (const line of describeNewRungs(bounded, before))
+      writeError(`${styleFor(process.stderr).faint("Within bounds:")} ${line}\n`);
+    before = bounded;
   };
 }
 

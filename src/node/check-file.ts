@@ -38,7 +38,7 @@ export interface CheckFileOptions
   extends CompileFileOptions,
     Omit<
       FileCheckSettings,
-      "warn" | "isStored" | "mayLackConfig" | "simulationSeed" | "varying" | keyof CompileFileOptions
+      "warn" | "isStored" | "mayLackConfig" | "simulationSeed" | "varying" | "bounded" | keyof CompileFileOptions
     >,
     Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile"> {
   /** Receives what the command prints to standard error about checkpoints. Default: `console.warn`. */

@@ -138,6 +138,18 @@ function Done({ session, spec, report }: DoneProps) {
           {tone === "good" && <ProofLink session={session} text="Why is it true?" />}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
+        {report.rungs.map((line) => (
+          <p key={line} class="surprise rung">
+            <Prose text={line} />
+          </p>
+        ))}
+        {report.offersBounds && labOf(spec) === undefined && (
+          <p>
+            <button type="button" onClick={() => session.checkWithinBounds()}>
+              Check within bounds
+            </button>
+          </p>
+        )}
         {isTimedOut && (
           <p class="surprise">
             <b>Check</b> searches without a time limit.

@@ -168,14 +168,19 @@ export class Session {
     await this.check(AUTOMATIC_CHECK_SECONDS, undefined, false);
   }
 
+  /** Searches within rising bounds, until it is cancelled. */
+  checkWithinBounds(): Promise<void> {
+    return this.check(undefined, undefined, true, true);
+  }
+
   /** Checks the spec and shows its first failure. */
-  async check(seconds?: number, result?: CheckResult, isHintWanted = true): Promise<void> {
+  async check(seconds?: number, result?: CheckResult, isHintWanted = true, isBounded = false): Promise<void> {
     const spec = this.spec.peek();
     this.#isHintWanted = isHintWanted;
     // If the spec has errors, the check reports them.
     const showStart = (): unknown => labOf(spec) === undefined && this.#showStart(spec).catch(() => {});
     const timer = setTimeout(showStart, LONG_CHECK_MS);
-    const outcomes = await this.#runCheck(spec, seconds, result);
+    const outcomes = await this.#runCheck(spec, seconds, result, isBounded);
     clearTimeout(timer);
     if (outcomes === undefined) return;
     const run = this.run.peek();
@@ -261,7 +266,12 @@ export class Session {
   }
 
   /** Returns undefined if the spec has errors, or if a later check has replaced this one. */
-  async #runCheck(spec: SpecInput, seconds?: number, result?: CheckResult): Promise<readonly Outcome[] | undefined> {
+  async #runCheck(
+    spec: SpecInput,
+    seconds?: number,
+    result?: CheckResult,
+    isBounded?: boolean,
+  ): Promise<readonly Outcome[] | undefined> {
     this.#switchTo(spec);
     const controller = new AbortController();
     const cancel = (): void => controller.abort();
@@ -279,7 +289,7 @@ export class Session {
       const lab = await grade(spec, this.workers, controller.signal);
       if (!isCurrent()) return undefined;
       const options = { signal: controller.signal, onProgress };
-      const request = { spec, seconds: lab === undefined ? seconds : AUTOMATIC_CHECK_SECONDS, result };
+      const request = { spec, seconds: lab === undefined ? seconds : AUTOMATIC_CHECK_SECONDS, result, isBounded };
       const isGraded = lab === undefined || lab.status === "right" || lab.status === "wrong";
       const report = isGraded ? await this.workers.search.call("checkSpec", request, options) : { errors: [] };
       if (!isCurrent()) return undefined;

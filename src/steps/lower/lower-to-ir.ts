@@ -238,8 +238,8 @@ function lowerClaims(
 /** Returns the claims that some model names. Undefined if a model checks all of them, or if there are no models. */
 function namedByModels(declared: readonly ast.Declaration[]): ReadonlySet<string> | undefined {
   const models = declarationsOf(declared, "model");
-  if (models.length === 0 || models.some(({ expectations }) => expectations.every(({ kind }) => kind === "reduced")))
-    return undefined;
+  const isSetting = ({ kind }: ast.Expectation): boolean => kind === "reduced" || kind === "bounded";
+  if (models.length === 0 || models.some(({ expectations }) => expectations.every(isSetting))) return undefined;
   const claims = models.flatMap(({ expectations }) =>
     expectations.flatMap((each) => ("claims" in each ? each.claims : [])),
   );
@@ -287,6 +287,7 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
         }));
       case "proved":
       case "reduced":
+      case "bounded":
         return [];
       case "deadlock":
         return [{ kind: "deadlock", span }];
@@ -303,6 +304,7 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
         span,
       })),
     );
+  const bounds = chosen.expectations.flatMap((each) => (each.kind === "bounded" ? each.bounds : []));
   const comparison = chosen.comparison && { comparison: lowerComparison(chosen.comparison) };
   return {
     name: chosen.name.text,
@@ -311,6 +313,7 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
     ...(proofs.length > 0 && { proofs }),
     ...comparison,
     ...(chosen.expectations.some(({ kind }) => kind === "reduced") && { isReduced: true }),
+    ...(bounds.length > 0 && { bounds: Object.fromEntries(bounds) }),
     span: chosen.span,
   };
 }

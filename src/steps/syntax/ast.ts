@@ -1,3 +1,4 @@
+import type { Dimension } from "../../base/bounds.js";
 import type { Span } from "../../base/source.js";
 import type { Arm, Binder, Comment, Expr, Name, Node, Pattern, Template, TypeExpr } from "./ast/expressions.js";
 import type { MemoryLine } from "./ast/memory.js";
@@ -298,6 +299,8 @@ export type Expectation =
   | { readonly kind: "proved"; readonly span: Span; readonly claims: readonly Name[]; readonly every: readonly Name[] }
   | { readonly kind: "deadlock"; readonly span: Span }
   | { readonly kind: "reduced"; readonly span: Span }
+  /** `bounded messages 3, numbers 2` */
+  | { readonly kind: "bounded"; readonly span: Span; readonly bounds: readonly (readonly [Dimension, number])[] }
   | { readonly kind: "states" | "steps" | "depth"; readonly span: Span; readonly count: number };
 
 export interface Block extends Node {

@@ -2,10 +2,10 @@ import { type ArmSet, hasArm } from "../../../engine/arms.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
 import type { Model } from "../../model.js";
 
-/** Adds the findings that `markProgress` has prepared, and drops those about the steps of buffers. */
+/** Adds the findings that `markProgress` or a rung has prepared, and drops those about the steps of buffers. */
 export function withIdleSplitSteps(result: CheckResult, taken: ArmSet, model: Model): CheckResult {
   const { memory, arms = [], actions } = model;
-  if (memory === undefined) return result;
+  if (memory === undefined && !arms.some(({ reports }) => reports)) return result;
   const nameOf = (finding: Finding) => ("name" in finding ? finding.name : undefined);
   const findings = result.findings.filter(
     (each) => !actions.some(({ name, ofBuffer }) => ofBuffer && name === nameOf(each)),

@@ -1,4 +1,5 @@
 import type { Node } from "ohm-js";
+import type { Dimension } from "../../../base/bounds.js";
 import { cover } from "../../../base/source.js";
 import type {
   ClaimKind,
@@ -157,6 +158,11 @@ function expectationOf(form: Node): Expectation {
     }
     case "Expectation_reduced":
       return { kind: "reduced", span };
+    case "Expectation_bounded": {
+      const boundOf = (bound: Node) =>
+        [bound.child(0).sourceString as Dimension, Number(bound.child(1).sourceString)] as const;
+      return { kind: "bounded", bounds: listOf(form.child(1)).map(boundOf), span };
+    }
     case "Expectation_deadlock":
       return { kind: "deadlock", span };
     default: {

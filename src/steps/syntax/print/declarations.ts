@@ -231,6 +231,8 @@ function expectationDoc(expectation: Expectation, ctx: PrintContext): Doc {
     case "deadlock":
     case "reduced":
       return expectation.kind;
+    case "bounded":
+      return `bounded ${expectation.bounds.map((each) => each.join(" ")).join(", ")}`;
     case "states":
     case "steps":
     case "depth":

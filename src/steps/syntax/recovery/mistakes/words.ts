@@ -105,6 +105,7 @@ export const EXPECTATIONS = [
   "steps",
   "depth",
   "reduced",
+  "bounded",
   "compare",
   ...MEMORY_LINE_WORDS,
 ];

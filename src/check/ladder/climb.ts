@@ -1,0 +1,174 @@
+import type { Bounds, Dimension } from "../../base/bounds.js";
+import { present } from "../../base/present.js";
+import type { RungModel, Rungs, StampVariant } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult, ClaimResult, Rung } from "../../engine/result.js";
+import { checkClaims } from "../check-claims.js";
+import { searchBeside } from "../further/search-beside.js";
+import type { InternalOptions, Pause } from "../options.js";
+import { isGranted } from "../outcome/grant-holds.js";
+import type { Clock } from "../progress.js";
+import { selectClaims } from "../select-claims.js";
+import { RisingBounds } from "./rising-bounds.js";
+import { Turns } from "./turns.js";
+
+/** A rung runs in the interpreter, which needs no compilation, until it has this many states. */
+const TINY = 60;
+/** What compiling a rung costs, in steps. */
+const WORK_OF_START = 100_000;
+/** The same for a step of a renumbered variant. */
+const WORK_OF_RENUMBERED_STEP = 2;
+
+/** What all climbs of a check share. */
+export interface Ground {
+  readonly model: Outline;
+  readonly rungs: Rungs;
+  readonly options: InternalOptions;
+  readonly clock: Clock;
+  /** True if the progress is that of another search. */
+  readonly isBeside: boolean;
+  onRung(): void;
+}
+
+/**
+ * Searches a spec, or its renumbered variant, within rising bounds. It ends as:
+ *
+ * - `top`: no bound has cut a state.
+ * - `failed`: a rung has a violation. In a variant, that may be false.
+ * - `stopped`: by a limit, or after its only rung.
+ */
+export class Climb {
+  readonly turns = new Turns((pause) => this.#climb(pause));
+  end: "top" | "failed" | "stopped" | undefined;
+  /** The highest complete rung, unless that has only initial states. */
+  rung: Rung | undefined;
+  /** The latest search, and the conditions of its rung. */
+  latest: { readonly found: CheckResult; readonly conditions: readonly string[] } | undefined;
+  /** The dimensions that have ever cut a state. */
+  readonly cutting = new Set<Dimension>();
+  /** In steps. */
+  work = 0;
+  readonly #rising: RisingBounds;
+  readonly #claims: readonly string[];
+  /** The steps that have never ended inside a rung, and the properties that some fair run inside has put to the test. */
+  #watched: readonly string[];
+  #tested: readonly string[] = [];
+
+  constructor(
+    readonly ground: Ground,
+    bounds: Bounds,
+    readonly isSingle: boolean,
+    readonly variant?: StampVariant,
+  ) {
+    const { model, options, rungs } = ground;
+    const claims = (variant?.claims ?? selectClaims(model, options.claims)).map((at) => present(model.claims[at]));
+    // Within bounds, a state may only seem to be a point of no return.
+    this.#claims = claims.flatMap(({ kind, name }) => (kind === "always possible" ? [] : name));
+    this.#rising = new RisingBounds(bounds);
+    this.#watched = rungs.steps;
+  }
+
+  async #climb(pause: () => Promise<void>): Promise<void> {
+    const { model, rungs, onRung } = this.ground;
+    while (this.end === undefined) {
+      const { bounds } = this.#rising;
+      const probed = this.#claims.filter((name) => !this.#tested.includes(name));
+      const written = rungs.within(bounds, { base: this.variant?.model ?? model, watched: this.#watched, probed });
+      const found = await this.#search(written, pause);
+      const cut = found.constraints.flatMap(({ name, outside }) => (outside > 0 ? name : []));
+      const cutting = [...new Set(cut.flatMap((name) => written.dimensions.get(name) ?? []))];
+      const conditions = [...written.dimensions.keys()].filter((name) => cut.includes(name));
+      const own = model.constraints.map(({ name }) => name).filter((name) => cut.includes(name));
+      this.latest = { found, conditions };
+      if (found.faults.length > 0 || found.claims.slice(0, 1 + model.claims.length).some(isViolated))
+        this.end = "failed";
+      // The size limit of a variant, or the bound of a monitor, may have cut states too.
+      else if (!found.exact || found.cut || (this.variant && conditions.length + own.length < cut.length))
+        this.end = "stopped";
+      else if (cutting.length === 0) this.end = "top";
+      const isComplete = found.exact && found.cut === undefined && cutting.length > 0;
+      if (!isComplete || (this.end !== undefined && (this.variant || !this.isSingle))) return;
+      for (const dimension of cutting) this.cutting.add(dimension);
+      const within = cut.filter((name) => !conditions.includes(name));
+      const rung = this.#describe(found, written, Object.fromEntries(cutting.map((each) => [each, bounds[each]])));
+      if (found.counts.depth > 1) {
+        this.rung = { ...rung, conditions, ...(within.length > 0 && { within }) };
+        if (this.end === undefined) onRung();
+      }
+      if (this.isSingle) this.end ??= "stopped";
+      else this.#rising.raise(cutting, found.counts.states);
+      if (this.end === undefined) await pause();
+    }
+  }
+
+  async #search(written: RungModel, pause: () => Promise<void>): Promise<CheckResult> {
+    const { options, clock, isBeside } = this.ground;
+    const before = this.work + WORK_OF_START;
+    const takeTurns: Pause = async ({ counts }) => {
+      this.work = before + counts.steps * (this.variant ? WORK_OF_RENUMBERED_STEP : 1);
+      await pause();
+      return undefined;
+    };
+    const own: InternalOptions = {
+      claims: [...this.#claims, ...written.probes.values()],
+      // Partial orders change how many messages are in flight.
+      reduce: false,
+      workers: 1,
+      isVariant: true,
+      isTemporalAtEnd: true,
+      isTemporalOnlyIfComplete: true,
+      // A checkpoint belongs to the search of the spec itself.
+      log: undefined,
+      why: options.why,
+      pauses: [takeTurns],
+    };
+    const { onProgress, ...silent } = options;
+    const size = {
+      counts: { states: 0, steps: 0, depth: 0 },
+      engine: { name: "generated", refused: undefined },
+    } as const;
+    const search = (more: InternalOptions): Promise<CheckResult> =>
+      searchBeside(checkClaims, written.model, { options: silent, clock, size, isInPause: true }, { ...own, ...more });
+    const mayBeTiny = !this.isSingle && (this.latest?.found.counts.states ?? 0) < TINY / 3;
+    const tiny = mayBeTiny ? await search({ engine: "reference", maxStates: TINY, pauses: [] }) : undefined;
+    if (tiny !== undefined && tiny.cut?.kind !== "max-states") return tiny;
+    const showProgress: InternalOptions["onProgress"] = (now) =>
+      onProgress?.({ ...now, seconds: clock.totalSeconds() });
+    const found = await search(isBeside ? {} : { onProgress: showProgress });
+    this.work = Math.max(this.work, before);
+    return found;
+  }
+
+  #describe(found: CheckResult, { probes }: RungModel, bounds: Bounds): Omit<Rung, "conditions"> {
+    const { model } = this.ground;
+    const hasFailed = (name: string | undefined): boolean =>
+      found.claims.some((claim) => claim.name === name && claim.status === "fails");
+    const claims = found.claims.slice(0, 1 + model.claims.length);
+    const namesOf = (isSought: (claim: ClaimResult) => boolean): string[] =>
+      claims.filter(isSought).map(({ name }) => name);
+    const tested = [...probes].flatMap(([name, probe]) => (hasFailed(probe) ? name : []));
+    this.#tested = [...this.#tested, ...tested];
+    this.#watched = found.findings.flatMap((each) =>
+      each.kind === "step never taken" || each.kind === "label never reached" ? each.name : [],
+    );
+    const isLive = ({ kind, name }: ClaimResult): boolean =>
+      kind === "refines" || (kind === "property" && (probes.has(name) || this.#tested.includes(name)));
+    return {
+      bounds,
+      counts: found.counts,
+      ...(this.variant && { renumbered: this.variant.variables }),
+      claims: namesOf((claim) => isGranted(claim) && claim.kind !== "reachable" && !isLive(claim)),
+      loops: namesOf((claim) => isLive(claim) && claim.status !== "fails" && this.#tested.includes(claim.name)),
+      untaken: [...new Set(this.#watched)],
+      branches: (found.notes ?? []).flatMap(({ kind, message }) =>
+        kind === "branch never taken" ? message.replace(/ within the constraints$/, "") : [],
+      ),
+      unreached: namesOf(({ kind, status }) => kind === "reachable" && status === "fails"),
+    };
+  }
+}
+
+/** A `reachable` fails if the rung has no witness, but one may lie beyond it. */
+export function isViolated({ kind, status }: ClaimResult): boolean {
+  return status === "fails" && kind !== "reachable";
+}

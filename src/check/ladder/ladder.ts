@@ -1,0 +1,165 @@
+import type { Bounds } from "../../base/bounds.js";
+import { present } from "../../base/present.js";
+import type { Outline } from "../../engine/outline.js";
+import type { Bounded, CheckResult, ClaimResult, Cut } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import type { InternalOptions, Pause } from "../options.js";
+import type { Clock } from "../progress.js";
+import { stampVariantOf } from "../renumbering/trial.js";
+import { undecidedResult } from "../undecided-result.js";
+import { Climb, type Ground, isViolated } from "./climb.js";
+
+/*
+ * A *rung* is a complete search within bounds on messages, numbers and lists. The *ladder* raises them until it is
+ * stopped. A violation in a rung is real, and without one the claims stay undecided. See docs/internals/ladder.md.
+ */
+
+/** The rungs of the spec itself are far cheaper. Those of its renumbered variant begin after this many of their steps. */
+const WORK_BEFORE_VARIANT = 300_000;
+
+/** Beside the search of an endless spec, the ladder begins after `states`, and takes `share` steps for each of that. */
+const BESIDE = { states: 100_000, share: 2 };
+
+/** After a violation in a rung, that search may grow by this factor. Its trace would be a shortest one. */
+const GROWTH_AFTER_FAILURE = 2;
+
+export class Ladder {
+  #ground: Ground | undefined;
+  #plain: Climb | undefined;
+  #renumbered: Climb | undefined;
+  #hasSoughtVariant = false;
+  #isClosed = false;
+
+  constructor(
+    readonly model: Outline,
+    readonly options: InternalOptions,
+    readonly clock: Clock,
+  ) {}
+
+  /** Checks one rung, or climbs until a limit. Returns undefined if the spec needs no bounds. */
+  async checkAlone(wanted: Bounds | true): Promise<CheckResult | undefined> {
+    const ground = this.#prepare(false);
+    if (ground === undefined) return undefined;
+    const needsVariant = wanted !== true && wanted.numbers === undefined && ground.rungs.lowest.numbers !== undefined;
+    const variant = needsVariant ? this.#variant() : undefined;
+    if (wanted !== true && variant?.proveEndless()) {
+      this.#renumbered = new Climb(ground, wanted, true, variant);
+      while (!this.#renumbered.turns.isOver) await this.#renumbered.turns.take();
+      if (this.#renumbered.rung || this.#renumbered.latest?.found.cut) return this.#resultOf(this.#renumbered);
+    }
+    const plain = new Climb(ground, wanted === true ? ground.rungs.lowest : wanted, wanted !== true);
+    this.#plain = plain;
+    while (!plain.turns.isOver) await this.#takeTurn();
+    await this.close();
+    return plain.end === "top" ? undefined : this.#resultOf(plain);
+  }
+
+  /** Returns the pause in which the ladder takes its share of a search. */
+  beside(isEndless: () => boolean): Pause | undefined {
+    const { model, options } = this;
+    const isLimited = Number.isFinite(options.maxStates) || Number.isFinite(options.maxDepth);
+    if (!options.hasRandomRuns || isLimited || options.induct || !languageOf(model).rungs) return undefined;
+    let firstStep: number | undefined;
+    let lastState = Infinity;
+    return async ({ counts: { states, steps } }) => {
+      if (states < BESIDE.states || !isEndless()) return undefined;
+      if (firstStep === undefined) {
+        const ground = this.#prepare(true);
+        this.#plain = ground && new Climb(ground, ground.rungs.lowest, false);
+        firstStep = steps;
+      }
+      if ((options.resident?.() ?? 0) > (options.memory ?? Infinity) / 2) await this.close();
+      const workOf = (): number => (this.#plain?.work ?? 0) + (this.#renumbered?.work ?? 0);
+      while (this.#plain?.turns.isOver === false && workOf() <= BESIDE.share * (steps - firstStep))
+        await this.#takeTurn();
+      if (this.#plain?.end !== "failed" || options.continue) return undefined;
+      lastState = Math.min(lastState, GROWTH_AFTER_FAILURE * states);
+      return states < lastState ? undefined : this.#resultOf(this.#plain);
+    };
+  }
+
+  /** Ends the searches that wait for their turn. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const climb of [this.#plain, this.#renumbered]) while (climb?.turns.isOver === false) await climb.turns.take();
+  }
+
+  /** Adds what the rungs show to the result of a search that is cut off. */
+  withRungs(result: CheckResult): CheckResult {
+    if (result.cut === undefined || result.exact) return result;
+    const failed = this.#plain?.end === "failed" ? this.#resultOf(this.#plain) : undefined;
+    if (result.status === "fails") return result;
+    if (failed !== undefined) return { ...failed, cut: result.cut, seconds: result.seconds };
+    const bounded = this.#record();
+    return bounded.rung || bounded.renumbered ? { ...result, bounded } : result;
+  }
+
+  #prepare(isBeside: boolean): Ground | undefined {
+    const { model, options, clock } = this;
+    const rungs = languageOf(model).rungs?.(model);
+    if (rungs === undefined || Object.keys(rungs.lowest).length === 0) return undefined;
+    const isStopped = (): boolean => this.#isClosed || options.signal?.aborted === true;
+    const signal = Object.defineProperties({} as NonNullable<InternalOptions["signal"]>, {
+      aborted: { get: isStopped },
+      reason: { get: () => options.signal?.reason },
+    });
+    const onRung = (): void => {
+      const bounded = this.#record();
+      options.onRung?.(bounded);
+      const known = undecidedResult(model, options.claims, { kind: "interrupted" }, clock.totalSeconds());
+      if (!isBeside) options.onProvisional?.({ ...known, bounded });
+    };
+    this.#ground = { model, rungs, options: { ...options, signal }, clock, isBeside, onRung };
+    return this.#ground;
+  }
+
+  /** Gives the next turn to the climb that has done less. */
+  #takeTurn(): Promise<void> {
+    const [plain, ground] = [present(this.#plain), present(this.#ground)];
+    const { numbers, ...others } = ground.rungs.lowest;
+    const isDue = plain.work >= WORK_BEFORE_VARIANT && plain.cutting.has("numbers") && plain.cutting.has("messages");
+    if (isDue && !this.#hasSoughtVariant && !plain.isSingle) {
+      const variant = this.#variant();
+      this.#renumbered = variant && new Climb(ground, others, false, variant);
+    }
+    const other = this.#renumbered;
+    return (other?.turns.isOver === false && other.work < plain.work ? other : plain).turns.take();
+  }
+
+  /** The image of a run has mailboxes and lists of the same lengths, unless the variant merges messages. */
+  #variant() {
+    const { model, options } = this;
+    this.#hasSoughtVariant = true;
+    const variant = stampVariantOf(model, options.claims, "owners") ?? stampVariantOf(model, options.claims);
+    return variant?.real === model && variant.channels.length === 0 && !variant.addsMoves ? variant : undefined;
+  }
+
+  #record(): Bounded {
+    const [rung, renumbered] = [this.#plain?.rung, this.#renumbered?.rung];
+    return { ...(rung && { rung }), ...(renumbered && { renumbered }) };
+  }
+
+  /** Keeps of a rung's result only what is true of the spec: its violations and its witnesses. */
+  #resultOf(climb: Climb): CheckResult {
+    const { model, options, clock } = this;
+    const { found, conditions } = present(climb.latest);
+    const cut: Cut | undefined = found.cut;
+    const open = undecidedResult(model, options.claims, cut ?? { kind: "interrupted" }, clock.totalSeconds());
+    const isReal = (claim: ClaimResult | undefined): claim is ClaimResult =>
+      claim !== undefined && !climb.variant && (isViolated(claim) || (claim.kind === "reachable" && !!claim.trace));
+    const claims = open.claims.map((claim, at): ClaimResult => {
+      const own = found.claims[at];
+      if (isReal(own)) return { ...own, kind: claim.kind, within: [] };
+      return claim.status === "undecided" ? { ...claim, reason: "only states within bounds were visited" } : claim;
+    });
+    const hasFailed = climb.end === "failed" && !climb.variant;
+    const { constants, counts, unexplored, engine, symmetry } = found;
+    return {
+      ...open,
+      ...{ constants, counts, unexplored, engine, symmetry, cut, claims },
+      status: hasFailed ? "fails" : "incomplete",
+      faults: hasFailed ? found.faults : [],
+      bounded: { ...this.#record(), isAlone: true, ...((hasFailed || cut) && { last: conditions }) },
+    };
+  }
+}

@@ -1,0 +1,197 @@
+import { describe, expect, it } from "vitest";
+import type { Bounds } from "../../../src/base/bounds.js";
+import { present } from "../../../src/base/present.js";
+import { check, checkClaims, checkThenWalk, type InternalOptions } from "../../../src/check/check.js";
+import { listUnmet } from "../../../src/check/expectations.js";
+import { Turns } from "../../../src/check/ladder/turns.js";
+import type { Bounded, CheckResult } from "../../../src/engine/result.js";
+import { describeRungs } from "../../../src/report/remarks/ladder.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+import { modelOf } from "../../support/spec.js";
+
+useSmallBatches();
+
+function within(text: string, bounded: Bounds | true, more: InternalOptions = {}): Promise<CheckResult> {
+  const options: InternalOptions = { bounded, ...more };
+  return check(modelOf(text), options);
+}
+
+const textOf = (result: CheckResult): string => describeRungs(result).join("\n");
+const failuresOf = ({ claims }: CheckResult) => claims.flatMap(({ name, status }) => (status === "fails" ? name : []));
+
+const ROUNDS = `spec Rounds  channel wire of int  var round: int = 0  var heard: int = 0
+  action Try { round += 1  send round to wire }
+  fair action Hear { receive r from wire  heard := max(heard, r) }
+  invariant Behind: heard <= round
+`;
+
+describe("the rung of a random spec", () => {
+  const STATEMENTS = [
+    "a[n] += 1",
+    "b := a[n]",
+    "b -= 1",
+    "when a[n] > b",
+    "when inbox[n] == []",
+    "send Ask(a[n], n) to inbox[3 - n]",
+    "for o in Node { send Tell to inbox[o] }",
+    "send b to wire",
+    "receive Ask(r, _) from inbox[n]  a[n] := max(a[n], r)",
+    "receive Tell from inbox[n]",
+    "receive w from wire  log := append(log, w > 0)",
+    "when log != []  log := tail(log)",
+  ];
+  const WRITTEN = {
+    messages: (most: number) => `len(wire) + len(inbox[1]) + len(inbox[2]) <= ${most}`,
+    numbers: (most: number) => `forall x in numbers: -${most} <= x and x <= ${most}`,
+    lists: (most: number) => `len(log) <= ${most}`,
+  };
+
+  function draw(seed: number) {
+    let state = seed * 7919;
+    const below = (count: number): number => {
+      state = (state * 48271) % 2147483647;
+      return state % count;
+    };
+    const bodyOf = () => [...new Set([0, 1].map(() => STATEMENTS[below(STATEMENTS.length)]))].join("  ");
+    const text = `spec S  type Node = 1..2  type Msg = Ask(round: int, by: Node) | Tell
+      channel inbox: Node of Msg  channel wire of int${["", ", fifo", ", lossy"][below(3)]}
+      var a: Node -> int = [_: 0]  var b: int = 0  var log: seq of bool = []
+      def numbers = range(a) union {b} union range(wire) union {r for n in Node, Ask(r, _) in inbox[n]}
+      ${[1, 2, 3, 4].map((at) => `action A${at}(n in Node) { ${bodyOf()} }`).join("\n")}
+      invariant Near: a[1] - b < ${2 + below(6)}\n`;
+    return { text, bounds: { messages: 1 + below(2), numbers: 1 + below(2), lists: 1 } };
+  }
+
+  const constraintsOf = (bounds: Bounds): string =>
+    Object.entries(bounds)
+      .map(([name, most]) => `constraint Few_${name}: ${WRITTEN[name as keyof Bounds](most)}`)
+      .join("\n");
+
+  it("equals a search with written constraints, also with only those that it names", async () => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= Number(process.env.SPECS ?? 16); seed++) {
+      const { text, bounds } = draw(seed);
+      const options = { engine: seed % 4 === 0 ? "generated" : "reference", continue: true } as const;
+      const result = await within(text, bounds, options);
+      const written = await checkClaims(modelOf(text + constraintsOf(bounds)), options);
+      expect([result.counts, failuresOf(result)], text).toEqual([written.counts, failuresOf(written)]);
+      seen.add(result.status);
+      const rung = result.bounded?.rung;
+      if (rung === undefined) continue;
+      const named = await checkClaims(modelOf(text + constraintsOf(rung.bounds)), { ...options, maxStates: 50_000 });
+      expect(named.counts, text).toEqual(rung.counts);
+    }
+    expect([...seen]).toEqual(expect.arrayContaining(["fails", "incomplete"]));
+  });
+});
+
+describe("a rung", () => {
+  it("leaves the claims undecided, and names only the bounds that have cut a state", async () => {
+    const result = await within(ROUNDS, { messages: 9, numbers: 2, lists: 1 });
+    expect([result.status, result.exact, result.constraints]).toEqual(["incomplete", false, []]);
+    expect(result.claims.map(({ status }) => status)).toEqual(["undecided", "undecided"]);
+    expect(result.bounded?.rung).toMatchObject({ bounds: { numbers: 2 }, conditions: ["`round` at most 2"] });
+    expect(textOf(result)).toContain(
+      "no violation of Behind, no deadlock and no error in any run with `round` at most 2.",
+    );
+  });
+
+  it("gives the usual verdict if no bound cuts a state", async () => {
+    const result = await within(`${ROUNDS.replace("Try {", "Try { when round < 2  ")}done when true`, true);
+    expect([result.status, result.exact, result.bounded]).toEqual(["holds", true, undefined]);
+  });
+
+  it("keeps symmetry", async () => {
+    const text = `spec S  type Node = symmetric 3  channel inbox: Node of (Node, int)  var n: Node -> int = [_: 0]
+      action Go(p, q in Node) { n[p] += 1  send (p, n[p]) to inbox[q] }
+      action Hear(p in Node) { receive _ from inbox[p] }`;
+    const { symmetry } = await within(text, { messages: 1, numbers: 1 });
+    expect(symmetry).toMatchObject({ permutations: 6 });
+    expect(symmetry?.unreduced).toBeUndefined();
+  });
+
+  it.each(["action Flood { send 1 to wire  send 1 to wire }", "process P { Flood: send 1 to wire  send 1 to wire }"])(
+    "lacks a step that always leaves it, and a far witness: %s",
+    async (step) => {
+      const result = await within(`${ROUNDS}${step}  reachable Far: heard == 5`, { messages: 1, numbers: 2 });
+      expect(result.status).toBe("incomplete");
+      expect(textOf(result)).toMatch(/no run takes (P\.)?Flood; no run reaches Far/);
+    },
+  );
+
+  it("counts the bound of a large number from its start", async () => {
+    const text = `${ROUNDS}var due: int = 1000  var copy: int = 0  action Later { due += 1  copy := due }`;
+    const { conditions } = present((await within(text, { messages: 1, numbers: 2 })).bounded?.rung);
+    expect(conditions).toEqual(["at most 1 message in flight", "`round` at most 2", "`due` at most 1002"]);
+  });
+
+  it("is not reported if it has only initial states", async () => {
+    const result = await within("spec S  channel c of bool  action Go { send true to c  send true to c }", {
+      messages: 1,
+    });
+    expect(result.bounded?.rung).toBeUndefined();
+    expect(textOf(result)).toContain("No search within bounds");
+  });
+
+  it.each([
+    ["round > heard ~> round == heard", "", "No fair run that stays within these bounds for ever breaks Live"],
+    ["round > heard ~> round == heard", "fairness weak: Try", "This says nothing about Live"],
+    ["eventually heard == 9", "", "The trace is real"],
+  ])("mentions the property `%s` only if a fair run inside tests it: %s", async (formula, fairness, sentence) => {
+    const result = await within(`${ROUNDS}property Live: ${formula}\n${fairness}`, { messages: 2, numbers: 2 });
+    expect(textOf(result)).toContain(sentence);
+    expect(result.claims).toHaveLength(3);
+  });
+
+  it("of the renumbered variant covers all numbers, and none that fails is reported", async () => {
+    expect(textOf(await within(ROUNDS, { messages: 2 }))).toContain("2 messages in flight, however large the numbers");
+    const result = await within(`${ROUNDS}invariant Small: heard < 30`, { messages: 2 });
+    expect([result.status, result.bounded?.renumbered]).toEqual(["fails", undefined]);
+    expect(result.claims[2]?.trace?.states.at(-1)?.values).toContain(30);
+  });
+
+  it.each([
+    ["holds Behind  states 7", []],
+    ["holds Behind, Far", [/holds Far/]],
+    ["holds Behind  states 8", [/there are 7/]],
+  ])("is what a model expects: %s", async (lines, unmet) => {
+    const model = modelOf(`${ROUNDS}reachable Far: heard == 5  model m { bounded messages 2, numbers 2  ${lines} }`);
+    const result = await check(model, { continue: true });
+    expect(listUnmet(result, present(model.chosen))).toEqual(unmet.map((each) => expect.stringMatching(each)));
+  });
+});
+
+describe("the ladder", () => {
+  it("raises one bound at a time, reports each rung, and ends at a violation", async () => {
+    const rungs: Bounded[] = [];
+    const text = `${ROUNDS}invariant Few: len(wire) < 3 or heard < 2`;
+    const result = await within(text, true, { onRung: (each) => rungs.push(each) });
+    expect([result.status, failuresOf(result)]).toEqual(["fails", ["Few"]]);
+    expect(rungs.length).toBeGreaterThan(2);
+  });
+
+  it("climbs beside the search of an endless spec, but not under a limit on states", async () => {
+    const text = `spec S  type Node = 1..3  channel inbox: Node of (int, Node)  var clock: Node -> int = [_: 0]
+      action Send(p, q in Node) { clock[p] += 1  send (clock[p], p) to inbox[q] }
+      action Hear(p in Node) { receive (t, _) from inbox[p]  clock[p] := max(clock[p], t) + 1 }`;
+    const stop = new AbortController();
+    const result = await checkThenWalk(modelOf(text), { signal: stop.signal, onRung: () => stop.abort() });
+    expect([result.status, result.cut?.kind, result.bounded?.isAlone]).toEqual([
+      "incomplete",
+      "interrupted",
+      undefined,
+    ]);
+    expect(result.bounded?.rung?.bounds).toMatchObject({ numbers: 1 });
+    expect((await checkThenWalk(modelOf(text), { maxStates: 1000 })).bounded).toBeUndefined();
+  });
+
+  it("passes on the error of a task that runs in turns", async () => {
+    const turns = new Turns(async (pause) => {
+      await pause();
+      throw new Error("broken");
+    });
+    await turns.take();
+    await expect(turns.take()).rejects.toThrow("broken");
+    expect(turns.isOver).toBe(true);
+  });
+});
