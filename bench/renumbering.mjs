@@ -10,7 +10,10 @@ import { grouped, markdown } from "./table.mjs";
 const root = fileURLToPath(new URL("../", import.meta.url));
 const MODELS = "bench/models/renumbering";
 
-const WITH_MESSAGES = "till links retry bit window followers stamps colours token_requests_short".split(" ");
+const WITH_MESSAGES = [
+  ..."till links retry bit window followers stamps colours token_requests_short".split(" "),
+  ...["retries_until_answered", "lossy_blowup"],
+];
 
 const DECIDED = {
   "the bakery as printed, N = 2": [`${MODELS}/as_printed.steps`],

@@ -33,7 +33,7 @@ export async function finiteGraphOf(model: Outline): Promise<FiniteGraph> {
     if (variant === undefined || proved === undefined) continue;
     growing = proved;
     // A graph marks the violations of invariants, and a refused one needs the true values.
-    if (variant.refused.length > 0 || (isFilling && variant.channels.length === 0)) continue;
+    if (variant.hasSets || variant.refused.length > 0 || (isFilling && variant.channels.length === 0)) continue;
     const search = (maxStates: number) => checkClaims(variant.model, { ...OPTIONS, maxStates });
     let found = await search(row === 0 ? LARGE : SMALL);
     if (row > 0 && !found.exact && isPromising({ found })) found = await search(LARGE);

@@ -4,7 +4,7 @@ import type { InternalOptions, Pause } from "../options.js";
 import { type Attempts, isComplete } from "./attempts.js";
 import { withDoubts } from "./doubts.js";
 import { isOpen, joinClaims, listGained } from "./join.js";
-import { isPromising, isWorthTrying, needsSearch, takeDue } from "./schedule.js";
+import { isPromising, isWorthTrying, mayEndSearch, needsSearch, takeDue } from "./schedule.js";
 
 /*
  * Decides the claims that growing numbers and mailboxes leave open, by a finite variant. It runs in the pauses of a
@@ -31,7 +31,10 @@ const SEARCH = "the search with renumbering";
 
 /** Adds what renumbering has decided in a pause, or else what it decides beyond the constraints. */
 export async function withRenumbering(first: CheckResult, attempts: Attempts): Promise<CheckResult> {
-  if (attempts.decisive !== undefined) return withDoubts(first, attempts.decisive, attempts);
+  const { decisive, partial } = attempts;
+  if (decisive !== undefined) return withDoubts(first, decisive, attempts);
+  // The real search may have found the last witness since.
+  if (partial !== undefined && !joinClaims(first, partial).some(isOpen)) return withDoubts(first, partial, attempts);
   return isSwitchedOff(attempts.options) ? first : decideBeyondConstraints(first, attempts);
 }
 
@@ -75,6 +78,8 @@ export function renumberInPauses(attempts: Attempts): Pause | undefined {
       if (renumbered === undefined || !isComplete(renumbered.found)) continue;
       const { found, variant } = renumbered;
       if (found.status !== "holds" && !options.continue) continue;
+      if (variant.hasSets) attempts.partial = renumbered;
+      if (!mayEndSearch(variant, attempts)) continue;
       const needsTraces = found.status !== "holds" || variant.refused.length > 0;
       const states = needsTraces ? Math.min(stage.early, MAX_TRACED_STATES) : REPORTED_STATES;
       const first = await attempts.searchStart(size, states, needsTraces);

@@ -23,12 +23,15 @@ import { type Renumbered, stampVariantOf } from "./trial.js";
 
 const MAX_NAMED_STEPS = 3;
 
+/** With losses and repeats, more states are mostly other mailboxes. The random walks that follow get deeper. */
+const MAX_STATES_BESIDE_SETS = 2000;
+
 const NOT_RULED_OUT = "a deadlock of busy waits is not ruled out: renumbering cannot show that the waits end";
 
 /** Returns the result of the whole check. */
 export async function withDoubts(first: CheckResult, renumbered: Renumbered, attempts: Attempts): Promise<CheckResult> {
   const { model, clock } = attempts;
-  const { real, addsMoves, channels } = renumbered.variant;
+  const { real, addsMoves, hasSets, channels } = renumbered.variant;
   const finish = (doubts: CheckResult): CheckResult =>
     joinResults(first, renumbered, withAssumptions(doubts, first, renumbered.variant));
   const { onProvisional } = attempts.options;
@@ -36,14 +39,17 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
     ...attempts.options,
     onProvisional: onProvisional && ((doubts) => onProvisional(finish(doubts))),
   };
-  const carried = carriedFrom(channels.length > 0 ? withForcedInDoubt(renumbered.found) : renumbered.found, first);
+  const found = hasSets ? withoutIdleSteps(renumbered.found) : renumbered.found;
+  const carried = carriedFrom(channels.length > 0 ? withForcedInDoubt(found) : found, first);
   // What a search has seen of standstills is stored by its counts. A variant with further moves may have seen none.
   const base = addsMoves ? { ...carried, counts: { ...carried.counts } } : carried;
   const ofReal = listQuestions(base, real, options, clock);
   const screened = addsMoves ? real : renumbered.variant.model;
   const [waits] = listWithinStack(() => listBusyWaitQuestions(base, screened, options, addsMoves));
-  const screen = (question: Question, ofReal?: Question): Question =>
-    addsMoves ? question : screenBusyWaits(question, base, screened, ofReal);
+  const screen = (question: Question, ofReal?: Question): Question => {
+    if (hasSets) return amongFirstStates(question);
+    return addsMoves ? question : screenBusyWaits(question, base, screened, ofReal);
+  };
   const questions = ofReal.map((question): Question => {
     if (question.name === "busy waits") return waits ? screen(waits, question) : question;
     // The search for races has a small budget of its own, and its silence proves nothing.
@@ -89,6 +95,11 @@ function carriedFrom(found: CheckResult, first: CheckResult): CheckResult {
   };
 }
 
+/** A step that only removes a message changes nothing in a set. */
+function withoutIdleSteps(found: CheckResult): CheckResult {
+  return { ...found, findings: found.findings.filter(({ kind }) => kind !== "step changes nothing") };
+}
+
 /** The finding of a forced branch rests on a failure. That is often false if a mailbox need not drain. */
 function withForcedInDoubt(found: CheckResult): CheckResult {
   const remarks = found.findings.flatMap((finding) => {
@@ -115,6 +126,14 @@ function renumberFirst(search: CheckVariant, name: string): CheckVariant {
       if (found.status === "holds" && found.counts.outside === 0) return found;
     }
     return search(model, claims, options);
+  };
+}
+
+function amongFirstStates(question: Question): Question {
+  const limit = { maxStates: MAX_STATES_BESIDE_SETS, engine: undefined };
+  return {
+    ...question,
+    answer: (search) => question.answer((model, claims, own) => search(model, claims, { ...own, ...limit })),
   };
 }
 

@@ -6,6 +6,7 @@ import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
 import type { InternalOptions } from "../options.js";
 import type { Attempts } from "./attempts.js";
 import { switchOf } from "./check-renumbered.js";
+import { isOpen, joinClaims } from "./join.js";
 import { listFilling, type Made, type Trial } from "./trial.js";
 
 /* Records why renumbering has not ended a search. */
@@ -29,6 +30,8 @@ export function recordingAttempts(options: InternalOptions, attempts: () => Atte
 export function withAttempt(result: CheckResult, attempts: Attempts, isRunning = false): CheckResult {
   const { cut, exact, status, walks } = result;
   if (cut === undefined || exact || status === "fails" || walks?.endWithin !== undefined) return result;
+  const partial = withPartialVerdict(result, attempts);
+  if (partial !== undefined) return partial;
   try {
     const renumberingAttempt = recordOf(result, attempts, isRunning);
     return renumberingAttempt ? { ...result, renumberingAttempt } : result;
@@ -37,6 +40,19 @@ export function withAttempt(result: CheckResult, attempts: Attempts, isRunning =
     if (!isStackOverflow(error)) throw error;
     return result;
   }
+}
+
+/** A claim that the variant refuses does not keep the others from their verdict. */
+function withPartialVerdict(result: CheckResult, attempts: Attempts): CheckResult | undefined {
+  if (attempts.partial === undefined) return undefined;
+  const { refused, channels } = attempts.partial.variant;
+  const claims = joinClaims(result, attempts.partial);
+  const open = refused.find(({ claim }) => claims[claim + 1]?.status === "undecided");
+  const gained = claims.filter((claim, at) => claim !== result.claims[at] && !isOpen(claim)).map(({ name }) => name);
+  if (open === undefined || gained.length === 0) return undefined;
+  const refusal = refusedAt(open.span, open.reason, attempts);
+  const renumberingAttempt = { ...refusal, variables: channels, channels, hasSets: true, claims: gained };
+  return { ...result, claims, renumberingAttempt };
 }
 
 function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): RenumberingAttempt | undefined {
@@ -48,7 +64,7 @@ function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): 
   if (options.induct !== undefined || (isRunning && noted.length === 0 && !attempts.last)) return undefined;
   const made = leadingOf(attempts);
   const channels = listFilling(made);
-  const ofChannels = channels.length > 0 && { channels };
+  const ofChannels = channels.length > 0 && { channels, ...(made?.hasSets && { hasSets: true }) };
   const variant = made && "model" in made && made.real === model ? made : undefined;
   const endless = variant?.proveEndless();
   const growing = (among: readonly string[] = []) =>
@@ -92,6 +108,11 @@ function refusedAt({ start }: Span, reason: string, { model }: Attempts): Outcom
   return { outcome: "refused", obstacle: { ...lineAt(model.source, start), reason } };
 }
 
+function obstacleToSets(attempts: Attempts): Pick<Outcome, "obstacle"> {
+  const made = attempts.trials.find((trial) => trial.made?.hasSets)?.made;
+  return made && "reason" in made ? { obstacle: refusedAt(made.span, made.reason, attempts).obstacle } : {};
+}
+
 /** Requires a spec that is shown to be endless. */
 function outcomeOf({ cut }: CheckResult, attempts: Attempts, isRunning: boolean): Outcome | undefined {
   const { model, last, isFar } = attempts;
@@ -109,7 +130,8 @@ function outcomeOf({ cut }: CheckResult, attempts: Attempts, isRunning: boolean)
   const had = found?.cut?.kind === "time" ? found.cut.seconds : undefined;
   const limit = Math.max(had ?? 0, cut?.kind === "time" ? cut.seconds : 0);
   const seconds = Math.max(MORE_TIME.minSeconds, Math.ceil(MORE_TIME.factor * limit));
-  if (isFar) return { outcome: "too large", states, ...(had !== undefined && { seconds }) };
+  if (isFar)
+    return { outcome: "too large", states, ...obstacleToSets(attempts), ...(had !== undefined && { seconds }) };
   if (cut?.kind === "time") return { outcome: "out of time", states, seconds };
   return cut?.kind === "interrupted" ? { outcome: "out of time", states } : undefined;
 }

@@ -21,10 +21,14 @@ export function takeDue({ trials }: Attempts, states: number): { trial: Trial; s
 export function isWorthTrying(trial: Trial, { effort }: Stage, attempts: Attempts): boolean {
   const { trials, options } = attempts;
   const earlier = trials.slice(0, trials.indexOf(trial));
-  // Later rows have more behaviours. So they fail too.
-  if (!options.continue && earlier.some(({ isFiner, last }) => isFiner && last?.found.status === "fails")) return false;
+  // Later rows have more behaviours. So they fail too, unless they refuse the claim.
+  const failed = options.continue ? [] : earlier.flatMap(({ isFiner, last }) => (isFiner && last ? last.found : []));
+  if (failed.some(hasSafetyFailure)) return false;
   const variant = trial.make(effort);
-  if (variant === undefined || !mayEndSearch(variant, attempts)) return false;
+  if (variant === undefined) return false;
+  if (variant.hasSets) {
+    if (earlier.some(({ last }) => last && hasGrowingNumbers(last))) return false;
+  } else if (failed.some(({ status }) => status === "fails") || !mayEndSearch(variant, attempts)) return false;
   if (variant.channels.length === 0 && trials.some(({ made }) => listFilling(made).length > 0)) return false;
   return !earlier.some(
     ({ last }) =>
@@ -32,8 +36,16 @@ export function isWorthTrying(trial: Trial, { effort }: Stage, attempts: Attempt
   );
 }
 
+function hasSafetyFailure({ claims, faults }: CheckResult): boolean {
+  return faults.length > 0 || claims.some(({ kind, status }) => status === "fails" && kind !== "property");
+}
+
+function hasGrowingNumbers({ growing, variant }: Renumbered): boolean {
+  return growing.some((name) => !variant.channels.includes(name));
+}
+
 /** A constraint on stamps may make the search finite. Only a trace can decide a claim that the variant refuses. */
-function mayEndSearch({ real, refused }: StampVariant, { model, options }: Attempts): boolean {
+export function mayEndSearch({ real, refused }: StampVariant, { model, options }: Attempts): boolean {
   if (real !== model) return false;
   return options.continue === true || refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
 }

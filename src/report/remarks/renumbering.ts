@@ -19,8 +19,15 @@ export function formatGrowth({ growing, channels = [] }: Pick<Renumbering, "grow
   return `${numbers.length === 0 ? "" : `${large}, and `}however many messages wait`;
 }
 
-/** "`number` renumbered", "the repeats in `inbox` merged", or both. */
-function formatChange({ variables, channels = [] }: RenumberingAttempt): string {
+/** Qualifies the counts of a variant. */
+export function formatVariant({ variant, channels }: Renumbering): string {
+  if (variant === "sets") return " with sets of messages";
+  return channels ? " with repeats merged" : " after renumbering";
+}
+
+/** "`number` renumbered", "the repeats in `inbox` merged", both, or "sets of messages in `inbox`". */
+function formatChange({ variables, channels = [], hasSets }: RenumberingAttempt): string {
+  if (hasSets) return `sets of messages in ${formatNames(channels)}`;
   const numbers = variables.filter((name) => !channels.includes(name));
   const renumbered = numbers.length === 0 ? [] : [`${formatNames(numbers)} renumbered`];
   const merged = channels.length === 0 ? [] : [`the repeats in ${formatNames(channels)} merged`];
@@ -44,13 +51,18 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
   const names = formatNames(variables);
   const promise = `may decide the claims ${formatGrowth({ growing: variables, channels })}`;
   const tried = variants.length > 1 ? ` Variants tried: ${variants.join(", ")}.` : "";
+  const line = `line ${obstacle?.line}${obstacle?.file === undefined ? "" : ` of ${obstacle.file}`}`;
+  const cause = sanitize(`because of ${line}: ${obstacle?.reason}`);
   switch (outcome) {
     case "refused": {
-      const line = `line ${obstacle?.line}${obstacle?.file === undefined ? "" : ` of ${obstacle.file}`}`;
+      if (claims.length > 0) {
+        const decided = sanitize(joinWords(claims.map((name) => (name === "deadlock" ? "no deadlock" : name))));
+        return [`Shown however many messages wait: ${decided}. The rest needs the real search, ${cause}.`];
+      }
       const change = channels
         ? `The repeats in ${formatNames(channels)} cannot be merged`
         : `${names} cannot be renumbered`;
-      return [sanitize(`${change} because of ${line}: ${obstacle?.reason}.`)];
+      return [`${change} ${cause}.`];
     }
     case "switched off":
       return option === "expected count"
@@ -59,11 +71,14 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
     case "not endless":
       return [`Renumbering of ${names} was not tried: it needs a short run that can repeat for ever, and found none.`];
     case "too large":
-      return [`Even with ${formatChange(attempt)}, the spec has more than ${pluralize(states, "state")}.${tried}`];
+      return [
+        `Even with ${formatChange(attempt)}, the spec has more than ${pluralize(states, "state")}.${tried}`,
+        ...(obstacle ? [`Sets of messages have fewer states, but are ruled out ${cause}.`] : []),
+      ];
     case "failed": {
       const failure = claims.length === 0 ? "an error" : `a violation of ${sanitize(joinWords(claims))}`;
-      const cause = `${channels ? "merging" : "renumbering"} can add behaviours`;
-      return [`With ${formatChange(attempt)}, there is ${failure}. That decides nothing: ${cause}.${tried}`];
+      const doubt = `${channels ? "merging" : "renumbering"} can add behaviours`;
+      return [`With ${formatChange(attempt)}, there is ${failure}. That decides nothing: ${doubt}.${tried}`];
     }
     case "out of time": {
       const remedy = hasFlags && seconds !== undefined ? `Try \`--time ${seconds}s\`` : "Let the check run longer";

@@ -108,12 +108,12 @@ class MailboxUses {
 }
 
 /** A type with a `max` reads the length. */
-function unchecked(expr: Expr): Expr {
+export function unchecked(expr: Expr): Expr {
   const { type } = expr;
   return expr.kind === "check" && type.kind === "seq" && type.max === undefined ? unchecked(expr.operand) : expr;
 }
 
-function isEmpty(expr: Expr): boolean {
+export function isEmpty(expr: Expr): boolean {
   return expr.kind === "check" ? isEmpty(expr.operand) : expr.kind === "seq" && expr.elements.length === 0;
 }
 

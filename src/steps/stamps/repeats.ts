@@ -29,7 +29,7 @@ function withRepeats(model: Model, { filling }: Given, limit: Limit): Model | un
   if (filling.length === 0) return undefined;
   const t = new Builder(model, model.tree.spec.name.span);
   // Fairness and findings depend on whether a step changes anything.
-  const tick = addTick(t);
+  const tick = addHiddenBit("tick", t);
   const isMerged = (statement: Statement): statement is Transfer =>
     (statement.kind === "send" || statement.kind === "receive") && filling.includes(statement.channel);
   const rewrite = (body: Block): Block => {
@@ -57,10 +57,10 @@ function withRepeats(model: Model, { filling }: Given, limit: Limit): Model | un
   return t.complete({ ...model, actions, processes, channels });
 }
 
-function addTick(t: Builder): AddedVariable {
-  const tick = t.variable("tick", BOOL, t.truth(false));
-  t.variables[tick.slot] = { ...present(t.variables[tick.slot]), scope: { kind: "hidden", labels: [] } };
-  return tick;
+export function addHiddenBit(name: string, t: Builder): AddedVariable {
+  const bit = t.variable(name, BOOL, t.truth(false));
+  t.variables[bit.slot] = { ...present(t.variables[bit.slot]), scope: { kind: "hidden", labels: [] } };
+  return bit;
 }
 
 function merged(statement: Transfer, limit: Limit, t: Builder): Block {

@@ -16,23 +16,23 @@ const MAX_SIZE = 64;
 export const SIZE_LIMIT = "small collections";
 
 /** Adds a constraint, unless the types bound all collections. */
-export function withSizeLimit(model: Model): Model {
+export function withSizeLimit(model: Model, max = MAX_SIZE): Model {
   const t = new Builder(model, model.tree.spec.name.span);
   const conditions = model.variables.flatMap((variable, slot) => {
     if (isInternal(variable) || model.memory?.hidden.includes(slot)) return [];
     const { role } = variable;
     const members = role.kind === "local" ? model.processes[role.process]?.set : undefined;
     const whole = t.place({ slot, path: [] });
-    return members ? limitsOfEach(t.renamed(members), t, (key) => t.apply(whole, key)) : limitsOf(whole, t);
+    return members ? limitsOfEach(t.renamed(members), max, t, (key) => t.apply(whole, key)) : limitsOf(whole, max, t);
   });
   if (conditions.length === 0) return model;
   const limit: Constraint = { name: SIZE_LIMIT, doc: undefined, predicate: t.all(conditions), span: t.span };
   return t.complete({ ...model, constraints: [...model.constraints, limit] });
 }
 
-function limitsOf(value: Expr, t: Builder): readonly Expr[] {
+function limitsOf(value: Expr, max: number, t: Builder): readonly Expr[] {
   const { type } = value;
-  const limitIf = (mayGrow: boolean, size: Expr) => (mayGrow ? [t.atMost(size, t.number(MAX_SIZE))] : []);
+  const limitIf = (mayGrow: boolean, size: Expr) => (mayGrow ? [t.atMost(size, t.number(max))] : []);
   switch (type.kind) {
     case "seq":
       return limitIf(type.max === undefined, t.len(value));
@@ -41,12 +41,12 @@ function limitsOf(value: Expr, t: Builder): readonly Expr[] {
     case "function":
       return [
         ...limitIf(isUnbounded(type.key), t.size(t.keys(value))),
-        ...limitsOfEach(t.keys(value), t, (key) => t.apply(value, key)),
+        ...limitsOfEach(t.keys(value), max, t, (key) => t.apply(value, key)),
       ];
     case "record":
-      return type.fields.flatMap((_, at) => limitsOf(t.field(value, at), t));
+      return type.fields.flatMap((_, at) => limitsOf(t.field(value, at), max, t));
     case "option": {
-      const limits = limitsOf(t.node("require", type.of, { operand: value }), t);
+      const limits = limitsOf(t.node("require", type.of, { operand: value }), max, t);
       return limits.map((limit) => t.join("or", t.equal(value, t.none(type.of)), limit));
     }
     default:
@@ -54,10 +54,10 @@ function limitsOf(value: Expr, t: Builder): readonly Expr[] {
   }
 }
 
-function limitsOfEach(keys: Expr, t: Builder, valueAt: (key: Expr) => Expr): readonly Expr[] {
+function limitsOfEach(keys: Expr, max: number, t: Builder, valueAt: (key: Expr) => Expr): readonly Expr[] {
   let limits: readonly Expr[] = [];
   const all = t.quantify("forall", keys, (key) => {
-    limits = limitsOf(valueAt(key), t);
+    limits = limitsOf(valueAt(key), max, t);
     return t.all(limits);
   });
   return limits.length === 0 ? [] : [all];

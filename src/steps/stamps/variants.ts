@@ -4,6 +4,7 @@ import { OWNERS } from "./owners/owners.js";
 import { REPEATED_ONCE, REPEATED_TWICE } from "./repeats.js";
 import type { Recipe } from "./rule.js";
 import { separatedStampVariant } from "./separate-reads.js";
+import { setVariant } from "./sets/sets.js";
 import { DEAD_LOCALS, DOUBLE_GAPS, FLOATING, ORDER_ONLY, TRUE_VALUES } from "./small-rules.js";
 import { USUAL } from "./stamps.js";
 
@@ -30,6 +31,13 @@ const SOON: readonly Stage[] = [
 const LATE: readonly Stage[] = [
   { early: 2_000_000, late: 2_000_000, budget: 600_000, effort: 1 },
   { early: 10_000_000, late: 50_000_000, budget: 4_000_000, effort: 10 },
+];
+
+/** A state with sets costs little more than a real one. A finite spec pays for no proof that `repeats` lacks. */
+const SETS: readonly Stage[] = [
+  SMALL,
+  { early: 40_000, late: 40_000, budget: 600_000, effort: SMALL_EFFORT },
+  { early: 1_000_000, late: 2_000_000, budget: 10_000_000, effort: 1 },
 ];
 
 const EXACT = [TRUE_VALUES, DEAD_LOCALS, FLOATING, OWNERS];
@@ -83,9 +91,12 @@ export const VARIANTS: readonly (Recipe & Pick<VariantRow, "name" | "stages">)[]
 ];
 
 export function listVariants(model: Model, selected: readonly number[]): readonly VariantRow[] {
-  return VARIANTS.map(({ name, stages, ...recipe }) => ({
-    name,
-    stages,
-    make: (effort) => separatedStampVariant(model, selected, recipe, effort),
-  }));
+  const rows = VARIANTS.map(
+    ({ name, stages, ...recipe }): VariantRow => ({
+      name,
+      stages,
+      make: (effort) => separatedStampVariant(model, selected, recipe, effort),
+    }),
+  );
+  return [...rows, { name: "sets", stages: SETS, make: (effort) => setVariant(model, selected, effort) }];
 }

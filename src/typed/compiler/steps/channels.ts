@@ -31,7 +31,8 @@ export function send(statement: StatementNode<"send">, f: FunctionContext, branc
   }
   if (node !== undefined) {
     code.get(value);
-    addToNode(node, type.of, channel.fifo ? "end" : "sorted", f);
+    const unordered = statement.isOfSet ? "once" : "sorted";
+    addToNode(node, type.of, channel.fifo ? "end" : unordered, f);
     write(place, f);
     return;
   }
@@ -96,8 +97,9 @@ export function receive(
     if (mailbox.node === undefined) return mailboxAt(channel, index, f);
     return { ...mailbox, place: mailboxPlace(channel, index, f) };
   };
+  const removals = channel.duplicating ? [true, false] : [true];
   const branchAt = (at: Local | 0): void => {
-    for (const isRemoved of channel.duplicating ? [true, false] : [true]) {
+    for (const isRemoved of statement.isOfSet ? [false] : removals) {
       writeAlternative(f, branch, (inner) => onCopy(f, () => take(mailboxAt(channel, index, f), at, isRemoved, inner)));
     }
   };

@@ -56,12 +56,13 @@ export function replaceInNode(node: Local, of: Type, index: Local, f: FunctionCo
   code.call(defineSplice(f.context)).op("i64.extend_i32_u");
 }
 
-/** Pops an element and adds it to a node: at the end, or in canonical order before equal elements. */
-export function addToNode(node: Local, of: Type, where: "end" | "sorted", f: FunctionContext): void {
+/** Pops an element and adds it to a node: at the end, or in canonical order, `once` only if it is new. */
+export function addToNode(node: Local, of: Type, where: "end" | "sorted" | "once", f: FunctionContext): void {
   const { code, context } = f;
   toSlot(of, f);
   const slot = f.pop("i64");
-  const add = where === "end" ? defineAppend(elementWords(of), context) : defineChange("insert", of, context);
+  const change = where === "once" ? "with" : "insert";
+  const add = where === "end" ? defineAppend(elementWords(of), context) : defineChange(change, of, context);
   code.get(node).i32(2).op("i32.shr_u").get(slot).call(add).op("i64.extend_i32_u");
 }
 

@@ -37,11 +37,9 @@ export function send(statement: StatementNode<"send">, frame: Frame): Frame | un
   const mailbox = mailboxOf(statement, frame);
   const { channel, key, messages } = mailbox;
   if (channel.max !== undefined && messages.size >= channel.max) return undefined;
-  const after = replaceMessages(
-    mailbox,
-    channel.fifo ? messages.push(message) : insertSorted(messages, message),
-    frame,
-  );
+  const isKnown = statement.isOfSet && messages.some((each) => same(each, message));
+  const longer = channel.fifo ? messages.push(message) : insertSorted(messages, message);
+  const after = isKnown ? frame : replaceMessages(mailbox, longer, frame);
   return after.record({ kind: "send", channel: statement.channel, key, message });
 }
 
@@ -76,8 +74,8 @@ export function* receive(
       [statement.pattern],
       frame.record({ kind: "receive", channel: statement.channel, key, message }),
     );
-    yield continueIn(replaceMessages(mailbox, messages.delete(at), received));
-    if (channel.duplicating) yield continueIn(received);
+    if (!statement.isOfSet) yield continueIn(replaceMessages(mailbox, messages.delete(at), received));
+    if (statement.isOfSet || channel.duplicating) yield continueIn(received);
   }
   if (!hasMatch) yield { frame, run: () => reportBlocked({ ...statement, mismatches }, frame, visitor) };
 }

@@ -85,7 +85,8 @@ export async function compareRows(text: string, seed: number, effort: Effort): P
   const [covered, searches] = [new Set<string>(), new Map<string, Search>()];
   for (const [at, { name, make }] of listVariants(model, [...model.claims.keys()]).entries()) {
     const made = make();
-    if (made === undefined) continue;
+    // The sets have an oracle of their own.
+    if (made === undefined || made.hasSets) continue;
     if (!("model" in made)) {
       covered.add(made.isOfChannels ? "refused channel" : "refused");
       continue;

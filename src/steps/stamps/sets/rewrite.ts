@@ -1,0 +1,80 @@
+import { present } from "../../../base/present.js";
+import type { Action, Block, Expr, Statement } from "../../../typed/ir/ir.js";
+import { withParts } from "../../../typed/ir/visit.js";
+import { slotsWrittenIn } from "../../../typed/program/program.js";
+import { type AddedVariable, Builder, blockOf } from "../../memory/terms.js";
+import type { Model } from "../../model.js";
+import { addHiddenBit } from "../repeats.js";
+
+/*
+ * A channel becomes the set of all messages ever sent: nothing is lost, and `receive` removes nothing.
+ *
+ * A real deadlock has fewer messages than its image. So one further action empties the sets, and makes the state
+ * *quiet*. A quiet state has the original steps, but they change nothing. If it has none, a deadlock is possible.
+ */
+
+/** @param hasQuiet false to leave out the test for deadlock */
+export function withSets(model: Model, sets: readonly number[], hasQuiet: boolean): Model {
+  const t = new Builder(model, model.tree.spec.name.span);
+  const quiet = hasQuiet ? addHiddenBit("quiet", t) : undefined;
+  const onSets = (block: Block): Block => withTransfersOfSets(block, sets, ["send", "receive"]);
+  const rewrite = (body: Block, label?: number): Block => {
+    const [first] = body;
+    if (first === undefined || quiet === undefined) return onSets(body);
+    if (first.kind === "either" && first.hasCrash)
+      return [{ ...first, branches: first.branches.map((each) => rewrite(each, label)) }];
+    return [t.branch(quiet.get(), withoutEffect(body, label, sets, t), onSets(body))];
+  };
+  const actions = model.actions.map((action) => ({ ...action, body: rewrite(action.body) }));
+  const processes = model.processes.map((process) => ({
+    ...process,
+    labels: process.labels.map((label, at) => ({ ...label, body: rewrite(label.body, at) })),
+  }));
+  const steppers = model.steppers.filter((each) => each.kind !== "lose" || !sets.includes(each.channel));
+  if (quiet !== undefined) steppers.push({ kind: "action", action: actions.push(loseAll(sets, quiet, t)) - 1 });
+  return t.complete({ ...model, actions, processes, steppers });
+}
+
+/** Returns the block with `isOfSet` in the statements of these kinds and channels. */
+export function withTransfersOfSets(block: Block, sets: readonly number[], kinds: readonly Statement["kind"][]): Block {
+  return block.map((each) => {
+    if ("channel" in each && kinds.includes(each.kind) && sets.includes(each.channel))
+      return { ...each, isOfSet: true };
+    return withParts(
+      each,
+      (expr) => expr,
+      (inner) => withTransfersOfSets(inner, sets, kinds),
+    );
+  });
+}
+
+/** Has the branches of the body, but each restores the state. `label` is undefined in an action. */
+function withoutEffect(body: Block, label: number | undefined, sets: readonly number[], t: Builder): Block {
+  return blockOf((out) => {
+    const restore = [...new Set(slotsWrittenIn(body, t.model))].map((slot) => {
+      const set = sets.find((at) => t.model.channels[at]?.slot === slot);
+      // A copy of an unordered mailbox would rule out symmetry.
+      if (set !== undefined) return emptied(set, t);
+      return t.statement("assign", { slot, path: [], value: t.bind(t.place({ slot, path: [] }), out) });
+    });
+    const stay = (block: Block): Block =>
+      block.flatMap((each) =>
+        each.kind === "goto" ? [...restore, { ...each, label: present(label) }] : withParts(each, (expr) => expr, stay),
+      );
+    out.push(...(label === undefined ? [...body, ...restore] : stay(body)));
+  });
+}
+
+function loseAll(sets: readonly number[], quiet: AddedVariable, t: Builder): Action {
+  const body = [t.when(t.not(quiet.get())), quiet.put(t.truth(true)), ...sets.map((each) => emptied(each, t))];
+  return { name: "lose all", doc: undefined, fairness: "none", says: undefined, parameters: [], body, span: t.span };
+}
+
+function emptied(channel: number, t: Builder): Statement {
+  const { slot, key, message } = present(t.model.channels[channel]);
+  const value: Expr = t.node("seq", { kind: "seq", of: message, max: undefined }, { elements: [] });
+  if (key === undefined) return t.statement("assign", { slot, path: [], value });
+  const each = t.name(key);
+  const body = [t.statement("assign", { slot, path: [{ kind: "key", key: each.value, span: t.span }], value })];
+  return t.statement("for", { binders: [{ patterns: [each.pattern], set: t.domain(key) }], body });
+}

@@ -1,0 +1,103 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import type { StampRefusal, StampVariant } from "../../../engine/language.js";
+import type { Block } from "../../../typed/ir/ir.js";
+import type { Model } from "../../model.js";
+import { findFillingChannels } from "../filling.js";
+import { withSizeLimit } from "../size-limit.js";
+import { DEAD_LOCALS } from "../small-rules.js";
+import { familiesOfSteps } from "../stamps.js";
+import { obstacleInClaim, obstacleToSet } from "./reads.js";
+import { withSets, withTransfersOfSets } from "./rewrite.js";
+
+/* Chooses the channels that become sets, and the claims that allow it. docs/internals/sets.md has the argument. */
+
+/** A set has all messages of a behaviour, so it is larger than other collections. */
+const MAX_SIZE = 256;
+
+const losslessModels = new WeakMap<Model, Model>();
+
+/** @param effort scales the search for channels that fill */
+export function setVariant(
+  model: Model,
+  selected: readonly number[],
+  effort = 1,
+): StampVariant | StampRefusal | undefined {
+  if (model.memory || model.channels.every(({ fifo }) => fifo)) return undefined;
+  const proofs = [model, withoutLosses(model)].map((each) => findFillingChannels(each, effort, familiesOfSteps));
+  const filling = [...model.channels.keys()].filter((at) => proofs.flat().includes(at));
+  if (filling.length === 0 || filling.some((at) => model.channels[at]?.fifo)) return undefined;
+  return setVariantWith(filling, model, selected);
+}
+
+/** The channels that fill have to become sets. Any choice of them is sound. */
+export function setVariantWith(
+  filling: readonly number[],
+  model: Model,
+  selected: readonly number[],
+): StampVariant | StampRefusal {
+  const channelAt = (at: number) => present(model.channels[at]);
+  const namesOf = (channels: readonly number[]) => channels.map((at) => channelAt(at).name);
+  for (const channel of filling) {
+    const obstacle = obstacleToSet(channel, model);
+    const variable = channelAt(channel).name;
+    if (obstacle) return { ...obstacle, variable, variables: [variable], isOfChannels: true, hasSets: true };
+  }
+  const refusedWith = (channels: readonly number[]) => {
+    const slots = channels.map((at) => channelAt(at).slot);
+    return selected.flatMap((claim) => {
+      const obstacle = obstacleInClaim(present(model.claims[claim]), slots, model);
+      return obstacle ? { ...obstacle, claim } : [];
+    });
+  };
+  const sets = [...filling];
+  const refused = refusedWith(sets);
+  for (const [at, { lossy, duplicating }] of model.channels.entries()) {
+    const isCandidate = (lossy || duplicating) && !sets.includes(at) && obstacleToSet(at, model) === undefined;
+    if (isCandidate && refusedWith([...sets, at]).length === refused.length) sets.push(at);
+  }
+  const claims = selected.filter((at) => !refused.some(({ claim }) => claim === at));
+  const reset = DEAD_LOCALS.rewrite?.(model, { claims, filling }) ?? model;
+  const write = (channels: readonly number[]): Model =>
+    withSizeLimit(withSets(reset, channels, needsQuiet(model, claims)), MAX_SIZE);
+  // A set adds no behaviour to a channel that loses and duplicates.
+  const needed = sets.filter((at) => filling.includes(at) || (channelAt(at).lossy && channelAt(at).duplicating));
+  const coarse = write(sets);
+  return {
+    model: coarse,
+    finerModel: () => (needed.length < sets.length ? write(needed) : coarse),
+    real: model,
+    claims,
+    refused,
+    variables: [],
+    channels: namesOf(sets),
+    hasSets: true,
+    addsMoves: true,
+    kept: [],
+    proveEndless: () => namesOf(filling),
+  };
+}
+
+/** To a step invariant, the step to a quiet state stands for each step that changes only the sets. */
+function needsQuiet(model: Model, claims: readonly number[]): boolean {
+  const mayStop = model.isDeadlockAllowed || (model.done?.kind === "literal" && model.done.value === true);
+  return !mayStop || claims.some((at) => model.claims[at]?.kind === "step invariant");
+}
+
+/** Has some of the behaviours of the spec, so it is endless only if the spec is. Its random runs keep their messages. */
+function withoutLosses(model: Model): Model {
+  const copying = [...model.channels.entries()].flatMap(([at, { fifo, duplicating }]) =>
+    duplicating && !fifo ? at : [],
+  );
+  if (copying.length === 0) return model;
+  const rewrite = (block: Block): Block => withTransfersOfSets(block, copying, ["receive"]);
+  return cached(losslessModels, model, () => ({
+    ...model,
+    actions: model.actions.map((action) => ({ ...action, body: rewrite(action.body) })),
+    processes: model.processes.map((process) => ({
+      ...process,
+      labels: process.labels.map((label) => ({ ...label, body: rewrite(label.body) })),
+    })),
+    steppers: model.steppers.filter(({ kind }) => kind !== "lose"),
+  }));
+}

@@ -1,0 +1,11 @@
+import { expect, test } from "vitest";
+import { useSmallBatches } from "../../../support/small-batches.js";
+import { sweep } from "./compare.js";
+
+useSmallBatches();
+
+test("the sets keep each failure of a random finite spec", { timeout: 240_000 }, async () => {
+  const counts = await sweep(1, 40);
+  for (const outcome of ["exact", "refused claim", "deadlock", "no deadlock", "error", "no error"])
+    expect(counts[outcome], outcome).toBeGreaterThan(2);
+});
