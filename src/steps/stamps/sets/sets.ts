@@ -84,7 +84,7 @@ function needsQuiet(model: Model, claims: readonly number[]): boolean {
   return !mayStop || claims.some((at) => model.claims[at]?.kind === "step invariant");
 }
 
-/** Has some of the behaviours of the spec, so it is endless only if the spec is. Its random runs keep their messages. */
+/** Has only behaviours of the spec, so it is endless only if the spec is. Its random runs keep their messages. */
 function withoutLosses(model: Model): Model {
   const copying = [...model.channels.entries()].flatMap(([at, { fifo, duplicating }]) =>
     duplicating && !fifo ? at : [],
