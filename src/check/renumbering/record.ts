@@ -87,7 +87,9 @@ function leadingOf({ trials, last }: Attempts): Made {
   for (const trial of trials) trial.make();
   const filling = trials.filter(({ made }) => listFilling(made).length > 0);
   const rivals = filling.length > 0 ? filling : trials;
-  const countClaims = ({ variant }: Trial): number => variant?.claims.length ?? -1;
+  // Another row may decide the claims that sets refuse, so its obstacle says more.
+  const countClaims = ({ variant }: Trial): number =>
+    variant === undefined || (variant.hasSets && variant.refused.length > 0) ? -1 : variant.claims.length;
   const best = rivals.filter((trial) => countClaims(trial) === Math.max(...rivals.map(countClaims)));
   return (best.find((trial) => last !== undefined && trial.last === last) ?? best[0])?.made;
 }

@@ -70,7 +70,7 @@ describe("a search that is cut off records that renumbering", () => {
 
   it.each([
     ["invariant Short: len(road) != 9000", "it reads"],
-    ["step invariant Kept: isOpen => isOpen'", "`step invariant`"],
+    ["step invariant Kept: isOpen => isOpen' or road == []", "`step invariant`"],
   ])("cannot merge repeats because of %s", async (claim, reason) => {
     const result = await check(modelOf(`${RESENT}${claim}`), { maxStates: 100 });
     expect(result.renumberingAttempt).toMatchObject({ outcome: "refused", obstacle: { line: 4 } });
