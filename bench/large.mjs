@@ -12,6 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), "everystep-large-"));
 const QUEUE = "docs/large-models/queue.steps";
 const UNSEEN = "bench/models/deep";
 const LOG = "bench/models/endless_log.steps";
+const ENDLESS = "bench/models/endless";
 const THREE = "-c Jobs=3 -c Workers=3";
 
 function edited(file, edit) {
@@ -37,10 +38,10 @@ const known = () => [
 /** Never tune on these. */
 const unseen = () => readdirSync(join(root, UNSEEN)).map((name) => [basename(name, ".steps"), join(UNSEEN, name), ""]);
 
-async function everystep(command, file, flags) {
+async function everystep(command, file, flags, isKilled) {
   const args = [builtCommand(root), command, file, "--workers", "1", ...flags.split(" ").filter(Boolean)];
-  const run = await measured(process.execPath, args, { cwd: root });
-  if (![0, 1, 3].includes(run.status)) throw new Error(`${args.join(" ")}\n${run.stderr}`);
+  const run = await measured(process.execPath, args, { cwd: root, isKilled });
+  if (![0, 1, 3].includes(run.status) && !isKilled?.(run.stderr)) throw new Error(`${args.join(" ")}\n${run.stderr}`);
   return run;
 }
 
@@ -63,6 +64,25 @@ async function huntAll(bugs) {
       await hunt("simulate", file, `${flags} --seed 1 --time 9s`),
     ]);
   return markdown(["bug", "`check`", "mixed runs", "uniform runs"], rows, 1);
+}
+
+/** Compares plain `check` with the median of three simulations. The search of Chandra-Toueg goes on after a find. */
+async function huntWithoutLimit() {
+  const forgetful = edited(`${ENDLESS}/chandra_toueg.steps`, (text) => text.replace("  ts := r", ""));
+  const bugs = [
+    ["Paxos, bug 3", `${ENDLESS}/paxos.steps`, "-c Bug=3"],
+    ["Chandra-Toueg without `ts := r`", forgetful, "", (stderr) => stderr.includes("A random run breaks")],
+  ];
+  const rows = [];
+  for (const [name, file, flags, isKilled] of bugs) {
+    const checked = await everystep("check", file, flags, isKilled);
+    const times = [];
+    for (const seed of [1, 2, 3])
+      times.push((await everystep("simulate", file, `${flags} --seed ${seed} --mix --time 2m`)).processor);
+    const [, median] = times.sort((one, other) => one - other);
+    rows.push([name, ...[checked.processor, median, checked.processor / median].map((figure) => figure?.toFixed(1))]);
+  }
+  return markdown(["processor s", "`check`", "`simulate`", "ratio"], rows, 1);
 }
 
 /** Makes only the edits, and adds only the flags, that the report of a cut-off proposes. */
@@ -123,6 +143,7 @@ async function timeMonitor() {
 const parts = {
   known: () => huntAll(known()),
   unseen: () => huntAll(unseen()),
+  unlimited: huntWithoutLimit,
   queue: obeyReport,
   liveness: timeLiveness,
   monitor: timeMonitor,

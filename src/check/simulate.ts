@@ -180,6 +180,7 @@ export async function simulateWith<S>(
     seed,
     length: steps,
     isMixed: options.mix,
+    prefersChange: options.mix && languageOf(model).name === "steps",
     runs,
     maxWork: options.maxWork ?? Infinity,
     maxWalkWork: options.maxWork,

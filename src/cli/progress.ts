@@ -40,13 +40,14 @@ export function onSlowdown(note: CheckNote, { source }: Outline): void {
   writeError(`${formatSlowdown(note, source, styleFor(process.stderr))}\n`);
 }
 
-/** Returns a listener that prints the first news of a long search, and the next if renumbering has not ended. */
+/** Returns a listener that prints the first news of a long search, the next if renumbering goes on, and a failure. */
 export function interimPrinter(settings: FileCheckSettings): (interim: CheckResult, model: Outline) => Promise<void> {
   let printed: "nothing" | "running" | "all" = "nothing";
   return async (interim, model) => {
     const flags = await commandFlagsOf(model, settings);
     const news = interim.renumberingAttempt?.outcome === "running" ? "running" : "all";
-    const lines = printed === "all" || printed === news ? [] : describeInterim(interim, model, "Ctrl-C", flags);
+    const isOld = interim.status !== "fails" && (printed === "all" || printed === news);
+    const lines = isOld ? [] : describeInterim(interim, model, "Ctrl-C", flags);
     if (lines.length === 0) return;
     printed = news;
     writeError(`${styleFor(process.stderr).caution("Long search:")} ${lines.join("\n")}\n`);

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
@@ -21,7 +22,7 @@ import { selectClaims } from "../select-claims.js";
 import { finish, SIMULATED, simulatedClaims } from "../simulate.js";
 import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
 import { refutable } from "../temporal/early-refutation.js";
-import { type LongSearch, watchSearch } from "./long-search.js";
+import { type Batch, costOfWalks, type LongSearch, RUN_LENGTH, watchSearch } from "./long-search.js";
 import { restateProperties, withAlwaysInvariants } from "./properties.js";
 import { type Round, surveyRuns, type Walked, withSurvey } from "./survey.js";
 
@@ -57,37 +58,44 @@ const MIN_WALKS = 4;
 /** Of the loops in one step. More end the round. */
 const MAX_ITERATIONS = 1 << 26;
 
-/** In TLA+, a step of a walk costs more than one of a large search, which has caches. Walks are never lowered. */
-const STEP_COST = { steps: 1, tla: 4, lowered: 32 };
-
 /** Starting a thread pays only for this much work. */
 const WORK_PER_THREAD = 2_000_000;
 
-/** The walks in the pause of a long search are those that would follow a search of this size. */
-const PAUSE_SIZE = { states: 100_000, steps: 300_000, depth: 0 };
+/** The walks of a survey are those that would follow a search of this size. */
+const SURVEY_SIZE = { states: 100_000, steps: 300_000 };
 
 /** The paused search may soon find a shortest trace itself. */
 const PAUSE_SHORTENING_SECONDS = 1;
 
 interface WalkOptions extends InternalOptions {
-  readonly isInPause?: boolean;
+  readonly batch?: Batch;
+  /** True if the search has little hope of a shorter trace. */
+  readonly isEndless?: boolean;
+  /** By the model that is walked. */
+  readonly walkers?: Map<Outline, Walkers>;
   /** True if a failing walk is not described. */
   readonly isSurvey?: boolean;
   /** What to report if a step of a walk does not end. */
   readonly known?: CheckResult;
 }
 
+/** What the walks through one model need. It is compiled once. */
+type Walkers = ReturnType<typeof prepareWalkers>;
+
 export interface WalkPlan extends LongSearch {
   readonly clock: Clock;
   /** False if no walks follow the search. */
   readonly isWanted: boolean;
+  readonly walkers: Map<Outline, Walkers>;
 }
 
 /** Adds the pause in which a long search takes random walks, and saves time for those after a cut-off. */
-export function planWalks(model: Outline, options: InternalOptions, clock: Clock): WalkPlan {
-  if (!options.hasRandomRuns) return { options, walked: () => undefined, clock, isWanted: false };
+export function planWalks(model: Outline, options: InternalOptions, clock: Clock, isEndless: () => boolean): WalkPlan {
+  const walkers = new Map<Outline, Walkers>();
+  const unwanted = { clock, walkers, isWanted: false };
+  if (!options.hasRandomRuns) return { ...unwanted, options, walked: () => undefined, isEnded: () => false };
   if (hasEffects(model))
-    return { ...watchSearch(model, options, async (result) => ({ result })), clock, isWanted: false };
+    return { ...unwanted, ...watchSearch(model, options, isEndless, async (result) => ({ result })) };
   const { seconds = Infinity } = options;
   // A stopped search still looks for violations of these claims.
   const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
@@ -95,13 +103,14 @@ export function planWalks(model: Outline, options: InternalOptions, clock: Clock
   const mustYield = (states: number): boolean => states > MIN_STATES && clock.elapsed() >= searchSeconds;
   // Walks that an earlier slice has mostly taken get only the time of grace.
   const hasNewWalks = seconds >= SLICE_GROWTH * (options.from?.seconds ?? 0);
-  const long = watchSearch(model, options, async (paused) => {
+  const long = watchSearch(model, options, isEndless, async (paused, batch) => {
     // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
     if (languageOf(model).maySearchAgain?.(model) === false) return { result: paused };
     const own = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
-    return walkAll(model, paused, { ...own, isInPause: true }, seconds - clock.elapsed());
+    return walkAll(model, paused, { ...own, batch, walkers, isEndless: isEndless() }, seconds - clock.elapsed());
   });
-  return { ...long, options: hasNewWalks ? { ...long.options, mustYield } : long.options, clock, isWanted: true };
+  const searching = hasNewWalks ? { ...long.options, mustYield } : long.options;
+  return { ...long, options: searching, clock, walkers, isWanted: true };
 }
 
 /** True if a step may use registers, counters or random values, or write a file. Mere output is muted. */
@@ -113,9 +122,11 @@ function hasEffects(model: Outline): boolean {
 /** Takes random walks after a large search that states, time or memory have ended. */
 export async function walkAfterCut(result: CheckResult, model: Outline, long: WalkPlan): Promise<CheckResult> {
   if (!long.isWanted) return result;
-  const { options, clock } = long;
+  const { options, clock, walkers } = long;
   const { seconds = Infinity } = options;
   const known = withWalksOfPause(result, long.walked(), model);
+  if (long.isEnded() && known.cut?.kind === "interrupted")
+    return { ...known, cut: { kind: "max-states", limit: known.counts.states } };
   if (known.status === "fails" && !options.continue) return known;
   if (!isWorthWalking(result) || options.signal?.aborted)
     return known.walks === undefined ? withGrowthSurveyed(known, model, options) : known;
@@ -123,7 +134,7 @@ export async function walkAfterCut(result: CheckResult, model: Outline, long: Wa
   await options.reclaimMemory?.();
   options.onMemoryLimit?.(options.memory);
   const left = Math.max(seconds - clock.elapsed(), Math.min(GRACE_SECONDS, SHARE * seconds));
-  const walked = await walkAll(model, result, { ...options, known }, left);
+  const walked = await walkAll(model, { ...result, walks: known.walks }, { ...options, known, walkers }, left);
   const last = known.status === "fails" ? withWalksOfPause(walked.result, long.walked(), model) : walked.result;
   return { ...withSurvey(last, walked.survey ?? long.walked()?.survey, model), seconds: clock.totalSeconds() };
 }
@@ -135,7 +146,7 @@ async function withGrowthSurveyed(result: CheckResult, model: Outline, options: 
   options.onProvisional?.(result);
   const seconds = result.cut?.kind === "max-states" ? MIN_GUARD_SECONDS : GRACE_SECONDS;
   const { engine, onProvisional } = options;
-  const own = { claims: [], engine, seconds, onProvisional, known: result, isInPause: true, isSurvey: true };
+  const own = { claims: [], engine, seconds, onProvisional, known: result, isSurvey: true };
   return withSurvey(result, (await walk(model, result, own)).survey, model);
 }
 
@@ -165,11 +176,13 @@ async function walkAll(model: Outline, result: CheckResult, options: WalkOptions
   return walked;
 }
 
+const plainModels = new WeakMap<Outline, Outline>();
+
 /** The bounds of a monitor end runs early, so other open claims get runs without it. */
 function modelsToWalk(model: Outline, { claims }: CheckResult): readonly Outline[] {
   const hasMonitor = claims.some(({ linearizable, status }) => linearizable && status !== "not selected");
   const hasOthers = claims.some(({ linearizable, status }) => !linearizable && status === "undecided");
-  return hasMonitor && hasOthers ? [model, withoutLinearizable(model)] : [model];
+  return hasMonitor && hasOthers ? [model, cached(plainModels, model, () => withoutLinearizable(model))] : [model];
 }
 
 function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
@@ -177,13 +190,10 @@ function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
   return isAtLimit && status === "incomplete" && !exact && counts.states > MIN_STATES;
 }
 
-async function walk(given: Outline, result: CheckResult, options: WalkOptions): Promise<Walked> {
+function prepareWalkers(given: Outline, options: WalkOptions) {
   const { model: walked, partial } = withAlwaysInvariants(given, selectClaims(given, options.claims));
   const monitored = monitor(walked, options.claims, SIMULATED);
   const model = monitored?.model ?? walked;
-  const { signal, seconds = Infinity } = options;
-  const clock = startClock({});
-  const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
   const claims = simulatedClaims(model, selectClaims(model, options.claims));
   const engine = engineFactoryOf(model, options.engine)(model, claims);
   let code: CompiledModel | undefined;
@@ -192,6 +202,15 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     code = languageOf(model).compile(model, claims, {});
     return walkCode(code, true, true, MAX_ITERATIONS);
   });
+  return { walked, partial, monitored, model, claims, engine, code, compiled };
+}
+
+async function walk(given: Outline, result: CheckResult, options: WalkOptions): Promise<Walked> {
+  const { signal, seconds = Infinity, batch, walkers = new Map<Outline, Walkers>() } = options;
+  const clock = startClock({});
+  const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
+  const prepared = cached(walkers, given, () => prepareWalkers(given, options));
+  const { walked, partial, monitored, model, claims, engine, code, compiled } = prepared;
   // Interpreters do not count their loops, so only the clock notices that their states have grown.
   const guard = Math.max(MIN_GUARD_SECONDS, SHARE * result.seconds);
   const isGuarded = compiled === undefined || code?.isHosted === true;
@@ -222,6 +241,7 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     await muted(engine, () => inTimeSlices({ advance }, report("taking random runs"))).finally(() =>
       simulation.endThreads(),
     );
+    if (batch) batch.done += simulation.work;
     walks.runs += simulation.runs;
     walks.steps += simulation.steps;
     if (simulation.runs > 0) rounds.push({ simulation, settings });
@@ -231,7 +251,7 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     // As after a violation in the search, the replay has no time limit.
     options.onDecided?.([]);
     options.onMemoryLimit?.(options.memory);
-    const deadline = options.isInPause ? clock.elapsed() + PAUSE_SHORTENING_SECONDS : Infinity;
+    const deadline = batch && !options.isEndless ? clock.elapsed() + PAUSE_SHORTENING_SECONDS : Infinity;
     const shortening = {
       get aborted() {
         return isOver(Math.min(deadline, seconds + GRACE_SECONDS));
@@ -244,6 +264,7 @@ async function walk(given: Outline, result: CheckResult, options: WalkOptions): 
     return { result: { ...withRemarks(failed, remarks), walks } };
   }
   if (walks.steps === (result.walks?.steps ?? 0)) return { result };
+  if (batch?.isFirst === false) return { result: { ...result, walks } };
   const stop = () => isOver(seconds + GRACE_SECONDS);
   const survey = await muted(engine, () => finish(surveyRuns(engine, rounds, compiled, code, stop)));
   return { result: { ...result, walks }, survey };
@@ -258,24 +279,25 @@ function muted<S, T>(engine: Engine<S>, work: () => Promise<T>): Promise<T> {
 function settingsOf(
   { seed, length, share }: (typeof ROUNDS)[number],
   result: CheckResult,
-  { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, isInPause, isSurvey }: WalkOptions,
+  { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, batch, isSurvey }: WalkOptions,
 ): SimulationSettings {
-  const counts = isInPause ? PAUSE_SIZE : result.counts;
+  const counts = isSurvey ? SURVEY_SIZE : result.counts;
   const searched = counts.states + counts.steps;
-  const cost = STEP_COST[result.engine.isLowered ? "lowered" : (result.language ?? "steps")];
-  const affordable = Math.max(PAUSE_SIZE.states + PAUSE_SIZE.steps, searched / cost);
-  const work = (Math.min(searched, affordable) * share * SHARE) / (1 - SHARE);
-  const baseLength = Math.max(100, 3 * (isSurvey ? result.counts : counts).depth);
+  const cost = costOfWalks(result.language, result.engine);
+  const affordable = Math.max(SURVEY_SIZE.states + SURVEY_SIZE.steps, searched / cost);
+  const work = share * (batch?.work ?? (Math.min(searched, affordable) * SHARE) / (1 - SHARE));
+  const baseLength = batch ? RUN_LENGTH : Math.max(RUN_LENGTH, 3 * result.counts.depth);
   // The evaluator of TLA+ counts no loops, so the depth stands for the size of a collection that grows.
   const isGrowing = result.language === "tla" && result.notes?.some(gainsElements);
   const count = Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
   return {
-    seed,
+    seed: seed + ROUNDS.length * (batch?.key ?? 0),
     isMixed: true,
+    prefersChange: result.language !== "tla",
     length: Math.min(length * baseLength, maxDepth - 1),
     runs: Infinity,
     // The search has left that time to the walks.
-    maxWork: result.cut?.kind === "time" && !isInPause ? Infinity : work,
+    maxWork: result.cut?.kind === "time" && !isSurvey ? Infinity : work,
     maxWalkWork: work / MIN_WALKS,
     growth: isGrowing ? { from: baseLength, depth: result.counts.depth } : undefined,
     isEndedByViolation: !mayContinue,

@@ -97,6 +97,15 @@ export class CompiledWalker implements Walker {
     return this.#origin;
   }
 
+  isStuttering(branch: number): boolean {
+    const { current, state } = this.code.plan;
+    const successor = this.#addressOf(branch);
+    const { words } = this.#loaded.instance.views;
+    for (let at = 0; at < state; at += 4)
+      if (words[(successor + at) >>> 2] !== words[(current + at) >>> 2]) return false;
+    return true;
+  }
+
   check(branch: number): boolean {
     const successor = this.#addressOf(branch);
     if (this.#violationsByBranch.size > 0) this.violations.push(...(this.#violationsByBranch.get(branch) ?? []));

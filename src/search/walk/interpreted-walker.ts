@@ -87,6 +87,10 @@ export class InterpretedWalker<S> implements Walker {
     return present(this.#successors[branch]);
   }
 
+  isStuttering(branch: number): boolean {
+    return this.#system.equals(this.state, present(this.#successors[branch]).state);
+  }
+
   check(branch: number): boolean {
     return this.#check(present(this.#successors[branch]));
   }

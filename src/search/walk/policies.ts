@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { mix } from "../../engine/draws.js";
 import type { Random } from "./random-walk.js";
@@ -7,6 +8,11 @@ import { STORED_BRANCHES } from "./walk-code.js";
 export interface Branches {
   /** The result is valid until the next call. */
   originOf(branch: number): Readonly<BranchOrigin>;
+}
+
+export interface Stuttering {
+  /** True if a branch leads back to the current state. */
+  isStuttering(branch: number): boolean;
 }
 
 /** Chooses one of `count` branches. A policy serves one walk. `B` is what it reads about the branches. */
@@ -97,6 +103,21 @@ function weightOf({ transition, actor, alternative }: BranchOrigin, key: number)
 
 function isSlow(key: number, part: number): boolean {
   return mix(key, part) >>> 0 < SLOW_SHARE * 2 ** 32;
+}
+
+/** A step that changes nothing can still break a step invariant, so one in this many is taken. */
+const STUTTERING_ODDS = 16;
+
+/** Chooses again if a step changes nothing. Most steps do, once old messages can be received or sent again. */
+export function changing(random: Random, policy: Policy<Branches>): Policy<Branches & Stuttering> {
+  return (count, branches) => {
+    const chosen = policy(count, branches);
+    if (count === 1 || count > STORED_BRANCHES || !branches.isStuttering(chosen)) return chosen;
+    const others: number[] = [];
+    for (let branch = 0; branch < count; branch++) if (!branches.isStuttering(branch)) others.push(branch);
+    if (others.length === 0 || random.below(STUTTERING_ODDS) === 0) return chosen;
+    return present(others[policy(others.length, { originOf: (at) => branches.originOf(present(others[at])) })]);
+  };
 }
 
 /** No policy is best for every bug, so half of the keys give a uniform walk. */

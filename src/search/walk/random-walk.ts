@@ -1,6 +1,6 @@
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws, keyAt, MAX_LISTED } from "../../engine/draws.js";
-import { type Branches, mixed, type Policy, uniform } from "./policies.js";
+import { type Branches, changing, mixed, type Policy, type Stuttering, uniform } from "./policies.js";
 import { type Cursor, takeSteps } from "./take-steps.js";
 
 /** The reasons why a random walk ends. If no step is enabled, that is `done` or `deadlock`. */
@@ -8,7 +8,7 @@ export const endings = ["length", "deadlock", "done", "constraint", "violation"]
 export type Ending = (typeof endings)[number];
 
 /** The current state of a walk in one of the engines. */
-export interface Walker extends Branches {
+export interface Walker extends Branches, Stuttering {
   /** The violations and errors since `restart`. Equal texts mean the same claim, or an error at the same location. */
   readonly violations: readonly string[];
   /** Selects the branches of `expand`. */
@@ -42,6 +42,8 @@ export interface WalkSettings {
   readonly growth?: { readonly from: number; readonly depth: number } | undefined;
   /** True to weight the branches in some walks. Otherwise all walks are uniform. */
   readonly isMixed?: boolean | undefined;
+  /** True to prefer steps that change the state. Only for `.steps`: in TLA+, a `VIEW` decides which states are equal. */
+  readonly prefersChange?: boolean | undefined;
   /**
    * True to step as TLC does: try the actions in random order, check all their successors, and stop at the first action
    * with some inside the constraints. Only for TLA+.
@@ -67,7 +69,7 @@ export function expandUntilCertain(walker: Walker): number {
  * ends with a step that violates a step invariant. It also ends at a state that violates an invariant, has a branch
  * that ends in an error, is outside a constraint, or has no enabled step. Claims are checked before constraints.
  */
-export class Walk implements Cursor, Branches {
+export class Walk implements Cursor, Branches, Stuttering {
   readonly walker: Walker;
   /** The position of its first random number in the sequence of the seed. */
   readonly start: number;
@@ -83,7 +85,7 @@ export class Walk implements Cursor, Branches {
   readonly #growth: WalkSettings["growth"];
   readonly #seed: number;
   readonly #uniform: Policy;
-  readonly #policy: Policy<Branches>;
+  readonly #policy: Policy<Branches & Stuttering>;
   readonly #picksActionFirst: boolean;
   /** With `picksActionFirst`, the branches to choose from. They are checked already. */
   #checked: number[] | undefined;
@@ -98,7 +100,8 @@ export class Walk implements Cursor, Branches {
     this.#growth = settings.growth;
     const random = new Random(seed, start);
     this.#uniform = uniform(random);
-    this.#policy = isMixed && !picksActionFirst ? mixed(random, keyAt(seed, start)) : this.#uniform;
+    const policy = isMixed && !picksActionFirst ? mixed(random, keyAt(seed, start)) : this.#uniform;
+    this.#policy = settings.prefersChange ? changing(random, policy) : policy;
     this.rewind = walker.save?.();
     this.#picksActionFirst = picksActionFirst;
     this.#seed = seed;
@@ -125,6 +128,10 @@ export class Walk implements Cursor, Branches {
 
   originOf(branch: number): Readonly<BranchOrigin> {
     return this.walker.originOf(branch);
+  }
+
+  isStuttering(branch: number): boolean {
+    return this.walker.isStuttering(branch);
   }
 
   move(choice: number): void {

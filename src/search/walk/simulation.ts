@@ -47,6 +47,8 @@ export interface SimulationProgress {
 export class Simulation {
   runs = 0;
   steps = 0;
+  /** The sum of `Walk.work`. */
+  work = 0;
   readonly endings: Record<Ending, number> = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
   /** The first walk with each violation, in order. */
   readonly failing: WalkSummary[] = [];
@@ -65,7 +67,6 @@ export class Simulation {
   /** The start of the current walk, or of the next one. */
   #position = 0;
   #sumOfSquares = 0;
-  #work = 0;
   #hasExited = false;
   #walk: Walk | undefined;
   #ahead: WalksAhead | undefined;
@@ -79,7 +80,7 @@ export class Simulation {
 
   get isComplete(): boolean {
     const { runs, maxWork = Infinity, isEndedByViolation = false } = this.#settings;
-    const hasBudget = this.runs < runs && this.#work < maxWork;
+    const hasBudget = this.runs < runs && this.work < maxWork;
     return !hasBudget || this.#hasExited || (isEndedByViolation && this.failing.length > 0);
   }
 
@@ -119,7 +120,8 @@ export class Simulation {
 
   /** Starts the threads and a round of ranges when it is time. Returns undefined while this worker is alone. */
   #assignRanges(): WalksAhead | undefined {
-    const { helpers, seed, length, maxWalkWork, growth, isMixed, picksActionFirst, runs } = this.#settings;
+    const { helpers, seed, length, maxWalkWork, growth, isMixed, prefersChange, picksActionFirst, runs } =
+      this.#settings;
     const position = this.#position;
     if (this.#ahead !== undefined && (this.#ahead.isBusy || position < this.#ahead.end)) return this.#ahead;
     if (helpers === undefined || this.#compiled === undefined || this.last === undefined) return undefined;
@@ -130,6 +132,7 @@ export class Simulation {
       maxWalkWork,
       growth,
       isMixed,
+      prefersChange,
       picksActionFirst,
     });
     if (!this.#ahead.team.isReady) return undefined;
@@ -182,7 +185,7 @@ export class Simulation {
   }
 
   #count(walk: WalkSummary & Pick<Walk, "work">): void {
-    this.#work += walk.work;
+    this.work += walk.work;
     this.runs += 1;
     this.steps += Math.max(0, walk.draws - 1);
     if (walk.ending !== undefined) this.endings[walk.ending] += 1;

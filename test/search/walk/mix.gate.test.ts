@@ -47,3 +47,15 @@ it.each([
   expect(result).toMatchObject({ status: "fails", mix: true });
   expect(result).toEqual(await simulate(model, { ...options, mix: true, engine: "reference" }));
 });
+
+it.each([
+  ["a set", "var sent: set of 0..40 = {0}  action Ack { pick m in sent { sent += {min(m + 1, 40)} } }"],
+  ["a nested value", "var sent: set of int = {0}  action Ack { pick m in sent { sent += {m + 1} } }"],
+])("mixed runs prefer steps that change %s, the same in both engines", async (_, declarations) => {
+  const model = modelOf(`spec Resend  ${declarations}  invariant Few: size(sent) < 30`);
+  const options = { runs: 20, steps: 40 };
+  expect((await simulate(model, options)).status).toBe("no violation found");
+  const result = await simulate(model, { ...options, mix: true, engine: "generated" });
+  expect(result.status).toBe("fails");
+  expect(result).toEqual(await simulate(model, { ...options, mix: true, engine: "reference" }));
+});
