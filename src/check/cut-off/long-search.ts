@@ -27,7 +27,7 @@ export const RUN_LENGTH = 100;
 /** In TLA+, a step of a walk costs more than one of a large search, which has caches. Walks are never lowered. */
 const STEP_COST = { steps: 1, tla: 4, lowered: 32 };
 
-/** After a failing walk, an endless search seeks a shorter trace: it grows by a factor, and to a share of a long one. */
+/** After a failing walk, an endless search grows by a factor, and to a share of a long one, for a shorter trace. */
 const FURTHER = { factor: 1.25, share: 1 / 2 };
 
 /** A state that has grown by a multiple of this many elements counts as that many states. */

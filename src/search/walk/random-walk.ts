@@ -42,7 +42,7 @@ export interface WalkSettings {
   readonly growth?: { readonly from: number; readonly depth: number } | undefined;
   /** True to weight the branches in some walks. Otherwise all walks are uniform. */
   readonly isMixed?: boolean | undefined;
-  /** True to prefer steps that change the state. Only for `.steps`: in TLA+, a `VIEW` decides which states are equal. */
+  /** True to prefer steps that change the state. Not for TLA+, where a `VIEW` decides which states are equal. */
   readonly prefersChange?: boolean | undefined;
   /**
    * True to step as TLC does: try the actions in random order, check all their successors, and stop at the first action
