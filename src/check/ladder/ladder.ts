@@ -5,6 +5,7 @@ import type { Bounded, CheckResult, ClaimResult, Cut } from "../../engine/result
 import { languageOf } from "../../languages.js";
 import type { InternalOptions, Pause } from "../options.js";
 import type { Clock } from "../progress.js";
+import type { Attempts } from "../renumbering/attempts.js";
 import { stampVariantOf } from "../renumbering/trial.js";
 import { undecidedResult } from "../undecided-result.js";
 import { Climb, type Ground, isViolated } from "./climb.js";
@@ -17,8 +18,12 @@ import { Climb, type Ground, isViolated } from "./climb.js";
 /** The rungs of the spec itself are far cheaper. Those of its renumbered variant begin after this many of their steps. */
 const WORK_BEFORE_VARIANT = 300_000;
 
-/** Beside the search of an endless spec, the ladder begins after `states`, and takes `share` steps for each of that. */
-const BESIDE = { states: 100_000, share: 2 };
+/**
+ * Beside the search of an endless spec, the ladder begins after `states`, and takes `share` steps for each step.
+ * After `statesOfProof`, a spec with channels gets a second proof of endlessness, which costs about 0.15 s.
+ * The rungs of a variant say more, and that search covers the short runs. So they get most of the ladder's share.
+ */
+const BESIDE = { states: 100_000, share: 2, statesOfProof: 300_000, shareOfVariant: 4 };
 
 /** After a violation in a rung, that search may grow by this factor. Its trace would be a shortest one. */
 const GROWTH_AFTER_FAILURE = 2;
@@ -55,14 +60,19 @@ export class Ladder {
   }
 
   /** Returns the pause in which the ladder takes its share of a search. */
-  beside(isEndless: () => boolean): Pause | undefined {
+  beside(attempts: Attempts): Pause | undefined {
     const { model, options } = this;
     const isLimited = Number.isFinite(options.maxStates) || Number.isFinite(options.maxDepth);
     if (!options.hasRandomRuns || isLimited || options.induct || !languageOf(model).rungs) return undefined;
     let firstStep: number | undefined;
+    let mayProve = languageOf(model).hasChannels?.(model);
     let lastState = Infinity;
     return async ({ counts: { states, steps } }) => {
-      if (states < BESIDE.states || !isEndless()) return undefined;
+      if (mayProve && states >= BESIDE.statesOfProof) {
+        mayProve = false;
+        attempts.seekLoop();
+      }
+      if (states < BESIDE.states || !attempts.isEndless) return undefined;
       if (firstStep === undefined) {
         const ground = this.#prepare(true);
         this.#plain = ground && new Climb(ground, ground.rungs.lowest, false);
@@ -113,7 +123,7 @@ export class Ladder {
     return this.#ground;
   }
 
-  /** Gives the next turn to the climb that has done less. */
+  /** Gives the next turn to the climb that is behind its share. */
   #takeTurn(): Promise<void> {
     const [plain, ground] = [present(this.#plain), present(this.#ground)];
     const { numbers, ...others } = ground.rungs.lowest;
@@ -123,7 +133,8 @@ export class Ladder {
       this.#renumbered = variant && new Climb(ground, others, false, variant);
     }
     const other = this.#renumbered;
-    return (other?.turns.isOver === false && other.work < plain.work ? other : plain).turns.take();
+    const share = ground.isBeside ? BESIDE.shareOfVariant : 1;
+    return (other?.turns.isOver === false && other.work < share * plain.work ? other : plain).turns.take();
   }
 
   /** The image of a run has mailboxes and lists of the same lengths, unless the variant merges messages. */
