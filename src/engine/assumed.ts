@@ -4,6 +4,8 @@ import type { Count } from "./datum.js";
 export interface Assumed {
   /** All fairness of the spec, if a liveness claim holds. Within one strength, that of parts of steps comes first. */
   readonly fairness?: readonly AssumedFairness[] | undefined;
+  /** The `fair lossy` channels, if a liveness claim holds. */
+  readonly fairLoss?: readonly string[] | undefined;
   /** The channels whose `max` made a `send` wait. If that was not recorded in all states, all with a `max`. */
   readonly mailboxes?: readonly FullMailbox[] | undefined;
 }

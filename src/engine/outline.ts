@@ -95,6 +95,7 @@ interface AbstractOutline {
   readonly actions: readonly MayBeFair[];
   readonly processes: readonly MayBeFair[];
   readonly fairness: readonly unknown[];
+  readonly channels?: readonly { readonly hasFairLoss?: true }[];
 }
 
 interface MayBeFair {
@@ -162,7 +163,8 @@ export function dataFilesMember(model: Outline): { readonly dataFiles?: readonly
 export function hasAbstractFairness(claim: number, model: Outline): boolean {
   const { kind, refinement } = present(model.claims[claim]);
   if (kind !== "refines" || refinement === undefined) return false;
-  const { actions, processes, fairness } = refinement.abstract;
+  const { actions, processes, fairness, channels = [] } = refinement.abstract;
+  if (channels.some(({ hasFairLoss }) => hasFairLoss)) return true;
   return fairness.length > 0 || [...actions, ...processes].some((each) => each.fairness !== "none");
 }
 

@@ -92,7 +92,30 @@ export interface Fairness {
   actorWhere(actor: number, isTrue: (condition: number) => boolean): number;
   /** Returns the group with permuted arguments. It is added if it is new. */
   permuteGroup(group: number, by: Permutation): number;
+  /** Missing if no channel is `fair lossy`. */
+  readonly loss?: FairLoss | undefined;
 }
+
+/**
+ * A message that is lost infinitely often is also received infinitely often. A message is a value in one mailbox of a
+ * `fair lossy` channel. Messages are numbered as they are found. Steps with different transfers have different actors.
+ */
+export interface FairLoss {
+  readonly channels: readonly string[];
+  /** `name`: `2 in link[a]` */
+  readonly messages: readonly { readonly channel: string; readonly name: string }[];
+  transfersOf(actor: number): Transfers;
+  /** Returns the message with a permuted value and mailbox. It is added if it is new. */
+  permuteMessage(message: number, by: Permutation): number;
+}
+
+/** The messages of `FairLoss` that a step loses and receives. */
+export interface Transfers {
+  readonly lost: number | undefined;
+  readonly received: readonly number[];
+}
+
+export const NO_TRANSFERS: Transfers = { lost: undefined, received: [] };
 
 /** A choice is a state in which a fair group has both a stuttering and a changing branch. */
 export interface FairChoices<S> {

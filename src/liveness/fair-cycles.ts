@@ -1,6 +1,7 @@
 import type { TimeSliced } from "../engine/time-slices.js";
 import { Arena, Bytes, Numbers, Slice } from "../search/storage/paged-list.js";
 import type { Automaton } from "./buchi.js";
+import { WithoutUnfairLosses } from "./fair-loss.js";
 import type { FairGroups, GroupBits } from "./fairness.js";
 import type { Product } from "./product.js";
 import { Components, type Edges } from "./scc.js";
@@ -13,7 +14,7 @@ import type { Graph } from "./state-graph.js";
  * an edge that takes a step of it. If the whole component lacks one of these, so does every part of it.
  *
  * If a strongly fair group is enabled in some vertices and takes no step inside, a fair run avoids these vertices. They
- * are removed, and the rest is split into components again.
+ * are removed, and the rest is split into components again. fair-loss.ts removes edges in the same way.
  */
 
 /** The nodes that the search for fair components works on. Each has a state of a graph, and each edge a step of it. */
@@ -32,7 +33,11 @@ export interface Demands {
 }
 
 export interface FairComponent {
-  readonly vertices: { has(vertex: number): boolean };
+  readonly vertices: {
+    has(vertex: number): boolean;
+    /** True for a loss that a fair cycle of these vertices cannot have. */
+    avoids(step: number): boolean;
+  };
   /** The vertex nearest to an initial state. */
   readonly entry: number;
 }
@@ -57,7 +62,7 @@ export function* fairComponents(
   automaton: Automaton,
   arena: Arena,
 ): TimeSliced<readonly FairComponent[]> {
-  const best: (Candidate & { readonly copy: Arena })[] = [];
+  const best: (Candidate & { readonly copy: Arena; readonly kept: ReadonlySet<number> | undefined })[] = [];
   const acceptance = automaton.acceptance.map((set) => (vertex: number) => set[product.node(vertex)] === true);
   const candidate = (component: Slice): Candidate => {
     let entry = component.at(0);
@@ -75,13 +80,13 @@ export function* fairComponents(
         const isFull = best.length === MAX_COMPONENTS || product.hasStopped(last.entry);
         return isFull && order(last, candidate(component)) < 0;
       },
-      onFound: (component) => {
+      onFound: (component, kept) => {
         const copy = new Arena(arena);
-        best.push({ ...candidate(component.copyTo(new Numbers(copy))), copy });
+        best.push({ ...candidate(component.copyTo(new Numbers(copy))), copy, kept });
         best.sort(order);
         const stopped = best.findIndex(({ entry }) => product.hasStopped(entry));
-        const kept = Math.min(MAX_COMPONENTS, stopped < 0 ? best.length : stopped + 1);
-        for (const dropped of best.splice(kept)) dropped.copy.release();
+        const count = Math.min(MAX_COMPONENTS, stopped < 0 ? best.length : stopped + 1);
+        for (const dropped of best.splice(count)) dropped.copy.release();
       },
     },
     arena,
@@ -91,9 +96,12 @@ export function* fairComponents(
     for (let at = 0; at < component.length; at++) marks.set(component.at(at), index + 1);
     copy.release();
   }
-  return best.map(({ entry }, at) => ({
+  return best.map(({ entry, kept }, at) => ({
     entry,
-    vertices: { has: (vertex) => vertex >= 0 && marks.at(vertex) === at + 1 },
+    vertices: {
+      has: (vertex) => vertex >= 0 && marks.at(vertex) === at + 1,
+      avoids: (step) => kept?.has(bits.transfersOf?.(step).lost ?? -1) === true,
+    },
   }));
 }
 
@@ -104,18 +112,22 @@ function order(one: Candidate, other: Candidate): number {
 /** Receives components. The slices are valid only during the call. */
 export interface ComponentListener {
   maySkip(component: Slice): boolean;
-  onFound(component: Slice): void;
+  /** `kept`: the messages that the run may not lose. */
+  onFound(component: Slice, kept: ReadonlySet<number> | undefined): void;
 }
 
 /** Reports each component with a run that meets the demands, in the subgraph of `among` (undefined: all vertices). */
 export function* eachFair(
-  vertices: Vertices,
+  all: Vertices,
   among: Slice | undefined,
   demands: Demands,
   { maySkip, onFound }: ComponentListener,
   within: Arena,
 ): TimeSliced<void> {
   const arena = new Arena(within);
+  const { transfersOf } = demands.bits;
+  const losses = transfersOf && new WithoutUnfairLosses(all, transfersOf, arena);
+  const vertices = losses ?? all;
   const components = new Components(vertices, arena);
   /** The vertices of the parts that remain to be searched, and a stack of their starts and ends. */
   const remaining = new Numbers(arena);
@@ -123,14 +135,18 @@ export function* eachFair(
   const visit = (component: Slice, number: number): void => {
     if (maySkip(component)) return;
     components.sortIfLarge(component, number);
-    const result = classify(component, (vertex) => components.isIn(vertex, number), vertices, demands);
-    if (result === "fair") onFound(component);
-    else if (result !== "none") {
-      bounds.push(remaining.length);
-      const rest = component.copyTo(remaining, result);
-      if (rest.length === component.length) throw new Error("internal error: an unfair component does not shrink");
-      bounds.push(remaining.length);
+    const isInside = (vertex: number): boolean => components.isIn(vertex, number);
+    const result = classify(component, isInside, vertices, demands);
+    if (result === "none") return;
+    if (result === "fair" && !losses?.removeFrom(component, isInside)) {
+      onFound(component, losses?.keptAt(component.at(0)));
+      return;
     }
+    bounds.push(remaining.length);
+    if (result === "fair") component.copyTo(remaining);
+    else if (component.copyTo(remaining, result).length === component.length)
+      throw new Error("internal error: an unfair component does not shrink");
+    bounds.push(remaining.length);
   };
   yield* components.each(among, visit, demands.firstNew);
   while (bounds.length > 0) {
@@ -153,7 +169,7 @@ export function* hasFair(vertices: Vertices, among: Slice, demands: Demands, are
 
 /**
  * Returns whether the component has such a run, or which of its vertices remain to be searched. For any other set of
- * vertices, "fair" only means that a component of it may have one.
+ * vertices, "fair" only means that a component of it may have one. It does not look at fair loss.
  */
 export function classify(
   component: Slice,

@@ -1,5 +1,6 @@
-import type { FairGroup } from "../engine/temporal.js";
+import type { FairGroup, FairLoss } from "../engine/temporal.js";
 import { Bytes, Numbers, type PagedList } from "../search/storage/paged-list.js";
+import { type TransfersOf, transfersIn } from "./fair-loss.js";
 import type { Graph } from "./state-graph.js";
 
 export interface FairGroups {
@@ -7,6 +8,7 @@ export interface FairGroups {
   groupsOf(actor: number): readonly number[];
   /** Returns a word of the groups that are enabled in a state. Default: the groups of its steps. */
   readonly enabledIn?: ((state: number, word: number) => number) | undefined;
+  readonly loss?: Omit<FairLoss, "permuteMessage"> | undefined;
 }
 
 export interface NamedGroups extends FairGroups {
@@ -36,6 +38,8 @@ export class GroupBits {
   readonly strong: Uint32Array;
   /** All bits if a group may take a step from a state in which it is not enabled, else 0. */
   readonly takenWhileDisabled: number;
+  /** Undefined if no channel is `fair lossy`. */
+  readonly transfersOf: TransfersOf | undefined;
   readonly #graph: Graph;
   readonly #given: FairGroups["enabledIn"];
   readonly #actors: PagedList;
@@ -53,6 +57,7 @@ export class GroupBits {
     this.#given = fair.enabledIn;
     this.takenWhileDisabled = fair.enabledIn === undefined ? 0 : -1;
     this.#actors = graph.actors;
+    this.transfersOf = transfersIn(graph, fair);
     this.weak = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "weak" ? [group] : [])));
     this.strong = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "strong" ? [group] : [])));
     const max = greatest(this.#actors, graph.offsets.at(graph.states));

@@ -2,14 +2,14 @@ import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { type Arena, Bytes, Numbers, Slice } from "../search/storage/paged-list.js";
 import type { Action } from "./formula-orbits.js";
 import type { Labels, OrbitProduct } from "./orbit-product.js";
-import { Components } from "./scc.js";
+import { Components, type Edges } from "./scc.js";
 
 /*
  * Finds fair components in a product over orbits (Emerson and Sistla, "Utilizing symmetry when model-checking under
  * fairness assumptions", TOPLAS 19(4), 1997; Gyuris and Sistla, "On-the-fly model checking under fairness that exploits
  * symmetry", Formal Methods in System Design 15, 1999). The conditions are those of fair-cycles.ts. But the permutation
  * of each edge renames the fair groups, so a group is followed along its *thread*: the pairs of a vertex and the name
- * that the group has there. See docs/internals/symmetry.md.
+ * that the group has there. So is a message of a `fair lossy` channel. See docs/internals/symmetry.md.
  */
 
 /** An edge of a path. */
@@ -27,7 +27,12 @@ export interface Goal {
   readonly limit?: number;
 }
 
-export class OrbitCycles {
+export class OrbitCycles implements Edges {
+  readonly size: number;
+  /** What a cycle must contain if it loses a message. */
+  readonly receipt: Goal;
+  /** By edge: 1 for a loss that no fair cycle has. */
+  readonly #isRemoved: Bytes;
   readonly #product: OrbitProduct;
   readonly #labels: Labels;
   readonly #arena: Arena;
@@ -52,12 +57,31 @@ export class OrbitCycles {
       weak: { permute: labels.permuteGroup, isOn, isAt: (vertex, group) => !this.isEnabled(vertex, group) },
       strong: { permute: labels.permuteGroup, isOn, isAt: () => false },
     };
+    this.size = product.size;
+    this.#isRemoved = new Bytes(arena, labels.loss ? product.numberOfEdge(product.size, 0) : 0);
+    const isReceived = (label: number, message: number) =>
+      labels.loss?.transfersOf(label).received.includes(message) === true;
+    this.receipt = { permute: labels.loss?.permute ?? (() => 0), isOn: isReceived, isAt: () => false };
+  }
+
+  edges(vertex: number): number {
+    return this.#product.edges(vertex);
+  }
+
+  target(vertex: number, edge: number): number {
+    const isRemoved = this.#isRemoved.length > 0 && this.#isRemoved.at(this.#product.numberOfEdge(vertex, edge)) === 1;
+    return isRemoved ? -1 : this.#product.target(vertex, edge);
+  }
+
+  /** A loss leaves fewer messages, so it is no loop. */
+  hasLoop(vertex: number): boolean {
+    return this.#product.hasLoop(vertex);
   }
 
   /** Returns the vertex nearest to an initial state that is in a fair and accepting component. */
   *findEntry(): TimeSliced<number | undefined> {
     const product = this.#product;
-    const components = new Components(product, this.#arena);
+    const components = new Components(this, this.#arena);
     /** A stack of accepting components: their vertices, and where each begins. */
     const [stack, starts] = [new Numbers(this.#arena), new Numbers(this.#arena)];
     const push = (component: Slice): void => {
@@ -128,6 +152,7 @@ export class OrbitCycles {
   /**
    * Returns the strength of a group that the component starves. Every thread passes every vertex, so the groups of one
    * vertex suffice. The vertices in which a starved, strongly fair group is enabled leave the component.
+   * A message that is never received counts as such a group, and its losses leave.
    */
   *#findStarved(entry: number): TimeSliced<"weak" | "strong" | undefined> {
     const { groups } = this.#labels;
@@ -141,7 +166,29 @@ export class OrbitCycles {
       if ((yield* this.findPath(entry, group, this.#goals.strong)) !== undefined) continue;
       if (this.#removeEnabled(entry, disabled)) return "strong";
     }
+    for (const message of this.#labels.loss?.messages.keys() ?? []) {
+      if ((yield* this.findPath(entry, message, this.receipt)) !== undefined) continue;
+      if (this.#removeLosses()) return "strong";
+    }
     return undefined;
+  }
+
+  /** Removes the edges of the component that lose the thread in the queue, and returns whether there were any. */
+  #removeLosses(): boolean {
+    const product = this.#product;
+    const { vertices, items } = this.#queue;
+    let hasRemoved = false;
+    for (let at = 0; at < vertices.length; at++) {
+      const vertex = vertices.at(at);
+      for (let edge = 0, edges = product.edges(vertex); edge < edges; edge++) {
+        const to = this.target(vertex, edge);
+        if (to < 0 || this.#componentOf.at(to) !== this.#componentOf.at(vertex)) continue;
+        if (this.#labels.loss?.transfersOf(product.label(vertex, edge)).lost !== items.at(at)) continue;
+        this.#isRemoved.set(product.numberOfEdge(vertex, edge), 1);
+        hasRemoved = true;
+      }
+    }
+    return hasRemoved;
   }
 
   /**
@@ -168,8 +215,8 @@ export class OrbitCycles {
     const component = this.#componentOf.at(vertex);
     const edges = product.edges(vertex);
     for (let edge = 0; edge < edges; edge++) {
-      const to = product.target(vertex, edge);
-      if (this.#componentOf.at(to) !== component) continue;
+      const to = this.target(vertex, edge);
+      if (to < 0 || this.#componentOf.at(to) !== component) continue;
       const label = product.label(vertex, edge);
       const image = goal.permute(item, this.#labels.permutationOf(label));
       const isNew = this.#mark(to, image, few);

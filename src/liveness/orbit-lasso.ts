@@ -84,6 +84,8 @@ class LiftedWalk {
       yield* this.#meet({ ...NOWHERE, isAt: (vertex) => set[product.node(vertex)] === true }, 0);
     // A strongly fair group without a step in the component is never enabled in it.
     for (const group of this.#labels.groups.keys()) yield* this.#meet(this.#cycles.goalOf(group), group);
+    // A message that the component never receives is never lost in it.
+    for (const message of this.#labels.loss?.messages.keys() ?? []) yield* this.#meet(this.#cycles.receipt, message);
     yield* this.#meet({ ...NOWHERE, isOn: () => true }, 0);
     const isClosed = (vertex: number, permutation: number): boolean =>
       vertex === first.to && this.#lifting.isSame(first, { ...first, permutation });

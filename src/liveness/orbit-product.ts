@@ -18,6 +18,8 @@ import type { Graph } from "./state-graph.js";
 export interface Labels extends FairGroups {
   permutationOf(label: number): number;
   readonly permuteGroup: Action;
+  /** Its messages are closed under permutations, too. */
+  readonly loss?: (NonNullable<FairGroups["loss"]> & { readonly permute: Action }) | undefined;
 }
 
 /** The label of stuttering forever: no group, and the identity. */
@@ -136,7 +138,11 @@ export class OrbitProduct implements Edges {
   }
 
   target(vertex: number, edge: number): number {
-    return this.#targets.at(this.#offsets.at(vertex) + edge);
+    return this.#targets.at(this.numberOfEdge(vertex, edge));
+  }
+
+  numberOfEdge(vertex: number, edge: number): number {
+    return this.#offsets.at(vertex) + edge;
   }
 
   label(vertex: number, edge: number): number {

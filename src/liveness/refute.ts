@@ -4,6 +4,7 @@ import type { TimeSliced } from "../engine/time-slices.js";
 import { Arena, Numbers, Slice } from "../search/storage/paged-list.js";
 import { automatonOf } from "./buchi.js";
 import { fairComponents, takenBy } from "./fair-cycles.js";
+import { transfersIn, unreceivedOn } from "./fair-loss.js";
 import { bitsOf, enabledIn, type FairGroups } from "./fairness.js";
 import { FALSE, isPrefix, type Lasso, lassoIn, prefixTo, truthsAlong } from "./lasso.js";
 import { eventualPersistenceOf, isPersistent, persistenceOf } from "./persistence.js";
@@ -109,5 +110,7 @@ export function treatment(group: number, lasso: Lasso, graph: Graph, fair: FairG
 }
 
 export function isFair(lasso: Lasso, graph: Graph, fair: FairGroups): boolean {
+  const transfersOf = transfersIn(graph, fair);
+  if (transfersOf && unreceivedOn(lasso.steps.slice(lasso.start).map(transfersOf)).size > 0) return false;
   return fair.groups.every((_, group) => treatment(group, lasso, graph, fair).kind !== "unfair");
 }

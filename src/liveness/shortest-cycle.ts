@@ -1,6 +1,7 @@
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import type { Automaton } from "./buchi.js";
 import { type FairComponent, takenBy } from "./fair-cycles.js";
+import { type TransfersOf, transfersIn, Unreceived } from "./fair-loss.js";
 import { enabledIn, type FairGroups } from "./fairness.js";
 import type { Product } from "./product.js";
 import { type Goal, type Limits, Nearest, type Walk } from "./shortest-walks.js";
@@ -110,12 +111,14 @@ class CycleSearch {
   }
 }
 
-/** The acceptance sets and fair groups, by number, that a loop still has to meet. */
+/** The acceptance sets, fair groups and lost messages, by number, that a loop still has to meet. */
 class UnmetDemands {
   readonly #sets: Set<number>;
   readonly #weak: Set<number>;
   readonly #strong = new Set<number>();
   readonly #taken = new Set<number>();
+  readonly #unreceived = new Unreceived();
+  readonly #transfersOf: TransfersOf | undefined;
   readonly #acceptance: Automaton["acceptance"];
   readonly #product: Product;
   readonly #graph: Graph;
@@ -125,6 +128,7 @@ class UnmetDemands {
     this.#product = product;
     this.#graph = graph;
     this.#fair = fair;
+    this.#transfersOf = transfersIn(graph, fair);
     this.#acceptance = acceptance;
     this.#sets = new Set(acceptance.keys());
     const weak = fair.groups.flatMap(({ strength }, group) => (strength === "weak" ? [group] : []));
@@ -132,7 +136,7 @@ class UnmetDemands {
   }
 
   get isEmpty(): boolean {
-    return this.#sets.size + this.#weak.size + this.#strong.size === 0;
+    return this.#sets.size + this.#weak.size + this.#strong.size + this.#unreceived.messages.size === 0;
   }
 
   isMetIn(vertex: number): boolean {
@@ -145,6 +149,8 @@ class UnmetDemands {
   }
 
   isMetBy(vertex: number, edge: number): boolean {
+    const received = this.#transfersOf?.(this.#product.step(vertex, edge)).received;
+    if (received?.some((message) => this.#unreceived.messages.has(message))) return true;
     if (this.#weak.size + this.#strong.size === 0) return false;
     return this.#takenBy(vertex, edge).some((group) => this.#weak.has(group) || this.#strong.has(group));
   }
@@ -161,6 +167,7 @@ class UnmetDemands {
   }
 
   take(vertex: number, edge: number): void {
+    if (this.#transfersOf) this.#unreceived.add(this.#transfersOf(this.#product.step(vertex, edge)));
     for (const group of this.#takenBy(vertex, edge)) {
       this.#taken.add(group);
       this.#weak.delete(group);

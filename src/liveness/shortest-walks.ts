@@ -53,7 +53,7 @@ export class Nearest {
       if (limits !== undefined) limits.effort.left -= edges;
       for (let edge = 0; edge < edges; edge++) {
         const target = product.target(vertex, edge);
-        if (!vertices.has(target)) continue;
+        if (!vertices.has(target) || vertices.avoids(product.step(vertex, edge))) continue;
         if (goal.isAlong(vertex, edge, target)) return [...this.#walkTo(at), { vertex, edge }];
         if (this.#found.at(target) !== this.#search) this.#add(target, at, edge);
       }

@@ -80,8 +80,20 @@ export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS):
       ...describeAll(listDone(trace), "is done", "are done"),
       ...(loop.hasMoreIdle && !isEnd ? ["further processes or actions take no step"] : []),
     ],
-    taken: describeAll([...new Set(moving)], "takes steps in the loop", "take steps in the loop"),
+    taken: [
+      ...describeAll([...new Set(moving)], "takes steps in the loop", "take steps in the loop"),
+      ...describeFairLoss(loop),
+    ],
   };
+}
+
+function describeFairLoss({ fairLoss = [], back }: Loop): string[] {
+  return fairLoss.map(({ channel, lost }) => {
+    const head = `${sanitize(channel)} is fair lossy`;
+    if (back === undefined) return `${head}, but that forces no step`;
+    if (lost.length === 0) return `${head}, and loses nothing in the loop`;
+    return `${head}, and the loop also receives what it loses: ${joinNames(lost.map(sanitize))}`;
+  });
 }
 
 /** True for a process that waits at another label than its first. That is news even where the spec may end. */

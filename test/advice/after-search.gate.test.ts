@@ -207,3 +207,22 @@ Served == <>(served = 1)
     expect((await run({ ...spec, text: spec.text.replace(weak, strong) })).status).toBe("holds");
   });
 });
+
+describe("the advice to assume fair loss", () => {
+  const text = `spec Frames
+channel wire of 1..2 max 2, fifo, lossy
+var got: set of 1..2 = {}
+fair action Send { when wire == []  send 1 to wire  send 2 to wire }
+fair action Receive { receive n from wire  got += {n} }
+property Arrives: eventually got == {1, 2}`;
+  const runWith = (spec: string) => run({ name: "frames.steps", text: spec, config: undefined });
+
+  it("names its assumption, and leaves a receiver with a bug visible", async () => {
+    expect((await runWith(text)).report).toContain("Make wire `fair lossy` only if the real system guarantees");
+    const fair = text.replace("lossy", "fair lossy");
+    expect((await runWith(fair)).status).toBe("holds");
+    const broken = await runWith(fair.replace("got += {n}", "got := {n}"));
+    expect(broken.status).toBe("fails");
+    expect(broken.report).not.toContain("Make wire");
+  });
+});

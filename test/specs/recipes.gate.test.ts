@@ -46,6 +46,7 @@ const BUGS: [recipe: string, model: string, claim: string, right: string, wrong:
   ["handshake", "two", "Released", "forall m in wire: m.sender != s", "wire == []"],
   ["bucket", "two", "Limited", "tokens + 1", "tokens + 2"],
   ["resend", "lossy", "Arrives", "fair action Send", "action Send"],
+  ["resend", "lossy", "Arrives", "fair lossy", "lossy"],
   ["lock", "two", "Counted", "write: count", "mutexUnlock(lock, t)  mutexLock(lock, t)\n  write: count"],
   ["condition", "with_while", "Joined", "if not Rechecks", "if Rechecks"],
   ["sum", "two", "Conserved", "balance[a] for a in 1..2", "range(balance)"],

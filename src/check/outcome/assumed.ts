@@ -15,10 +15,15 @@ export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: Arm
   const mailboxes = needsAllStates ? (engine.fullMailboxes?.(isRecorded ? arms : []) ?? []) : [];
   const hasLiveness = declared.some((each, claim) => isGranted(each) && mayNeedFairness(claim, engine));
   const fairness = hasLiveness ? withoutRepeats(engine.temporal().declaredFairness()) : [];
-  if (fairness.length + mailboxes.length === 0) return result;
+  const fairLoss = hasLiveness ? engine.temporal().fairness.loss?.channels : undefined;
+  if (fairness.length + mailboxes.length === 0 && fairLoss === undefined) return result;
   return {
     ...result,
-    assumes: { ...(fairness.length > 0 && { fairness }), ...(mailboxes.length > 0 && { mailboxes }) },
+    assumes: {
+      ...(fairness.length > 0 && { fairness }),
+      ...(fairLoss && { fairLoss }),
+      ...(mailboxes.length > 0 && { mailboxes }),
+    },
   };
 }
 

@@ -33,7 +33,8 @@ export function* checkAbstractFairness<S>(
   const steps = compiled ?? interpretedSteps(mapping, graph);
   const firstPass = new MappedFairness(mapping, steps, graph);
   const isStarved = (yield* starvedGroups(graph, fairness, firstPass)).size > 0;
-  if (!isStarved && firstPass.fault === undefined && mapping.spec.conditions().length === 0) return undefined;
+  const needsAllStates = mapping.spec.conditions().length > 0 || firstPass.fairness.loss !== undefined;
+  if (!isStarved && firstPass.fault === undefined && !needsAllStates) return undefined;
   // Groups are numbered as they are found, and the first one that is starved is reported.
   const mappedFairness = new MappedFairness(mapping, steps, graph);
   yield* mappedFairness.findAllGroups();
@@ -41,12 +42,9 @@ export function* checkAbstractFairness<S>(
     const reason = `the fairness of ${check.name} cannot be evaluated: ${mappedFairness.fault.message}`;
     return { status: "undecided", reason };
   }
-  if (!isStarved) return undefined;
-  const starved = yield* starvedGroups(graph, fairness, mappedFairness);
+  const starved = isStarved ? yield* starvedGroups(graph, fairness, mappedFairness) : new Set<number>();
   const formulas = new Formulas();
-  for (const [group, { strength, name }] of mappedFairness.groups.entries()) {
-    if (!starved.has(group)) continue;
-    const formula = fairnessFormula(group, strength, formulas);
+  for (const { name, formula, reason } of demandsOf(mappedFairness, starved, formulas)) {
     const lasso = yield* refute(formula, formulas, graph, fairness, mappedFairness);
     if (lasso === undefined) continue;
     const path = lasso.states.map((number) => ({ state: graph.state(number), branch: 0 }));
@@ -56,16 +54,35 @@ export function* checkAbstractFairness<S>(
       const loop = path.slice(lasso.start).map(({ state }) => state);
       yield* confirmStarved(name, loop, mapping);
     }
-    const possible = strength === "weak" ? "stays enabled for ever" : "is enabled infinitely often";
-    const how = strength === "weak" ? "weakly" : "strongly";
-    const violation = `The mapped behaviour is not: a step of it ${possible}, and none is taken`;
-    const reason = `${check.name} is ${how} fair to ${name}. ${violation}`;
-    return { status: "fails", trace: withIdleActors(trace, engine, (at) => present(path[at]).state), reason };
+    const explained = withIdleActors(trace, engine, (at) => present(path[at]).state);
+    return { status: "fails", trace: explained, reason: `${check.name} ${reason}` };
   }
   return undefined;
 }
 
-/** Throws unless the mapped states of a loop are unfair to the abstract group with this name. */
+/** Lists the starved groups, and then all messages. `reason` follows the name of the abstract spec. */
+function* demandsOf<S>(mapped: MappedFairness<S>, starved: ReadonlySet<number>, formulas: Formulas) {
+  for (const [group, { strength, name }] of mapped.groups.entries()) {
+    if (!starved.has(group)) continue;
+    const possible = strength === "weak" ? "stays enabled for ever" : "is enabled infinitely often";
+    const how = strength === "weak" ? "weakly" : "strongly";
+    const violation = `The mapped behaviour is not: a step of it ${possible}, and none is taken`;
+    const reason = `is ${how} fair to ${name}. ${violation}`;
+    yield { name, formula: fairnessFormula(group, strength, formulas), reason };
+  }
+  for (const [message, { channel, name }] of mapped.fairness.loss?.messages.entries() ?? []) {
+    const violation = `The mapped behaviour loses ${name} infinitely often, and eventually never receives it`;
+    const reason = `has fair loss in ${channel}. ${violation}`;
+    yield { name, formula: fairLossFormula(mapped.atomsOf(message), formulas), reason };
+  }
+}
+
+export function fairLossFormula(atoms: { lost: number; received: number }, formulas: Formulas): Formula {
+  const often = (atom: number): Formula => formulas.always(formulas.eventually(formulas.literal("step", atom)));
+  return formulas.implies(often(atoms.lost), often(atoms.received));
+}
+
+/** Throws unless the mapped states of a loop are unfair to the abstract group or message with this name. */
 function* confirmStarved<S>(name: string, loop: readonly S[], mapping: RefinementMapping<S>): TimeSliced<void> {
   const mapped = loop.map((state) => mapping.mapped(state)).filter((state): state is S => !isFault(state));
   if (mapped.length < loop.length) return;

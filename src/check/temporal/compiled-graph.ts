@@ -279,15 +279,16 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     return this.#source.path(number);
   }
 
-  /** One actor of compiled code may stand for several with the same groups. */
+  /** One actor of compiled code may stand for several with the same groups and transfers. */
   branchOf(from: number, step: number): number {
     const { system } = this.#source.engine;
     const to = this.state(this.targets.at(step));
-    const groupsOf = (actor: number): string => this.#semantics.fairness.groupsOf(actor).join();
+    const { fairness } = this.#semantics;
+    const keyOf = (actor: number) => JSON.stringify([fairness.groupsOf(actor), fairness.loss?.transfersOf(actor)]);
     const wanted = this.actors.at(step);
     const steps: EachStep<S> = (state, visit) =>
       this.#semantics.steps(state, (next, branch, actor) =>
-        visit(next, branch, !this.hasLoops && groupsOf(actor) === groupsOf(wanted) ? wanted : actor),
+        visit(next, branch, !this.hasLoops && keyOf(actor) === keyOf(wanted) ? wanted : actor),
       );
     return branchOfStep(system, steps, this.state(from), to, wanted);
   }

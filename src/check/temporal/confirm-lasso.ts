@@ -4,6 +4,7 @@ import type { Formula } from "../../engine/ltl.js";
 import type { FairGroup, Property, TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
+import { Unreceived } from "../../liveness/fair-loss.js";
 import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
@@ -27,13 +28,15 @@ export function* confirmBehaviour<S>(
   if (starved !== undefined) throw unconfirmed(`that a loop is fair to ${starved.name}`);
 }
 
-/** Returns the groups to which a loop of states is unfair. */
+/** Returns the groups to which a loop of states is unfair, and the messages that it loses unfairly. */
 export function* starvedBy<S>(
   loop: readonly S[],
   system: TransitionSystem<S>,
   semantics: TemporalSemantics<S>,
-): TimeSliced<readonly FairGroup[]> {
+): TimeSliced<readonly Pick<FairGroup, "name">[]> {
   const { fairness } = semantics;
+  const { loss } = fairness;
+  const unreceived = new Unreceived();
   const taken = new Set<number>();
   const enabledAt = new Map<number, Set<number>>();
   for (const [at, state] of loop.entries()) {
@@ -43,14 +46,16 @@ export function* starvedBy<S>(
         cached(enabledAt, group, () => new Set()).add(at);
         if (system.equals(next, after)) taken.add(group);
       }
+      if (loss && !system.equals(state, next) && system.equals(next, after)) unreceived.add(loss.transfersOf(actor));
       return true;
     });
     yield;
   }
-  return fairness.groups.filter(({ strength }, group) => {
+  const starved = fairness.groups.filter(({ strength }, group) => {
     const positions = enabledAt.get(group);
     return positions !== undefined && !taken.has(group) && (strength === "strong" || positions.size === loop.length);
   });
+  return [...starved, ...(loss?.messages.filter((_, message) => unreceived.messages.has(message)) ?? [])];
 }
 
 /** Throws unless the lasso violates a formula of the property, and satisfies its assumptions. */

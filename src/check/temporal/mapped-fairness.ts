@@ -1,5 +1,13 @@
 import { cached } from "../../base/cached.js";
-import type { FairGroup, Fairness, RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
+import { present } from "../../base/present.js";
+import type { Permutation } from "../../engine/permutations.js";
+import {
+  type FairGroup,
+  type Fairness,
+  NO_TRANSFERS,
+  type RefinementMapping,
+  type TemporalSemantics,
+} from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
 import type { PredicateTable } from "../../liveness/product.js";
@@ -12,7 +20,8 @@ import { isFault } from "./refinement.js";
 /*
  * The fairness of an abstract spec as predicates of the spec that refines it. A group is enabled in a state if the
  * mapped state has a step of the group that changes it. A step takes a group if it changes the mapped state as a step
- * of the group does.
+ * of the group does. It loses or receives a message in the same sense. Each group is an atom, and then each message of
+ * a `fair lossy` channel is two. So their numbers are known only once all groups are.
  */
 
 const ANY_SUCCESSOR = -1;
@@ -29,7 +38,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
   readonly #indices: Numbers;
   /** For each state, the index of its mapped state plus one, or 0 if it is not known. */
   readonly #indexOf: Numbers;
-  /** By index: the number of steps up to its last one. Each step has a successor and an actor with a group. */
+  /** By index: the number of steps up to its last one. Each has a successor, and an actor that matters. */
   readonly #ends: Numbers;
   readonly #successors: Numbers;
   readonly #actors: Numbers;
@@ -98,9 +107,34 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     return this.isTaken(group, from, this.#mapped.numberOf(to));
   }
 
-  /** True if a step of the group leads from the mapped state of a state to the mapped state with a number. */
-  isTaken(group: number, from: number, successor: number): boolean {
-    return (this.#groupsFrom(from, successor, group >> 5) & (1 << (group % 32))) !== 0;
+  /** True if a step of the atom leads from the mapped state of a state to the mapped state with a number. */
+  isTaken(atom: number, from: number, successor: number): boolean {
+    if (atom < this.groups.length) return (this.#groupsFrom(from, successor, atom >> 5) & (1 << (atom % 32))) !== 0;
+    const { message, isLoss } = this.#transferOf(atom);
+    const index = this.#find(from);
+    for (let step = index && this.#ends.at(index - 1), end = this.#ends.at(index); step < end; step++) {
+      if (this.#successors.at(step) !== successor) continue;
+      const { lost, received } = present(this.fairness.loss).transfersOf(this.#actors.at(step));
+      if (isLoss ? lost === message : received.includes(message)) return true;
+    }
+    return false;
+  }
+
+  atomsOf(message: number): { readonly lost: number; readonly received: number } {
+    const lost = this.groups.length + 2 * message;
+    return { lost, received: lost + 1 };
+  }
+
+  permuteAtom(atom: number, by: Permutation): number {
+    if (atom < this.groups.length) return this.fairness.permuteGroup(atom, by);
+    const { message, isLoss } = this.#transferOf(atom);
+    const { lost, received } = this.atomsOf(present(this.fairness.loss).permuteMessage(message, by));
+    return isLoss ? lost : received;
+  }
+
+  #transferOf(atom: number): { readonly message: number; readonly isLoss: boolean } {
+    const offset = atom - this.groups.length;
+    return { message: offset >> 1, isLoss: offset % 2 === 0 };
   }
 
   #groupsFrom(state: number, successor: number, word: number): number {
@@ -128,7 +162,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     return entry > 0 ? entry - 1 : this.#expand(number, state);
   }
 
-  /** Stores the steps that belong to groups and change the mapped state. */
+  /** Stores the steps that belong to groups or have transfers, and change the mapped state. */
   #expand(number: number, state: number): number {
     const index = this.#ends.length;
     let enabled = 0;
@@ -143,7 +177,8 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
         if (isTrue === undefined && this.fault === undefined) this.#findActor(state, step / 2);
         return isTrue === true;
       });
-      if (successor === number || this.fairness.groupsOf(actor).length === 0) continue;
+      const hasTransfers = (this.fairness.loss?.transfersOf(actor) ?? NO_TRANSFERS) !== NO_TRANSFERS;
+      if (successor === number || (this.fairness.groupsOf(actor).length === 0 && !hasTransfers)) continue;
       this.#successors.push(successor);
       this.#actors.push(actor);
       for (const group of this.fairness.groupsOf(actor)) if (group < 32) enabled |= 1 << group;

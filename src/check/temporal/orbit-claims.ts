@@ -19,7 +19,7 @@ import { Numbers } from "../../search/storage/paged-list.js";
 import { VisitedSet } from "../../search/visited-set.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { AbstractSteps, GraphWithPredicates, OrbitLabels, Predicates } from "../outcome/search-result.js";
-import { checkAbstractFairness, fairnessFormula, interpretedSteps } from "./abstract-fairness.js";
+import { checkAbstractFairness, fairLossFormula, fairnessFormula, interpretedSteps } from "./abstract-fairness.js";
 import { evaluateAtom, InterpretedPredicates } from "./interpreted-predicates.js";
 import { findLatePremise } from "./late-premise.js";
 import { MappedFairness } from "./mapped-fairness.js";
@@ -112,9 +112,15 @@ export class OrbitClaims<S> {
     if (this.#labels.hasFault(check.claim) || mapped.fault !== undefined) return MAY_FAIL;
     const permuteGroup = memoize((group, by) => mapped.fairness.permuteGroup(group, permutations.at(by)));
     this.#addImages(mapped.groups, permuteGroup);
+    const { loss } = mapped.fairness;
+    if (loss) this.#addImages(loss.messages, (message, by) => loss.permuteMessage(message, permutations.at(by)));
     const formulas = new Formulas();
-    const conjuncts = mapped.groups.map(({ strength }, group) => fairnessFormula(group, strength, formulas));
-    const orbits = present(formulaOrbits(conjuncts, formulas, permuteGroup, permutations.generators));
+    const conjuncts = [
+      ...mapped.groups.map(({ strength }, group) => fairnessFormula(group, strength, formulas)),
+      ...(loss?.messages ?? []).map((_, message) => fairLossFormula(mapped.atomsOf(message), formulas)),
+    ];
+    const permuteAtom = memoize((atom, by) => mapped.permuteAtom(atom, permutations.at(by)));
+    const orbits = present(formulaOrbits(conjuncts, formulas, permuteAtom, permutations.generators));
     const found = yield* this.#refute(orbits, formulas, this.#mappedTable(mapped, steps));
     if (found === undefined) return undefined;
     const semantics = this.#engine.temporal();
@@ -138,7 +144,7 @@ export class OrbitClaims<S> {
     };
   }
 
-  /** Closes a list of groups under permutations. Representatives alone may not show all of them. */
+  /** Closes a list of groups or messages under permutations. Representatives alone may not show all of them. */
   #addImages(groups: readonly unknown[], permuteGroup: Action): void {
     for (const group of groups.keys()) for (const by of this.#labels.permutations.generators) permuteGroup(group, by);
   }
@@ -182,6 +188,7 @@ export class OrbitClaims<S> {
     const [graph, labels] = [this.#graph, this.#labels];
     const { permutations, symmetry } = labels;
     this.#addImages(labels.groups, labels.permuteGroup);
+    if (labels.loss) this.#addImages(labels.loss.messages, labels.loss.permute);
     const stateOf = ({ state, permutation }: LiftedState): S =>
       symmetry.permute(graph.state(state), permutations.at(permutations.invert(permutation)));
     let stem: readonly S[] = [];

@@ -2,14 +2,22 @@ import { present } from "../../base/present.js";
 import { FAULT, type LabelDecoder, labelWords, TRUE } from "../../engine/abi/abi.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import { Permutations } from "../../engine/permutations.js";
-import type { Atom, Fairness, Property, TemporalSemantics } from "../../engine/temporal.js";
+import {
+  type Atom,
+  type Fairness,
+  NO_TRANSFERS,
+  type Property,
+  type TemporalSemantics,
+  type Transfers,
+} from "../../engine/temporal.js";
 import { type Action, memoize } from "../../liveness/formula-orbits.js";
-import { STUTTERING } from "../../liveness/orbit-product.js";
+import { type Labels, STUTTERING } from "../../liveness/orbit-product.js";
 import type { EachStep } from "../../liveness/state-graph.js";
 import type { OrbitLabels } from "../outcome/search-result.js";
 
 interface Label {
   readonly groups: readonly number[];
+  readonly transfers: Transfers;
   readonly permutation: number;
   /** The truth of each step predicate. */
   readonly truths: readonly number[];
@@ -29,12 +37,13 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
   readonly symmetry: Symmetry<S>;
   readonly permutations: Permutations;
   readonly permuteGroup: Action;
+  readonly loss: Labels["loss"];
   /** What compiled code evaluates on each step: the predicates of steps, then the conditions of fairness. */
   readonly atoms: readonly Atom[];
   readonly #engine: Engine<S>;
   readonly #semantics: TemporalSemantics<S>;
   readonly #predicates: readonly StepPredicate<S>[];
-  readonly #labels: Label[] = [{ groups: [], permutation: 0, truths: [] }];
+  readonly #labels: Label[] = [{ groups: [], transfers: NO_TRANSFERS, permutation: 0, truths: [] }];
   readonly #numbers = new Map<string, number>();
   readonly #faultyClaims = new Set<number>();
   #hasFaultyCondition = false;
@@ -45,6 +54,10 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
     this.#semantics = semantics;
     this.permutations = new Permutations(symmetry.types);
     this.permuteGroup = memoize((group, by) => semantics.fairness.permuteGroup(group, this.permutations.at(by)));
+    const { loss } = semantics.fairness;
+    const permute = memoize((message, by) => present(loss).permuteMessage(message, this.permutations.at(by)));
+    const transfersOf = (label: number): Transfers => present(this.#labels[label]).transfers;
+    this.loss = loss && { channels: loss.channels, messages: loss.messages, transfersOf, permute };
     this.#predicates = claims.flatMap((claim) => {
       if (engine.model.claims[claim]?.kind !== "property") return [];
       const property = semantics.property(claim);
@@ -108,12 +121,15 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
   #add(actor: number, permutation: number, truths: readonly number[]): number {
     for (const [at, { claim }] of this.#predicates.entries())
       if ((truths[at] ?? 0) >= FAULT) this.#faultyClaims.add(claim);
-    return this.#numberOf({ groups: this.#semantics.fairness.groupsOf(actor), permutation, truths });
+    const { fairness } = this.#semantics;
+    const transfers = fairness.loss?.transfersOf(actor) ?? NO_TRANSFERS;
+    return this.#numberOf({ groups: fairness.groupsOf(actor), transfers, permutation, truths });
   }
 
-  #numberOf({ groups, permutation, truths }: Label): number {
-    const key = `${groups} ${permutation} ${truths}`;
-    const number = this.#numbers.get(key) ?? this.#labels.push({ groups, permutation, truths }) - 1;
+  #numberOf(label: Label): number {
+    const { groups, transfers, permutation, truths } = label;
+    const key = `${groups} ${transfers.lost} ${transfers.received} ${permutation} ${truths}`;
+    const number = this.#numbers.get(key) ?? this.#labels.push(label) - 1;
     this.#numbers.set(key, number);
     return number;
   }

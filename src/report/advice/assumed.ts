@@ -9,15 +9,17 @@ type Sentences = readonly [assumption: string, meaning: string];
 const MAX_LENGTH = 80;
 const MAX_NAME_LENGTH = 48;
 
-/** Returns at most two lines. `isFull`: the fairness is not shortened. */
+/** Returns at most three lines. `isFull`: the fairness is not shortened. */
 export function formatAssumedLines(assumed: Assumed | undefined, isFull = false): string[] {
   return describeAssumed(assumed, isFull).map((sentences) => sentences.join(" "));
 }
 
-export function describeAssumed({ fairness = [], mailboxes = [] }: Assumed = {}, isFull = false): Sentences[] {
+export function describeAssumed(assumed: Assumed = {}, isFull = false): Sentences[] {
+  const { fairness = [], fairLoss = [], mailboxes = [] } = assumed;
   const channels = mailboxes.map(({ channel, max }) => `${channel} (max ${max})`);
   return [
     ...(fairness.length > 0 ? [describeFairness(fairness, isFull)] : []),
+    ...(fairLoss.length > 0 ? [describeFairLoss(fairLoss)] : []),
     ...(mailboxes.length > 0 ? [describeMailboxes(channels)] : []),
   ];
 }
@@ -33,6 +35,13 @@ function describeFairness(all: readonly AssumedFairness[], isFull: boolean): Sen
     while (!isFull && group.shown > 1 && format().length > MAX_LENGTH) group.shown--;
   const duty = all.every(({ strength }) => strength) ? "eventually take these steps" : "guarantee that";
   return [`Liveness assumes ${format()}.`, `The real system must ${duty}.`];
+}
+
+function describeFairLoss(channels: readonly string[]): Sentences {
+  return [
+    `Liveness assumes fair loss in ${joinWords(channels.map(sanitize))}.`,
+    "A message that the real system loses infinitely often must be received infinitely often.",
+  ];
 }
 
 interface Group {

@@ -1,5 +1,7 @@
+import { datumText } from "../../engine/datum-text.js";
 import { withoutUnfair } from "../../engine/nearest-first.js";
 import type { Loop, Trace } from "../../engine/result.js";
+import type { MessageEvent } from "../../engine/trace-step.js";
 import { lacksOnlyFairness, listUnfair, processesOf, unfairBranchesOf } from "../loop-fairness.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
@@ -11,7 +13,12 @@ import type { Suggestion } from "./suggestion.js";
 const ONLY_IF = "only if the real system guarantees";
 
 export function adviseOnFairness(trace: Trace, loop: Loop): readonly Suggestion[] {
-  const sentences = [...adviseOnSteps(trace, loop), ...adviseOnBranches(loop), ...adviseOnStrength(trace, loop)];
+  const sentences = [
+    ...adviseOnSteps(trace, loop),
+    ...adviseOnBranches(loop),
+    ...adviseOnLoss(trace, loop),
+    ...adviseOnStrength(trace, loop),
+  ];
   const cause = lacksOnlyFairness(loop)
     ? "Without fairness, no step has to happen."
     : "This may be a bug of the design.";
@@ -44,6 +51,17 @@ function adviseOnBranches(loop: Loop): string[] {
   const declarations = unfairBranchesOf(loop).map(({ declaration }) => `\`${sanitize(declaration)}\``);
   if (declarations.length === 0) return [];
   return [`Add ${joinWords(declarations, "or")} ${ONLY_IF} that this branch is eventually taken.`];
+}
+
+function adviseOnLoss({ states }: Trace, { start, back }: Loop): string[] {
+  const events = [...states.slice(start + 1).map(({ step }) => step), back].flatMap((step) => step?.messages ?? []);
+  const keyOf = ({ channel, key, message }: MessageEvent) =>
+    [channel, key === undefined ? "" : datumText(key), datumText(message)].join(" ");
+  const received = new Set(events.filter(({ kind }) => kind === "receive").map(keyOf));
+  const lost = events.filter((event) => event.kind === "lose" && !received.has(keyOf(event)));
+  if (lost.length === 0) return [];
+  const channels = joinWords([...new Set(lost.map(({ channel }) => sanitize(channel)))]);
+  return [`Make ${channels} \`fair lossy\` ${ONLY_IF} that a message that it keeps losing is eventually received.`];
 }
 
 function adviseOnStrength(trace: Trace, { fairness, idle = [] }: Loop): string[] {

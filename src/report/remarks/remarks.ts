@@ -51,7 +51,7 @@ function remarksIn(fields: RemarkFields, claims: readonly RemarkedClaim[], stand
     sentences.length === 0
       ? []
       : [{ code, level, claims: names, span: NO_PLACE, message: toClause(sentences.join(" ")) }];
-  const fairness = describeAssumed({ fairness: assumes?.fairness }, true).flat();
+  const fairness = describeAssumed({ fairness: assumes?.fairness, fairLoss: assumes?.fairLoss }, true).flat();
   const mailboxes = describeAssumed({ mailboxes: assumes?.mailboxes }).flat();
   return [
     ...findings.filter((each) => !races.includes(each)).map((each) => remarkOnFinding(each, claims, standing)),

@@ -84,10 +84,11 @@ function capacityOf({ max }: ast.ChannelDeclaration, context: Context): Pick<ir.
 }
 
 export function lowerChannel(declaration: ast.ChannelDeclaration, context: Context): ir.Channel {
-  const { fifo, lossy, duplicating } = declaration;
+  const { fifo, lossy, duplicating, hasFairLoss } = declaration;
+  const options = { fifo, lossy, duplicating, ...(hasFairLoss && { hasFairLoss }) };
   const slot = lookUp(declaration, context.slotOf);
   const max = capacityOf(declaration, context);
-  return { name: declaration.name.text, slot, ...channelType(declaration, context), ...max, fifo, lossy, duplicating };
+  return { name: declaration.name.text, slot, ...channelType(declaration, context), ...max, ...options };
 }
 
 export function lowerInitialisations(

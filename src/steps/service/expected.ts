@@ -110,7 +110,8 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (NAMING.has(last) && (open < 0 || last === "var")) return "new name";
   const isInBody = before[open]?.text === "{" && !OPEN.has(before[open - 1]?.text ?? "");
   if (kind === "model" && (open < 0 || isInBody)) return expectedInModel(before, open < 0);
-  if (kind === "channel" && open < 0 && last === ",") return { words: "fifo lossy duplicating max" };
+  if (kind === "channel" && open < 0 && last === ",") return { words: "fifo lossy fair duplicating max" };
+  if (kind === "channel" && last === "fair" && before.at(-2)?.text === ",") return { words: "lossy" };
   if (["seq", "set", "subset"].includes(last)) return { words: "of" };
   if (last === "goto") return "label of this body";
   if (last === "return" && kind === "procedure" && !isFirst) return "expression";

@@ -38,6 +38,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["channel", "`channel c: K of T` declares a mailbox `c[k]` for each key. Messages arrive in any order by default."],
   ["fifo", "In a `fifo` channel, `receive` takes only the first message."],
   ["lossy", "A `lossy` channel can lose any message, in a step of its own."],
+  ["fair lossy", "`fair lossy` assumes that a message that is lost infinitely often is received infinitely often."],
   ["duplicating", "In a `duplicating` channel, `receive` removes the message or leaves it there."],
   ["max", "`max n`: a longer sequence is an error. A `send` to a full mailbox waits, so real senders must too."],
   ["invariant", "`invariant Name: p` claims that p is true in every reachable state."],

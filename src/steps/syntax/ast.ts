@@ -170,6 +170,8 @@ export interface ChannelDeclaration extends Declared {
   readonly max: Expr | undefined;
   readonly fifo: boolean;
   readonly lossy: boolean;
+  /** True for `fair lossy`. */
+  readonly hasFairLoss?: true;
   readonly duplicating: boolean;
 }
 

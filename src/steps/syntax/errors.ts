@@ -377,7 +377,9 @@ export function unknownExpectation(span: Span, word: string, suggestion: string 
 
 export function unknownChannelWord(span: Span, word: string, suggestion: string | undefined): Diagnostic {
   return error("E0146", span, `a channel cannot be ${quote(word)}`, {
-    hint: didYouMean(suggestion, word) ?? "the options are `fifo`, `lossy` and `duplicating`, each after a comma",
+    hint:
+      didYouMean(suggestion, word) ??
+      "the options are `fifo`, `lossy`, `fair lossy` and `duplicating`, each after a comma",
   });
 }
 

@@ -93,6 +93,8 @@ describe("help for a keyword", () => {
     ["process P { a: goto done‸ }", /after its last statement/],
     ["step ‸invariant I: count' >= count", /every step/],
     ["strongly ‸fair action A { skip }", /^Strong fairness/],
+    ["channel c of bool, ‸fair lossy", /^`fair lossy` assumes/],
+    ["channel c of bool, fair ‸lossy", /^`fair lossy` assumes/],
     ["var ‸depth: bool = true", /var depth: bool/],
     ["invariant I: car.‸at == 0", /a field/],
   ])("%s", (text, expected) => {

@@ -35,6 +35,7 @@ const cases: readonly (readonly [text: string, offered: string, not: string])[] 
   ["var v: Proc = ‸", "any N", "when"],
   ["def d = ‸", "N", "any"],
   ["var v: seq of Proc ‸", "max", "N"],
+  ["channel c of M, fair ‸", "lossy", "action"],
   ["channel c: Proc ‸", "of", "N"],
   ["action X(p in Proc)\n    ‸", "says", "N"],
   ["def d = if N == 1 then 1\n    ‸", "else invariant", "N"],

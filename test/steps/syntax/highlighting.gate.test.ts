@@ -119,6 +119,7 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
       lossy: "storage.modifier",
     },
   ],
+  ["channel road of T, fair lossy, fifo", { "fair lossy": "storage.modifier" }],
   ["init { x := 1 }", { init: "storage.type", ":=": OPERATOR }],
   ["def f(a: T) = a", { def: "storage.type", f: "entity.name.function", a: "variable.parameter" }],
   [

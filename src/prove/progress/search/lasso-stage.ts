@@ -92,7 +92,10 @@ export class LassoStage {
     if (maySearch(options) && blockOf(name, problem.model) === undefined) {
       announce(this.state, "searching all behaviours");
       const verdict = await checkCompletely(problem.model, name, given);
-      const fairness = fairSourcesOf(problem.model).map(describeFairness);
+      const fairness = [
+        ...fairSourcesOf(problem.model).map(describeFairness),
+        ...problem.model.channels.flatMap(({ name, hasFairLoss }) => (hasFairLoss ? `fair loss in \`${name}\`` : [])),
+      ];
       if (verdict !== undefined) return { ...verdict, ...(verdict.status === "proved" && { fairness }) };
       return this.#searchAt(undefined, name).walk(undefined, given.renewed(BROKEN_SHARE * seconds));
     }

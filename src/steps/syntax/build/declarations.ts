@@ -271,6 +271,7 @@ export const declarations: EverystepActionDict<Declaration> = {
     const forms = options.children.map((option) => option.child(0));
     const words = forms.map((form) => form.child(1).sourceString);
     const bound = forms.find((form) => form.ctorName === "ChannelOption_max");
+    const hasFairLoss = forms.some((form) => form.ctorName === "ChannelOption_fair");
     return {
       kind: "channel",
       name: nameOf(name),
@@ -278,7 +279,8 @@ export const declarations: EverystepActionDict<Declaration> = {
       message: typeOf(message),
       max: bound === undefined ? undefined : exprOf(bound.child(2)),
       fifo: words.includes("fifo"),
-      lossy: words.includes("lossy"),
+      lossy: hasFairLoss || words.includes("lossy"),
+      ...(hasFairLoss && { hasFairLoss }),
       duplicating: words.includes("duplicating"),
       ...baseOf(this),
     };

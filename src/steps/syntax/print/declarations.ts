@@ -179,7 +179,7 @@ function channelDoc(channel: ChannelDeclaration, ctx: PrintContext): Doc {
   else {
     docs.push(mayTakeMax(message) ? parenthesise(message, ctx) : typeDoc(message, ctx), " max ", exprDoc(max, ctx));
   }
-  for (const option of options) docs.push(`, ${option}`);
+  for (const option of options) docs.push(option === "lossy" && channel.hasFairLoss ? ", fair " : ", ", option);
   return docs;
 }
 

@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { Model } from "../../ir/ir.js";
+import type { Local } from "../../../wasm/function-builder.js";
+import type { Channel, Model, Type } from "../../ir/ir.js";
 import { hasFewInstances } from "../../program/atoms.js";
 import { sizeOf } from "../../values/domain.js";
 import type { FunctionContext } from "../context/function-context.js";
@@ -8,7 +9,7 @@ import type { ModuleContext } from "../context/module-context.js";
 import type { Choice } from "../expressions/iterate-sets.js";
 import { hasInterned, isWide, wordsOf } from "../layout/value-encoding.js";
 import { defineIntern } from "../values/intern.js";
-import { inMemory, toImage, write } from "../values/places.js";
+import { inMemory, type Place, read, toImage, write } from "../values/places.js";
 import { toRank } from "../values/rank.js";
 
 /** The most action instances that are numbered by the ranks of their arguments. */
@@ -17,10 +18,16 @@ const MAX_RANKED = 1 << 20;
 /** The actors that have numbers: those that fairness distinguishes, all that have few instances, or none. */
 type Among = "fair" | "few" | "none";
 
+interface Pushed {
+  readonly type: Type;
+  push(): void;
+}
+
 /**
  * Numbers the members of processes and the actions with their arguments. The number of the actor is in a cell while its
  * branches are emitted. 0 stands for any other actor. If an action has too many possible arguments, those that fairness
- * distinguishes are interned, and the actor is the negated number of the node.
+ * distinguishes are interned, and the actor is the negated number of the node. So is an actor that has lost or
+ * received a message of a `fair lossy` channel.
  */
 export class Actors {
   /** Address of a 32-bit cell. */
@@ -59,9 +66,38 @@ export class Actors {
     else {
       const distinguished = chosen.filter((_, at) => isDistinguished(action, at, model));
       if (this.#mayRank(distinguished)) this.#pushRanked(distinguished, f);
-      else this.#pushInterned(distinguished, f);
+      else
+        this.#pushInterned(
+          distinguished.map(({ type, local }) => ({ type, push: () => f.code.get(local) })),
+          f,
+        );
     }
     f.code.memory("i32.store");
+  }
+
+  /**
+   * Writes an alternative that loses or receives a message. It includes the rest of the step, and has to call `note`
+   * once it has the message. `mailbox`: the index in the channel.
+   */
+  whileTransferring(
+    mailbox: Local | number | undefined,
+    f: FunctionContext,
+    writeAlternative: (note: (message: Place) => void) => void,
+  ): void {
+    const { code } = f;
+    const before = f.local("i32");
+    code.i32(this.cell).memory("i32.load").set(before);
+    writeAlternative((message) => {
+      code.i32(this.cell);
+      this.#pushInterned([{ type: message.type, push: () => read(message, f) }], f, [before, mailbox ?? 0]);
+      code.memory("i32.store");
+    });
+    code.i32(this.cell).get(before).memory("i32.store");
+  }
+
+  /** True if the transfers of the channel are part of an actor. */
+  isFollowed({ hasFairLoss }: Channel): boolean {
+    return hasFairLoss === true && this.#among === "fair";
   }
 
   #isNumbered(kind: "action" | "process", index: number, model: Model): boolean {
@@ -87,20 +123,26 @@ export class Actors {
     code.i32(this.#reserveNumbers(countInstances(chosen))).op("i32.add");
   }
 
-  /** The node has a word for the action, then the words or the image of each argument. */
-  #pushInterned(chosen: readonly Choice[], f: FunctionContext): void {
+  /** The node has a word for the place in the code, then the numbers, then the words or the image of each value. */
+  #pushInterned(chosen: readonly Pushed[], f: FunctionContext, numbers: readonly (Local | number)[] = []): void {
     const { code, context } = f;
     const sizes = chosen.map(({ type }) => (isWide(type) ? wordsOf(type) : 2));
-    const words = sizes.reduce((sum, size) => sum + size, 1);
+    const words = sizes.reduce((sum, size) => sum + size, 1 + numbers.length);
     const key = context.allocate(4 * words);
     code.i32(key).i32(this.#reserveNumbers(1)).memory("i32.store");
-    let address = key + 4;
-    for (const [at, { type, local }] of chosen.entries()) {
+    for (const [at, number] of numbers.entries())
+      code
+        .i32(key + 4 * (1 + at))
+        .push(number)
+        .memory("i32.store");
+    let address = key + 4 * (1 + numbers.length);
+    for (const [at, { type, push }] of chosen.entries()) {
       if (isWide(type)) {
-        code.get(local);
+        push();
         f.scoped(() => write(inMemory(type, undefined, address), f));
       } else {
-        code.i32(address).get(local);
+        code.i32(address);
+        push();
         toImage(type, f);
         code.memory("i64.store");
       }

@@ -5,6 +5,7 @@ import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { discardAll } from "../values/heap-nodes.js";
 import { keepNodes } from "../values/passes.js";
+import type { Actors } from "./actor-numbers.js";
 import { commitArms, copyArms } from "./arms.js";
 import { pushPacked } from "./pack-states.js";
 
@@ -35,7 +36,7 @@ export interface Branch {
   /** Address of `Counters.arms`, if a `send` records there that it waits: see program/full-mailboxes.ts. */
   readonly fullMailboxes?: number | undefined;
   /** Defined if the actor of each branch is needed. */
-  readonly actors?: { setOther(f: FunctionContext): void } | undefined;
+  readonly actors?: Actors | undefined;
   /** The process that takes the step. Its parameter is a bound name. */
   readonly running: Process | undefined;
 }

@@ -80,7 +80,7 @@ export function receive(
   const { code } = f;
   const channel = present(f.context.model.channels[statement.channel]);
   const index = mailboxIndex(channel, statement.key, f);
-  const take = (mailbox: SequenceView, at: Local | 0, isRemoved: boolean, inner: Branch): void => {
+  const take = (mailbox: SequenceView, at: Local | 0, isRemoved: boolean, inner: Branch, note?: Note): void => {
     let message = mailbox.element(at);
     // Nodes never change, but a flat mailbox does.
     if (mailbox.node === undefined) {
@@ -88,6 +88,7 @@ export function receive(
       message = popToCopy(message.type, f);
     }
     matchPattern(statement.pattern, message, f, inner.next);
+    note?.(message);
     if (isRemoved) removeMessage(makeWritable(mailbox), at, f);
     continuation(f, inner);
   };
@@ -100,14 +101,32 @@ export function receive(
   const removals = channel.duplicating ? [true, false] : [true];
   const branchAt = (at: Local | 0): void => {
     for (const isRemoved of statement.isOfSet ? [false] : removals) {
-      writeAlternative(f, branch, (inner) => onCopy(f, () => take(mailboxAt(channel, index, f), at, isRemoved, inner)));
+      writeTransfer(channel, index, f, branch, (inner, note) =>
+        onCopy(f, () => take(mailboxAt(channel, index, f), at, isRemoved, inner, note)),
+      );
     }
   };
   const mailbox = mailboxAt(channel, index, f);
   code.get(mailbox.length).op("i32.eqz").brIf(branch.next);
   if (!channel.fifo) f.forEachIndex(mailbox.length, (at) => ifDistinct(mailbox, at, f, () => branchAt(at)));
-  else if (channel.duplicating) branchAt(0);
+  else if (channel.duplicating || channel.hasFairLoss) branchAt(0);
   else take(mailbox, 0, true, branch);
+}
+
+/** Makes a message part of the actor. */
+type Note = (message: Place) => void;
+
+/** Writes an alternative that receives or loses a message. The body gets a `note` if fairness depends on it. */
+export function writeTransfer(
+  channel: Channel,
+  index: Local | number | undefined,
+  f: FunctionContext,
+  branch: Omit<Branch, "next">,
+  body: (branch: Branch, note?: Note) => void,
+): void {
+  const { actors } = branch;
+  if (!actors?.isFollowed(channel)) writeAlternative(f, branch, body);
+  else actors.whileTransferring(index, f, (note) => writeAlternative(f, branch, (inner) => body(inner, note)));
 }
 
 /** Runs the body if the message at an index differs from the one before it. */

@@ -156,8 +156,9 @@ function mayBlock(statement: Statement, channels: readonly Channel[]): boolean {
 /** True if the statement itself, without its nested blocks, may have several branches. */
 export function mayBranch(statement: Statement, channels: readonly Channel[]): boolean {
   if (statement.kind !== "receive") return statement.kind === "pick" || statement.kind === "either";
-  const { fifo = false, duplicating = true } = channels[statement.channel] ?? {};
-  return !fifo || duplicating;
+  const { fifo = false, duplicating = true, hasFairLoss = false } = channels[statement.channel] ?? {};
+  // The actor is restored after an alternative.
+  return !fifo || duplicating || hasFairLoss;
 }
 
 /** Code in `expand` that skips processes in the sleep set, and computes the sleep sets of successors. */

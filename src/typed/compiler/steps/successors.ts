@@ -18,7 +18,7 @@ import type { Actors } from "./actor-numbers.js";
 import { deferArms } from "./arms.js";
 import { addToOrigin, setOrigin } from "./branch-origins.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
-import { ifDistinct, mailboxAt, removeMessage } from "./channels.js";
+import { ifDistinct, mailboxAt, removeMessage, writeTransfer } from "./channels.js";
 import { cacheableMembers } from "./footprint-masks.js";
 import { forEachByMessage } from "./message-order.js";
 import { unpackSource } from "./pack-states.js";
@@ -358,8 +358,9 @@ export function writeLosses(channel: Channel, transition: number, stepContext: S
   const loseFrom = (index: Local | undefined): void => {
     const mailbox = mailboxAt(channel, index, f);
     const loseAt = (at: Local): void =>
-      writeAlternative(f, branch, (inner) => {
+      writeTransfer(channel, index, f, branch, (inner, note) => {
         countTried(transition, stepContext, f);
+        note?.(mailbox.element(at));
         onCopy(f, () => {
           f.copyBeforeWrite();
           removeMessage(mailboxAt(channel, index, f), at, f);

@@ -4,7 +4,7 @@ import { present } from "../../../base/present.js";
 import type { AssumedFairness } from "../../../engine/assumed.js";
 import { datumText } from "../../../engine/datum-text.js";
 import type { Permutation } from "../../../engine/permutations.js";
-import type { FairGroup, Fairness } from "../../../engine/temporal.js";
+import type { FairGroup, Fairness, Transfers } from "../../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../../engine/transition-system.js";
 import type { Expr, FairnessGroup, StepPart, Stepper, StepReference } from "../../ir/ir.js";
 import { type ExprAtom, type ExprCondition, trueAtom } from "../../program/atoms.js";
@@ -15,8 +15,9 @@ import { permuteUntyped } from "../../values/permute.js";
 import { same, type Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/binders.js";
 import { evaluate } from "../semantics/expressions.js";
-import { Frame } from "../semantics/frame.js";
+import { Frame, type StepEvent } from "../semantics/frame.js";
 import type { RequiredArguments } from "../semantics/successors.js";
+import { FairMessages } from "./fair-loss.js";
 
 /** A member of a declared group: an action or process with its arguments, where undefined allows any value. */
 interface Member {
@@ -60,6 +61,7 @@ export class Actors implements Fairness {
   readonly groups: FairGroup[] = [];
   /** An error in the sets or arguments of a declaration. The declared groups then have no steps. */
   readonly fault: Fault | undefined;
+  readonly loss: FairMessages | undefined;
   readonly #program: Program;
   readonly #declared: readonly DeclaredGroup[];
   readonly #actors = ImmutableMap<List<string | Value>, number>().asMutable();
@@ -73,9 +75,12 @@ export class Actors implements Fairness {
   readonly #instances: GroupInstance[] = [];
   /** By actor: the group that the word `fair` gives it. */
   readonly #ownGroups = new Map<number, number | undefined>();
+  /** By actor and transfers: the actor of its steps that have them. */
+  readonly #transferring = new Map<string, number>();
 
   constructor(program: Program) {
     this.#program = program;
+    if (program.model.channels.some(({ hasFairLoss }) => hasFairLoss)) this.loss = new FairMessages(program.model);
     const declared = resultOrFault(() => program.model.fairness.flatMap((each) => this.#declare(each)));
     this.#declared = Array.isArray(declared) ? declared : [];
     this.fault = Array.isArray(declared) ? undefined : declared;
@@ -99,13 +104,30 @@ export class Actors implements Fairness {
     return cached(this.#actors, key, () => this.#addActor(stepper, values));
   }
 
+  /** Returns the actor of a branch with this trail. It has the same groups as `actor`, under the same conditions. */
+  withTransfers(actor: number, trail: readonly StepEvent[]): number {
+    const transfers = this.loss?.transfersIn(trail);
+    if (transfers === undefined) return actor;
+    return cached(this.#transferring, `${actor} ${transfers.lost} ${transfers.received}`, () => {
+      const added = this.#newActor(this.groupsOf(actor), transfers);
+      const variants = this.#variants.get(actor);
+      if (variants) this.#variants.set(added, { ...variants, byGroups: new Map([[variants.always.join(), added]]) });
+      return added;
+    });
+  }
+
+  #newActor(groups: readonly number[], transfers: Transfers | undefined): number {
+    if (transfers !== undefined) this.loss?.transfers.set(this.#groupsOf.length, transfers);
+    return this.#groupsOf.push(groups) - 1;
+  }
+
   actorWhere(actor: number, isTrue: (condition: number) => boolean): number {
     const variants = this.#variants.get(actor);
     if (variants === undefined) return actor;
     const { always, conditional, byGroups } = variants;
     const counted = conditional.filter(({ condition }) => condition !== undefined && isTrue(condition));
     const groups = [...always, ...counted.map(({ group }) => group)];
-    const variant = cached(byGroups, groups.join(), () => this.#groupsOf.push(groups) - 1);
+    const variant = cached(byGroups, groups.join(), () => this.#newActor(groups, this.loss?.transfersOf(actor)));
     this.#variants.set(variant, variants);
     return variant;
   }
@@ -128,7 +150,10 @@ export class Actors implements Fairness {
 
   #leave(actor: number, group: number): number {
     const known = cached(this.#without, actor, () => new Map<number, number>());
-    return cached(known, group, () => this.#groupsOf.push(this.groupsOf(actor).filter((each) => each !== group)) - 1);
+    return cached(known, group, () => {
+      const others = this.groupsOf(actor).filter((each) => each !== group);
+      return this.#newActor(others, this.loss?.transfersOf(actor));
+    });
   }
 
   permuteGroup(group: number, by: Permutation): number {

@@ -42,9 +42,9 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     this.fairnessFault = this.fairness.fault && { fault: this.fairness.fault, state: undefined };
     this.#origins = transitionSources(program.model);
     this.#mayBeFair = this.#origins.map(({ stepper }) => this.fairness.mayBeFair(stepper));
-    this.#isRecorded = this.#origins.some(
-      ({ stepper }, at) => (stepper.kind === "action" || system.hasCrashes) && this.#mayBeFair[at],
-    );
+    this.#isRecorded =
+      this.fairness.loss !== undefined ||
+      this.#origins.some(({ stepper }, at) => (stepper.kind === "action" || system.hasCrashes) && this.#mayBeFair[at]);
   }
 
   declaredFairness(): readonly AssumedFairness[] {
@@ -79,7 +79,8 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     eachBranch(this.#system.program.model, this.#isRecorded ? frame.startTrail() : frame, {
       end: (after, transition, running) => {
         const next = new State(after.values, state);
-        const actor = actorIn(this.#actor(after, transition, running), next);
+        const plain = this.#actor(after, transition, running);
+        const actor = actorIn(this.fairness.withTransfers(plain, after.trail ?? []), next);
         return visit(next, branch++, this.fairness.actorWithout(actor, stuttering));
       },
       fault: () => {

@@ -127,6 +127,10 @@ export const PHRASES: readonly string[] = [
     "E0134 no declaration begins with `$o` # write it after the type of the messages: `channel c of T, $o`",
   "channel $c… «» ! $o=fifo/lossy/duplicating # channel $c, $o # channel d of T max 1 fifo # " +
     "E0114 `,` is missing before `$o`",
+  "channel $c… «» fair ! lossy # channel $c, fair lossy # channel d of T max 1 fair lossy # " +
+    "E0114 `,` is missing before `fair lossy`",
+  "channel $c… , «fair - lossy» # channel $c, «fair lossy» # channel d of T, fair-lossy",
+  "channel $c… , «fair» ¶ # channel $c, «fair lossy» # channel d of T, fair",
   "channel $c : $k… «->» $v… # channel $c: $k «of» $v # channel d: S -> T max 1",
   "channel «$c [/( x in $k… ]/)» # channel «$c: $k» # channel d[i in S] of T",
   "channel $c… «capacity/size/bounded/buffer» $n=1/x # channel $c «max» $n # channel d of T, capacity 2",
