@@ -50,7 +50,7 @@ export class Climb {
   work = 0;
   readonly #rising: RisingBounds;
   readonly #claims: readonly string[];
-  /** The steps that have never ended inside a rung, and the properties that some fair run inside has put to the test. */
+  /** The steps that have never ended inside a rung, and the properties that a fair run inside has tested. */
   #watched: readonly string[];
   #tested: readonly string[] = [];
 

@@ -15,7 +15,7 @@ import { Climb, type Ground, isViolated } from "./climb.js";
  * stopped. A violation in a rung is real, and without one the claims stay undecided. See docs/internals/ladder.md.
  */
 
-/** The rungs of the spec itself are far cheaper. Those of its renumbered variant begin after this many of their steps. */
+/** The rungs of the spec itself are far cheaper. Those of its variant begin after this many of their steps. */
 const WORK_BEFORE_VARIANT = 300_000;
 
 /**

@@ -5,8 +5,8 @@ import type { Builder } from "../memory/terms.js";
 import { setOf } from "../monitor/terms.js";
 
 /*
- * The conditions of a rung, from the types of the variables. They never use the keys of a channel's value, or a position
- * in a mailbox. Either would switch symmetry off.
+ * The conditions of a rung, from the types of the variables. They never use the keys of a channel's value, or a
+ * position in a mailbox. Either would switch symmetry off.
  */
 
 /** Returns the condition on a value; none for a value of another type. */

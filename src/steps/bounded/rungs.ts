@@ -131,7 +131,7 @@ function listSteps(model: Model) {
   );
 }
 
-/** A step that leaves the rung counts as taken. So each watched step gets an arm that it takes only if it ends inside. */
+/** A step that leaves the rung counts as taken. So a watched step gets an arm that it takes only if it ends inside. */
 function withMarks(model: Model, watched: readonly string[], isInside: () => Expr, t: Builder): Model {
   const arms = [...(model.arms ?? [])];
   const armsByName = new Map<string, number>();
