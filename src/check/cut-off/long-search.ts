@@ -16,7 +16,7 @@ const LONG = { generated: 2_000_000, reference: 100_000 };
 const EARLY = { endless: 1 / 20, growing: 1 / 4 };
 
 /** The work of the walks for each unit of the search. It takes 1 to 6 times as long: usually up to 4 % in all. */
-const RATIO = { usual: 1 / 150, large: 2 / 3 };
+const RATIO = { usual: 1 / 150, growing: 2 / 3, endless: 3 / 2 };
 
 /** The work of the first batch of walks, which takes about 0.1 s. Later ones add a share to all before them. */
 const BATCH = { first: 100_000, share: 1 / 4 };
@@ -119,8 +119,10 @@ export function watchSearch(
     if (walked === undefined) return isLarge || reportedAt > 0 ? BATCH.first : undefined;
     // The walks of a pause have one worker.
     const searched = (counts.states + counts.steps - resumed) / costOfWalks(languageOf(model).name, engine) / workers;
+    // The ladder takes a share of an endless search too.
+    const ratio = isLarge ? RATIO[isEndless() ? "endless" : "growing"] : RATIO.usual;
     const work = Math.max(BATCH.first, BATCH.share * spent);
-    return spent + work <= RATIO[isLarge ? "large" : "usual"] * searched ? work : undefined;
+    return spent + work <= ratio * searched ? work : undefined;
   };
 
   const takeWalks = async (search: PausedSearch, long: number): Promise<void> => {
