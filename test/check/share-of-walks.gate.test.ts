@@ -41,7 +41,7 @@ async function watch({ isEndless = false, notes = [], depth = 20, text = COUNTER
 describe("the walks in the pauses", () => {
   it.each<[string, Scene, number, number]>([
     ["any search", {}, 0.004, 0.01],
-    ["an endless one", { isEndless: true }, 0.54, 0.6],
+    ["an endless one", { isEndless: true }, 0.6, 0.67],
     ["one that grows", { notes: [GROWS] }, 0.33, 0.4],
     ["one that grows as a finite one may", { notes: [{ ...GROWS, isEarly: true }] }, 0.004, 0.01],
     ["one with a constraint", { notes: [GROWS], text: `${COUNTER}  constraint Small: n < 9` }, 0.004, 0.01],

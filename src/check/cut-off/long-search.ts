@@ -16,7 +16,7 @@ const LONG = { generated: 2_000_000, reference: 100_000 };
 const EARLY = { endless: 1 / 20, growing: 1 / 4 };
 
 /** The work of the walks for each unit of the search. It takes 1 to 6 times as long: usually up to 4 % in all. */
-const RATIO = { usual: 1 / 150, growing: 2 / 3, endless: 3 / 2 };
+const RATIO = { usual: 1 / 150, growing: 2 / 3, endless: 2 };
 
 /** The work of the first batch of walks, which takes about 0.1 s. Later ones add a share to all before them. */
 const BATCH = { first: 100_000, share: 1 / 4 };
