@@ -12,7 +12,7 @@ const MODELS = "bench/models/renumbering";
 
 const WITH_MESSAGES = [
   ..."till links retry bit window followers stamps colours token_requests_short".split(" "),
-  ...["retries_until_answered", "lossy_blowup"],
+  ...["retries_until_answered", "lossy_blowup", "replication"],
 ];
 
 const DECIDED = {

@@ -56,6 +56,8 @@ export interface Outline {
   readonly reduction?: ReductionUsed & { readonly original: Outline };
   /** True if that result differs from the one with `hasOldResets`. The states of the two must not be mixed. */
   readonly hasNewResets?: boolean;
+  /** Only in a variant: the variables that are sets of messages, of which a search may keep only the largest. */
+  readonly coveredSets?: readonly string[];
   /** Only in a result of `Language.withTimeBound`. */
   readonly timeBound?: TimeBound | undefined;
 }

@@ -22,6 +22,7 @@ export function formatGrowth({ growing, channels = [] }: Pick<Renumbering, "grow
 /** Qualifies the counts of a variant. */
 export function formatVariant({ variant, channels }: Renumbering): string {
   if (variant === "sets") return " with sets of messages";
+  if (variant === "covering") return " with the largest sets of messages";
   return channels ? " with repeats merged" : " after renumbering";
 }
 

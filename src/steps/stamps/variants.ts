@@ -33,11 +33,11 @@ const LATE: readonly Stage[] = [
   { early: 10_000_000, late: 50_000_000, budget: 4_000_000, effort: 10 },
 ];
 
-/** A state with sets costs little more than a real one. A finite spec pays for no proof that `repeats` lacks. */
-const SETS: readonly Stage[] = [
-  SMALL,
-  { early: 40_000, late: 40_000, budget: 600_000, effort: SMALL_EFFORT },
-  { early: 1_000_000, late: 2_000_000, budget: 10_000_000, effort: 1 },
+/** The sets that outgrow one small attempt. A finite spec pays for no proof that `repeats` lacks. */
+const COVERING: readonly Stage[] = [
+  { early: 20_000, late: 20_000, budget: 150_000, effort: SMALL_EFFORT },
+  { early: 100_000, late: 300_000, budget: 2_000_000, effort: SMALL_EFFORT },
+  { early: 2_000_000, late: 2_000_000, budget: 2_000_000, effort: 1 },
 ];
 
 const EXACT = [TRUE_VALUES, DEAD_LOCALS, FLOATING, OWNERS];
@@ -98,5 +98,9 @@ export function listVariants(model: Model, selected: readonly number[]): readonl
       make: (effort) => separatedStampVariant(model, selected, recipe, effort),
     }),
   );
-  return [...rows, { name: "sets", stages: SETS, make: (effort) => setVariant(model, selected, effort) }];
+  return [
+    ...rows,
+    { name: "sets", stages: [SMALL], make: (effort) => setVariant(model, selected, false, effort) },
+    { name: "covering", stages: COVERING, make: (effort) => setVariant(model, selected, true, effort) },
+  ];
 }

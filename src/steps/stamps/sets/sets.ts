@@ -17,17 +17,21 @@ const MAX_SIZE = 256;
 
 const losslessModels = new WeakMap<Model, Model>();
 
-/** @param effort scales the search for channels that fill */
+/**
+ * @param isCovering true for a search that leaves out covered states
+ * @param effort scales the search for channels that fill
+ */
 export function setVariant(
   model: Model,
   selected: readonly number[],
+  isCovering: boolean,
   effort = 1,
 ): StampVariant | StampRefusal | undefined {
   if (model.memory || model.channels.every(({ fifo }) => fifo)) return undefined;
   const proofs = [model, withoutLosses(model)].map((each) => findFillingChannels(each, effort, familiesOfSteps));
   const filling = [...model.channels.keys()].filter((at) => proofs.flat().includes(at));
   if (filling.length === 0 || filling.some((at) => model.channels[at]?.fifo)) return undefined;
-  return setVariantWith(filling, model, selected);
+  return setVariantWith(filling, model, selected, isCovering);
 }
 
 /** The channels that fill have to become sets. Any choice of them is sound. */
@@ -35,6 +39,7 @@ export function setVariantWith(
   filling: readonly number[],
   model: Model,
   selected: readonly number[],
+  isCovering = false,
 ): StampVariant | StampRefusal {
   const channelAt = (at: number) => present(model.channels[at]);
   const namesOf = (channels: readonly number[]) => channels.map((at) => channelAt(at).name);
@@ -58,8 +63,10 @@ export function setVariantWith(
   }
   const claims = selected.filter((at) => !refused.some(({ claim }) => claim === at));
   const reset = DEAD_LOCALS.rewrite?.(model, { claims, filling }) ?? model;
-  const write = (channels: readonly number[]): Model =>
-    withSizeLimit(withSets(reset, channels, needsQuiet(model, claims)), MAX_SIZE);
+  const write = (channels: readonly number[]): Model => ({
+    ...withSizeLimit(withSets(reset, channels, needsQuiet(model, claims)), MAX_SIZE),
+    ...(isCovering && { coveredSets: channels.map((at) => present(model.variables[channelAt(at).slot]).name) }),
+  });
   // A set adds no behaviour to a channel that loses and duplicates.
   const needed = sets.filter((at) => filling.includes(at) || (channelAt(at).lossy && channelAt(at).duplicating));
   const coarse = write(sets);

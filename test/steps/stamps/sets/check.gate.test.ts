@@ -12,6 +12,14 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
     expect(renumbering && formatVariant(renumbering)).toBe(" with sets of messages");
   });
 
+  test("covers the sets that outgrow a small attempt", async () => {
+    const { status, renumbering } = await checkUpTo(
+      readSpec("../../../../bench/models/renumbering/replication"),
+      20_000,
+    );
+    expect([status, renumbering?.variant, renumbering?.counts.states]).toEqual(["holds", "covering", 23_433]);
+  });
+
   test("does not say that a step which only receives changes nothing", async () => {
     const { status, renumbering, findings } = await checkUpTo(
       `${BLOWUP}action Drop { receive _ from answers }`,

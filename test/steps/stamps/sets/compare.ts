@@ -19,9 +19,9 @@ export function search(model: Outline, claims: readonly string[], engine: "refer
 }
 
 /** Makes a set of each channel that allows it. */
-export function variantOf(model: Model) {
+export function variantOf(model: Model, isCovering = false) {
   const channels = [...model.channels.keys()].filter((at) => obstacleToSet(at, model) === undefined);
-  const variant = setVariantWith(channels, model, [...model.claims.keys()]);
+  const variant = setVariantWith(channels, model, [...model.claims.keys()], isCovering);
   if (!("model" in variant)) throw new Error(variant.reason);
   return { ...variant, names: variant.claims.map((at) => model.claims[at]?.name ?? "") };
 }
@@ -32,7 +32,11 @@ export function failuresOf({ claims, faults, exact }: CheckResult): readonly str
   return [...claims.flatMap(({ name, status }) => (status === "fails" ? name : [])), ...(faults[0] ? ["error"] : [])];
 }
 
-/** Compares the sets with a plain search of each spec. Returns how often each outcome has occurred. */
+function listUntaken({ findings }: CheckResult): readonly string[] {
+  return findings.flatMap((each) => (each.kind === "step never taken" ? each.name : []));
+}
+
+/** Compares the sets and their covering with a plain search of each spec. Returns how often each outcome has occurred. */
 export async function sweep(first: number, count: number): Promise<Record<string, number>> {
   const counts: Record<string, number> = {};
   const note = (outcome: string): void => {
@@ -49,6 +53,10 @@ export async function sweep(first: number, count: number): Promise<Record<string
     expect(failures, about).toEqual(expect.arrayContaining([...real]));
     const compiled = await search(variant.model, variant.names, "generated");
     expect([failuresOf(compiled), compiled.counts.states], about).toEqual([failures, found.counts.states]);
+    const covered = await search(variantOf(model, true).model, variant.names, "generated");
+    expect(failuresOf(covered), about).toEqual(failures);
+    expect(listUntaken(covered), about).toEqual(listUntaken(found));
+    if (covered.counts.states < found.counts.states) note("covered");
 
     const sets = model.channels.filter(({ name }) => variant.channels.includes(name));
     if (sets.length > 0 && sets.every(({ lossy, duplicating }) => lossy && duplicating)) {

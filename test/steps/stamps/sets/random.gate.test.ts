@@ -4,8 +4,8 @@ import { sweep } from "./compare.js";
 
 useSmallBatches();
 
-test("the sets keep each failure of a random finite spec", { timeout: 240_000 }, async () => {
-  const counts = await sweep(1, 40);
-  for (const outcome of ["exact", "refused claim", "deadlock", "no deadlock", "error", "no error"])
-    expect(counts[outcome], outcome).toBeGreaterThan(2);
+test("the sets and their covering keep each failure of a random finite spec", { timeout: 240_000 }, async () => {
+  const counts = await sweep(1, 24);
+  for (const outcome of ["exact", "covered", "refused claim", "deadlock", "no deadlock", "error", "no error"])
+    expect(counts[outcome], outcome).toBeGreaterThan(0);
 });

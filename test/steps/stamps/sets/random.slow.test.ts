@@ -6,8 +6,8 @@ useSmallBatches();
 
 const [FIRST, COUNT] = [Number(process.env.SEED ?? 100), Number(process.env.SPECS ?? 600)];
 
-test("the sets keep each failure of many random finite specs", { timeout: 3_600_000 }, async () => {
+test("the sets and their covering keep each failure of many random finite specs", { timeout: 3_600_000 }, async () => {
   const counts = await sweep(FIRST, COUNT);
-  for (const outcome of ["exact", "refused claim", "deadlock", "no deadlock", "error", "false failure"])
+  for (const outcome of ["exact", "covered", "refused claim", "deadlock", "no deadlock", "error", "false failure"])
     expect(counts[outcome], outcome).toBeGreaterThan(COUNT / 50);
 });

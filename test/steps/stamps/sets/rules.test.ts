@@ -113,6 +113,7 @@ describe("the sets keep", () => {
       expect(failuresOf(await search(model, variant.names, "generated"))).toEqual([failure]);
     for (const engine of ["reference", "generated"] as const)
       expect(failuresOf(await search(variant.model, variant.names, engine))).toEqual([failure]);
+    expect(failuresOf(await search(variantOf(model, true).model, variant.names, "generated"))).toEqual([failure]);
   });
 });
 

@@ -60,6 +60,8 @@ export function randomSpec(seed: number): string {
     `channel c of 0..2${pick(OPTIONS)}`,
     `channel d: bool of 0..2${pick(OPTIONS)}`,
     "var x: 0..2 = 0\nvar y: bool = false\nvar fuel: 0..3 = 3",
+    // A larger state is stored in chunks.
+    random(2) === 0 ? "var wide: (int, int) = (0, 0)" : "",
     random(4) === 0 ? "init { send 1 to c  send 1 to c }" : "",
     ...Array.from({ length: 1 + random(2) }, (_, at) => `action Send${at} { ${sending()} }`),
     ...Array.from({ length: 1 + random(3) }, (_, at) => `action Other${at} { ${other()} }`),
