@@ -105,6 +105,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** The jobs of a search on several machines, and their files. */
   "search/cluster": { folders: ["base", ...compiled, "search", "search/runtime", "search/storage", "search/visited"] },
+  "search/covering": { folders: ["base", "engine", ...compiled, "search", "search/runtime", "search/packed"] },
   "search/induction": { folders: ["engine", ...compiled, "search/runtime"] },
   search: {
     folders: [
@@ -283,6 +284,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/induction",
       "search/runtime",
       "search/cluster",
+      "search/covering",
       "liveness",
       "check/outcome",
       "check/temporal",

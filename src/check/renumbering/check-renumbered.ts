@@ -34,7 +34,8 @@ export async function withRenumbering(first: CheckResult, attempts: Attempts): P
   const { decisive, partial } = attempts;
   if (decisive !== undefined) return withDoubts(first, decisive, attempts);
   // The real search may have found the last witness since.
-  if (partial !== undefined && !joinClaims(first, partial).some(isOpen)) return withDoubts(first, partial, attempts);
+  if (partial !== undefined && first.status === "incomplete" && !joinClaims(first, partial).some(isOpen))
+    return withDoubts(first, partial, attempts);
   return isSwitchedOff(attempts.options) ? first : decideBeyondConstraints(first, attempts);
 }
 

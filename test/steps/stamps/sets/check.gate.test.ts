@@ -38,6 +38,11 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
     ]);
   });
 
+  test("keeps the counts of a real search that goes on, and refutes the property", async () => {
+    const result = await checkUpTo(`${BLOWUP}property Slow: always size(started) < 3`, 5_000_000);
+    expect([result.status, result.renumbering]).toEqual(["fails", undefined]);
+  });
+
   test("gives no verdict if a step needs its own message twice", async () => {
     expect(statusesOf(await checkUpTo(readSpec("traps/own_vote_twice"), 10_000))).toEqual({ deadlock: "undecided" });
   });
