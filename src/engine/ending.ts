@@ -1,6 +1,6 @@
 import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
-import type { Trace, Wait } from "./result.js";
+import type { Trace, TraceState, Wait } from "./result.js";
 
 /** A guess whether a deadlock is only the end of the work. It leads to advice, and never to a verdict. */
 export interface Ending {
@@ -10,9 +10,19 @@ export interface Ending {
   readonly goal?: string | undefined;
   /** True if a process has no endless loop, so that its end shows the work to be complete. */
   readonly hasClient?: boolean;
-  /** The `done when` of the spec. It is a requirement that the state violates, so there is no allowance. */
+  /** The `done when` of the spec. If it is true at no other stop, and no bound is the cause, there is no allowance. */
   readonly violated?: string | undefined;
-  /** A declaration that allows the state, and its place. If any is stuck, it is in a loop at an empty mailbox. */
+  /** Without the `max` of these channels, or without this guard on a counter, a step would be enabled. */
+  readonly cause?:
+    | { readonly channels: readonly { readonly name: string; readonly max: number }[] }
+    | { readonly guard: string }
+    | undefined;
+  /** True if a trial of the allowance has found a deadlock that it does not allow. */
+  readonly leavesDeadlock?: boolean;
+  /**
+   * A declaration that allows the state, and its place, which is that of `violated` if there is one. If any is stuck,
+   * it is in a loop at an empty mailbox.
+   */
   readonly allowance?: { readonly text: string; readonly span: Span } | undefined;
   /** True if the form of the steps shows that the allowance is true wherever none is enabled. */
   readonly allowsAll?: boolean;
@@ -20,8 +30,12 @@ export interface Ending {
   readonly stoppable?: readonly string[];
 }
 
+export interface Run extends Pick<Trace, "variables"> {
+  readonly states: readonly Pick<TraceState, "values">[];
+}
+
 /** True if a step finds a collection empty, or the variables of its guard as they were at the start. */
-export function isWaitingForWork({ reason, text, ways }: Wait, { variables, states }: Trace): boolean {
+export function isWaitingForWork({ reason, text, ways }: Wait, { variables, states }: Run): boolean {
   const isEmpty = (value: Datum): boolean => /^\{"\w+":\[\]\}$/.test(JSON.stringify(value));
   if (reason === "empty" || ways.every(({ parts }) => parts.some(({ value }) => isEmpty(value)))) return true;
   const words = new Set([text, ...ways.flatMap(({ parts }) => parts.map((part) => part.text))].join(" ").match(/\w+/g));

@@ -109,6 +109,72 @@ describe("a deadlock of a .steps spec", () => {
   });
 });
 
+describe("a deadlock that a bound causes", () => {
+  const pair = (max: number, rest = "") => `spec S  channel c of bool max ${max}  var n: 0..1 = 0
+    action Both { when n == 0  send true to c  send false to c  ${rest}  n := 1 }`;
+
+  it("names the `max`, and has no `done when`", async () => {
+    const { text, repair } = await advise(modelOf(pair(1)));
+    expect(text).toMatch(/caused by the `max 1` of `c`.* an earlier `send` of the same step.*--bounded/);
+    expect([text.includes("done when"), repair]).toEqual([false, undefined]);
+  });
+
+  it("names two, if one step needs both", async () => {
+    const text = `spec S  channel c of bool max 1  channel d of bool max 1
+      action Both { send true to c  send true to d }`;
+    expect((await advise(modelOf(text))).text).toMatch(/the `max 1` of `c` and the `max 1` of `d`(?!.*earlier)/);
+  });
+
+  it("does not blame a `max` if the step would wait anyway", async () => {
+    expect((await advise(modelOf(pair(1, "when n == 1")))).text).not.toContain("caused by");
+  });
+
+  it("names the guard of a counter, and extends the `done when`", async () => {
+    const spec = `spec S  var round: int = 0  var won: bool = false
+      action Retry { when not won and round < 3  round += 1 }
+      action Win { when not won and round == 1  won := true }
+      done when won // why`;
+    const { text, repair } = await advise(modelOf(spec));
+    expect(text).toContain("The bound `round < 3` ends this run");
+    expect((await run(modelOf(applyRepair(spec, present(repair))))).status).toBe("holds");
+  });
+});
+
+describe("an offered `done when` is tried", () => {
+  const election = (rest: string) => `spec S  type Node = 1..2  ${rest}
+    var busy: Node -> bool = [_: false]  var started: bool = false`;
+
+  it.each([
+    ["var up: set of Node = Node", "i in up", "up -= {i}"],
+    ["var down: set of Node = {}", "i not in down", "down += {i}"],
+    ["var alive: Node -> bool = [_: true]", "alive[i]", "alive[i] := false"],
+  ])("on a node that crashes in the middle of its work: %s", async (state, isUp, crash) => {
+    const spec = `${election(state)}
+      action Start { when not started  started := true  busy[1] := true }
+      action Finish(i in Node) { when ${isUp} and busy[i]  busy[i] := false }
+      action Crash(i in Node) { when ${isUp} and started  ${crash} }`;
+    const { text, repair } = await advise(modelOf(spec));
+    expect(text).not.toContain("another deadlock");
+    expect((await run(modelOf(applyRepair(spec, present(repair))))).status).toBe("holds");
+  });
+
+  it("and a real deadlock behind it is announced, and stays", async () => {
+    const spec = `spec S  var free: bool = true
+      process P { a: either { goto done } or { free := false }  b: skip  c: when free }
+      process Server { serve: while true { when false } }`;
+    const { text, repair } = await advise(modelOf(spec));
+    expect(text).toContain("finds another deadlock");
+    expect((await run(modelOf(applyRepair(spec, present(repair))))).status).toBe("fails");
+  });
+
+  it("and joins one that has missed an end", async () => {
+    const spec = (done: string) => `spec S  var n: 0..2 = 0  action Go(k in 1..2) { when n == 0  n := k }  ${done}`;
+    const { text } = await advise(modelOf(spec("done when n == 2")));
+    const [, joined = ""] = present(/replace it by `(done when n == 2 or .*?)`/.exec(text) ?? undefined);
+    expect((await run(modelOf(spec(joined)))).status).toBe("holds");
+  });
+});
+
 it("tells an idle server of PlusCal from a waiting client", async () => {
   const module = (last: string) => `---- MODULE M ----
 (* --algorithm M { variable asked = FALSE;

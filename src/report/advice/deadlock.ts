@@ -24,6 +24,9 @@ const ALL_IDLE = "Every process is done or waits for new work.";
 const MISSING_STEP = "If work remains, that is a bug: a step is missing, or its condition is too strong.";
 const NO_MAIL = "Each process that is not done waits at an empty mailbox.";
 const MISSING_MAIL = "If one of them still needs a message, that is a bug.";
+const MAKE_ROOM =
+  "Receive from the mailbox. Raise its `max` only if the real system guarantees room for more messages.";
+const USE_LADDER = "use `check --bounded`, whose bounds cause no deadlock";
 const IF_END_IS_RIGHT = "Only if the real system may end like this";
 const IF_STUCK_IS_RIGHT = "Only if the real system may wait like this for ever";
 
@@ -35,20 +38,49 @@ export function adviseOnStepsDeadlock(
   isOnlyFault: boolean,
 ): readonly Suggestion[] {
   const ofLabels = adviseOnLateWaits(waits, model);
-  const others = adviseOnEnding(trace, waits, model, isOnlyFault);
+  const ending = findEnding(trace, waits, model);
+  const { cause } = ending;
+  const others =
+    cause && "channels" in cause
+      ? adviseOnMax(cause.channels, waits, trace, isOnlyFault)
+      : [...adviseOnEnding(trace, waits, ending, isOnlyFault), ...(cause ? [describeBound(cause.guard)] : [])];
   return ofLabels.length === 0 ? others : [...ofLabels, { text: "If the deadlock remains after that:" }, ...others];
+}
+
+/** A `done when` would hide the runs that the `max` cuts off, so there is no offer. */
+function adviseOnMax(
+  channels: readonly { readonly name: string; readonly max: number }[],
+  waits: readonly Wait[],
+  { states }: Trace,
+  isOnlyFault: boolean,
+): readonly Suggestion[] {
+  const bounds = joinWords(channels.map(({ name, max }) => `the \`max ${max}\` of ${quote(name)}`));
+  const cause = `This deadlock is caused by ${bounds}: with more room, a step would be enabled.`;
+  const full = waits.filter(({ reason }) => reason === "full");
+  const last = JSON.stringify(states.at(-1)?.values);
+  const mailboxes = full.flatMap(({ ways }) => ways.flatMap(({ parts }) => parts.slice(0, 1)));
+  const isFilledByStep = mailboxes.some(({ value }) => !last.includes(JSON.stringify(value)));
+  const within = isFilledByStep ? " The mailbox is full only after an earlier `send` of the same step." : "";
+  const ofBound = `If the \`max\` only bounds the search, remove it and ${USE_LADDER}.`;
+  const ofDesign = `If real senders wait there too, the deadlock is real. ${MAKE_ROOM}`;
+  const rest = isOnlyFault ? "" : " `check --no-deadlock` checks the other claims.";
+  return [{ text: `${cause} ${describeWaits(full)}${within}` }, { text: `${ofBound} ${ofDesign}${rest}` }];
+}
+
+function describeBound(guard: string): Suggestion {
+  const cause = `The bound ${quote(guard)} ends this run: without it, a step would be enabled.`;
+  return { text: `${cause} If it only bounds the search, remove it and ${USE_LADDER}.` };
 }
 
 function adviseOnEnding(
   trace: Trace,
   waits: readonly Wait[],
-  model: Outline,
+  ending: Ending,
   isOnlyFault: boolean,
 ): readonly Suggestion[] {
-  const ending = findEnding(trace, waits, model);
   const { stuck, goal, hasClient, allowance, violated } = ending;
   const mishap = describeMishap(trace);
-  const mayHaveEnded = isOnlyFault && allowance !== undefined && mishap === "";
+  const mayHaveEnded = isOnlyFault && allowance !== undefined && violated === undefined && mishap === "";
   if (stuck.length > 0 && !mayHaveEnded) {
     const declaration = goal === undefined ? "a `done when`" : quote(`done when ${goal}`);
     const instead = violated === undefined ? "" : ", in place of the present one";
@@ -58,14 +90,18 @@ function adviseOnEnding(
   }
   if (violated !== undefined) {
     const cause = "Look for a step that is missing, or for one that gives a wrong result.";
-    return [{ text: `No step is left, but ${quote(violated)} is false.${mishap} ${cause}` }];
+    const failure = { text: `No step is left, but ${quote(violated)} is false.${mishap} ${cause}` };
+    if (allowance === undefined) return [failure];
+    const text = `${IF_END_IS_RIGHT}, replace it by \`${sanitize(allowance.text)}\`.${describeTrial(ending)}`;
+    // Otherwise the run has missed a stated goal, which one click should not excuse.
+    return [failure, { text, repair: ending.cause && { label: "Extend this line", ...allowance } }];
   }
   if (allowance === undefined) return [{ text: "If a step should be enabled here, correct its condition." }];
   const state = hasClient && mishap === "" ? ALL_IDLE : `No step is left.${mishap}`;
   const cause = stuck.length > 0 ? `${NO_MAIL} ${MISSING_MAIL}` : `${state} ${MISSING_STEP}`;
   const allow = `${IF_END_IS_RIGHT}, add \`${sanitize(formatOneLine(allowance.text))}\`.`;
   const repair = { label: "Add this line", span: allowance.span, text: `\n\n${allowance.text}` };
-  return [{ text: `${cause} ${allow} ${describeRisk(ending)}`, repair }];
+  return [{ text: `${cause} ${allow} ${describeRisk(ending)}${describeTrial(ending)}`, repair }];
 }
 
 /** Proposes the labels of all late waits, because the next check would stop at the others. */
@@ -82,8 +118,7 @@ export function adviseOnLateWaits(waits: readonly Wait[], model: Outline): reado
 }
 
 function proposeCure(stuck: readonly Wait[], waits: readonly Wait[]): string {
-  if (stuck.some(({ reason }) => reason === "full"))
-    return "Receive from the mailbox. Raise its `max` only if the real system guarantees room for more messages.";
+  if (stuck.some(({ reason }) => reason === "full")) return MAKE_ROOM;
   const receives = stuck.filter(({ reason }) => reason === "no message");
   if (receives.length === 0) return UNBLOCK;
   const [mismatch = ""] = receives.flatMap(describeMismatch);
@@ -109,6 +144,11 @@ function describeMismatch({ ways }: Wait): readonly string[] {
     if (first === undefined) return [];
     return `The message ${formatBrief(first, MAX_MESSAGE)} in ${quote(mailbox.text)} does not match. `;
   });
+}
+
+/** Begins with a blank. */
+function describeTrial({ leavesDeadlock }: Ending): string {
+  return leavesDeadlock ? " With that line, the check finds another deadlock, which looks less like an end." : "";
 }
 
 /** Says what an allowance hides. */

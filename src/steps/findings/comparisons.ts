@@ -1,0 +1,29 @@
+import type { Comparison } from "../../engine/language.js";
+import type { Expr } from "../../typed/ir/ir.js";
+import { eachExpr, eachStatement, hasPart } from "../../typed/ir/visit.js";
+import type { Model } from "../model.js";
+
+export function isConstant(expr: Expr, { definitions }: Model): boolean {
+  return !hasPart(expr, definitions, ({ kind }) => kind === "variable" || kind === "binding");
+}
+
+export function listComparisons(model: Model): readonly Comparison[] {
+  const { actions, processes, claims, definitions, source } = model;
+  const ofSteps = new Set<Expr>();
+  for (const { body } of [...actions, ...processes.flatMap(({ labels }) => labels)])
+    eachStatement(body, { expr: (expr) => ofSteps.add(expr) });
+  for (const expr of ofSteps) {
+    const called = expr.kind === "call" ? definitions[expr.definition] : undefined;
+    if (called) eachExpr(called.body, (part) => ofSteps.add(part));
+  }
+  const all = new Set(ofSteps);
+  for (const root of [...claims.map(({ predicate }) => predicate), ...definitions.map(({ body }) => body)])
+    if (root) eachExpr(root, (part) => all.add(part));
+  return [...all].flatMap((expr) => {
+    if (expr.kind !== "compare" && expr.kind !== "equal") return [];
+    const [subject, constant] = isConstant(expr.left, model) ? [expr.right, expr.left] : [expr.left, expr.right];
+    if (!isConstant(constant, model)) return [];
+    const texts = { subject: source.slice(subject.span), constant: source.slice(constant.span) };
+    return { ...texts, isOrder: expr.kind === "compare", isInStep: ofSteps.has(expr) };
+  });
+}
