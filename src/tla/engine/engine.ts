@@ -18,7 +18,7 @@ import { findingsOf } from "./findings.js";
 import { fingerprintOf } from "./fingerprint.js";
 import { identified } from "./identity.js";
 import { hasReadAll } from "./logs/furthest.js";
-import { findRejection } from "./logs/rejection.js";
+import { findRejection, remarkOnUnmatched } from "./logs/rejection.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
@@ -165,6 +165,9 @@ function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<Stat
     // A postcondition may have read more.
     ...dataFilesMember(model),
   };
+  const isCutOff = mayHaveLog && cut !== undefined && !hasExited && concluded.status !== "fails";
+  const unmatched = isCutOff && attempt(() => remarkOnUnmatched(machine, concluded));
+  if (unmatched) return withRemarks(concluded, [unmatched]);
   if (concluded.status !== "fails")
     return isAtEnd && hasReadAll(machine, search) ? { ...concluded, cut: { ...cut, isAccepted: true } } : concluded;
   const rejection =

@@ -44,6 +44,17 @@ ${more}
   return (await checkFile(join(folder, "M.tla"), { workers: 1, onNotice: () => {}, ...options })).result;
 }
 
+test.each([
+  [BAD.join("\n"), [expect.stringMatching(/^none of the first [\d,]+ states has matched record 3 of 4 at log:3/)]],
+  [GOOD, []],
+])("a search that unlogged steps make endless names the record that it has not matched: %#", async (text, messages) => {
+  const next = r`Add \/ (x' = x + 5 /\ UNCHANGED at)`;
+  const result = await run({ text, next, config: QUIET }, { maxStates: 500 });
+  expect(result.status).toBe("incomplete");
+  expect((result.ownRemarks ?? []).map(({ message }) => message)).toEqual(messages);
+  expect(formatHeadline(result, plain).includes("record 3")).toBe(messages.length > 0);
+});
+
 describe("a rejected log", () => {
   test.each<[string, Case]>([
     ["a deadlock", {}],

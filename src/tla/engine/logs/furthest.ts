@@ -71,6 +71,12 @@ export class LogProgress {
   reachable({ exact, counts }: CheckResult, { states, stop }: EndedSearch<State>): readonly State[] {
     if (exact && states !== undefined) return states();
     if (counts.states > MAX_STATES) return [];
+    const { found, isComplete } = this.search(counts.initial + counts.steps + EXTRA_STEPS, stop);
+    return isComplete ? found : [];
+  }
+
+  /** Returns the states that this many steps reach, breadth first. It has none if they depend on the search. */
+  search(steps: number, stop = () => false): { readonly found: readonly State[]; readonly isComplete: boolean } {
     const { machine } = this;
     const { volatileReads } = machine.effects;
     const visited = new Map<number, State[]>();
@@ -79,16 +85,19 @@ export class LogProgress {
       return !bucket.some((each) => this.#system.equals(each, state)) && bucket.push(state) > 0;
     };
     const found: State[] = [];
-    let left = counts.initial + counts.steps + EXTRA_STEPS;
+    let left = steps;
     const add = (state: State | undefined): boolean => {
       if (state === undefined || found.length > MAX_STATES) left = 0;
       else if (this.excluding(state) === undefined && isNew(state)) found.push(state);
       return --left > 0;
     };
     this.#system.initial({ state: add, fault: () => add(undefined) });
-    for (const state of found)
-      if (left <= 0 || stop() || !endingsOf(machine, state, left).every(({ next }) => add(next))) return [];
-    return machine.effects.volatileReads === volatileReads ? found : [];
+    let isComplete = true;
+    for (const state of found) {
+      isComplete = left > 0 && !stop() && endingsOf(machine, state, left).every(({ next }) => add(next));
+      if (!isComplete) break;
+    }
+    return { found: machine.effects.volatileReads === volatileReads ? found : [], isComplete };
   }
 }
 

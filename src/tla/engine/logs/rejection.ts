@@ -1,6 +1,8 @@
 import { present } from "../../../base/present.js";
 import type { EndedSearch } from "../../../engine/engine.js";
+import { NO_PLACE } from "../../../engine/note.js";
 import type { LogRejection } from "../../../engine/rejection.js";
+import { type Remark, remarkOn } from "../../../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../../engine/result.js";
 import { reachedFrom, type Term } from "../../evaluate/index.js";
 import { fromDatum, toDatum } from "../../values/index.js";
@@ -18,6 +20,7 @@ import { placeOfRecord } from "./lines.js";
 
 const MAX_STATES = 256;
 const MAX_REASONS = 4;
+const MAX_STEPS_AFTER_CUT = 5000;
 
 export function findRejection(
   machine: Machine,
@@ -63,6 +66,25 @@ export function findRejection(
     state: spec.variables.map(({ name }, at) => ({ name, value: toDatum(heap, present(best.state.values[at])) })),
     steps: best.state.level - 1,
   };
+}
+
+/** Names the record at which a search that was cut off makes no progress, as if unlogged steps append for ever. */
+export function remarkOnUnmatched(machine: Machine, { counts }: CheckResult): Remark | undefined {
+  const progress = new LogProgress(machine);
+  if (progress.main.length === 0) return undefined;
+  const { found } = progress.search(Math.min(counts.initial + counts.steps, MAX_STEPS_AFTER_CUT));
+  const [first] = progress.furthest(found);
+  const [cursor, ...others] = progress.main;
+  if (first === undefined || cursor === undefined || others.length > 0) return undefined;
+  const [index, { length }] = [cursor.index(), cursor.records];
+  // A search that is only slow still reaches new records.
+  if (index > length || found.indexOf(first) > found.length / 4) return undefined;
+  const { file, lines } = placeOfRecord(machine.evaluator, { sequence: cursor.log, index });
+  const place = file !== undefined && lines.length === 1 ? ` at ${file}:${lines[0]}` : "";
+  const states = found.length.toLocaleString("en-US");
+  const record = `record ${index} of ${length}${place}`;
+  const message = `none of the first ${states} states has matched ${record}: the log may be wrong there`;
+  return remarkOn("record not matched", { claims: [], span: NO_PLACE, message });
 }
 
 /** Loads the state of a branch, and returns the cursor at whose record it is blocked. */
