@@ -6,12 +6,13 @@ import { type CheckNote, withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
+import { extentOf, isWithinGuard, listParts, type VariablePart, valuesOfPart } from "./cut-off/parts.js";
 import type { SearchResult } from "./outcome/search-result.js";
 
 /*
- * Names the variables that were still growing when a search paused or was cut off. It reads the sample that every
- * search keeps, whose states are ordered by depth, or a random run. A bound that neither has reached is invisible, so
- * a note is no verdict.
+ * Names the variables and fields that were still growing when a search paused or was cut off. It reads the sample that
+ * every search keeps, whose states are ordered by depth, or a random run. A bound that neither has reached may be
+ * invisible, so a note is no verdict.
  */
 
 /** The measures of a value. They include the values inside it. */
@@ -28,6 +29,8 @@ interface Size {
 interface Measured extends Size {
   /** The elements of its outermost collections, then those of the collections in them, and so on. */
   readonly members: number[];
+  /** The greatest `extentOf` for any key. */
+  readonly extent: number;
 }
 
 type Sample = readonly (() => readonly Datum[])[];
@@ -55,64 +58,82 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
 
 export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): CheckNote[] {
   const { depth } = search.counters;
-  const language = languageOf(engine.model);
-  const unbounded = language.unbounded?.(engine.model) ?? [];
-  if (unbounded.length === 0 || depth <= MIN_RECORDS.elements) return [];
-  const { states, isComplete } = measureSample(search.sample(true).map((make) => () => engine.values(make())));
-  return unbounded.flatMap(({ name, span }) => {
-    const slot = engine.variables.findIndex((each) => each.name === name);
+  if (!languageOf(engine.model).unbounded?.(engine.model).length || depth <= MIN_RECORDS.elements) return [];
+  const sample = search.sample(true).map((make) => () => engine.values(make()));
+  const { parts, isComplete } = measureSample(engine, sample);
+  return parts.flatMap(({ part, sizes }) => {
     const notes = MEASURES.flatMap((measure): CheckNote[] => {
-      const series = states.map((sizes) => present(sizes[slot])[measure]);
+      const series = sizes.map((size) => size[measure]);
       const [first = 0, most] = [series[0], Math.max(...series)];
       if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) return [];
       if (depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) return [];
-      const members = measure === "elements" ? growingMembers(states.map((sizes) => present(sizes[slot]))) : undefined;
-      const growth = members ? describeGrowth(members, "elements") : describeGrowth(series, UNITS[measure]);
-      const note = { kind: "variable grows", name, span } as const;
-      if (!isGrowing(series, EVIDENT_RECORDS[measure]))
-        return [{ ...note, message: `${name} grows so far, ${growth}, as it may in a finite model`, isEarly: true }];
-      return [{ ...note, message: `${name} grows so far, ${growth}. That may be a bug` }];
+      if (isGuarded(part, sizes, measure, engine.model)) return [];
+      const members = measure === "elements" ? growingMembers(sizes) : undefined;
+      const isEarly = !isGrowing(series, EVIDENT_RECORDS[measure]);
+      return [noteOnGrowth(part, members ?? series, members ? "elements" : UNITS[measure], isEarly)];
     });
     return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);
   });
 }
 
+/** A guard on the size of a collection does not bound the values in it. */
+function isGuarded(part: VariablePart, sizes: readonly Measured[], measure: keyof Size, model: Outline): boolean {
+  const isOfExtent = typeof part.initial === "number" || measure === "elements" || measure === "sum";
+  return isOfExtent && isWithinGuard(part, Math.max(...sizes.map(({ extent }) => extent)), model);
+}
+
+export function noteOnGrowth(part: VariablePart, series: readonly number[], unit: string, isEarly = false): CheckNote {
+  const { name, span, label } = part;
+  const growth = `${label} grows so far, from ${series[0]} to at least ${Math.max(...series)} ${unit}`;
+  const message = isEarly ? `${growth}, as it may in a finite model` : `${growth}. That may be a bug`;
+  const note = { kind: "variable grows", name, span, message } as const;
+  return { ...note, ...(label !== name && { part: label }), ...(isEarly && { isEarly }) };
+}
+
+/** Returns the `VariablePart.label` of a note on growth. */
+export function labelOf({ name, part }: CheckNote): string {
+  return part ?? name;
+}
+
 export interface RunGrowth {
-  /** The notes on variables with a number that rises throughout the run. Mailboxes also fill up by chance. */
+  /** The notes on parts with a number that rises throughout the run. Mailboxes also fill up by chance. */
   readonly rising: readonly CheckNote[];
-  /** The variables that never grow in the second half of the run. */
+  /** The labels of the parts that never grow in the second half of the run. */
   readonly settled: readonly string[];
 }
 
-/** The most that a variable has gained on its initial size, in each half of a run. */
+/** The most that a part has gained on its initial size, in each half of a run. */
 export interface Gain {
   readonly name: string;
   readonly first: number;
   readonly second: number;
 }
 
+interface MeasuredRun extends RunGrowth {
+  readonly gains: readonly Gain[];
+  /** False if the values became too large to measure. */
+  readonly isComplete: boolean;
+}
+
 /** @param sample makes the values of some states of a run. Its functions are called in order. */
-export function growthInRun<S>(engine: Engine<S>, sample: Sample): RunGrowth & { readonly gains: readonly Gain[] } {
-  const { states } = measureSample(sample);
+export function growthInRun<S>(engine: Engine<S>, sample: Sample): MeasuredRun {
+  const { parts, isComplete } = measureSample(engine, sample);
   const rising: CheckNote[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
-  for (const { name, span } of languageOf(engine.model).unbounded?.(engine.model) ?? []) {
-    const slot = engine.variables.findIndex((each) => each.name === name);
-    const seriesOf = (measure: keyof Size) => states.map((sizes) => present(sizes[slot])[measure]);
+  for (const { part, sizes } of parts) {
+    const seriesOf = (measure: keyof Size) => sizes.map((size) => size[measure]);
     const rises = MEASURES.map((each) => seriesOf(each).findLastIndex((size, at, all) => size > (all[at - 1] ?? size)));
     const lastRise = Math.max(...rises);
     const numbers = seriesOf("number");
-    const totals = states.map((sizes) => MEASURES.reduce((sum, each) => sum + present(sizes[slot])[each], 0));
+    const totals = sizes.map((size) => MEASURES.reduce((sum, each) => sum + size[each], 0));
     const gainIn = (from: number, to?: number) => Math.max(...totals.slice(from, to)) - (totals[0] ?? 0);
-    gains.push({ name, first: gainIn(0, states.length >> 1), second: gainIn(states.length >> 1) });
-    if (lastRise < states.length / 2) settled.push(name);
-    else if (isGrowing(numbers, EVIDENT_RECORDS.number)) {
-      const message = `${name} grows so far, ${describeGrowth(numbers, UNITS.number)}. That may be a bug`;
-      rising.push({ kind: "variable grows", name, span, message });
-    }
+    gains.push({ name: part.label, first: gainIn(0, sizes.length >> 1), second: gainIn(sizes.length >> 1) });
+    if (lastRise < sizes.length / 2) settled.push(part.label);
+    else if (isGrowing(numbers, EVIDENT_RECORDS.number) && !isGuarded(part, sizes, "number", engine.model))
+      rising.push(noteOnGrowth(part, numbers, UNITS.number));
   }
-  return { rising, settled, gains };
+  return { rising, settled, gains, isComplete };
 }
 
 /** Removes the notes of `growingVariables`. */
@@ -128,10 +149,6 @@ export function withoutGrowth({ notes = [], ...result }: CheckResult, model: Out
 /** False if only the numbers or strings in the variable of a note grow. */
 export function gainsElements({ message }: CheckNote): boolean {
   return message.includes(" elements") || message.includes(UNITS.elements);
-}
-
-function describeGrowth(series: readonly number[], unit: string): string {
-  return `from ${series[0]} to at least ${Math.max(...series)} ${unit}`;
 }
 
 /** Returns the sizes of the outermost collections that grow: the messages, and neither mailboxes nor fields. */
@@ -154,17 +171,21 @@ function isGrowing(series: readonly number[], minRecords: number): boolean {
   return isRecent && gainIn(series.slice(-third)) > 1.2 * Math.max(0, gainIn(series.slice(-2 * third, -third)));
 }
 
-function measureSample(sample: Sample) {
+/** Returns the sizes of each part that may grow, in the first states of a sample or in all. */
+function measureSample<S>(engine: Engine<S>, sample: Sample) {
+  let parts: readonly VariablePart[] | undefined;
   const states: (readonly Measured[])[] = [];
   try {
     let work = 0;
     for (const make of sample) {
-      const sizes = make().map(sizeOf);
+      const state = make();
+      parts ??= listParts(engine, state).filter(({ mayGrow }) => mayGrow);
+      const sizes = parts.map((part) => sizeOf(valuesOfPart(part, state), part.quantifiers.length > 0));
       states.push(sizes);
       for (const { elements } of sizes) work += elements;
       if (
         work > MAX_WORK ||
-        sizes.some(({ elements }, slot) => elements > MAX_FACTOR * (1 + present(states[0]?.[slot]).elements))
+        sizes.some(({ elements }, at) => elements > MAX_FACTOR * (1 + present(states[0]?.[at]).elements))
       )
         break;
     }
@@ -172,12 +193,14 @@ function measureSample(sample: Sample) {
     // A value is nested too deeply, or is too large for the memory that is left.
     if (!(error instanceof RangeError || isStackOverflow(error))) throw error;
   }
-  return { states, isComplete: states.length === sample.length };
+  const measured = (parts ?? []).map((part, at) => ({ part, sizes: states.map((sizes) => present(sizes[at])) }));
+  return { parts: measured, isComplete: states.length === sample.length };
 }
 
-function sizeOf(value: Datum): Measured {
-  const size: Measured = { elements: -1, number: 0, sum: 0, characters: 0, members: [] };
-  const pending = [{ datum: value, nesting: 0 }];
+function sizeOf(values: readonly Datum[], hasKeys: boolean): Measured {
+  const extent = values.reduce<number>((most, value) => Math.max(most, extentOf(value)), 0);
+  const size: Measured = { elements: -1, number: 0, sum: 0, characters: 0, members: [], extent };
+  const pending = [{ datum: hasKeys ? { seq: values } : (values[0] ?? null), nesting: 0 }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     const { datum, nesting } = next;
     size.elements += 1;

@@ -19,6 +19,8 @@ export interface UnplacedNote {
   readonly message: string;
   /** For a predicate that is not checked, the line of a configuration that checks it. */
   readonly entry?: string | undefined;
+  /** The field that grows, like `node[n].term`. Omitted if the note is about the whole variable. */
+  readonly part?: string | undefined;
   /** True if a variable has grown only a few times, as it does in a finite model too. */
   readonly isEarly?: boolean | undefined;
   /** Present if `name` is a claim that tests less than it seems to. `kind` is then `branch never taken`. */

@@ -29,7 +29,7 @@ export function foldRepeats<R extends Finding | CheckNote>(
 ): readonly R[] {
   const [first, ...others] = remarks.filter((each) => each.kind === kind && "message" in each && each.message);
   if (first === undefined || !("message" in first) || others.length === 0) return remarks;
-  const names = others.flatMap((each) => ("name" in each ? each.name : []));
+  const names = others.flatMap((each) => ("part" in each && each.part) || ("name" in each ? each.name : []));
   const folded = { ...first, message: `${first.message}. Also ${phrase}: ${joinWords(names)}` };
   return remarks.filter((each) => !others.includes(each)).map((each) => (each === first ? folded : each));
 }

@@ -9,7 +9,7 @@ import { hasKeys } from "./engine/identity.js";
 import type { TlaModel } from "./engine/model.js";
 import { guessedElements } from "./engine/notes/guesses.js";
 import { findRandomConstants } from "./engine/notes/random-calls.js";
-import { unboundedVariables } from "./engine/notes/unbounded.js";
+import { listComparisons, unboundedVariables } from "./engine/notes/unbounded.js";
 import { uncheckedPredicates } from "./engine/notes/unchecked.js";
 import { planEffects } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
@@ -37,6 +37,7 @@ export const tla: Language<TlaModel, State> = {
   partsOfProperty: ({ machine }, name) => partsOfProperty(machine, name),
   frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),
+  comparisons: ({ spec }) => listComparisons(spec),
   remarksOnWalks: ({ spec }) => findRandomConstants(spec),
   omissions: ({ spec, timedSpec = spec, listSiblings }) => [
     ...uncheckedPredicates(timedSpec, listSiblings),

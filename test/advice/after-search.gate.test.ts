@@ -177,12 +177,11 @@ describe("no advice offers the edit that only removes the failure", () => {
     expect(button).toBeUndefined();
   });
 
-  it("a `max` for a mailbox that grows, before a constraint or without its assumption", async () => {
+  it("a `max` for a mailbox that grows", async () => {
     const { report } = await run(specOf("reorder.steps", [/invariant.*/, ""]), 100);
     expect(report).toContain("updates grows so far");
-    expect(report).toMatch(
-      /1\. .*however many messages wait.*2\. Bound the search.*`max 2`.*The real system must wait there too/,
-    );
+    expect(report).toMatch(/1\. .*however many messages wait.*2\. .*--bounded.*3\. Bound the search/);
+    expect(report).not.toContain("`max");
   });
 });
 

@@ -44,7 +44,8 @@ describe("a long search", () => {
   it("names what grows, and the line that prevents renumbering", async () => {
     const { said, advice } = await listen(wide("action Even { when n mod 2 == 0  noise := 0 }"));
     expect(said).toMatch(/^n grows so far.*\n`n` cannot be renumbered because of line 5/);
-    expect(said).toContain("add `constraint Small: n <= 3`");
+    expect(said).toContain("`everystep check test.steps --bounded`");
+    expect(advice).toContain("add `constraint Small: n <= 3`");
     expect(advice).toContain("because of line 5");
     expect(advice).not.toContain("symmetric");
   });
@@ -70,7 +71,7 @@ it("runs that end because processes may quit leave the note on growth", async ()
 it.each([
   ["when coins[p] > 0  coins[p] -= 1", false],
   ["", true],
-])("mailboxes that fill near the start get a bound only if they go on: `%s`", async (guard, isEndless) => {
+])("mailboxes that fill near the start are said to grow only if they go on: `%s`", async (guard, isEndless) => {
   const model = modelOf(`spec Coins  type Node = 1..4
     channel link: Node of bool, fifo
     var coins: Node -> 0..4 = [_: 4]
@@ -79,7 +80,7 @@ it.each([
   const result = await checkThenWalk(model, { maxStates: 100_001 });
   const advice = adviseOnSize(result, model).join();
   expect(advice).toContain("can be symmetric");
-  expect(advice.includes("len(link[k1]) <= 2")).toBe(isEndless);
+  expect(describeGrowth(result).join().startsWith("link grows")).toBe(isEndless);
 });
 
 it("an option that switches off renumbering comes first, even before the growth shows", async () => {

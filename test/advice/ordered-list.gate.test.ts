@@ -41,6 +41,9 @@ describe("smaller constants keep the bug", () => {
     ["const N = 7  const F = 2  const Quorum = N - F", { N: "4", F: "1" }],
     ["const N = 5  const F = 2  const Quorum = N - F", { N: "3", F: "1" }],
     ["const N = 4  const F = 1  const Quorum = 2 * F + 1", {}],
+    ["const N = 3  def quorum(s: set of 1..N) = 2 * size(s) > N", {}],
+    ["const N = 5  const Quorum = N div 2 + 1", { N: "3" }],
+    ["const N = 3  const Quorum = N div 2 + 1", {}],
     ["const N = 4  assume N mod 2 == 0", { N: "2" }],
     ["const N = 3  assume N mod 2 == 1", {}],
     ["const N = 5  const Last: 1..N = 5", {}],
@@ -79,18 +82,20 @@ it("a command repeats the options of the check, and the page gets none", async (
 
 describe("an endless search", () => {
   /** With the bug, a request that is sent twice runs twice. The guard counts requests, so no variant merges them. */
-  const retry = (hasBug: boolean, rest = "", max = "") => `const N = 3  var runs: 1..N -> 0..2 = [_: 0]
-channel requests: 1..N of bool ${max}
-action Ask { when len(requests[1]) != 9000  send true to requests[1] }
+  const retry = (hasBug: boolean, rest = "") => `const N = 3  var runs: 1..N -> 0..2 = [_: 0]
+channel requests: 1..N of bool
+action Ask { when len(requests[1]) * 2 != 9000  send true to requests[1] }
 fair action Serve { receive _ from requests[1]  if ${hasBug} or runs[1] == 0 { runs[1] += 1 } }
 invariant Once: runs[1] <= 1  ${rest}`;
+  /** The rising bounds have had a share of the search. */
+  const bounded = {};
   const SERVED = "property Served: len(requests[1]) > 0 ~> runs[1] > 0";
 
-  it("gets a proof, a constraint that keeps the bug, and a smaller constant", async () => {
-    const [proof, bound = "", smaller, ...rest] = await entriesFor(steps(retry(false)), 200);
-    expect([proof, smaller, rest]).toEqual([
+  it("gets rising bounds, a proof, and a constraint that keeps the bug", async () => {
+    const [ladder, proof, bound = "", ...rest] = await entriesFor(steps(retry(false)), 200);
+    expect([ladder, proof, rest]).toEqual([
+      expect.stringContaining("`everystep check s.steps --bounded`"),
       expect.stringContaining("`everystep prove s.steps`"),
-      expect.stringContaining("--const N=2"),
       [],
     ]);
     const line = present(/`(constraint .*?)`/.exec(bound) ?? undefined)[1];
@@ -100,60 +105,38 @@ invariant Once: runs[1] <= 1  ${rest}`;
 
   it("gets a proof before random runs, even if no growth shows yet", async () => {
     const model = steps("channel c of bool  action A { send true to c }  invariant I: len(c) != 9000");
-    expect((await entriesFor(model)).join()).toMatch(/^1\. .*everystep prove.*2\. .*everystep simulate/);
-  });
-
-  it("with liveness gets a `max` first, which decides it and keeps the bug", async () => {
-    const [first = ""] = await entriesFor(steps(retry(false, SERVED)), 200);
-    const max = present(
-      /write `(max \d)` after the type of `requests`.*must wait there too/.exec(first) ?? undefined,
-    )[1];
-    expect((await search(steps(retry(false, SERVED, max)))).status).toBe("holds");
-    expect((await search(steps(retry(true, SERVED, max)))).status).toBe("fails");
-  });
-
-  it("with liveness and a counter gets a guard, which decides it and keeps the bug", async () => {
-    const epochs = (hasBug: boolean, guard = "", done = "") => `var epoch: int = 0  var acked: int = 0  ${done}
-action Elect { ${guard}  when acked == epoch or ${hasBug}  epoch += 1 }
-fair action Ack { when acked * acked < epoch * epoch  acked := epoch }
-invariant Close: epoch <= acked + 1  property Acked: always eventually acked == epoch`;
-    const [first = ""] = await entriesFor(steps(epochs(false)), 200);
-    const [, guard, done] = present(
-      /add `(when .*?)`.*must wait there too.*`(done when .*?)`/.exec(first) ?? undefined,
+    expect((await entriesFor(model)).join()).toMatch(
+      /^1\. .*--bounded.*2\. .*everystep prove.*3\. .*everystep simulate/,
     );
-    expect((await search(steps(epochs(false, guard, done)))).status).toBe("holds");
-    expect((await search(steps(epochs(true, guard, done)))).claims[1]?.status).toBe("fails");
   });
 
-  it("gets a `max` alone if different messages pile up, which decides it and keeps the bug", async () => {
-    const versions = (hasBug: boolean, max = "") => `channel updates of int ${max}
-var written: int = 0  var applied: int = 0
-action Write { written += 1  send written to updates }
-action Apply { receive v from updates  if ${hasBug} or v > applied { applied := v } }
-var best: int = 0  action Read { assert best <= applied  best := applied }`;
-    const model = steps(versions(false));
-    const renumberingAttempt = { outcome: "too large", states: 1000, variables: ["written", "updates"] } as const;
-    const notes = [
-      { kind: "variable grows", span: { start: 0, end: 0 }, name: "updates", message: "from 0 to at least 9 elements" },
-    ] as const;
-    const advice = adviseOnSize({ ...(await search(model, 200)), notes, renumberingAttempt }, model).join("\n");
-    const [, narrow, wide] = present(/1\. Bound only.*`(max 1)`.*`updates`.*`(max 2)`/.exec(advice) ?? undefined);
-    expect((await check(steps(versions(false, narrow)))).status).toBe("holds");
-    expect((await check(steps(versions(true, wide)))).status).toBe("fails");
+  it("with liveness gets rising bounds first, and no edit that can cause a deadlock", async () => {
+    const model = steps(retry(false, SERVED));
+    const entries = await entriesFor(model, 200);
+    expect(entries[0]).toContain("--bounded`");
+    expect(entries.join()).not.toMatch(/`max|`when|done when/);
+    expect((await entriesFor(model, 200, "page"))[0]).toContain("press Check within bounds");
+  });
+
+  it("gets no bound after the rising bounds, and these not twice", async () => {
+    const model = steps(retry(false));
+    const result = await search(model, 200);
+    expect(adviseOnSize({ ...result, bounded }, model).join()).not.toContain("constraint");
+    expect(adviseOnSize({ ...result, bounded: { isAlone: true } }, model).join()).not.toMatch(/constraint|--bounded/);
   });
 
   it("gets more time and no bound if renumbering ran out of time", async () => {
     const model = steps("var n: int = 0  action Up { n += 1 }  invariant I: n >= 0");
     const renumberingAttempt = { outcome: "out of time", variables: ["n"] } as const;
-    expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt }, model).join("\n")).toMatch(
-      /1\. Give renumbering more time.*\n2\. Prove.*\n3\. Look for bugs/,
+    expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt, bounded }, model).join("\n")).toMatch(
+      /1\. Give renumbering more time.*\n2\. Prove.*\n3\. Give all the time.*--bounded/,
     );
   });
 
   it("gets a smaller model before more time if no attempt has begun", async () => {
     const model = steps("const N = 9  var n: int = 0  action Up(p in 1..N) { n += 1 }  invariant I: n >= 0");
     const renumberingAttempt = { outcome: "out of time", variables: ["n"] } as const;
-    expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt }, model).join("\n")).toMatch(
+    expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt, bounded }, model).join("\n")).toMatch(
       /1\. Check a smaller model.*\n2\. Give renumbering more time/,
     );
   });
@@ -174,21 +157,25 @@ invariant One: not (leads(1) and leads(2) and term[1] == term[2])`;
     ];
     const advice = adviseOnSize({ ...result, notes, renumberingAttempt: undefined }, model).join("\n");
     const line = present(/`(constraint .*?)`/.exec(advice) ?? undefined)[1];
-    expect(line).toBe("constraint Small: (forall k1 in domain(term): term[k1] <= 3)");
+    expect(line).toBe("constraint Small: forall s in S: term[s] <= 3");
     expect((await search(steps(election(true, "constraint Few: size(votes) <= 3")))).claims[1]?.status).toBe(
       "holds within",
     );
     expect((await search(steps(election(true, line)))).claims[1]?.status).toBe("fails");
   });
 
-  it("with liveness is told that a guard breaks a claim that needs new work for ever", async () => {
-    const meals = (guard = "") => `var meals: int = 0  var eats: bool = false  done when true
-fair action Sit { ${guard}  when not eats and meals * meals >= 0  eats := true }
-fair action Rise { when eats  eats := false  meals += 1 }  property Busy: always eventually eats`;
-    const model = steps(meals());
+  it("in TLA+ with liveness is told that a guard breaks a claim that needs new work for ever", async () => {
+    const meals = (guard = "") => {
+      const text = `VARIABLES meals, eats  Init == meals = 0 /\\ eats = FALSE
+Sit == ~eats ${guard} /\\ eats' = TRUE /\\ UNCHANGED meals
+Next == Sit \\/ (eats /\\ eats' = FALSE /\\ meals' = meals + 1)
+Busy == WF_eats(Next) => []<>eats`;
+      return tla(text, "PROPERTY Busy CHECK_DEADLOCK FALSE");
+    };
+    const model = meals();
     const advice = adviseOnSize(await search(model, 200), model).join("\n");
-    const [, guard] = present(/1\. .*add `(when .*?)`.*\n +A claim that needs new work/.exec(advice) ?? undefined);
-    expect((await search(steps(meals(guard)))).claims[1]?.status).toBe("fails");
+    const [, guard] = present(/1\. .*add `(.*?)`.*\n +A claim that needs new work/.exec(advice) ?? undefined);
+    expect((await search(meals(guard))).claims[1]?.status).toBe("fails");
   });
 
   it("gets a lower bound if its constraint leaves too many states", async () => {
@@ -216,7 +203,7 @@ Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine 
   ])("names its first advice in a pause if renumbering is: %s", async (outcome, first) => {
     const model = steps("const N = 9  var n: int = 0  action Up(p in 1..N) { n += 1 }  invariant I: n >= 0");
     const renumberingAttempt = { outcome, states: 1000, variables: ["n"], option: "max-states" } as const;
-    const lines = describeInterim({ ...(await search(model, 200)), renumberingAttempt }, model, "Ctrl-C");
+    const lines = describeInterim({ ...(await search(model, 200)), renumberingAttempt, bounded }, model, "Ctrl-C");
     expect(lines.at(-1)).toMatch(first);
   });
 });

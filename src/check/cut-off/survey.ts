@@ -1,5 +1,6 @@
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { noNodes } from "../../engine/abi/stored-layout.js";
+import type { Datum } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import { type CheckNote, withNotes } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
@@ -10,7 +11,8 @@ import type { CompiledWalker } from "../../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Walk } from "../../search/walk/random-walk.js";
 import type { Simulation, SimulationSettings } from "../../search/walk/simulation.js";
-import { type Gain, growthInRun, type RunGrowth, withoutGrowth } from "../growth.js";
+import { type Gain, growthInRun, labelOf, type RunGrowth, withoutGrowth } from "../growth.js";
+import { notePumps } from "./pumps.js";
 
 /* Near its start, a finite model grows like an endless one. Random runs go deeper, and correct the notes on growth. */
 
@@ -19,6 +21,9 @@ const MAX_SPREAD = 4;
 
 /** The states of a run that are measured. */
 const SAMPLE_SIZE = 24;
+
+/** The first states of a run, in which a pump is sought. */
+const PUMP_STATES = 200;
 
 /** A bounded variable can by chance gain this much more in the second half of a run than in the first. */
 const MAX_STEADY_GAIN = 1.25;
@@ -51,9 +56,10 @@ export function* surveyRuns<S>(
   if (last === undefined) return undefined;
   const { endings, runs, steps } = last.simulation;
   const endWithin = Math.max(...rounds.map(({ simulation }) => simulation.longest[0]?.draws ?? 0)) - 1;
-  if (endings.done + endings.constraint === runs && endWithin <= (MAX_SPREAD * steps) / runs) return { endWithin };
+  const haveAllEnded = endings.done + endings.constraint === runs;
+  const finite = haveAllEnded && endWithin <= (MAX_SPREAD * steps) / runs ? { endWithin } : undefined;
   const storage = compiled?.storage?.();
-  if (!languageOf(engine.model).unbounded?.(engine.model).length) return undefined;
+  if (!languageOf(engine.model).unbounded?.(engine.model).length) return finite;
   const interpreted = new InterpretedWalker(engine.system);
   const values = () =>
     walker && storage
@@ -62,6 +68,7 @@ export function* surveyRuns<S>(
   const risen: CheckNote[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
+  const beginnings: (readonly Datum[])[][] = [];
   const { longest } = last.simulation;
   for (const { start, draws, ending } of longest) {
     if (stop()) return undefined;
@@ -77,20 +84,36 @@ export function* surveyRuns<S>(
       risen.push(...growth.rising);
       if (ending === "length") settled.push(...growth.settled);
       gains.push(...growth.gains);
+      if (haveAllEnded && growth.isComplete) {
+        const again = new Walk(walker ?? interpreted, last.settings, start);
+        const next = () => {
+          again.advance(1);
+          return values();
+        };
+        beginnings.push(Array.from({ length: Math.min(draws, PUMP_STATES) }, next));
+      }
     } catch (error) {
       if (walker === undefined) throw error;
       walker.recoverFrom(error);
     }
     yield undefined;
   }
+  const pumped = haveAllEnded ? notePumps(engine, beginnings) : [];
+  if (finite && pumped.length === 0) return finite;
   const isUsual = (name: string) => settled.filter((each) => each === name).length > longest.length / 2;
   const steady = longest.every(({ ending }) => ending === "length") ? listSteady(gains) : [];
+  const ended = haveAllEnded ? gains.map(({ name }) => name) : [];
   // A counter that wraps around can seem to rise in one run.
-  const isChance = (name: string) => steady.includes(name) && risen.filter((each) => each.name === name).length === 1;
-  const rising = new Map(risen.filter(({ name }) => !isChance(name)).map((note) => [note.name, note]));
+  const isChance = (name: string) =>
+    steady.includes(name) && risen.filter((each) => labelOf(each) === name).length === 1;
+  const rising = new Map(
+    [...pumped, ...risen.filter((note) => !isChance(labelOf(note)))].map((note) => [labelOf(note), note]),
+  );
   // Runs say nothing about a variable that only a rare order of steps raises.
   const isRaised = (name: string) => gains.some((each) => each.name === name && each.first > 0);
-  const bounded = [...settled.filter(isUsual), ...steady].filter((name) => isRaised(name) && !rising.has(name));
+  const bounded = [...settled.filter(isUsual), ...steady, ...ended].filter(
+    (name) => isRaised(name) && !rising.has(name),
+  );
   return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0 };
 }
 
@@ -112,12 +135,9 @@ export function withSurvey(result: CheckResult, survey: Survey | undefined, mode
       ? result
       : { ...withoutGrowth(result, model), ...(walks && { walks: { ...walks, ...survey } }) };
   const evident = notes.filter(({ kind, isEarly }) => kind === "variable grows" && !isEarly);
-  const added = survey.rising.filter(({ name }) => !evident.some((each) => each.name === name));
-  const dropped = [
-    ...added.map(({ name }) => name),
-    ...(survey.depth >= MIN_LEAD * counts.depth ? survey.settled : []),
-  ];
-  const kept = notes.filter(({ kind, name }) => kind !== "variable grows" || !dropped.includes(name));
+  const added = survey.rising.filter((note) => !evident.map(labelOf).includes(labelOf(note)));
+  const dropped = [...added.map(labelOf), ...(survey.depth >= MIN_LEAD * counts.depth ? survey.settled : [])];
+  const kept = notes.filter((note) => note.kind !== "variable grows" || !dropped.includes(labelOf(note)));
   const shown = [...kept.filter(({ isEarly }) => !isEarly), ...added];
   const early = kept.filter(({ isEarly }) => isEarly);
   // A slow counter beside a fast mailbox needs a bound too.

@@ -1,4 +1,6 @@
-import type { Datum } from "../../engine/datum.js";
+import { extentOf, greatestCompared, isWithinGuard, listParts, startOf } from "../../check/cut-off/parts.js";
+import { gainsElements, labelOf } from "../../check/growth.js";
+import type { CheckNote } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { languageOf } from "../../languages.js";
 
@@ -7,46 +9,52 @@ const ROOM = 3;
 
 /** A condition that bounds a part of a variable. */
 export interface Bound {
-  readonly name: string;
+  readonly label: string;
   readonly isChannel: boolean;
   readonly kind: "number" | "seq" | "set";
-  readonly condition: string;
+  /** The quantifiers, and the left side of `<=`. */
+  readonly subject: string;
+  readonly limit: number;
+  /** Present if a step compares it with a constant beyond the usual room, and it has passed that constant. */
+  readonly passed?: number | undefined;
 }
 
-/** Returns bounds for these variables, by the shape of their initial values. */
-export function findBounds(model: Outline, names: readonly string[]): readonly Bound[] {
-  const language = languageOf(model);
-  const isTla = language.name === "tla";
-  const engine = language.engine(model, []);
-  let values: readonly Datum[] = [];
-  const state = (first: unknown): boolean => {
-    values = engine.values(first);
-    return false;
-  };
-  if (language.maySearchAgain?.(model) !== false) engine.system.initial({ state, fault: () => false });
-
-  const boundsOn = (path: string, value: Datum | undefined, depth: number): Pick<Bound, "kind" | "condition">[] => {
-    if (typeof value === "number") return [{ kind: "number", condition: `${path} <= ${Math.max(0, value) + ROOM}` }];
-    if (typeof value !== "object" || value === null) return [];
-    if ("record" in value) return value.record.flatMap(([field, part]) => boundsOn(`${path}.${field}`, part, depth));
-    // In TLA+, a function on 1..N is a sequence.
-    const items = isTla && "seq" in value && value.seq.length > 1 ? value.seq : undefined;
-    if (items || "function" in value) {
-      const key = `k${depth + 1}`;
-      const all = isTla ? `\\A ${key} \\in DOMAIN ${path}` : `forall ${key} in domain(${path})`;
-      const inner = boundsOn(`${path}[${key}]`, "function" in value ? value.function[0]?.[1] : items?.[0], depth + 1);
-      return inner.map(({ kind, condition }) => ({ kind, condition: `(${all}: ${condition})` }));
-    }
-    if (!("seq" in value || "set" in value)) return [];
-    const [kind, { length }] = "seq" in value ? (["seq", value.seq] as const) : (["set", value.set] as const);
-    const measure = isTla ? { seq: "Len", set: "Cardinality" } : { seq: "len", set: "size" };
-    return [{ kind, condition: `${measure[kind]}(${path}) <= ${length + ROOM - Math.min(depth, 1)}` }];
-  };
-  return engine.variables.flatMap(({ name, role }, slot) => {
+/**
+ * Returns bounds for the parts that grow. Each lies above the constants with which its part is compared.
+ *
+ * @param endless further variables, in which some number is known to grow
+ */
+export function findBounds(model: Outline, notes: readonly CheckNote[], endless: readonly string[]): readonly Bound[] {
+  const { engine, state } = startOf(model);
+  const measures = languageOf(model).name === "tla" ? { seq: "Len", set: "Cardinality" } : { seq: "len", set: "size" };
+  const parts = state === undefined ? [] : listParts(engine, engine.values(state));
+  return parts.flatMap((part): Bound[] => {
+    const { name, slot, label, place, quantifiers, initial } = part;
+    const note = notes.find((each) => labelOf(each) === label);
+    const isCollection = (form: string) => typeof initial === "object" && initial !== null && form in initial;
+    const kind = typeof initial === "number" ? "number" : (["seq", "set"] as const).find(isCollection);
     // A condition cannot name a local of all members.
-    const bounds = names.includes(name) && !name.includes(".") ? boundsOn(name, values[slot], 0) : [];
-    return bounds.map((each) => ({ ...each, name, isChannel: role === "channel" }));
+    if (kind === undefined || !part.mayGrow || name.includes(".")) return [];
+    const start = typeof initial === "number" ? Math.max(0, initial) : extentOf(initial);
+    const usual = start + ROOM - (kind === "number" ? 0 : Math.min(quantifiers.length, 1));
+    const mayRise = kind === "number" && endless.includes(name) && !isWithinGuard(part, usual, model);
+    if (note === undefined ? !mayRise : kind !== "number" && !gainsElements(note)) return [];
+    const ofSteps = greatestCompared(part, model, ({ isInStep }) => isInStep);
+    const reached = Number(/at least (\d+) in magnitude/.exec(note?.message ?? "")?.[1]);
+    const measured = kind === "number" ? place : `${measures[kind]}(${place})`;
+    const bound = {
+      subject: [...quantifiers, measured].join(": "),
+      limit: Math.max(usual, 1 + greatestCompared(part, model, () => true)),
+      passed: kind === "number" && ofSteps >= usual && reached > ofSteps ? ofSteps : undefined,
+    };
+    return [{ ...bound, label, kind, isChannel: engine.variables[slot]?.role === "channel" }];
   });
+}
+
+export function formatBounds(bounds: readonly Bound[], operator: "<" | "<=", model: Outline): string {
+  const conditions = bounds.map(({ subject, limit }) => `${subject} ${operator} ${limit}`);
+  const enclosed = conditions.map((each) => (each.includes(":") && bounds.length > 1 ? `(${each})` : each));
+  return enclosed.join(languageOf(model).name === "tla" ? " /\\ " : " and ");
 }
 
 /**

@@ -29,9 +29,10 @@ export function findSmallerConstants(model: Outline, instance: Instance): GivenC
       const faults = instance.free.find((each) => countsFaults(each, { name, value }, texts));
       // `N > 3 * F` has to stay true even if no assumption says so. One fault is enough.
       const ratio = faults ? Math.min(3, Math.floor((sizeOf(value) - 1) / sizeOf(faults.value))) : 0;
+      const floor = hasMajority(name, texts) ? Math.max(2, ratio) : ratio;
       const fewer = faults && faults.value !== 1 && { [faults.name]: "1" };
       const sizes = Array.from({ length: 1 + LARGER_TRIES }, (_, more) => least + more);
-      for (const size of sizes.filter((each) => each > ratio && each < sizeOf(value))) {
+      for (const size of sizes.filter((each) => each > floor && each < sizeOf(value))) {
         const smaller = typeof value === "number" ? size : { set: elementsOf(value).slice(0, size) };
         const changes = { [name]: formatValue(smaller, { language: model.language?.name ?? "steps" }), ...fewer };
         const values = instance.evaluate({ ...instance.given, ...lowered, ...changes });
@@ -60,6 +61,12 @@ function isSizing({ name, value }: NamedValue, texts: string, { constraints }: O
 function countsFaults({ name, value }: NamedValue, size: NamedValue, texts: string): boolean {
   if (typeof value !== "number" || value < 1 || value >= sizeOf(size.value) || !/^\w+$/.test(name)) return false;
   return new RegExp(`\\b(${size.name}\\)?\\s*[-+]|[23]\\s*\\*)\\s*${name}\\b`).test(texts);
+}
+
+/** True for `2 * size(acks) > N` and `N div 2`. With two processes, one crash would leave no majority. */
+function hasMajority(name: string, texts: string): boolean {
+  const doubled = `(\\b2\\s*\\*|\\*\\s*2\\b)[^\\n<>]*[<>]=?\\s*(\\w+\\()?${name}\\b`;
+  return /^\w+$/.test(name) && new RegExp(`${doubled}|\\b${name}\\b[\\s)+1]*\\\\?div\\s*2\\b`).test(texts);
 }
 
 function sizeOf(value: Datum): number {

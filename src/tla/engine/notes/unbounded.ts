@@ -1,8 +1,10 @@
+import type { Comparison } from "../../../engine/language.js";
 import type { Declaration, Expr, Spec } from "../../core.js";
 import { bodyOf, reachedFrom } from "../../evaluate/index.js";
 import { restrictionOf, writtenConjuncts } from "./conjuncts.js";
 
 const INFINITE_SETS: ReadonlySet<string> = new Set(["Nat", "Int", "Real", "Seq", "Any"]);
+const ORDER = /^([<>]|<=|=<|>=|\\leq|\\geq)$/;
 
 /** Returns the variables that no constraint reads, no invariant confines to a finite set, and no view hides. */
 export function unboundedVariables({ variables, constraints, invariants, view }: Spec): readonly Declaration[] {
@@ -22,6 +24,24 @@ function wholeVariablesIn(tuple: Expr): readonly Declaration[] {
   for (const part of parts)
     for (const inner of part.kind === "tuple" ? part.items : [bodyOf(part) ?? part]) parts.add(inner);
   return [...parts].flatMap((part) => variableOf(part) ?? []);
+}
+
+export function listComparisons({ specification, next, invariants, properties, source }: Spec): readonly Comparison[] {
+  const ofSteps = reachedFrom([specification, next].flatMap((each) => each?.expr ?? []));
+  const ofClaims = reachedFrom([...invariants, ...properties].map(({ expr }) => expr));
+  const isConstant = (side: Expr): boolean => ![...reachedFrom([side])].some(variableOf);
+  return [...new Set([...ofSteps, ...ofClaims])].flatMap((expr) => {
+    const isOrder = expr.kind === "call" && ORDER.test(expr.target.name);
+    const isEquality = expr.kind === "binary" && expr.operator.endsWith("equal");
+    const [left, right] = isOrder ? expr.args : isEquality ? [expr.left, expr.right] : [];
+    // `x' = 1` is an assignment.
+    if (!left || !right || (isEquality && left.kind === "unary")) return [];
+    // The parameter in `m.term < Max` reads no variable either.
+    const [subject, constant] = isConstant(right) ? [left, right] : [right, left];
+    if (!isConstant(constant)) return [];
+    const texts = { subject: source.slice(subject.span), constant: source.slice(constant.span) };
+    return { ...texts, isOrder, isInStep: ofSteps.has(expr) };
+  });
 }
 
 function mayBeUnbounded(expr: Expr): boolean {

@@ -1,0 +1,154 @@
+import { cached } from "../../base/cached.js";
+import type { Span } from "../../base/source.js";
+import { type Datum, partsOf } from "../../engine/datum.js";
+import type { Engine } from "../../engine/engine.js";
+import type { Comparison } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
+import { componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
+import { languageOf } from "../../languages.js";
+
+/*
+ * Splits variables into the parts that can grow on their own. A function of records has one part for each field:
+ * `node[n].term` and `node[n].log`. The shapes are those of an initial state, because TLA+ has no types.
+ */
+
+export interface VariablePart {
+  /** Of the variable. */
+  readonly name: string;
+  readonly span: Span;
+  readonly slot: number;
+  /** The fields that lead to it. `null` stands for all keys. */
+  readonly path: readonly (string | null)[];
+  /** `node[n].term`, and the quantifiers for its keys: `forall n in Node`. */
+  readonly place: string;
+  readonly quantifiers: readonly string[];
+  /** The place if it has a field, and otherwise the name. */
+  readonly label: string;
+  /** Its initial value for the first keys. */
+  readonly initial: Datum;
+  /** False if its type is finite. */
+  readonly mayGrow: boolean;
+}
+
+type Place = Pick<VariablePart, "path" | "place" | "quantifiers">;
+
+/** Returns the parts of the variables that have no declared bound. */
+export function listParts<S>(engine: Engine<S>, initial: readonly Datum[]): readonly VariablePart[] {
+  const { model, variables } = engine;
+  const language = languageOf(model);
+  return (language.unbounded?.(model) ?? []).flatMap(({ name, span }) => {
+    const slot = variables.findIndex((each) => each.name === name);
+    const keyName = variables[slot]?.keyName ?? "";
+    const withKey = ({ path, place, quantifiers }: Place, valueType: Type | undefined): Place => {
+      const letter = keyName.charAt(0).toLowerCase();
+      const isNamed = path.length === 0 && valueType?.kind !== "option" && isFreeName(letter, model);
+      const key = isNamed ? letter : `k${quantifiers.length + 1}`;
+      const keys = isNamed ? keyName : `domain(${place})`;
+      const all = language.name === "tla" ? `\\A ${key} \\in DOMAIN ${place}` : `forall ${key} in ${keys}`;
+      return { path: [...path, null], place: `${place}[${key}]`, quantifiers: [...quantifiers, all] };
+    };
+    const split = (at: Place, value: Datum, declared: Type | undefined): readonly VariablePart[] => {
+      const type = declared?.kind === "option" ? declared.of : declared;
+      const inner = type ? componentsOf(type) : [];
+      const fields = fieldsOf(value);
+      if (fields !== undefined)
+        return fields.flatMap(([field, part], index) =>
+          split({ ...at, path: [...at.path, field], place: `${at.place}.${field}` }, part, inner[index]),
+        );
+      const entries = entriesOf(value) ?? [];
+      const [first] = entries;
+      // In TLA+, a function on 1..N is a sequence.
+      const isKeyed = type ? type.kind === "function" && !isInfinite(type.key) : entries.length > 1;
+      if (isKeyed && first !== undefined) return split(withKey(at, inner[1]), first, inner[1]);
+      const label = at.path.some((step) => step !== null) ? at.place : name;
+      return [{ name, span, slot, ...at, label, initial: value, mayGrow: type === undefined || isInfinite(type) }];
+    };
+    return split({ path: [], place: name, quantifiers: [] }, initial[slot] ?? null, variables[slot]?.type);
+  });
+}
+
+/** Returns the values of a part for all keys. A value that has changed its shape stays whole. */
+export function valuesOfPart({ slot, path }: VariablePart, state: readonly Datum[]): readonly Datum[] {
+  let values = [state[slot] ?? null];
+  for (const step of path)
+    values = values.flatMap(
+      (value) => (step === null ? entriesOf(value) : fieldsOf(value)?.find(([name]) => name === step)?.[1]) ?? [value],
+    );
+  return values;
+}
+
+/** The magnitude of a number, or the size of a collection. */
+export function extentOf(value: Datum): number {
+  if (typeof value === "number") return Math.abs(value);
+  return typeof value === "object" && value !== null && !("string" in value) ? partsOf(value).length : 0;
+}
+
+function fieldsOf(value: Datum): readonly (readonly [string, Datum])[] | undefined {
+  return typeof value === "object" && value !== null && "record" in value ? value.record : undefined;
+}
+
+function entriesOf(value: Datum): readonly Datum[] | undefined {
+  if (typeof value !== "object" || value === null) return undefined;
+  return "function" in value || "seq" in value ? partsOf(value) : undefined;
+}
+
+function isInfinite(type: Type): boolean {
+  return isUnboundedInt(type) || (type.kind === "seq" && type.max === undefined) || componentsOf(type).some(isInfinite);
+}
+
+function isFreeName(letter: string, { source }: Outline): boolean {
+  const declaration = `(\\b(var|const|def|channel|type\\s+\\w+\\s*=)|\\|)\\s*\\b${letter}\\b`;
+  return /^[a-z]$/.test(letter) && !new RegExp(declaration).test(source.text);
+}
+
+interface Start {
+  readonly engine: Engine<unknown>;
+  /** Undefined if there is none, or if listing it again would repeat an effect. */
+  readonly state: unknown;
+  readonly comparisons: readonly Comparison[];
+  readonly numbers: Map<string, readonly number[]>;
+}
+
+const starts = new WeakMap<Outline, Start>();
+
+/** Returns the first initial state, and what else the bounds of parts need. */
+export function startOf(model: Outline): Start {
+  return cached(starts, model, () => {
+    const language = languageOf(model);
+    const engine = language.engine(model, []);
+    let state: unknown;
+    const keep = (first: unknown): boolean => {
+      state = first;
+      return false;
+    };
+    if (language.maySearchAgain?.(model) !== false) engine.system.initial({ state: keep, fault: () => false });
+    return { engine, state, comparisons: language.comparisons?.(model) ?? [], numbers: new Map() };
+  });
+}
+
+/** `len(node[n].log) + 1` without its keys. The group is the last name. */
+const SUBJECT = /^(?:(?:len|size|Len|Cardinality)\()?(?:\w+(?:\(\w+\))?'?\.)*(\w+)'?\)?(?:\s*[-+]\s*\w+)?$/;
+
+/** Returns the greatest constant with which a part or its size is compared, or -Infinity. It goes by the last name. */
+export function greatestCompared(part: VariablePart, model: Outline, counts: (each: Comparison) => boolean): number {
+  const { engine, state, comparisons, numbers } = startOf(model);
+  const name = part.path.findLast((step) => step !== null) ?? part.name.split(".").at(-1);
+  const evaluate = (text: string): readonly number[] => {
+    if (/^\d+$/.test(text)) return [Number(text)];
+    const query = state === undefined ? undefined : engine.query(text, "value");
+    const result = query && "valueIn" in query ? query.valueIn(state) : undefined;
+    return result && "value" in result && typeof result.value === "number" ? [result.value] : [];
+  };
+  const own = comparisons.filter((each) => counts(each) && SUBJECT.exec(withoutKeys(each.subject))?.[1] === name);
+  return Math.max(...own.flatMap(({ constant }) => cached(numbers, constant, evaluate)));
+}
+
+/** True if a guard may be what keeps a part at this extent, as `when n <= 3` keeps `n` at 4. */
+export function isWithinGuard(part: VariablePart, extent: number, model: Outline): boolean {
+  return extent <= 1 + greatestCompared(part, model, ({ isOrder, isInStep }) => isOrder && isInStep);
+}
+
+function withoutKeys(text: string): string {
+  const shorter = text.replace(/\[[^[\]]*\]/g, "");
+  return shorter === text ? text : withoutKeys(shorter);
+}

@@ -1,0 +1,102 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { check, checkThenWalk } from "../../src/check/check.js";
+import type { Outline } from "../../src/engine/outline.js";
+import { adviseOnSize, describeGrowth } from "../../src/report/advice/large-search.js";
+import { compileTla } from "../../src/tla/index.js";
+import { modelOf } from "../support/spec.js";
+
+function tla(text: string, config = "") {
+  const module = `---- MODULE M ----\nEXTENDS Naturals, Sequences\n${text}\n====`;
+  const options = { name: "M.tla", config: { name: "M.cfg", text: `INIT Init NEXT Next ${config}` } };
+  return present(compileTla(module, options).model);
+}
+
+async function reportOn(model: Outline, maxStates = 2000) {
+  const result = await check(model, { engine: "reference", maxStates });
+  const advice = adviseOnSize({ ...result, renumberingAttempt: undefined }, model).join("\n");
+  return { growth: describeGrowth(result).join(), advice };
+}
+
+describe("the field that grows", () => {
+  const nodes = (rest: string) => `spec S  type Node = 0..1
+    var node: Node -> {term: 0.., tries: int, log: seq of Node max 1, commit: 0..1} =
+      [_: {term: 0, tries: 0, log: [], commit: 0}]
+    action Timeout(n in Node) { when node[n].term mod 3 != 3  node[n].term += 1 }
+    action Retry(n in Node) { when node[n].tries < 2  node[n].tries += 1 }
+    action Commit(n in Node) { node[n].log := [n]  node[n].commit := 1 }  ${rest}`;
+
+  it("is named, and alone gets a bound", async () => {
+    const { growth, advice } = await reportOn(modelOf(nodes("")));
+    expect(growth).toMatch(/^node\[n\]\.term grows so far[^:]*$/);
+    const line = "constraint Small: forall n in Node: node[n].term <= 3";
+    expect(advice).toContain(`\`${line}\``);
+    expect((await check(modelOf(nodes(line)))).exact).toBe(true);
+  });
+
+  it("is named in TLA+", async () => {
+    const model = tla(`VARIABLE s  Init == s = [p \\in 1..2 |-> [up |-> 0, log |-> <<>>]]
+Next == \\E p \\in 1..2 : s' = [s EXCEPT ![p].log = Append(@, 0)] \\/ s' = [s EXCEPT ![p].up = 1]`);
+    const { growth, advice } = await reportOn(model, 400);
+    expect(growth).toMatch(/^s\[k1\]\.log grows so far[^:]*$/);
+    expect(advice).toContain("`Small == \\A k1 \\in DOMAIN s: Len(s[k1].log) <= 2`");
+  });
+
+  it("has a key that hides no other name", async () => {
+    const text = "spec S  type Node = 0..0  var n: Node -> int = [_: 0]  action Up(p in Node) { n[p] += 1 }";
+    expect((await reportOn(modelOf(text), 200)).advice).toContain("forall k1 in domain(n): n[k1] <= 3");
+  });
+});
+
+describe("a number that is compared with a constant", () => {
+  it.each(["n < 500", "Max - 1 >= n", "isLow", "n + 1 <= Max"])("does not grow below `%s`", async (guard) => {
+    const text = `spec S  const Max = 500  var n: int = 0  def isLow = n < Max  action Up { when ${guard}  n += 1 }`;
+    expect((await reportOn(modelOf(text), 100)).growth).toBe("");
+  });
+
+  it("gets no bound below that of a claim", async () => {
+    const text = "spec S  const Max = 250  var n: int = 0  action Up { n += 1 }  invariant Low: n < 2 * Max";
+    const { growth, advice } = await reportOn(modelOf(text), 100);
+    expect(growth).toMatch(/^n grows/);
+    expect(advice).toContain("`constraint Small: n <= 501`");
+  });
+
+  it("gets an invariant that shows how it jumps over the constant", async () => {
+    const text = `VARIABLE floor  Top == 9  Init == floor = 1
+Next == IF floor = Top THEN floor' = 1 ELSE \\E d \\in {1, 2} : floor' = floor + d`;
+    const { advice } = await reportOn(tla(text), 200);
+    expect(advice).toContain("`Small == floor <= 10`");
+    const [, line, entry] = present(/1\. .* add `(.*?)` to the module, and `(.*?)`/.exec(advice) ?? undefined);
+    const { claims } = await check(tla(`${text}\n${line}`, entry), { engine: "reference" });
+    expect(claims[1]?.trace?.states.slice(-2).map(({ values }) => values)).toEqual([[8], [10]]);
+  });
+});
+
+describe("if all random runs end", () => {
+  /** The initial states make the search large, and each run is short. */
+  const survey = async (body: string) => {
+    const model = modelOf(`spec S  var a: 1..400 = any  var b: 1..300 = any  done when true\n${body}`);
+    const result = await checkThenWalk(model, { maxStates: 130_000 });
+    return { seemsFinite: result.walks?.endWithin !== undefined, growth: describeGrowth(result).join() };
+  };
+  const rounds = (guard: string) => `var round: int = 0  var phase: 0..9 = 0
+    action Start { when phase < 8  phase += 1 }
+    action Retry(k in 1..2) { when phase == 8 and round mod 2 < 2 and ${guard}  round += 1 }
+    action Decide { when phase == 8  phase := 9 }`;
+  const resends = (guard: string) => `channel asks of 1..2  var phase: 0..9 = 0
+    action Start { when phase < 8  phase += 1 }
+    action Ask(k in 1..2) { when phase == 8 and ${guard}  send 1 to asks }
+    action Decide { when phase == 8  phase := 9 }`;
+
+  it.each([
+    [rounds("true"), /^round grows/],
+    [resends("true"), /^asks grows/],
+  ])("a pump is named: %#", async (body, growth) => {
+    expect(await survey(body)).toEqual({ seemsFinite: false, growth: expect.stringMatching(growth) });
+  });
+
+  it.each([rounds("round < 6"), rounds("round * round < 20"), resends("asks == []"), resends("len(asks) < 5")])(
+    "a guard is no pump: %#",
+    async (body) => expect(await survey(body)).toEqual({ seemsFinite: true, growth: "" }),
+  );
+});
