@@ -140,7 +140,26 @@ async function timeMonitor() {
   return markdown(["model", "status", "named cause", "states", "processor s", "peak MiB"], rows, 3);
 }
 
+/** Shows the highest rungs after 15 s. */
+async function climb() {
+  const unbounded = edited("specs/suzuki_kasami.steps", (text) => text.replace(" of int max 1", " of int"));
+  const specs = [
+    ["Paxos, `--bounded`", `${ENDLESS}/paxos.steps`, "--bounded"],
+    ["Safra, `--bounded`", `${ENDLESS}/safra.steps`, "--bounded"],
+    ["Lamport's lock for three", "specs/lamport_mutex.steps", "-c N=3"],
+    ["Suzuki-Kasami for three, without `max`", unbounded, "-c N=3"],
+  ];
+  const rows = [];
+  for (const [name, file, flags] of specs) {
+    const { bounded = {} } = JSON.parse((await everystep("check", file, `${flags} --time 15s --format json`)).stdout);
+    const cellOf = (rung) => (rung ? `${rung.conditions.join(", ")}: ${grouped(rung.counts.states)} states` : "");
+    rows.push([name, cellOf(bounded.rung), cellOf(bounded.renumbered)]);
+  }
+  return markdown(["after 15 s", "rung", "rung for all numbers"], rows, 3);
+}
+
 const parts = {
+  ladder: climb,
   known: () => huntAll(known()),
   unseen: () => huntAll(unseen()),
   unlimited: huntWithoutLimit,

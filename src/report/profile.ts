@@ -9,13 +9,11 @@ export interface StartupTimes {
   readonly start: number;
   /** From the text of the spec to the model. */
   readonly compile: number;
+  /** From the start of the program to the report. */
+  readonly total?: number | undefined;
 }
 
-export type TimedProfile = Profile &
-  StartupTimes & {
-    /** From the start of the program to the report. */
-    readonly total?: number;
-  };
+export type TimedProfile = Profile & StartupTimes;
 
 const NOTES = {
   generated:
