@@ -28,7 +28,7 @@ export const RUN_LENGTH = 100;
 const STEP_COST = { steps: 1, tla: 4, lowered: 32 };
 
 /** After a failing walk, an endless search grows by a factor, and to a share of a long one, for a shorter trace. */
-const FURTHER = { factor: 1.25, share: 1 / 2 };
+const FURTHER = { factor: 1.25, share: 1 / 4 };
 
 /** A state that has grown by a multiple of this many elements counts as that many states. */
 const ELEMENTS_PER_STATE = 32;

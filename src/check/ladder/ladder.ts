@@ -25,8 +25,8 @@ const WORK_BEFORE_VARIANT = 300_000;
  */
 const BESIDE = { states: 100_000, share: 2, statesOfProof: 300_000, shareOfVariant: 4 };
 
-/** After a violation in a rung, that search may grow by this factor. Its trace would be a shortest one. */
-const GROWTH_AFTER_FAILURE = 2;
+/** After a violation in a rung, that search grows by a factor, and to some states. Its trace would be shortest. */
+const FURTHER = { factor: 1.25, states: 500_000 };
 
 export class Ladder {
   #ground: Ground | undefined;
@@ -59,8 +59,8 @@ export class Ladder {
     return plain.end === "top" ? undefined : this.#resultOf(plain);
   }
 
-  /** Returns the pause in which the ladder takes its share of a search. */
-  beside(attempts: Attempts): Pause | undefined {
+  /** Returns the pause in which the ladder takes its share of a search. It ends once a random run `hasFailed`. */
+  beside(attempts: Attempts, hasFailed: () => boolean): Pause | undefined {
     const { model, options } = this;
     const isLimited = Number.isFinite(options.maxStates) || Number.isFinite(options.maxDepth);
     if (!options.hasRandomRuns || isLimited || options.induct || !languageOf(model).rungs) return undefined;
@@ -78,12 +78,12 @@ export class Ladder {
         this.#plain = ground && new Climb(ground, ground.rungs.lowest, false);
         firstStep = steps;
       }
-      if ((options.resident?.() ?? 0) > (options.memory ?? Infinity) / 2) await this.close();
+      if (hasFailed() || (options.resident?.() ?? 0) > (options.memory ?? Infinity) / 2) await this.close();
       const workOf = (): number => (this.#plain?.work ?? 0) + (this.#renumbered?.work ?? 0);
       while (this.#plain?.turns.isOver === false && workOf() <= BESIDE.share * (steps - firstStep))
         await this.#takeTurn();
       if (this.#plain?.end !== "failed" || options.continue) return undefined;
-      lastState = Math.min(lastState, GROWTH_AFTER_FAILURE * states);
+      lastState = Math.min(lastState, Math.max(FURTHER.factor * states, FURTHER.states));
       return states < lastState ? undefined : this.#resultOf(this.#plain);
     };
   }
