@@ -63,7 +63,7 @@ describe("the walks in the pauses", () => {
   });
 
   it.each<[string, Scene, number]>([
-    ["an endless search", { isEndless: true }, 1_000_000],
+    ["an endless search", { isEndless: true }, 500_000],
     ["no search that only grows", { notes: [GROWS] }, 20_000_000],
     ["no search with `continue`", { isEndless: true, options: { continue: true } }, 20_000_000],
   ])("end %s after a failure", async (_, scene, states) => {
