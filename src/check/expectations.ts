@@ -49,9 +49,10 @@ function asSeenFromRung(result: CheckResult): CheckResult {
   const rung = result.bounded?.rung ?? result.bounded?.renumbered;
   if (rung === undefined) return result;
   const covered = [...rung.claims, ...rung.loops];
+  const { within = [] } = rung;
   const claims = result.claims.map((claim): ClaimResult => {
-    if (claim.status !== "undecided") return claim;
-    return covered.includes(claim.name) ? { ...claim, status: "holds" } : claim;
+    if (claim.status !== "undecided" || !covered.includes(claim.name)) return claim;
+    return { ...claim, status: within.length === 0 ? "holds" : "holds within", within };
   });
   return { ...result, claims, exact: true };
 }

@@ -6,7 +6,7 @@ import type { CheckResult, ClaimResult, Rung } from "../../engine/result.js";
 import { checkClaims } from "../check-claims.js";
 import { searchBeside } from "../further/search-beside.js";
 import type { InternalOptions, Pause } from "../options.js";
-import { isGranted } from "../outcome/grant-holds.js";
+import { isGranted, isUnrefutedInside } from "../outcome/grant-holds.js";
 import type { Clock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { RisingBounds } from "./rising-bounds.js";
@@ -158,7 +158,7 @@ export class Climb {
       counts: found.counts,
       ...(this.variant && { renumbered: this.variant.variables }),
       claims: namesOf((claim) => isGranted(claim) && claim.kind !== "reachable" && !isLive(claim)),
-      loops: namesOf((claim) => isLive(claim) && claim.status !== "fails" && this.#tested.includes(claim.name)),
+      loops: namesOf((claim) => isLive(claim) && isUnrefutedInside(claim) && this.#tested.includes(claim.name)),
       untaken: [...new Set(this.#watched)],
       branches: (found.notes ?? []).flatMap(({ kind, message }) =>
         kind === "branch never taken" ? message.replace(/ within the constraints$/, "") : [],

@@ -50,6 +50,7 @@ export class Ladder {
     if (wanted !== true && variant?.proveEndless()) {
       this.#renumbered = new Climb(ground, wanted, true, variant);
       while (!this.#renumbered.turns.isOver) await this.#renumbered.turns.take();
+      if (this.#renumbered.end === "top") return undefined;
       if (this.#renumbered.rung || this.#renumbered.latest?.found.cut) return this.#resultOf(this.#renumbered);
     }
     const plain = new Climb(ground, wanted === true ? ground.rungs.lowest : wanted, wanted !== true);

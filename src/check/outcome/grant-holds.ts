@@ -73,8 +73,15 @@ function findGap(evidence: Evidence): string | undefined {
   const unverified = evidence.reductions.find(({ isVerified }) => !isVerified);
   if (unverified !== undefined) return `the ${unverified.name} reduction was not verified`;
   if (of === "behaviours" && assumed.length > 0)
-    return `no behaviour inside ${constraints} violates it, but others continue outside`;
+    return `${NONE_INSIDE} ${constraints} violates it, but others continue outside`;
   return undefined;
+}
+
+const NONE_INSIDE = "no behaviour inside";
+
+/** True if all behaviours inside the constraints were checked, and satisfy the claim. */
+export function isUnrefutedInside(claim: Pick<ClaimResult, "status" | "reason">): boolean {
+  return isGranted(claim) || (claim.status === "undecided" && claim.reason?.startsWith(NONE_INSIDE) === true);
 }
 
 function findGapOfImage({ found, position, isPreserved, isEndless }: Image): string | undefined {

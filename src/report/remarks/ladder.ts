@@ -11,8 +11,10 @@ const MAX_NAMED_BRANCHES = 3;
 export function describeRungs({ bounded, status, claims }: CheckResult, hasFlags = true): readonly string[] {
   if (bounded === undefined) return [];
   const { rung, renumbered, last = [] } = bounded;
-  const where = last.length === 0 ? "bounds" : joinWords(last);
-  if (status === "fails") return [sanitize(`The trace is real. It is the shortest only of the runs with ${where}.`)];
+  if (status === "fails") {
+    const shorter = last.length === 0 ? "" : ` Only runs with ${joinWords(last)} were searched for a shorter one.`;
+    return [sanitize(`The trace is real.${shorter}`)];
+  }
   const rungs = [renumbered, rung].filter((each) => each !== undefined);
   if (rungs.length === 0) return ["No search within bounds was complete, or got beyond the initial states."];
   const covered = rungs.flatMap((each) => [...each.claims, ...each.loops]);

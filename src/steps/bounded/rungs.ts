@@ -142,7 +142,13 @@ function withMarks(model: Model, watched: readonly string[], isInside: () => Exp
     const arm = cached(armsByName, name, () => arms.push({ kind: "if", span, reports }) - 1);
     const mark = (): Statement => t.statement("if", { condition: isInside(), then: [], else: [], marks: [[arm], []] });
     const beforeGotos = (block: Block): Block =>
-      block.flatMap((each) => (each.kind === "goto" ? [mark(), each] : withParts(each, (expr) => expr, beforeGotos)));
+      block.flatMap((each) => {
+        if (each.kind === "goto") return [mark(), each];
+        // A crash at a label does not take its step.
+        const crash = each.kind === "either" && each.hasCrash ? each.branches[1] : undefined;
+        const inPart = (part: Block): Block => (part === crash ? part : beforeGotos(part));
+        return withParts(each, (expr) => expr, inPart);
+      });
     if (stepper.kind === "action") {
       const action = present(actions[stepper.action]);
       actions[stepper.action] = { ...action, body: [...action.body, mark()] };

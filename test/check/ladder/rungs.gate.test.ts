@@ -119,6 +119,27 @@ describe("a rung", () => {
     },
   );
 
+  it("lacks a step that only a crash leaves inside it", async () => {
+    const step = "process P { Flood: send 1 to wire  send 1 to wire  on crash { goto done } }";
+    expect(textOf(await within(ROUNDS + step, { messages: 1, numbers: 2 }))).toContain("no run takes P.Flood");
+  });
+
+  it("says nothing about a property that was not checked, although its probe was", async () => {
+    const live = "property Live: round == 0 ~> (round == 0 or forall i in 1..1000000: eventually heard != i)";
+    const result = await within(ROUNDS + live, { messages: 1, numbers: 1 });
+    expect(textOf(result)).toContain("This says nothing about Live");
+  });
+
+  it("gives the usual verdict if no bound cuts the renumbered variant", async () => {
+    const text = ROUNDS.replace("Try {", "Try { when wire == []  ");
+    expect((await within(text, { messages: 2 })).status).toBe("holds");
+  });
+
+  it("names no bounds for a violation that comes before them", async () => {
+    const result = await within(`${ROUNDS}invariant Idle: round == 0`, { messages: 5, numbers: 5 });
+    expect(textOf(result)).toBe("The trace is real.");
+  });
+
   it("counts the bound of a large number from its start", async () => {
     const text = `${ROUNDS}var due: int = 1000  var copy: int = 0  action Later { due += 1  copy := due }`;
     const { conditions } = present((await within(text, { messages: 1, numbers: 2 })).bounded?.rung);
@@ -154,6 +175,8 @@ describe("a rung", () => {
     ["holds Behind  states 7", []],
     ["holds Behind, Far", [/holds Far/]],
     ["holds Behind  states 8", [/there are 7/]],
+    ["holds Behind }  constraint Deaf: heard < 2  model other {", [/write `holds Behind within Deaf`/]],
+    ["holds Behind within Deaf }  constraint Deaf: heard < 2  model other {", []],
   ])("is what a model expects: %s", async (lines, unmet) => {
     const model = modelOf(`${ROUNDS}reachable Far: heard == 5  model m { bounded messages 2, numbers 2  ${lines} }`);
     const result = await check(model, { continue: true });
