@@ -100,7 +100,10 @@ export class Ladder {
     if (result.cut === undefined || result.exact) return result;
     const failed = this.#plain?.end === "failed" ? this.#resultOf(this.#plain) : undefined;
     if (result.status === "fails") return result;
-    if (failed !== undefined) return { ...failed, cut: result.cut, seconds: result.seconds };
+    if (failed !== undefined) {
+      const { cut, counts, unexplored, seconds } = result;
+      return { ...failed, cut, counts, unexplored, seconds, bounded: { ...failed.bounded, isAlone: undefined } };
+    }
     const bounded = this.#record();
     return bounded.rung || bounded.renumbered ? { ...result, bounded } : result;
   }

@@ -3,7 +3,9 @@ import type { Bounds } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
 import { check, checkClaims, checkThenWalk, type InternalOptions } from "../../../src/check/check.js";
 import { listUnmet } from "../../../src/check/expectations.js";
+import { Ladder } from "../../../src/check/ladder/ladder.js";
 import { Turns } from "../../../src/check/ladder/turns.js";
+import { startClock } from "../../../src/check/progress.js";
 import type { Bounded, CheckResult } from "../../../src/engine/result.js";
 import { describeRungs } from "../../../src/report/remarks/ladder.js";
 import { useSmallBatches } from "../../support/small-batches.js";
@@ -206,6 +208,19 @@ describe("the ladder", () => {
     ]);
     expect(result.bounded?.rung?.bounds).toMatchObject({ numbers: 1 });
     expect((await checkThenWalk(modelOf(text), { maxStates: 1000 })).bounded).toBeUndefined();
+  });
+
+  it("adds its violation to a search that is cut off, which keeps its counts", async () => {
+    const model = modelOf(`${ROUNDS}invariant Small: heard < 3`);
+    const ladder = new Ladder(model, {}, startClock({}));
+    await ladder.checkAlone(true);
+    const searched = await checkClaims(model, { maxStates: 3 });
+    const result = ladder.withRungs(searched);
+    expect([failuresOf(result), result.counts, result.bounded?.isAlone]).toEqual([
+      ["Small"],
+      searched.counts,
+      undefined,
+    ]);
   });
 
   it("passes on the error of a task that runs in turns", async () => {
