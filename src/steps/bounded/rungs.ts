@@ -140,7 +140,8 @@ function withMarks(model: Model, watched: readonly string[], isInside: () => Exp
   for (const { stepper, label, name, span } of listSteps(model).filter((step) => watched.includes(step.name))) {
     const reports = { finding: { kind: "step never taken", name, span }, ifTaken: false } as const;
     const arm = cached(armsByName, name, () => arms.push({ kind: "if", span, reports }) - 1);
-    const mark = (): Statement => t.statement("if", { condition: isInside(), then: [], else: [], marks: [[arm], []] });
+    const mark = (): Statement =>
+      t.statement("if", { condition: isInside(), then: [], else: [], marks: [[arm], []], isSilent: true });
     const beforeGotos = (block: Block): Block =>
       block.flatMap((each) => {
         if (each.kind === "goto") return [mark(), each];

@@ -103,6 +103,13 @@ describe("a rung", () => {
     expect([result.status, result.exact, result.bounded]).toEqual(["holds", true, undefined]);
   });
 
+  it("has the trace of a search with a written constraint, without the reads of its marks", async () => {
+    const text = `${ROUNDS}invariant Low: heard < 2\n`;
+    const written = await checkClaims(modelOf(`${text}constraint Few: round <= 2`));
+    const { claims } = await within(text, { messages: 2, numbers: 2 });
+    expect(present(claims[2]?.trace)).toEqual(written.claims[2]?.trace);
+  });
+
   it("keeps symmetry", async () => {
     const text = `spec S  type Node = symmetric 3  channel inbox: Node of (Node, int)  var n: Node -> int = [_: 0]
       action Go(p, q in Node) { n[p] += 1  send (p, n[p]) to inbox[q] }

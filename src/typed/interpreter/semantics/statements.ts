@@ -60,6 +60,7 @@ export function runBlock(
         break;
       }
       case "if":
+        if (statement.isSilent && frame.trail !== undefined) break;
         return runArm(statement, holds(statement.condition, frame) ? 0 : 1, frame, visitor, after);
       case "match":
         return runArm(statement, blocksOf(statement).indexOf(selectArm(statement, frame)), frame, visitor, after);

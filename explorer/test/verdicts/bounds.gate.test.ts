@@ -1,0 +1,24 @@
+import { describe, it } from "vitest";
+import { chromium, expectText, linkTo, openBrowser } from "../open-browser.js";
+
+/** No variant decides it, because of its `mod`. */
+const DRIFT = `spec Drift
+channel wire of int
+var round: int = 0
+var heard: int = 0
+action Try { round += 1  send round mod 7 + round to wire }
+action Hear { receive r from wire  heard := r }
+invariant Behind: heard <= round + 6`;
+
+describe.skipIf(chromium === undefined)("a check that does not end", () => {
+  const opened = openBrowser("/");
+
+  it("has a button for rising bounds, which shows each rung and keeps the last", async () => {
+    const page = await opened.open(linkTo(DRIFT));
+    await page.getByRole("button", { name: "Check within bounds" }).click({ timeout: 120_000 });
+    await expectText(page, "body").toContain("Within bounds: no violation in any run with");
+    await page.getByRole("button", { name: "Cancel" }).click();
+    await expectText(page, ".verdict.warn").toContain("There is no violation of Behind, no deadlock and no error");
+    await expectText(page, ".verdict.warn").toContain("A bug that needs more is not ruled out.");
+  });
+});
