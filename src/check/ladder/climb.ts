@@ -163,6 +163,7 @@ export class Climb {
       branches: (found.notes ?? []).flatMap(({ kind, message }) =>
         kind === "branch never taken" ? message.replace(/ within the constraints$/, "") : [],
       ),
+      reached: namesOf(({ kind, trace }) => kind === "reachable" && trace !== undefined),
       unreached: namesOf(({ kind, status }) => kind === "reachable" && status === "fails"),
     };
   }

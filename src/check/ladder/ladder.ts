@@ -138,7 +138,8 @@ export class Ladder {
     }
     const other = this.#renumbered;
     const share = ground.isBeside ? BESIDE.shareOfVariant : 1;
-    return (other?.turns.isOver === false && other.work < share * plain.work ? other : plain).turns.take();
+    const isNeeded = plain.rung === undefined || plain.rung.bounds.numbers !== undefined;
+    return (isNeeded && other?.turns.isOver === false && other.work < share * plain.work ? other : plain).turns.take();
   }
 
   /** The image of a run has mailboxes and lists of the same lengths, unless the variant merges messages. */
@@ -151,7 +152,10 @@ export class Ladder {
 
   #record(): Bounded {
     const [rung, renumbered] = [this.#plain?.rung, this.#renumbered?.rung];
-    return { ...(rung && { rung }), ...(renumbered && { renumbered }) };
+    // A rung that no number has cut covers all numbers too.
+    const isCovered = rung?.bounds.numbers === undefined && rung?.bounds.lists === undefined;
+    const addsNothing = isCovered && (rung?.bounds.messages ?? -1) >= (renumbered?.bounds.messages ?? Infinity);
+    return { ...(rung && { rung }), ...(renumbered && !addsNothing && { renumbered }) };
   }
 
   /** Keeps of a rung's result only what is true of the spec: its violations and its witnesses. */

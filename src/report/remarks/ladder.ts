@@ -37,14 +37,15 @@ export function formatLastSearch({ bounded, cut, seconds }: CheckResult, counts:
   return `The search${where} was stopped at ${counts}, after ${time} in all.`;
 }
 
-/** Returns a line for each rung that `before` lacks. */
+/** Returns a line for each rung that has more states than that of `before`. */
 export function describeNewRungs({ rung, renumbered }: Bounded, before: Bounded = {}): readonly string[] {
-  const news = [rung !== before.rung && rung, renumbered !== before.renumbered && renumbered].filter((each) => !!each);
+  const ifLarger = (now?: Rung, last?: Rung) => (now && now.counts.states !== last?.counts.states ? [now] : []);
+  const news = [...ifLarger(rung, before.rung), ...ifLarger(renumbered, before.renumbered)];
   return news.map((each) => sanitize(`no violation ${formatScope(each)}: ${pluralize(each.counts.states, "state")}.`));
 }
 
 function describeRung(rung: Rung, hasFlags: boolean): readonly string[] {
-  const { bounds, counts, claims, loops, untaken, branches, unreached } = rung;
+  const { bounds, counts, claims, loops, untaken, branches, reached, unreached } = rung;
   const named = claims.filter((name, at) => name !== "deadlock" || at > 0);
   const failures = [
     ...(named.length > 0 ? [`violation of ${joinWords(named, "or")}`] : []),
@@ -68,6 +69,7 @@ function describeRung(rung: Rung, hasFlags: boolean): readonly string[] {
     `There is no ${failures.join(", no ").replace(/, (no error)$/, " and $1")} ${formatScope(rung)}.`,
     `  That search is complete: ${states}, depth ${counts.depth}${flag}.`,
     ...(loops.length > 0 ? [`  ${ofLoops}`] : []),
+    ...(reached.length > 0 ? [`  Its runs reach ${joinWords(reached)}.`] : []),
     ...(lacks.length > 0 ? [`  Within these bounds, ${lacks.join("; ")}.`] : []),
   ];
 }

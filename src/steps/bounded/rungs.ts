@@ -6,7 +6,7 @@ import type { RungModel, RungRequest, Rungs } from "../../engine/language.js";
 import { isInternal, shownName } from "../../engine/scopes.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
-import type { Block, Claim, Expr, Statement } from "../../typed/ir/ir.js";
+import type { Block, Claim, Expr, Statement, Type } from "../../typed/ir/ir.js";
 import { hasPart, ownExpressions, withChildren, withParts } from "../../typed/ir/visit.js";
 import { statementsIn } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
@@ -55,9 +55,11 @@ export function rungsOf(model: Model): Rungs {
       numbers.flatMap((slot) => {
         const start = present(starts.get(slot));
         const most = Math.min(bound + (start > MAX_SMALL_START ? start : 0), Number.MAX_SAFE_INTEGER);
-        const subject = isNumeric(slot, model) ? "%" : "the numbers in %";
-        const range = mayFall ? `between ${-most} and ${most}` : `at most ${most}`;
-        return limit("numbers", slot, numbersWithin(most, mayFall, own), `${subject} ${range}`);
+        const { kind } = entryTypeOf(slot, model);
+        const subject = kind === "int" || kind === "range" ? "%" : "the numbers in %";
+        const hasSign = mayFall && kind !== "range";
+        const range = hasSign ? `between ${-most} and ${most}` : `at most ${most}`;
+        return limit("numbers", slot, numbersWithin(most, hasSign, own), `${subject} ${range}`);
       });
     const ofLists = (most: number): Limit[] =>
       lists.flatMap((slot) => limit("lists", slot, listsAtMost(most, own), `lists in % of at most ${most}`));
@@ -177,10 +179,10 @@ function magnitudeOf(datum: Datum): number {
   return parts.reduce<number>((most, part) => Math.max(most, magnitudeOf(part)), 0);
 }
 
-function isNumeric(slot: number, { variables }: Model): boolean {
+function entryTypeOf(slot: number, { variables }: Model): Type {
   let { type } = present(variables[slot]);
   while (type.kind === "function") type = type.value;
-  return type.kind === "int" || type.kind === "range";
+  return type;
 }
 
 /** Without one, numbers need no lower bound. A missing bound could only keep a rung from ending. */

@@ -149,6 +149,14 @@ describe("a rung", () => {
     expect(textOf(result)).toBe("The trace is real.");
   });
 
+  it("names what it reaches, and no lower bound of a number that has one", async () => {
+    const text = `${ROUNDS}var open: 0.. = 0  action Up { open += 1 }  action Down { when open > 0  open -= 1 }
+      reachable Near: heard == 1`;
+    const said = textOf(await within(text, { messages: 1, numbers: 2 }));
+    expect(said).toContain("`round` between -2 and 2 and `open` at most 2");
+    expect(said).toContain("Its runs reach Near.");
+  });
+
   it("counts the bound of a large number from its start", async () => {
     const text = `${ROUNDS}var due: int = 1000  var copy: int = 0  action Later { due += 1  copy := due }`;
     const { conditions } = present((await within(text, { messages: 1, numbers: 2 })).bounded?.rung);
