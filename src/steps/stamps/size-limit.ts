@@ -1,5 +1,5 @@
 import { isInternal } from "../../engine/scopes.js";
-import type { Constraint, Expr } from "../../typed/ir/ir.js";
+import type { Channel, Constraint, Expr } from "../../typed/ir/ir.js";
 import { Builder } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { isUnbounded } from "./shapes.js";
@@ -15,15 +15,21 @@ const MAX_SIZE = 64;
 /** No spec can declare this name. */
 export const SIZE_LIMIT = "small collections";
 
-/** Adds a constraint, unless the types bound all collections. */
-export function withSizeLimit(model: Model, max = MAX_SIZE): Model {
+/**
+ * Adds a constraint, unless the types bound all collections.
+ *
+ * @param channels it reads only single mailboxes of these. Reading a whole unordered channel can rule out symmetry.
+ */
+export function withSizeLimit(model: Model, max = MAX_SIZE, channels: readonly Channel[] = []): Model {
   const t = new Builder(model, model.tree.spec.name.span);
   const conditions = model.variables.flatMap((variable, slot) => {
     if (isInternal(variable) || model.memory?.hidden.includes(slot)) return [];
     const { role } = variable;
     const members = role.kind === "local" ? model.processes[role.process]?.set : undefined;
+    const keyType = channels.find((each) => each.slot === slot)?.key;
+    const keys = members ? t.renamed(members) : keyType && t.domain(keyType);
     const whole = t.place({ slot, path: [] });
-    return members ? limitsOfEach(t.renamed(members), max, t, (key) => t.apply(whole, key)) : limitsOf(whole, max, t);
+    return keys ? limitsOfEach(keys, max, t, (key) => t.apply(whole, key)) : limitsOf(whole, max, t);
   });
   if (conditions.length === 0) return model;
   const limit: Constraint = { name: SIZE_LIMIT, doc: undefined, predicate: t.all(conditions), span: t.span };

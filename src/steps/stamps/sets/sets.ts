@@ -64,7 +64,7 @@ export function setVariantWith(
   const claims = selected.filter((at) => !refused.some(({ claim }) => claim === at));
   const reset = DEAD_LOCALS.rewrite?.(model, { claims, filling }) ?? model;
   const write = (channels: readonly number[]): Model => ({
-    ...withSizeLimit(withSets(reset, channels, needsQuiet(model, claims)), MAX_SIZE),
+    ...withSizeLimit(withSets(reset, channels, needsQuiet(model, claims)), MAX_SIZE, model.channels),
     ...(isCovering && { coveredSets: channels.map((at) => present(model.variables[channelAt(at).slot]).name) }),
   });
   // A set adds no behaviour to a channel that loses and duplicates.

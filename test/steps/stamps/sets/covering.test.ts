@@ -73,6 +73,15 @@ describe("covering", () => {
     ]);
   });
 
+  test("keeps the symmetry of mailboxes whose messages name their sender", async () => {
+    const found = await cover(`spec T\ntype Node = symmetric 3\nchannel inbox: Node of Node${BOTH}
+      var heard: set of Node = {}
+      action Tell(m in Node, n in Node) { when m != n  send m to inbox[n] }
+      action Hear(n in Node) { receive m from inbox[n]  heard += {m} }
+      invariant I: heard != Node`);
+    expect([failuresOf(found), found.symmetry?.permutations, found.symmetry?.unreduced]).toEqual([["I"], 6, undefined]);
+  });
+
   test("gives no plain verdict if a constraint or a limit cuts it", async () => {
     const text = `${START}action A { when x < 3  x += 1 }\ndone when true\n`;
     expect((await cover(`${text}constraint Low: x < 2`)).claims[0]?.status).toBe("holds within");
