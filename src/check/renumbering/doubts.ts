@@ -39,7 +39,7 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
     ...attempts.options,
     onProvisional: onProvisional && ((doubts) => onProvisional(finish(doubts))),
   };
-  const found = hasSets ? withoutIdleSteps(renumbered.found) : renumbered.found;
+  const found = hasSets ? withoutIdleSteps(renumbered.found, renumbered.variant) : renumbered.found;
   const carried = carriedFrom(channels.length > 0 ? withForcedInDoubt(found) : found, first);
   // What a search has seen of standstills is stored by its counts. A variant with further moves may have seen none.
   const base = addsMoves ? { ...carried, counts: { ...carried.counts } } : carried;
@@ -96,8 +96,11 @@ function carriedFrom(found: CheckResult, first: CheckResult): CheckResult {
 }
 
 /** A step that only removes a message changes nothing in a set. */
-function withoutIdleSteps(found: CheckResult): CheckResult {
-  return { ...found, findings: found.findings.filter(({ kind }) => kind !== "step changes nothing") };
+function withoutIdleSteps(found: CheckResult, { transfers = [] }: StampVariant): CheckResult {
+  const findings = found.findings.filter(
+    (each) => each.kind !== "step changes nothing" || !transfers.includes(each.name),
+  );
+  return { ...found, findings };
 }
 
 /** The finding of a forced branch rests on a failure. That is often false if a mailbox need not drain. */

@@ -1,7 +1,9 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { StampRefusal, StampVariant } from "../../../engine/language.js";
+import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
 import type { Block } from "../../../typed/ir/ir.js";
+import { statementsIn } from "../../../typed/program/program.js";
 import type { Model } from "../../model.js";
 import { findFillingChannels } from "../filling.js";
 import { withSizeLimit } from "../size-limit.js";
@@ -79,6 +81,9 @@ export function setVariantWith(
     variables: [],
     channels: namesOf(sets),
     hasSets: true,
+    transfers: transitionSources(model).flatMap(({ stepper, body, transition: { name, copyOf = name } }) =>
+      stepper.kind === "lose" || statementsIn(body).some((each) => "channel" in each) ? copyOf : [],
+    ),
     addsMoves: true,
     kept: [],
     proveEndless: () => namesOf(filling),

@@ -28,6 +28,11 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
     expect([status, renumbering?.counts.states, findings]).toEqual(["holds", 97, []]);
   });
 
+  test("says that a step without messages changes nothing", async () => {
+    const { renumbering, findings } = await checkUpTo(`${BLOWUP}action Idle { asked := asked }`, Infinity);
+    expect([renumbering?.variant, findings]).toMatchObject(["sets", [{ kind: "step changes nothing", name: "Idle" }]]);
+  });
+
   test("decides the other claims beside a property, and leaves that to the real search", async () => {
     const result = await checkUpTo(`${BLOWUP}property Stays: always (asked => always asked)`, 10_000);
     expect([result.status, result.cut?.kind]).toEqual(["incomplete", "interrupted"]);
