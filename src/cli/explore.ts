@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { realpathSync } from "node:fs";
+import { readdirSync, realpathSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { languageOfFile } from "../engine/language.js";
 import { attempt } from "../node/attempt.js";
@@ -26,6 +26,7 @@ export interface ExploreCommand extends SpecOptions {
 
 /** The built explorer. */
 const SITE = new URL("../site/", import.meta.url);
+const PICTURES = new URL("../../docs/pictures/", import.meta.url);
 /** Milliseconds between two reads of the files. Polling detects a save in every editor and file system. */
 const INTERVAL = 250;
 /** The default ports. Systems hand out higher ones to other programs, and browsers refuse some lower ones. */
@@ -90,6 +91,9 @@ async function showUntilStopped(address: string, command: ExploreCommand, note: 
  */
 async function serve(given: number | undefined, usual: number, owner = "this file"): Promise<PageServer> {
   const others = new Map([["/one-file.html", fileURLToPath(ONE_FILE_PAGE)]]);
+  // The package has each screenshot once.
+  for (const name of attempt(() => readdirSync(PICTURES)) ?? [])
+    others.set(`/manual/pictures/${name}`, fileURLToPath(new URL(name, PICTURES)));
   const listen = (port: number): Promise<PageServer> => servePage(fileURLToPath(SITE), port, others);
   try {
     return await listen(given ?? usual);

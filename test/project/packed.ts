@@ -147,6 +147,9 @@ export function describePackage(clone: string, releases: readonly string[]): voi
       context.onTestFinished(() => void server.kill());
       const address = String(await once(server.stdout, "data")).trim();
       expect((await fetch(new URL("manual", address))).url).toMatch(/\/manual\/$/);
+      const screenshot = await fetch(new URL("manual/pictures/explorer.webp", address));
+      const original = readFileSync(join(clone, "docs/pictures/explorer.webp"));
+      expect(original.equals(Buffer.from(await screenshot.arrayBuffer()))).toBe(true);
       for (const [name, text] of siteOf(clone)) {
         const served = await (await fetch(new URL(name, address))).text();
         expect(served.replace(/\s+/g, " ") === text, name).toBe(true);
