@@ -1,5 +1,9 @@
 import { beforeAll } from "vitest";
+import { useOptions } from "../../src/base/advised-command.js";
 import { useLanguage } from "../../src/report/values.js";
 
-// Test files share their modules, and a command that one of them runs leaves its language set.
-beforeAll(() => useLanguage());
+// Test files share their modules, and a command that one of them runs leaves its language and its options set.
+beforeAll(() => {
+  useLanguage();
+  useOptions(() => []);
+});

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { check } from "../../../../src/check/check.js";
+import type { InternalOptions, Pause } from "../../../../src/check/options.js";
 import type { CheckResult } from "../../../../src/engine/result.js";
 import { modelOf } from "./compare.js";
 
@@ -11,14 +12,14 @@ export function readSpec(path: string): string {
 export function checkUpTo(text: string, states: number): Promise<CheckResult> {
   const controller = new AbortController();
   let paused = Infinity;
-  return check(modelOf(text), {
-    workers: 1,
-    signal: controller.signal,
-    onProgress: (now) => {
-      if (now.states > paused) controller.abort();
-      else if (now.states >= states) paused = now.states;
-    },
-  });
+  // Unlike a report of progress, this pause always comes with that of the variants.
+  const notePause: Pause = async ({ counts }) => {
+    if (counts.states > paused) controller.abort();
+    else if (counts.states >= states) paused = counts.states;
+    return undefined;
+  };
+  const options: InternalOptions = { workers: 1, signal: controller.signal, pauses: [notePause] };
+  return check(modelOf(text), options);
 }
 
 export function statusesOf({ claims }: CheckResult): Record<string, string> {
