@@ -22,6 +22,13 @@ export interface Letter {
   readonly start: number;
   /** The frame in which it is received or lost; undefined if it stays in transit. */
   readonly end: number | undefined;
+  /** The `postOf` of each message that it stands for. A step that takes such a message belongs to this letter. */
+  readonly posts?: readonly string[] | undefined;
+}
+
+/** Identifies a message in any trace. Equal messages in one mailbox count as one. */
+export function postOf({ mailbox, message }: Arrow): string {
+  return `${mailbox}: ${message}`;
 }
 
 /** The receiver of an unread message that names none. */
@@ -43,8 +50,8 @@ export function messagesOf(
   const copies = new Map<string, Letter>();
   const letters = arrows.map(({ kind, from = -1, to, fromColumn, toColumn, label, text }, at): Letter => {
     const key = `${from} ${toColumn} ${text}`;
-    const isOpen =
-      kind !== "received" && fromColumn === toColumn && !(taken[at] ?? inTransit[at - taken.length])?.isAddressed;
+    const arrow = taken[at] ?? inTransit[at - taken.length];
+    const isOpen = kind !== "received" && fromColumn === toColumn && !arrow?.isAddressed;
     const letter: Letter = {
       id: `m${at}`,
       from: columns[fromColumn] ?? "",
@@ -54,6 +61,7 @@ export function messagesOf(
       // A message that stays after it is received sets out again.
       start: kept.get(key)?.end ?? from + 1,
       end: to === undefined ? undefined : to + 1,
+      posts: arrow && [postOf(arrow)],
     };
     if (taken[at]?.hasCopy || taken[at]?.isKept) kept.set(key, letter);
     if (taken[at]?.hasCopy) copies.set(key, { ...letter, id: `c${at}`, start: letter.end ?? 0, end: undefined });

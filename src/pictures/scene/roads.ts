@@ -183,12 +183,21 @@ function fold(letters: readonly Travelling[], count: number): readonly Travellin
     if (last?.[0].label === letter.label && last[0].phase === letter.phase) last.push(letter);
     else runs.push([letter]);
   }
+  const postsOf = (all: readonly Travelling[]) =>
+    all.flatMap(({ phase, posts = [] }) => (phase === "sent" || phase === "waiting" ? posts : []));
   const shown = runs.slice(0, count).map((run) => {
-    return run.length === 1 ? run[0] : { ...run[0], label: `${run.length} × ${run[0].label}` };
+    return {
+      ...run[0],
+      label: run.length === 1 ? run[0].label : `${run.length} × ${run[0].label}`,
+      posts: postsOf(run),
+    };
   });
   const rest = runs.slice(count).flat();
   if (rest[0] === undefined) return shown;
-  return [...shown, { ...rest[0], label: count === 0 ? `${rest.length}×` : `${rest.length} more` }];
+  return [
+    ...shown,
+    { ...rest[0], label: count === 0 ? `${rest.length}×` : `${rest.length} more`, posts: postsOf(rest) },
+  ];
 }
 
 interface Wish {
