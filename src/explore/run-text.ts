@@ -1,0 +1,157 @@
+import type { Datum } from "../engine/datum.js";
+import { expressionText } from "../engine/datum-text.js";
+import type { NamedValue, TraceStep } from "../engine/result.js";
+import { isInternal } from "../engine/scopes.js";
+import { fillLines } from "../report/fill-lines.js";
+import { groupBy, hasForm, isEqual } from "../report/plain-data.js";
+import { withSameKeys } from "../report/sparse-maps.js";
+import { partsInScope, type StatePart } from "../report/state.js";
+import { formatBranches } from "../report/step.js";
+import { isSameActor } from "./step-choices.js";
+import type { Stepper, StepperState, StepperStep } from "./stepper.js";
+
+/*
+ * Writes the steps of a walk as a `run`. A line stands for all steps that it names, so it gets what rules out its
+ * rivals, the other steps of that name: first `with` and a choice, then an `until` that is already true.
+ *
+ *     until traitors == {2}           one of several initial states
+ *     Send(1) with order = attack     a `pick`
+ *     P(2): ask -> wait
+ *     until turn == 1                 a branch without a name
+ *     fails Agreement
+ */
+
+export interface RunOfSteps {
+  readonly name: string;
+  readonly start: StepperState;
+  /** A step that ends in an error is left out. */
+  readonly steps: readonly StepperStep[];
+  /** Further lines, such as `expect E`, each with the number of steps before it. */
+  readonly checks?: readonly { readonly at: number; readonly line: string }[] | undefined;
+}
+
+/** Columns for the conditions of one `until`. */
+const WIDTH = 80;
+
+/** Returns a declaration of `.steps` that fits the stepper's model. It ends in a line break. */
+export function formatRun(stepper: Stepper, { name, start, steps, checks = [] }: RunOfSteps): string {
+  const lines: string[] = [];
+  const broken = new Set<string>();
+  /** Adds the lines about a state. Returns the states that still fit. */
+  const enter = (at: number, state: StepperState, rivals: readonly StepperState[], breaks: readonly string[]) => {
+    const { conditions, left } = pinState(stepper, state, rivals);
+    lines.push(...fillLines(conditions, " and ", WIDTH).map((condition) => `until ${condition}`));
+    for (const claim of breaks) if (!broken.has(claim)) lines.push(`fails ${claim}`);
+    for (const claim of breaks) broken.add(claim);
+    lines.push(...checks.filter((check) => check.at === at).map(({ line }) => line));
+    return [state, ...left];
+  };
+  const falseAtStart = stepper.claims(start).filter(({ kind, value }) => kind !== "reachable" && value === false);
+  let states = enter(0, start, stepper.initialStates(), [...new Set(falseAtStart.map((claim) => claim.name))]);
+  let last = start;
+  for (const [at, { step, state, breaks }] of steps.entries()) {
+    if (state === undefined) break;
+    const named = states.flatMap((each) => stepper.steps(each)).filter((each) => isNamedBy(each.step, step));
+    const rivals = named.filter((each) => !isEqual(each.state?.values, state.values));
+    const { choices, left } = pinChoices(step, rivals);
+    lines.push(formatName(step) + (choices.length === 0 ? "" : ` with ${choices.join(", ")}`));
+    const others = left.flatMap((each) => each.state ?? []);
+    states = enter(at + 1, state, others, breaks);
+    last = state;
+  }
+  if (stepper.ending(last) === "deadlock" && !lines.includes("fails deadlock")) lines.push("fails deadlock");
+  const { model } = stepper.about;
+  const head = `run ${name}${model === undefined ? "" : ` in model ${model}`} {`;
+  return `${[head, ...lines.map((line) => `  ${line}`), "}"].join("\n")}\n`;
+}
+
+/** Formats a step as traces do, but with values that are expressions. */
+function formatName(step: TraceStep): string {
+  const values = step.arguments.map(expressionText).join(", ");
+  if (step.kind === "lose") {
+    const lost = step.messages.map(({ message }) => `: ${expressionText(message)}`);
+    return `lose ${step.name}${step.arguments.map(formatIndex).join("")}${lost.join("")}`;
+  }
+  const actor = step.name + (values === "" ? "" : `(${values})`);
+  const { from, to } = step.written ?? step;
+  const labels = step.isUnfinished ? `: in ${from}` : `: ${from} -> ${to}`;
+  return actor + (step.kind === "label" ? labels : "") + formatBranches(step);
+}
+
+function formatIndex(key: Datum): string {
+  return `[${(hasForm(key, "tuple") ? key.tuple : [key]).map(expressionText).join(", ")}]`;
+}
+
+/** True if the name of `line` may stand for `step` too. A name omits branches, and the label after an error. */
+function isNamedBy(step: TraceStep, line: TraceStep): boolean {
+  if (!isSameActor(step, line) || !isEqual(step.arguments, line.arguments)) return false;
+  if (line.kind === "lose") return isEqual(step.messages, line.messages);
+  const hasBranches = (line.branches ?? []).every((name) => step.branches?.includes(name));
+  return hasBranches && (step.to === undefined || (step.written ?? step).to === (line.written ?? line).to);
+}
+
+/** Returns choices of a step that its rivals do not make, and the rivals that make them all. */
+function pinChoices(step: TraceStep, rivals: readonly StepperStep[]) {
+  const choices: string[] = [];
+  let left = rivals;
+  for (const [choice, ...again] of groupBy(step.bindings, ({ name }) => name).values()) {
+    if (again.length > 0) continue;
+    const isSame = ({ name, value }: NamedValue): boolean => name === choice.name && isEqual(value, choice.value);
+    const agreeing = left.filter((rival) => rival.step.bindings.some(isSame));
+    if (agreeing.length < left.length) choices.push(`${choice.name} = ${expressionText(choice.value)}`);
+    left = agreeing;
+  }
+  return { choices, left };
+}
+
+/**
+ * Returns conditions that are true in a state and false in its rivals, and the rivals that no expression tells from
+ * it. Those differ in a hidden variable, such as a write buffer.
+ */
+function pinState(stepper: Stepper, state: StepperState, rivals: readonly StepperState[]) {
+  const conditions: string[] = [];
+  let left = rivals.filter(({ values }) => !isEqual(values, state.values));
+  const isTrue = (each: StepperState, condition: string): boolean => {
+    const result = stepper.evaluate(each, condition);
+    return result.kind === "value" && result.value === true;
+  };
+  const alike: StepperState[] = [];
+  for (let [rival] = left; rival !== undefined; [rival] = left) {
+    const other = rival;
+    const found = conditionsAgainst(stepper, state, other).find((each) => isTrue(state, each) && !isTrue(other, each));
+    if (found === undefined) alike.push(rival);
+    else conditions.push(found);
+    left = left.slice(1).filter((each) => found === undefined || isTrue(each, found));
+  }
+  return { conditions, left: alike.filter((rival) => conditions.every((each) => isTrue(rival, each))) };
+}
+
+/** Describes the parts of a state that are different in another one. */
+function conditionsAgainst(stepper: Stepper, state: StepperState, other: StepperState): readonly string[] {
+  const trace = stepper.trace(state, []);
+  return stepper.variables.flatMap((variable, slot) => {
+    if (variable.isBuffer || isInternal(variable)) return [];
+    const others = partsInScope(trace, slot, other.values);
+    return partsInScope(trace, slot, state.values).flatMap((part) => {
+      const old = others.find(({ path }) => path === part.path);
+      return old === undefined ? [] : describePart(part, old.value);
+    });
+  });
+}
+
+function describePart({ path, kind, value }: StatePart, other: Datum): readonly string[] {
+  if (isEqual(value, other)) return [];
+  if (kind === "pc") return [`${path} at ${expressionText(value)}`];
+  const [own, theirs] = withSameKeys(value, other).map(childrenOf);
+  const parts = [...(own ?? [])].flatMap(([suffix, part]) =>
+    describePart({ path: path + suffix, kind, value: part }, theirs?.get(suffix) ?? null),
+  );
+  if (typeof value === "boolean") return [value ? path : `not ${path}`, `${path} == ${value}`];
+  // A part of an optional record has no value in some states, so the whole follows.
+  return [...parts, `${path} == ${expressionText(value)}`];
+}
+
+function childrenOf(value: Datum): ReadonlyMap<string, Datum> | undefined {
+  if (hasForm(value, "function")) return new Map(value.function.map(([key, part]) => [formatIndex(key), part]));
+  return hasForm(value, "record") ? new Map(value.record.map(([name, part]) => [`.${name}`, part])) : undefined;
+}
