@@ -105,6 +105,8 @@ function ownMutants(e: Expr, context: Context, parent: Expr | undefined): readon
       return fixedConditions(e.condition, context, true, false);
     case "set":
       return droppedItems(e.elements, context);
+    case "is":
+      return nameMutants(e.pattern.name, context);
     case "at": {
       if (e.labels.length > 1) return levelsOf(e).flatMap(({ labels }) => droppedItems(labels, context));
       const process = processNamedBy(e.process, typed.resolved);
@@ -206,6 +208,7 @@ function rewritten(e: Expr, text: string, level: number, parent: Expr | undefine
 function levelRequired(e: Expr, parent: Expr | undefined): number {
   if (parent === undefined) return 0;
   if (parent.kind === "binary") return levelBeside(parent.operator, parent.left === e ? "left" : "right");
+  if (parent.kind === "is") return AT_LEVEL + 1;
   if (parent.kind === "unary") return prefixLevelOf(parent.operator);
   // The target of `[k]`, `.f`, `'` or `with`.
   return parent.span.start === e.span.start && parent.kind !== "map" ? OPERAND : 0;
@@ -219,7 +222,7 @@ function levelBeside(operator: BinaryOperator, side: "left" | "right"): number {
 function levelOfExpression(e: Expr): number {
   if (e.kind === "binary") return levelOf(e.operator);
   if (e.kind === "unary") return prefixLevelOf(e.operator);
-  return e.kind === "at" ? AT_LEVEL : OPERAND;
+  return e.kind === "at" || e.kind === "is" ? AT_LEVEL : OPERAND;
 }
 
 function isSimple({ kind }: Expr): boolean {

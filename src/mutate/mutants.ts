@@ -13,6 +13,7 @@ import {
   patternsBoundBy,
   rootOf,
   statementExpressions,
+  testedPatterns,
 } from "../steps/syntax/visit.js";
 import { inferTypes } from "../steps/typing/infer-types.js";
 import { expressionMutants, fixedConditions, nameMutants, operatorSpan } from "./expression-mutants.js";
@@ -156,6 +157,12 @@ function afterStep(context: Context): Context {
 function nestedMutants(s: ast.Statement, context: Context): readonly Mutant[] {
   if (s.kind === "match")
     return s.arms.flatMap(({ pattern, body }) => blockMutants(body, withBound(context, [pattern])));
+  if (s.kind === "if") {
+    const guarded = s.branches.flatMap(({ condition, body }) =>
+      blockMutants(body, withBound(context, testedPatterns(condition))),
+    );
+    return [...guarded, ...(s.else ? blockMutants(s.else, context) : [])];
+  }
   const inner = "binders" in s ? withBound(context, patternsIn(s.binders)) : context;
   return blocksOf(s).flatMap((block) => blockMutants(block, inner));
 }

@@ -19,6 +19,7 @@ import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
+import { withInherited } from "./syntax/inheritance.js";
 import { findWholeModel, memoryChoiceOf } from "./syntax/memory.js";
 import { parse } from "./syntax/parse.js";
 import { isInProgressBlock } from "./syntax/progress.js";
@@ -70,7 +71,7 @@ export function declaredModels(text: string): readonly string[] {
   const { tokens } = scan(text);
   return tokens.flatMap(({ kind, text: name }, at) => {
     const [before, after] = [tokens[at - 1]?.text, tokens[at + 1]?.text];
-    return kind === "word" && before === "model" && (after === "{" || after === "with") ? [name] : [];
+    return kind === "word" && before === "model" && ["{", "with", "like"].includes(after ?? "") ? [name] : [];
   });
 }
 
@@ -145,11 +146,13 @@ export function examine({ spec, source }: Chosen, read: CompileOptions["read"]):
 }
 
 export function compileChosen(
-  chosen: Chosen,
+  written: Chosen,
   { resolved, typed }: Examined,
   models: readonly string[],
   options: Pick<ProofCompileOptions, "atomicity" | "checksDeadlock" | "every">,
 ): Compilation {
+  const { declarations } = resolved.resolved.spec;
+  const chosen = { ...written, model: written.model && withInherited(written.model, declarations) };
   // Without imports, names may have been resolved without the text.
   const source = resolved.resolved.source.others.length > 0 ? resolved.resolved.source : chosen.source;
   if (resolved.isIncomplete) return toCompilation(undefined, models, source, resolved.diagnostics);

@@ -189,6 +189,20 @@ export function unknownModel(name: string, models: readonly string[]): Diagnosti
   return { code: "E0650", severity: "error", message, notes: [], ...(hint === undefined ? {} : { hint }) };
 }
 
+/** `others`: the other models of the spec. */
+export function unknownBase({ text, span }: ast.Name, others: readonly string[]): Diagnostic {
+  const list = others.length === 0 ? "declare it, or leave out `like`" : `the other models are ${joinCode(others)}`;
+  return error("E0650", span, `there is no model \`${text}\``, { hint: suggestionHint(text, others) ?? list });
+}
+
+/** `cycle`: each model is like the next, and the last is like the first. */
+export function modelCycle(base: ast.Name, cycle: readonly string[]): Diagnostic {
+  const chain = [...cycle, cycle[0]].join(" like ");
+  return error("E0654", base.span, `the model \`${cycle[0]}\` builds on itself: \`${chain}\``, {
+    hint: `leave out \`like ${base.text}\`, and write the lines that the models share into \`${cycle[0]}\``,
+  });
+}
+
 export function noClaims(span: Span, spec: string, candidates: readonly string[]): Diagnostic {
   return warning("E0651", span, `\`${spec}\` has no claims, so only assertions, errors and deadlock are checked`, {
     hint: `these definitions look like claims: ${joinCode(candidates)}; write \`invariant Name: ${candidates[0]}\``,

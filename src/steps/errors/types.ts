@@ -45,6 +45,12 @@ export function unknownField(name: ast.Name, is: string, known: readonly string[
   return error("E0304", name.span, `${is} has no field \`${name.text}\``, { hint: suggestionHint(name.text, known) });
 }
 
+export function unknownVariantField(name: ast.Name, variant: string, fields: readonly string[]): Diagnostic {
+  const list = fields.length === 0 ? `write \`${variant}\`, which has no fields` : `it has ${joinCode(fields)}`;
+  const unknown = unknownField(name, `\`${variant}\``, fields);
+  return { ...unknown, hint: unknown.hint ?? list };
+}
+
 export function noFields(name: ast.Name, target: ast.Expr, is: string, hint: string | undefined): Diagnostic {
   return error("E0304", name.span, `${quote(target)} is ${is}, which has no fields`, { hint });
 }

@@ -78,7 +78,8 @@ export function isEndOfStep(block: ir.Block, context: Context): boolean {
   const last = block.at(-1);
   if (last === undefined || last.kind === "goto") return last !== undefined;
   const forks = context.copy?.layout.dropsDeadCode ? ["if", "either", "match", "pick"] : ["if", "either"];
-  return forks.includes(last.kind) && blocksOf(last).every((branch) => isEndOfStep(branch, context));
+  const isFork = forks.includes(last.kind) || (last.kind === "pick" && last.isOfWhen === true);
+  return isFork && blocksOf(last).every((branch) => isEndOfStep(branch, context));
 }
 
 /** Replaces the code that no branch reaches by `goto done`. It may use names that an earlier step has bound. */

@@ -6,6 +6,7 @@ import type { MemorySettings } from "../memory/settings.js";
 import type { Model } from "../model.js";
 import { listLateWaits } from "../processes/wait-labels.js";
 import type * as ast from "../syntax/ast.js";
+import { isSetting, modelsOf } from "../syntax/inheritance.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import { declarationsOf, isClaim } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
@@ -142,7 +143,7 @@ function lowerSpec(
     source,
     chosen: chosen && {
       ...lowerChosen(chosen),
-      ...findHoldingModel(chosen, declarationsOf(declared, "model"), source),
+      ...findHoldingModel(chosen, modelsOf(declared), source),
     },
     assumptions: lowerAssumptions(declared, context),
     variables,
@@ -237,8 +238,7 @@ function lowerClaims(
 
 /** Returns the claims that some model names. Undefined if a model checks all of them, or if there are no models. */
 function namedByModels(declared: readonly ast.Declaration[]): ReadonlySet<string> | undefined {
-  const models = declarationsOf(declared, "model");
-  const isSetting = ({ kind }: ast.Expectation): boolean => kind === "reduced" || kind === "bounded";
+  const models = modelsOf(declared);
   if (models.length === 0 || models.some(({ expectations }) => expectations.every(isSetting))) return undefined;
   const claims = models.flatMap(({ expectations }) =>
     expectations.flatMap((each) => ("claims" in each ? each.claims : [])),

@@ -3,10 +3,12 @@ import type * as ir from "../../typed/ir/ir.js";
 import { componentsOf } from "../../typed/ir/ir.js";
 import { subpatternsOf } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
-import { namesIn } from "../syntax/visit.js";
+import { inFieldOrder, namesIn } from "../syntax/visit.js";
 import { asKind, BOOL, type Context, readBinding } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
 import { asSet, byPosition } from "./sequence-binders.js";
+
+export const WILDCARD: ir.Pattern = { kind: "wildcard" };
 
 /** A part of a value that has to equal an expression. */
 export interface ComparedPart {
@@ -40,7 +42,9 @@ export function lowerPattern(pattern: ast.Pattern, context: Context, compared?: 
     }
     case "variant": {
       const symbol = asKind(context.symbol(pattern.name), "variant");
-      const inner = pattern.arguments.map((argument) => lowerPattern(argument, context, compared));
+      // Comparisons keep the order of the text.
+      const written = new Map(pattern.arguments.map((each) => [each, lowerPattern(each, context, compared)]));
+      const inner = inFieldOrder(pattern, symbol.declaration).map((each) => (each && written.get(each)) ?? WILDCARD);
       return { kind: "variant", variant: symbol.index, arguments: inner };
     }
     case "record": {
@@ -158,7 +162,7 @@ function lowerTest({ pattern, set, condition }: SelectingBinder, context: Contex
 function applyTest({ pattern, predicate, span }: ElementTest, subject: ir.Expr): ir.Expr {
   const arms = [
     { pattern, body: predicate ?? booleanLiteral(true, span) },
-    { pattern: { kind: "wildcard" as const }, body: booleanLiteral(false, span) },
+    { pattern: WILDCARD, body: booleanLiteral(false, span) },
   ];
   return { kind: "match", type: BOOL, span, subject, arms };
 }
@@ -167,7 +171,7 @@ function filter(set: ir.Expr, pattern: ir.Pattern, predicate: ir.Expr, span: Spa
   return { kind: "filter", type: set.type, span, binder: { patterns: [pattern], set }, predicate };
 }
 
-function booleanLiteral(isTrue: boolean, span: Span): ir.Expr {
+export function booleanLiteral(isTrue: boolean, span: Span): ir.Expr {
   return { kind: "literal", type: BOOL, span, value: isTrue };
 }
 

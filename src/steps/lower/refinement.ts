@@ -19,7 +19,7 @@ import { conversionOf, isSameType, withSortedFields } from "./abstract-values.js
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { blankOf } from "./calls/blanks.js";
 import { asKind, Context, lookUp, readBinding } from "./context.js";
-import { lowerExpr, lowerValue } from "./expressions.js";
+import { lowerExpr, lowerIf, lowerValue } from "./expressions.js";
 import { type EvaluateConstants, lacksGivenValue } from "./interpreted-bounds.js";
 import { lowerPattern } from "./patterns.js";
 import { withAnyBounds } from "./range-checks.js";
@@ -300,10 +300,8 @@ function lowerLabels(e: ast.Expr, type: ir.Type, context: Context): ir.Expr {
     }
     case "paren":
       return lowerLabels(e.inner, type, context);
-    case "if": {
-      const [then, otherwise] = [lowerLabels(e.then, type, context), lowerLabels(e.else, type, context)];
-      return { kind: "if", ...node, condition: lowerValue(e.condition, context), then, else: otherwise };
-    }
+    case "if":
+      return lowerIf(e, node, (branch) => lowerLabels(branch, type, context), context);
     case "match": {
       const subject = lowerExpr(e.subject, context);
       const arms = e.arms.map((arm) => {

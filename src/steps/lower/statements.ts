@@ -22,11 +22,12 @@ import {
 import { lowerFirstIteration } from "./loops-with-steps.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
-import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
+import { lowerBinders, lowerPattern, namingBlock, WILDCARD } from "./patterns.js";
 import { noteGuest, type Place } from "./places.js";
 import { lowerAssignment, lowerTarget, nonOptional } from "./targets.js";
 import { flagsOf, lowerForInStep, lowerTemporary, raiseFlag, unless } from "./temporaries.js";
 import { bindVarParameter } from "./var-parameters.js";
+import { bindsNames, lowerBindingWhen, lowerToMatch } from "./variant-tests.js";
 
 /**
  * Lowers the statements of a block from `from` on, up to the first label: reaching a label is a `goto` that ends the
@@ -53,6 +54,13 @@ export function lowerBlock(block: ast.Block, from: number, start: Place, context
     if (call !== undefined && call !== returned) return add(lowerEntry(call, place, context));
     if (statement.kind === "var" && isTemporary(context.symbol(statement.name)))
       return add(lowerTemporary(statement, place, context, lowerRest));
+    if (statement.kind === "when" && bindsNames(statement.condition, context)) {
+      const lowerAfterWaits = (waits: ir.Block): ir.Block => {
+        place.guest?.previous?.lowered.push(...waits);
+        return lowerRest(place);
+      };
+      return [...lowered, ...lowerBindingWhen(statement, context, lowerAfterWaits)];
+    }
     if (statement !== call?.use) add([lowerStatement(statement, position, place, context)].flat());
     if (statement.kind === "label" || isJump(statement) || (dropsDeadCode && isEndOfStep(lowered, context))) break;
     const flags = flagsOf(statement, place);
@@ -103,12 +111,19 @@ function lowerStatement(
       return { kind: "let", span, ...lowerLet(statement, context) };
     case "if": {
       const branches = statement.branches.map(({ condition, body }, at, { length }) => ({
-        condition: lowerValue(condition, context),
+        test: bindsNames(condition, context) ? lowerToMatch(condition, context) : lowerValue(condition, context),
         then: inner(body),
         marks: [context.arms.of(body, "if", condition), at + 1 < length ? [] : context.arms.of(statement.else, "else")],
       }));
       const last = statement.else === undefined ? [] : inner(statement.else);
-      return branches.reduceRight<ir.Block>((rest, branch) => [{ kind: "if", span, ...branch, else: rest }], last);
+      return branches.reduceRight<ir.Block>((rest, { test, then, marks }) => {
+        if ("kind" in test) return [{ kind: "if", span, condition: test, then, marks, else: rest }];
+        const arms = [
+          { pattern: test.pattern, body: then },
+          { pattern: WILDCARD, body: rest },
+        ];
+        return [{ kind: "match", span, subject: test.subject, arms, marks }];
+      }, last);
     }
     case "either": {
       const marks = statement.branches.map((body) => context.arms.of(body, "either"));

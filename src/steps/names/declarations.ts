@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
-import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
+import { listedTwice, modelCycle, unknownBase, unknownConstant, unknownInModel } from "../errors/claims.js";
 import { sentenceOutsideStep } from "../errors/crashes.js";
 import { provedLinearizable } from "../errors/linearizable.js";
 import { nameShadows, repeatedName } from "../errors/names.js";
@@ -10,9 +10,18 @@ import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
 import { checkProcedure, checkProcess, checkSingleStep, crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
+import { basesOf, withInherited } from "../syntax/inheritance.js";
 import { describedBranchesOf, narratedName } from "../syntax/narration.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
-import { declarationExpressions, labelsIn, localsOf, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
+import {
+  declarationExpressions,
+  declarationsOf,
+  labelsIn,
+  localsOf,
+  repeatedNames,
+  statementsIn,
+  typesIn,
+} from "../syntax/visit.js";
 import { withLoopNames } from "./calls.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { isLinearizable, isPendingBound, resolveLinearizable } from "./linearizable.js";
@@ -192,6 +201,8 @@ function declareSteps(r: NameResolver, context: NameContext, d: Routine["declara
 }
 
 export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDeclaration): void {
+  if (model.base !== undefined) checkBase(r, model, model.base);
+  const whole = withInherited(model, r.spec.declarations);
   for (const { name, value } of model.constants) {
     resolveConstantInModel(r, globals, name);
     resolveExpression(r, globalContext(globals), value);
@@ -202,9 +213,9 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
     else for (const name of expectation.claims) resolveInModel(r, globals, name, "claim");
     if (expectation.kind === "holds")
       for (const name of expectation.within)
-        if (!isPendingBound(r, name) && !isMemoryBound(r, name, model)) resolveInModel(r, globals, name, "constraint");
+        if (!isPendingBound(r, name) && !isMemoryBound(r, name, whole)) resolveInModel(r, globals, name, "constraint");
   }
-  resolveMemoryLines(r, globals, model);
+  resolveMemoryLines(r, globals, model, whole);
   if (model.comparison !== undefined) resolveComparison(r, globalContext(globals), model.comparison);
   const constants = model.constants.map(({ name }) => name);
   const claims = model.expectations.flatMap((each) =>
@@ -212,6 +223,27 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
   );
   for (const { name, first } of [...repeatedNames(constants), ...repeatedNames(claims)])
     r.report(listedTwice(name, first.span));
+}
+
+function checkBase(r: NameResolver, model: ast.ModelDeclaration, base: ast.Name): void {
+  const bases = basesOf(model, r.spec.declarations);
+  const names = declarationsOf(r.spec.declarations, "model").map(({ name }) => name.text);
+  if (!names.includes(base.text))
+    r.report(
+      unknownBase(
+        base,
+        names.filter((name) => name !== model.name.text),
+      ),
+    );
+  const isCycle = (bases.at(-1) ?? model).base?.text === model.name.text;
+  // The first model of a cycle reports it.
+  if (isCycle && bases.every(({ span }) => span.start > model.span.start))
+    r.report(
+      modelCycle(
+        base,
+        [model, ...bases].map(({ name }) => name.text),
+      ),
+    );
 }
 
 /** A model may expect both that a claim holds and that it is proved, but not that it fails and is proved. */

@@ -22,7 +22,7 @@ import { repeatedNames, subexpressions } from "../syntax/visit.js";
 import { builtins, calleeOf, FLUSHED } from "./builtin-names.js";
 import { callerOf, resolveLabelPath } from "./label-paths.js";
 import { resolveMember } from "./members.js";
-import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
+import { reportRepeatedFields, resolveSelectingPattern, withCondition, withPattern } from "./patterns.js";
 import { labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
 import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext } from "./scope.js";
 import { type AnySymbol, isValue, type ProcessSymbol } from "./symbols.js";
@@ -50,6 +50,13 @@ export function resolveExpression(r: NameResolver, context: NameContext, e: ast.
       return;
     case "at":
       resolveAt(r, context, e);
+      return;
+    case "is":
+      withCondition(r, context, e);
+      return;
+    case "if":
+      resolveExpression(r, withCondition(r, context, e.condition), e.then);
+      resolveExpression(r, context, e.else);
       return;
     case "quantifier":
       for (const pattern of e.binders.flatMap(({ patterns }) => patterns)) r.quantified.add(pattern);
@@ -264,6 +271,10 @@ function suggestProcess(name: string, processes: readonly ProcessSymbol[]): stri
 }
 
 function resolveBinary(r: NameResolver, context: NameContext, e: ast.ExprNode<"binary">): void {
+  if (e.operator === "and" || e.operator === "=>") {
+    resolveExpression(r, withCondition(r, context, e.left), e.right);
+    return;
+  }
   const process = ["==", "!=", "in", "not in"].includes(e.operator) ? processIn(context, e.left) : undefined;
   if (process === undefined) {
     resolveExpression(r, context, e.left);

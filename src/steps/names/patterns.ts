@@ -1,8 +1,9 @@
 import { suggest } from "../../base/suggest.js";
 import { notAVariant } from "../errors/imports.js";
 import { repeatedField, unknownName } from "../errors/names.js";
+import { noVariantAfterIs } from "../errors/variant-tests.js";
 import type * as ast from "../syntax/ast.js";
-import { repeatedNames, subpatterns } from "../syntax/visit.js";
+import { repeatedNames, subexpressions, subpatterns, variantTestsIn } from "../syntax/visit.js";
 import { resolveExpression } from "./expressions.js";
 import { bind, type NameContext, type NameResolver, nestedContext, type PatternPlace } from "./scope.js";
 
@@ -18,7 +19,7 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
     else r.patternNames.set(bind(r, context, pattern, pattern.text, mayCompare), place);
   }
   if (pattern.kind === "equal") resolveExpression(r, context, pattern.value);
-  if (pattern.kind === "variant") resolveVariant(r, context, pattern.name);
+  if (pattern.kind === "variant") resolveVariant(r, context, pattern);
   if (pattern.kind === "record") reportRepeatedFields(r, pattern.fields);
   for (const part of subpatterns(pattern)) resolvePattern(r, context, part, mayCompare ? place : "part");
 }
@@ -55,10 +56,28 @@ function isType(r: NameResolver, set: ast.Expr): boolean {
   return set.kind === "paren" ? isType(r, set.inner) : r.symbolOf.get(set)?.kind === "type";
 }
 
-function resolveVariant(r: NameResolver, context: NameContext, name: ast.Name): void {
+/** Resolves a condition, and adds the names that its conjuncts with `is` bind to the scope of `context`. */
+export function resolveCondition(r: NameResolver, context: NameContext, e: ast.Expr): void {
+  if (e.kind === "is") {
+    resolveExpression(r, context, e.subject);
+    resolvePattern(r, context, e.pattern, "selecting part");
+  } else if (variantTestsIn(e).length === 0) resolveExpression(r, context, e);
+  else for (const part of subexpressions(e)) resolveCondition(r, context, part);
+}
+
+/** Resolves a condition, and returns a nested context for the code that runs only if it is true. */
+export function withCondition(r: NameResolver, context: NameContext, e: ast.Expr): NameContext {
+  const within = nestedContext(context);
+  resolveCondition(r, within, e);
+  return within;
+}
+
+function resolveVariant(r: NameResolver, context: NameContext, { name, fields }: ast.VariantPattern): void {
+  for (const repeated of repeatedNames(fields ?? [])) r.report(repeatedField(repeated.name, repeated.first.span));
   const symbol = context.scope.find(name.text);
   if (r.isAmbiguous(symbol)) return;
   if (symbol?.kind === "variant") r.symbolOf.set(name, symbol);
+  else if (fields?.length === 0) r.report(noVariantAfterIs(name, symbol, r.namesOf("variant")));
   else r.report(unknownName(name.span, name.text, suggest(name.text, r.namesOf("variant"))));
 }
 

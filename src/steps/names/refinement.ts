@@ -15,7 +15,7 @@ import { processUse } from "../errors/suggested-uses.js";
 import { parseOnce } from "../modules/load.js";
 import type * as ast from "../syntax/ast.js";
 import { resolveExpression } from "./expressions.js";
-import { withPattern } from "./patterns.js";
+import { withCondition, withPattern } from "./patterns.js";
 import { checkLabel } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 import type { ProcessSymbol, Resolution, ResolvedSpec } from "./symbols.js";
@@ -143,8 +143,7 @@ function resolveLabels(
       resolveLabels(r, context, e.inner, process, abstract);
       return;
     case "if":
-      resolveExpression(r, context, e.condition);
-      resolveLabels(r, context, e.then, process, abstract);
+      resolveLabels(r, withCondition(r, context, e.condition), e.then, process, abstract);
       resolveLabels(r, context, e.else, process, abstract);
       return;
     case "match":

@@ -15,7 +15,7 @@ import { emptyParentheses } from "../syntax/errors.js";
 import { unknownStatement } from "../syntax/statement-kinds.js";
 import { rootOf, statementExpressions } from "../syntax/visit.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
-import { resolvePattern, resolveSelectingPattern, withPattern } from "./patterns.js";
+import { resolveCondition, resolvePattern, resolveSelectingPattern, withCondition, withPattern } from "./patterns.js";
 import { checkLabel, processIn, resolveProcess } from "./processes.js";
 import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext, passLabel } from "./scope.js";
 import {
@@ -56,6 +56,8 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       return;
     }
     case "when":
+      resolveCondition(r, context, s.condition);
+      return;
     case "assert":
       for (const e of statementExpressions(s)) resolveExpression(r, context, e);
       return;
@@ -67,10 +69,7 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       resolvePattern(r, context, s.pattern, "let");
       return;
     case "if":
-      for (const branch of s.branches) {
-        resolveExpression(r, context, branch.condition);
-        resolveBranch(r, context, branch.body);
-      }
+      for (const branch of s.branches) resolveBranch(r, withCondition(r, context, branch.condition), branch.body);
       if (s.else !== undefined) resolveBranch(r, context, s.else);
       endStepWithin(r, context, s);
       return;

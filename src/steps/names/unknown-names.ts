@@ -2,14 +2,20 @@ import { isInside } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import { bareLocal, notAValue, UNKNOWN_NAME, unknownName } from "../errors/names.js";
 import { boundText, shortText } from "../errors/quote-expression.js";
+import { outsideVariantTest } from "../errors/variant-tests.js";
 import type * as ast from "../syntax/ast.js";
 import { INSTEAD_OF_NEXT } from "../syntax/errors.js";
-import { declarationStatements, declarationsOf } from "../syntax/visit.js";
+import { declarationStatements, declarationsOf, expressionsIn, namesIn } from "../syntax/visit.js";
 import { builtinNamed, builtins, FLUSHED } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
 import { type AnySymbol, type BindingSymbol, isValue } from "./symbols.js";
 
 export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
+  const tested = findTested(r, e);
+  if (tested !== undefined) {
+    r.report(outsideVariantTest(e, tested));
+    return;
+  }
   const ended = findEnded(r, context, e.text);
   if (ended !== undefined) {
     const keep = "to keep its value, use a local `var`";
@@ -49,6 +55,13 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
   const advice = parameterHint(r, context, e.text) ?? valueHint(e.text);
   const fallback = isSent && suggestion === undefined ? messageHint(e.text) : undefined;
   r.report(unknownName(e.span, e.text, suggestion, advice ?? fallback));
+}
+
+/** Returns the nearest name with this text that an earlier `is` of the same declaration binds. */
+function findTested({ spec }: NameResolver, e: ast.ExprNode<"name">): ast.Name | undefined {
+  const expressions = spec.declarations.filter(({ span }) => isInside(e.span, span)).flatMap(expressionsIn);
+  const names = expressions.flatMap((each) => (each.kind === "is" ? namesIn(each.pattern) : []));
+  return names.findLast(({ text, span }) => text === e.text && span.start < e.span.start);
 }
 
 /** True after `x := e` in the same declaration, where the error about `x` is reported. */

@@ -60,7 +60,10 @@ function unusedNames(
     if (statement.kind === "let" || statement.kind === "receive") patterns.push(statement.pattern);
     if (statement.kind === "match") patterns.push(...statement.arms.map((arm) => arm.pattern));
   }
-  for (const e of expressionsIn(d)) if (e.kind === "let" || e.kind === "match") patterns.push(...patternsOf(e));
+  for (const e of expressionsIn(d)) {
+    if (e.kind === "let" || e.kind === "match") patterns.push(...patternsOf(e));
+    if (e.kind === "is") patterns.push(e.pattern);
+  }
   return patterns.flatMap(namesIn).flatMap((name) => {
     const symbol = r.symbolOf.get(name);
     if (symbol?.kind !== "binding" || r.read.has(symbol) || r.isAmbiguous(symbol)) return [];

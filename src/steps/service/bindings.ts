@@ -10,6 +10,7 @@ import {
   patternsBoundBy,
   patternsOf,
   statementsIn,
+  testedPatterns,
 } from "../syntax/visit.js";
 
 /** Returns the names that are bound at an offset: parameters, locals, and those of `let`, binders and patterns. */
@@ -73,7 +74,7 @@ function inBlock({ statements }: ast.Block, offset: number, control: Control): r
     if (s.kind === "label" || s.kind === "crash" || (!isAround && control.calls.has(s))) names = [];
     if (isAround) names.push(...inStatement(s, offset, control));
     else if (s.kind === "var") names.push(s.name.text);
-    else if (s.kind === "let" || s.kind === "receive") names.push(...textsIn([s.pattern]));
+    else if (s.kind !== "pick") names.push(...textsIn(patternsBoundBy(s)));
   }
   return names;
 }
@@ -83,6 +84,11 @@ function inStatement(s: ast.Statement, offset: number, control: Control): readon
     case "pick":
     case "for":
       return [...textsIn(s.binders.flatMap(({ patterns }) => patterns)), ...inBlock(s.body, offset, control)];
+    case "if": {
+      const branch = s.branches.find(({ body }) => hasOffset(body.span, offset));
+      if (branch === undefined) return s.else && hasOffset(s.else.span, offset) ? inBlock(s.else, offset, control) : [];
+      return [...textsIn(testedPatterns(branch.condition)), ...inBlock(branch.body, offset, control)];
+    }
     case "while":
       return inBlock(s.body, offset, control);
     case "match": {

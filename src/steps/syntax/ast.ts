@@ -280,6 +280,8 @@ export type Mapping =
 export interface ModelDeclaration extends Declared {
   readonly kind: "model";
   readonly name: Name;
+  /** The name after `like`. The other members have only what this model writes: see inheritance.ts. */
+  readonly base?: Name;
   readonly constants: readonly { readonly name: Name; readonly value: Expr }[];
   readonly expectations: readonly Expectation[];
   readonly comparison?: Comparison | undefined;

@@ -86,6 +86,8 @@ function nodeErrors(node: Checked, labels: Set<object>): readonly Diagnostic[] {
         return [];
       }
       return chainErrors(node.process, AT_LEVEL, "at", node.span);
+    case "is":
+      return chainErrors(node.subject, AT_LEVEL, "is", node.span);
     case "entries": {
       // `[done in S: e]` is meant to bind a name.
       const key = node.entries[0]?.key;
@@ -121,5 +123,6 @@ function chainErrors(left: Expr, level: number, operator: string, span: Span): r
   if (left.kind === "binary" && levelOf(left.operator) === level) {
     return [doesNotAssociate(span, left.operator, operator)];
   }
-  return left.kind === "at" && level === AT_LEVEL ? [doesNotAssociate(span, "at", operator)] : [];
+  const isTest = left.kind === "at" || left.kind === "is";
+  return isTest && level === AT_LEVEL ? [doesNotAssociate(span, left.kind, operator)] : [];
 }

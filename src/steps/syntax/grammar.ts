@@ -170,7 +170,7 @@ let hasAliases = false;
 
 /* After `const step = 2`, `0..step invariant I: p` has an upper bound. The set of macros then has `=step`. */
 
-for (const rule of ["undeclaredWord", "undeclaredAtomic"]) {
+for (const rule of ["undeclaredWord", "undeclaredAtomic", "undeclaredIs"]) {
   intercept(rule, ({ inputStream }, match) => {
     const start = inputStream.pos;
     if (declared?.has(ANY_IMPORTED) || !match()) return false;
@@ -178,8 +178,8 @@ for (const rule of ["undeclaredWord", "undeclaredAtomic"]) {
   });
 }
 
-/** The declarations whose names can follow `0..` or `taken`, and so precede `procedure`. */
-const BEFORE_OWN_ATOMIC = ["const", "def", "action", "process"];
+/** The declarations whose names can follow `0..` or `taken`, and so may be `atomic` or `is`. */
+const BEFORE_OWN_NAME = ["const", "def", "action", "process"];
 
 /* After `invariant no: p`, `proved no deadlock` is two expectations. The set of macros then has CLAIM_NO. */
 
@@ -209,8 +209,9 @@ export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
   const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
   for (const [at, { text }] of tokens.entries())
     if (KEYWORD_NAMES.has(text) && ["const", "def"].includes(tokens[at - 1]?.text ?? "")) macros.add(`=${text}`);
-  if (tokens.some(({ text }, at) => text === "atomic" && BEFORE_OWN_ATOMIC.includes(tokens[at - 1]?.text ?? "")))
-    macros.add("=atomic");
+  for (const word of ["atomic", "is"])
+    if (tokens.some(({ text }, at) => text === word && BEFORE_OWN_NAME.includes(tokens[at - 1]?.text ?? "")))
+      macros.add(`=${word}`);
   if (tokens.some(({ text }, at) => text === "no" && BEFORE_CLAIM.includes(tokens[at - 1]?.text ?? "")))
     macros.add(CLAIM_NO);
   for (const name of proceduresIn(tokens)) macros.add(`${name}()`);

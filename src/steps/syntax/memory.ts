@@ -1,5 +1,6 @@
 import type { WholeModel } from "../../base/whole-steps.js";
 import type * as ast from "./ast.js";
+import { modelsOf } from "./inheritance.js";
 
 /** The first words of the lines of a model that describe the machine. */
 export const MEMORY_LINE_WORDS: readonly string[] = ["memory", "atomic", "fence"];
@@ -41,7 +42,7 @@ export function labelListsOf({ memory = [] }: ast.ModelDeclaration): readonly as
  * `chosen`: undefined for the first model.
  */
 export function findWholeModel(spec: ast.Spec, text: string, chosen: string | undefined): WholeModel | undefined {
-  const models = (spec.original ?? spec.declarations).filter((each) => each.kind === "model");
+  const models = modelsOf(spec.original ?? spec.declarations);
   const model = models.find(({ name }) => name.text === chosen) ?? models[0];
   if (model === undefined || memoryChoiceOf(model) === undefined) return undefined;
   const constantsOf = ({ constants }: ast.ModelDeclaration): string =>

@@ -40,7 +40,7 @@ const LEVEL: Readonly<Record<BinaryOperator, number>> = {
 };
 const LOGICAL_PREFIX = 6;
 const MINUS = 13;
-/** `at` has the precedence of the comparisons. */
+/** `at` and `is` have the precedence of the comparisons. */
 export const AT_LEVEL = 7;
 
 export function levelOf(operator: BinaryOperator): number {
@@ -78,7 +78,8 @@ export type FlatItem =
   | { readonly kind: "operand"; readonly expr: Expr }
   | { readonly kind: "prefix"; readonly operator: UnaryOperator; readonly span: Span }
   | { readonly kind: "infix"; readonly operator: BinaryOperator }
-  | Omit<ExprNode<"at">, "process">;
+  | Omit<ExprNode<"at">, "process">
+  | Pick<ExprNode<"is">, "kind" | "pattern">;
 
 type PendingOperator = Extract<FlatItem, { kind: "prefix" | "infix" }>;
 
@@ -125,6 +126,12 @@ export function foldOperators(items: readonly FlatItem[]): Expr {
           (below, top) => below < level || (isDeferred && top.kind === "infix" && top.operator === operator),
         );
         pending.push(item);
+        break;
+      }
+      case "is": {
+        applyPending((top) => top < AT_LEVEL);
+        const subject = takeOperand(operands);
+        operands.push({ ...item, subject, span: cover(subject.span, item.pattern.span) });
         break;
       }
       case "at": {

@@ -27,6 +27,8 @@ export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
       return [e.left, e.right];
     case "at":
       return [e.process];
+    case "is":
+      return [e.subject, ...comparedIn(e.pattern)];
     case "with":
       return [e.target, ...e.updates.flatMap((u) => (u.kind === "field" ? [u.value] : [...u.keys, u.value]))];
     case "quantifier":
@@ -86,6 +88,29 @@ export function subpatterns(pattern: ast.Pattern): readonly ast.Pattern[] {
   }
 }
 
+/** Returns the patterns of the fields of a variant, in their declared order. A field that is left out has none. */
+export function inFieldOrder(
+  { arguments: parts, fields }: ast.VariantPattern,
+  variant: ast.VariantDeclaration,
+): readonly (ast.Pattern | undefined)[] {
+  if (fields === undefined) return parts;
+  return variant.fields.map(({ name }) => parts[fields.findIndex(({ text }) => text === name.text)]);
+}
+
+/**
+ * Returns the conjuncts of a condition that are an `is`. Their names are bound where the condition is known to be true:
+ * after `and`, `=>` and `then`, in the block of an `if`, and after the statement `when`.
+ */
+export function variantTestsIn(e: ast.Expr): readonly ast.ExprNode<"is">[] {
+  if (e.kind === "paren") return variantTestsIn(e.inner);
+  if (e.kind === "binary" && e.operator === "and") return [e.left, e.right].flatMap(variantTestsIn);
+  return e.kind === "is" ? [e] : [];
+}
+
+export function testedPatterns(condition: ast.Expr): readonly ast.Pattern[] {
+  return variantTestsIn(condition).map(({ pattern }) => pattern);
+}
+
 /** Returns the names in a pattern, from left to right: new ones, and variants without fields. */
 export function namesIn(pattern: ast.Pattern): readonly Extract<ast.Pattern, { kind: "name" }>[] {
   return pattern.kind === "name" ? [pattern] : subpatterns(pattern).flatMap(namesIn);
@@ -106,6 +131,10 @@ export function patternsOf(e: ast.Expr): readonly ast.Pattern[] {
       return [e.pattern];
     case "match":
       return e.arms.map((arm) => arm.pattern);
+    case "binary":
+      return e.operator === "and" || e.operator === "=>" ? testedPatterns(e.left) : [];
+    case "if":
+      return testedPatterns(e.condition);
     default:
       return [];
   }
@@ -412,6 +441,7 @@ function typesInHead(d: ast.Declaration): readonly ast.TypeExpr[] {
 /** Returns the patterns whose names a `says` sentence of the step can use. */
 export function patternsBoundBy(s: ast.Statement): readonly ast.Pattern[] {
   if (s.kind === "pick") return s.binders.flatMap((binder) => binder.patterns);
+  if (s.kind === "when") return testedPatterns(s.condition);
   return s.kind === "let" || s.kind === "receive" ? [s.pattern] : [];
 }
 

@@ -1,7 +1,7 @@
 import type { Span } from "../../base/source.js";
 import { armNeverTaken, notHandled } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
-import { subpatterns, variantsIn } from "../syntax/visit.js";
+import { inFieldOrder, variantsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
 import type { Type } from "./typed-spec.js";
 import { ERROR_TYPE } from "./unify.js";
@@ -141,9 +141,13 @@ function constructorName(pattern: ast.Pattern): string {
 function partsOfPattern(t: Inference, pattern: ast.Pattern | undefined, shape: Constructor): Row {
   if (pattern === undefined || isWildcard(t, pattern)) return shape.parts.map(() => undefined);
   switch (pattern.kind) {
-    case "variant":
+    case "variant": {
+      const symbol = t.symbol(pattern.name);
+      const parts = symbol?.kind === "variant" ? inFieldOrder(pattern, symbol.declaration) : [];
+      return shape.parts.map((_, i) => parts[i]);
+    }
     case "tuple":
-      return shape.parts.map((_, i) => subpatterns(pattern)[i]);
+      return shape.parts.map((_, i) => pattern.items[i]);
     case "record": {
       const type = t.patternType.get(pattern);
       const names = type?.kind === "record" ? type.fields.map((field) => field.name) : [];

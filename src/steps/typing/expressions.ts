@@ -99,6 +99,9 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
       return inferBinary(t, e, hint);
     case "at":
       return inferAt(t, e);
+    case "is":
+      inferPattern(t, e.pattern, infer(t, e.subject));
+      return BOOL;
     case "with":
       return inferWith(t, e, hint);
     case "quantifier":

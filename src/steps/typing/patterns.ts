@@ -1,7 +1,15 @@
-import { comparesInPattern, fieldCount, noneNotPossible, patternMismatch, undeterminedType } from "../errors/types.js";
+import { present } from "../../base/present.js";
+import {
+  comparesInPattern,
+  fieldCount,
+  noneNotPossible,
+  patternMismatch,
+  undeterminedType,
+  unknownVariantField,
+} from "../errors/types.js";
 import type { VariantSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { comparedIn } from "../syntax/visit.js";
+import { comparedIn, inFieldOrder } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
 import { checkExhaustive, type MatchNode } from "./exhaustive-match.js";
 import { check } from "./expressions.js";
@@ -40,7 +48,7 @@ export function inferPattern(t: Inference, pattern: ast.Pattern, type: Type): vo
       return;
     case "variant": {
       const symbol = t.symbol(pattern.name);
-      if (symbol?.kind === "variant") inferVariantPattern(t, pattern, symbol, pattern.arguments, type);
+      if (symbol?.kind === "variant") inferVariantPattern(t, pattern, symbol, checkedFields(t, pattern, symbol), type);
       else for (const argument of pattern.arguments) inferPattern(t, argument, ERROR_TYPE);
       return;
     }
@@ -72,11 +80,22 @@ function requirePattern(t: Inference, pattern: ast.Pattern, expected: Type, word
   if (!t.types.unify(expected, actual)) t.report(patternMismatch(pattern.span, words, t.describe.value(actual)));
 }
 
+/** Like `inFieldOrder`, and reports the named fields that the variant lacks. */
+function checkedFields(t: Inference, pattern: ast.VariantPattern, { declaration }: VariantSymbol) {
+  const declared = declaration.fields.map(({ name }) => name.text);
+  for (const [at, field] of (pattern.fields ?? []).entries()) {
+    if (declared.includes(field.text)) continue;
+    t.report(unknownVariantField(field, pattern.name.text, declared));
+    inferPattern(t, present(pattern.arguments[at]), ERROR_TYPE);
+  }
+  return inFieldOrder(pattern, declaration);
+}
+
 function inferVariantPattern(
   t: Inference,
   pattern: ast.Pattern,
   symbol: VariantSymbol,
-  given: readonly ast.Pattern[],
+  given: readonly (ast.Pattern | undefined)[],
   type: Type,
 ): void {
   const named = t.namedType.get(symbol.type) ?? ERROR_TYPE;
@@ -88,7 +107,7 @@ function inferVariantPattern(
   }
   const types = t.variantFields.get(symbol.declaration) ?? [];
   given.forEach((argument, i) => {
-    inferPattern(t, argument, types[i] ?? ERROR_TYPE);
+    if (argument !== undefined) inferPattern(t, argument, types[i] ?? ERROR_TYPE);
   });
 }
 

@@ -83,6 +83,8 @@ export interface ExprOf {
     /** Present for the integer `P at a > {b, c}`. Each level has the next `size` of the labels. */
     readonly ranking?: readonly { readonly size: number; readonly hasBraces: boolean }[];
   };
+  /** `x is Leased(n, _)`. See `variantTestsIn` in visit.ts for where its names are bound. */
+  is: { readonly subject: Expr; readonly pattern: VariantPattern };
   with: { readonly target: Expr; readonly updates: readonly Update[] };
   quantifier: { readonly quantifier: "forall" | "exists"; readonly binders: readonly Binder[]; readonly body: Expr };
   the: { readonly pattern: Pattern; readonly set: Expr; readonly body: Expr };
@@ -139,13 +141,21 @@ export type Pattern =
   | { readonly kind: "int"; readonly span: Span; readonly value: number }
   /** `== e`: the part equals a known value. */
   | { readonly kind: "equal"; readonly span: Span; readonly value: Expr }
-  | { readonly kind: "variant"; readonly span: Span; readonly name: Name; readonly arguments: readonly Pattern[] }
+  | VariantPattern
   | {
       readonly kind: "record";
       readonly span: Span;
       readonly fields: readonly { readonly name: Name; readonly pattern: Pattern }[];
     }
   | { readonly kind: "tuple"; readonly span: Span; readonly items: readonly Pattern[] };
+
+export interface VariantPattern extends Node {
+  readonly kind: "variant";
+  readonly name: Name;
+  readonly arguments: readonly Pattern[];
+  /** The names before the arguments of `Ask(term: t)`. Other fields match anything. Empty in `x is Ask`. */
+  readonly fields?: readonly Name[];
+}
 
 /** A `says` string: its literal parts and the expressions in braces, in order. `{{` is already replaced by `{`. */
 export interface Template extends Node {
@@ -174,8 +184,13 @@ export type TypeExpr =
   /** `0..` has no `high`. */
   | { readonly kind: "rangeType"; readonly span: Span; readonly low: Expr; readonly high: Expr | undefined }
   | { readonly kind: "namedType"; readonly span: Span; readonly name: Name }
-  /** Two or more variants, or one with fields. */
-  | { readonly kind: "variantsType"; readonly span: Span; readonly variants: readonly VariantDeclaration[] }
+  /** Two or more variants, or one with fields or a leading bar. */
+  | {
+      readonly kind: "variantsType";
+      readonly span: Span;
+      readonly variants: readonly VariantDeclaration[];
+      readonly hasLeadingBar?: true;
+    }
   | { readonly kind: "recordType"; readonly span: Span; readonly fields: readonly FieldDeclaration[] }
   | { readonly kind: "tupleType"; readonly span: Span; readonly items: readonly TypeExpr[] }
   | { readonly kind: "optionType"; readonly span: Span; readonly of: TypeExpr }

@@ -336,12 +336,13 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
-  Model(_model, name, constants, _open, earlier, _semicolons, comparison, later, _separators, _close) {
+  Model(_model, name, base, constants, _open, earlier, _semicolons, comparison, later, _separators, _close) {
     const lines = [...earlier.children, ...later.children].map((line) => line.child(0));
     const memory = lines.filter(({ ctorName }) => ctorName === "MemoryLine").map(memoryLineOf);
     return {
       kind: "model",
       name: nameOf(name),
+      ...optional(base, (phrase) => ({ base: nameOf(phrase.child(1)) })),
       constants: optional(constants, (phrase) => listOf(phrase.child(1)).map(modelConstantOf)) ?? [],
       expectations: lines.filter(({ ctorName }) => ctorName === "Expectation").flatMap(expectationsOf),
       ...(memory.length > 0 && { memory }),

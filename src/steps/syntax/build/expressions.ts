@@ -11,6 +11,7 @@ import type {
   StepReference,
   Template,
   Update,
+  VariantPattern,
 } from "../ast.js";
 import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
 import { type FlatItem, foldOperators, isBinaryOperator, isUnaryOperator } from "../operator-precedence.js";
@@ -59,6 +60,7 @@ function operandItems(prefixes: Node, operand: Node): FlatItem[] {
 }
 
 function tailItems(tail: Node): readonly FlatItem[] {
+  if (tail.ctorName === "Tail_is") return [{ kind: "is", pattern: testedPatternOf(tail.child(1).child(0)) }];
   const [first, second, third] = tail.children;
   if (first === undefined || second === undefined || third === undefined) return tail.children.flatMap(tailItems);
   if (tail.ctorName === "Tail_at") {
@@ -68,6 +70,12 @@ function tailItems(tail: Node): readonly FlatItem[] {
   }
   if (tail.ctorName === "Tail_notAt") return [{ kind: "at", ...labelsOf(third), isNegated: true, span: spanOf(tail) }];
   return [{ kind: "infix", operator: operatorOf(first) }, ...operandItems(second, third)];
+}
+
+function testedPatternOf(form: Node): VariantPattern {
+  const pattern = form.ctorName === "usedName" ? undefined : patternOf(form);
+  if (pattern?.kind === "variant") return pattern;
+  return { kind: "variant", name: nameOf(form), arguments: [], fields: [], span: spanOf(form) };
 }
 
 function operatorOf(infix: Node): BinaryOperator {
@@ -325,6 +333,11 @@ export const patterns: EverystepActionDict<Pattern> = {
   },
   Pattern_variant(name, _open, list, _close) {
     return { kind: "variant", name: nameOf(name), arguments: listOf(list).map(patternOf), span: spanOf(this) };
+  },
+  Pattern_fields(name, _open, list, _close) {
+    const fields = listOf(list).map((field) => nameOf(field.child(0)));
+    const parts = listOf(list).map((field) => patternOf(field.child(2)));
+    return { kind: "variant", name: nameOf(name), arguments: parts, fields, span: spanOf(this) };
   },
   Pattern_name(name) {
     return { kind: "name", text: nameText(name), span: spanOf(this) };

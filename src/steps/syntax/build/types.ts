@@ -77,6 +77,9 @@ export const types: EverystepActionDict<TypeExpr> = {
   Variants_several(first, _bars, rest) {
     return { kind: "variantsType", variants: [first, ...rest.children].map(variantOf), span: spanOf(this) };
   },
+  Variants_barred(_bars, list) {
+    return { kind: "variantsType", variants: list.children.map(variantOf), hasLeadingBar: true, span: spanOf(this) };
+  },
   Variants_one(name, fields) {
     const variant = { name: nameOf(name), fields: fieldsOf(fields), span: spanOf(this) };
     return { kind: "variantsType", variants: [variant], span: spanOf(this) };

@@ -24,7 +24,7 @@ import { comparisonDoc, narrationDoc } from "./narration.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
 import { progressDoc, stepGroupDoc } from "./progress.js";
 import { blockGroup, bodyIndent, inside, outdentedCrashDoc, statementItems } from "./statements.js";
-import { lastTypeDoc, mayTakeMax, parenthesise, typeDoc } from "./types.js";
+import { definitionDoc, lastTypeDoc, mayTakeMax, parenthesise, typeDoc } from "./types.js";
 
 const FAIRNESS = { none: "", weak: "fair ", strong: "strongly fair " };
 
@@ -44,7 +44,7 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
     case "assume":
       return ["assume ", exprDoc(declaration.condition, ctx)];
     case "type":
-      return [`type ${declaration.name.text} = `, lastTypeDoc(declaration.definition, declaration, ctx)];
+      return [`type ${declaration.name.text} =`, definitionDoc(declaration, ctx)];
     case "var":
       return varDoc(declaration, ctx);
     case "init":
@@ -199,8 +199,8 @@ function mappingDoc(mapping: Mapping, ctx: PrintContext): Doc {
 }
 
 function modelDoc(model: ModelDeclaration, ctx: PrintContext): Doc {
-  const { name, constants, expectations, comparison, memory = [], span } = model;
-  const head: Doc[] = [`model ${name.text}`];
+  const { name, base, constants, expectations, comparison, memory = [], span } = model;
+  const head: Doc[] = [`model ${name.text}`, base === undefined ? "" : ` like ${base.text}`];
   if (constants.length > 0) {
     const items = constants.map((constant) => ({ ...constant, span: constant.name.span }));
     head.push(
@@ -208,7 +208,7 @@ function modelDoc(model: ModelDeclaration, ctx: PrintContext): Doc {
       commaSeparated(items, ctx, (item) => [`${item.name.text} = `, exprDoc(item.value, ctx)]),
     );
   }
-  const open = constants.at(-1)?.value.span.end ?? name.span.end;
+  const open = constants.at(-1)?.value.span.end ?? (base ?? name).span.end;
   const isFlat = ctx.source === undefined ? expectations.length <= 1 : !ctx.hasLineBreak(open, span.end);
   const items = expectations.map((each) => ({ span: each.span, doc: () => expectationDoc(each, ctx) }));
   const others = memory.map((each) => ({ span: each.span, doc: () => memoryLineDoc(each, ctx) }));

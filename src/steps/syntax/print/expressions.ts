@@ -51,6 +51,8 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
       });
       return [exprDoc(expr.process, ctx), expr.isNegated ? " not at " : " at ", levels.join(" > ")];
     }
+    case "is":
+      return [exprDoc(expr.subject, ctx), " is ", patternText(expr.pattern)];
     case "with":
       return withDoc(expr, ctx);
     case "quantifier":
@@ -287,8 +289,13 @@ export function patternText(pattern: Pattern): string {
       return String(pattern.value);
     case "equal":
       return `== ${lineOf(pattern.value)}`;
-    case "variant":
-      return `${pattern.name.text}(${pattern.arguments.map(patternText).join(", ")})`;
+    case "variant": {
+      const { name, fields } = pattern;
+      const parts = pattern.arguments
+        .map(patternText)
+        .map((text, at) => (fields ? `${fields[at]?.text}: ${text}` : text));
+      return parts.length === 0 ? name.text : `${name.text}(${parts.join(", ")})`;
+    }
     case "record":
       return `{${pattern.fields.map((field) => `${field.name.text}: ${patternText(field.pattern)}`).join(", ")}}`;
     case "tuple":

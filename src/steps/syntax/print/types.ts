@@ -1,4 +1,4 @@
-import type { FieldDeclaration, Node, TypeExpr, VariantDeclaration } from "../ast.js";
+import type { FieldDeclaration, Node, TypeDeclaration, TypeExpr, VariantDeclaration } from "../ast.js";
 import { PrintContext } from "./context.js";
 import { exprDoc } from "./expressions.js";
 import { bracketed } from "./lists.js";
@@ -21,7 +21,7 @@ export function typeDoc(type: TypeExpr, ctx: PrintContext): Doc {
     case "tupleType":
       return bracketed("(", type.items, ")", type.span, ctx, typeDoc);
     case "variantsType":
-      return variantsDoc(type.variants, ctx);
+      return type.hasLeadingBar ? group(false, align(barredDoc(type.variants, ctx))) : variantsDoc(type.variants, ctx);
     case "optionType":
       return [isLooserThanOption(type.of) ? parenthesise(type.of, ctx) : typeDoc(type.of, ctx), "?"];
     case "setType":
@@ -86,14 +86,33 @@ function fieldDoc({ name, type }: FieldDeclaration, ctx: PrintContext): Doc {
   return [`${name.text}: `, typeDoc(type, ctx)];
 }
 
+function variantDoc({ name, fields, span }: VariantDeclaration, ctx: PrintContext): Doc {
+  if (fields.length === 0) return name.text;
+  return [name.text, bracketed("(", fields, ")", { start: name.span.end, end: span.end }, ctx, fieldDoc)];
+}
+
+/** Prints variants that each follow a bar. The lines break with the surrounding group. */
+function barredDoc(variants: readonly VariantDeclaration[], ctx: PrintContext): Doc {
+  return variants.map((variant, index): Doc => {
+    const before = index === 0 ? [] : [...ctx.takeComments(variant.span.start), line];
+    return [...before, "| ", align(variantDoc(variant, ctx))];
+  });
+}
+
+/** Prints a type after the `=` of its declaration. Variants with a leading bar share its line, or all stand below it. */
+export function definitionDoc(declaration: TypeDeclaration, ctx: PrintContext): Doc {
+  const { name, definition } = declaration;
+  if (definition.kind !== "variantsType" || !definition.hasLeadingBar)
+    return [" ", lastTypeDoc(definition, declaration, ctx)];
+  const hasBreak = ctx.hasLineBreak(name.span.end, definition.span.end);
+  const comments = ctx.takeComments((definition.variants[0] ?? definition).span.start);
+  return group(hasBreak, nest(2, ...comments, line, barredDoc(definition.variants, ctx)));
+}
+
 function variantsDoc(variants: readonly VariantDeclaration[], ctx: PrintContext): Doc {
   const docs = variants.map((variant, index): Doc => {
     const comments = index === 0 ? [] : ctx.takeComments(variant.span.start);
-    const { name, fields } = variant;
-    const doc =
-      fields.length === 0
-        ? name.text
-        : [name.text, bracketed("(", fields, ")", { start: name.span.end, end: variant.span.end }, ctx, fieldDoc)];
+    const doc = variantDoc(variant, ctx);
     return index === 0 ? doc : [...comments, nest(-2, line, "| ", align(doc))];
   });
   const first = variants[0];

@@ -257,6 +257,8 @@ function describePoint(point: BlockingPoint, frame: Frame): PointDescription {
     case "pick":
     case "parameters": {
       const empty = findEmpty(point.binders, frame);
+      if (point.kind === "pick" && point.isOfWhen)
+        return { reason: "false", span, text, parts: partsOf(empty.set, frame) };
       const at = point.kind === "pick" ? cover({ start: span.start, end: span.start }, empty.set.span) : empty.set.span;
       const names = empty.patterns.flatMap(bindingsOf).map(({ name }) => name);
       const chosen = point.kind === "pick" ? source.slice(at) : `${names.join(", ") || "_"} in ${source.slice(at)}`;
