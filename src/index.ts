@@ -59,6 +59,7 @@ export {
   type Ending,
   type Evaluation,
   type FindOptions,
+  type Followed,
   type Found,
   type StepperState,
   type StepperStep,

@@ -131,6 +131,24 @@ export const limits = {
     unit: "steps",
     beyond: "The model is refused with [E0793](errors/E0793.md), unless `--max-steps` is given.",
   },
+  runLines: {
+    name: "Lines of a `run`",
+    value: 1000,
+    unit: "lines",
+    beyond: "The run is refused with [E0660](errors/E0660.md).",
+  },
+  runStates: {
+    name: "States that fit a line of a `run`, or that one `until` visits",
+    value: 200_000,
+    unit: "states",
+    beyond: "The run fails at that line.",
+  },
+  runSteps: {
+    name: "Steps that are tried for all lines of a `run`",
+    value: 2_000_000,
+    unit: "steps",
+    beyond: "The run fails at that line.",
+  },
   logLine: {
     name: "Length of one line of a [log](testing.md#logs)",
     value: 2 ** 24,

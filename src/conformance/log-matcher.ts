@@ -2,6 +2,7 @@ import type { CallBranch, Calls, Parameter, Signature, WantedCall } from "../eng
 import type { Engine } from "../engine/engine.js";
 import { pluralize } from "../report/phrases.js";
 import { groupBy } from "../report/plain-data.js";
+import { PossibleStates } from "../search/possible-states.js";
 import { hintFor, malformedLog, quote, unknownInLog } from "./errors.js";
 import { eachInitialState } from "./initial-states.js";
 import { findMisfit } from "./match-value.js";
@@ -27,9 +28,6 @@ export interface MatchOptions {
 
 export const MAX_POSSIBLE_STATES = 100_000;
 
-/** Thrown if more states are possible than `maxStates`. */
-export class TooManyStates extends Error {}
-
 /** An entry in the terms of the spec. */
 export interface Line {
   readonly entry: Entry;
@@ -39,29 +37,6 @@ export interface Line {
   /** True if it may describe a state of `LogMatcher.sources` itself, and true if it may describe a successor. */
   readonly mayStay: boolean;
   readonly mayStep: boolean;
-}
-
-/** A set of states that is cheap to create. */
-class States {
-  readonly list: unknown[] = [];
-  #byHash: Map<number, unknown[]> | undefined;
-
-  constructor(
-    readonly calls: Calls<unknown>,
-    readonly limit: number,
-  ) {}
-
-  add(state: unknown): void {
-    const { calls, list } = this;
-    if (list.length > 0) {
-      this.#byHash ??= new Map([[calls.hash(list[0]), [list[0]]]]);
-      const hash = calls.hash(state);
-      const alike = this.#byHash.get(hash) ?? [];
-      if (alike.some((other) => calls.equals(other, state))) return;
-      this.#byHash.set(hash, [...alike, state]);
-    }
-    if (list.push(state) > this.limit) throw new TooManyStates();
-  }
 }
 
 export class LogMatcher {
@@ -127,14 +102,14 @@ export class LogMatcher {
     this.sources = sources.list;
     const unlogged = options.unlogged ?? 0;
     const slots = unlogged === 0 ? undefined : new Set(observed.flatMap(({ of }) => of.slot ?? []));
+    const fits = (branch: CallBranch<unknown>): boolean =>
+      branch.next !== undefined && observer.agrees(branch.next, observed) && this.isCalled(branch, line);
     for (let [missing, done] = [0, 0]; done < sources.list.length; missing++) {
       const level = sources.list.slice(done);
       done = sources.list.length;
       for (const state of level) {
         if (line.mayStay && observer.agrees(state, observed)) next.add(state);
-        for (const branch of line.mayStep ? calls.branches(state, wanted) : [])
-          if (branch.next !== undefined && observer.agrees(branch.next, observed) && this.isCalled(branch, line))
-            next.add(branch.next);
+        if (line.mayStep) next.addSteps(calls, state, wanted, (branch) => (fits(branch) ? branch.next : undefined));
       }
       // If the line has all variables, further steps cannot find another state.
       if (missing === unlogged || (next.list.length > 0 && slots?.size === engine.variables.length)) break;
@@ -163,8 +138,8 @@ export class LogMatcher {
     );
   }
 
-  #newStates(): States {
-    return new States(this.observer.calls, this.options.maxStates ?? MAX_POSSIBLE_STATES);
+  #newStates(): PossibleStates<unknown> {
+    return new PossibleStates(this.observer.calls, this.options.maxStates ?? MAX_POSSIBLE_STATES);
   }
 
   #initialStates(): readonly unknown[] {

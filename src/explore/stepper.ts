@@ -1,6 +1,7 @@
 import type { ClaimKind } from "../base/claims.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
+import type { Span } from "../base/source.js";
 import { headOf } from "../check/build-result.js";
 import { forbiddenDeadlock, initialStates } from "../check/point-of-no-return.js";
 import type { Datum } from "../engine/datum.js";
@@ -17,6 +18,7 @@ import type {
   TraceVariable,
   Wait,
 } from "../engine/result.js";
+import type { DeclaredRun, RunLine } from "../engine/runs/run.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
@@ -40,6 +42,9 @@ import { formatArguments, formatBindings, formatDatum, inLanguage } from "../rep
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
+import { followLines } from "./runs/follow.js";
+import type { MisfitReason } from "./runs/misfits.js";
+import type { Path } from "./runs/ways.js";
 import { sameStepsAs } from "./step-effects.js";
 
 /*
@@ -101,6 +106,30 @@ export type Found =
   | { readonly kind: "unknown"; readonly states: number }
   | Extract<Evaluation, { kind: "invalid" }>;
 
+/** Whether the lines of a run fit the model. `start` and `steps` are one way that fits, as far as any does. */
+export type Followed =
+  /** `states`: how many fit all lines. */
+  | {
+      readonly kind: "fits";
+      readonly start: StepperState;
+      readonly steps: readonly StepperStep[];
+      readonly states: number;
+    }
+  | {
+      readonly kind: "fails";
+      /** Undefined if the initial states are at fault. */
+      readonly start: StepperState | undefined;
+      /** The last one may end in an error. */
+      readonly steps: readonly StepperStep[];
+      readonly line: { readonly text: string; readonly span: Span };
+      /** The kind of the line that does not fit, or a broken claim, an error of the spec, or a limit of work. */
+      readonly reason: MisfitReason;
+      readonly message: string;
+      /** The false guards or the values that decide, one line each. */
+      readonly details: readonly string[];
+    }
+  | Extract<Evaluation, { kind: "invalid" }>;
+
 export interface FindOptions {
   /** Number of states after which the search gives up. Default 200,000. */
   readonly maxStates?: number | undefined;
@@ -118,6 +147,17 @@ export interface Stepper<M extends Outline = Outline> {
   /** The names of the spec, its file and its model, and the values of its constants. */
   readonly about: Pick<CheckResult, "language" | "spec" | "file" | "model" | "constants">;
   readonly variables: readonly TraceVariable[];
+  /** The runs that the spec declares for this model. */
+  readonly runs: readonly DeclaredRun[];
+  /**
+   * Follows one of `runs`, or lines as a `run` has them. Lines that begin `from` a state may break any claim.
+   *
+   * @throws RangeError if the model has no run of this name, or its language has no runs
+   */
+  follow(
+    run: string | { readonly lines: string; readonly from?: StepperState | undefined },
+    options?: FindOptions,
+  ): Promise<Followed>;
   /** The initial states in their fixed order, at most `limit` of them. */
   initialStates(limit?: number): readonly StepperState[];
   /** The steps out of a state, in their fixed order. Those with the same description and effect appear once. */
@@ -168,6 +208,26 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
 
   get variables(): readonly TraceVariable[] {
     return this.#engine.variables;
+  }
+
+  get runs(): readonly DeclaredRun[] {
+    return languageOf(this.model).runs?.declared(this.model) ?? [];
+  }
+
+  async follow(run: Parameters<Stepper["follow"]>[0], options: FindOptions = {}): Promise<Followed> {
+    const wanted = typeof run === "string" ? this.runs.find(({ name }) => name === run) : run;
+    if (wanted === undefined) throw new RangeError(`this model of ${this.model.name} has no run named ${run}`);
+    const compiled = languageOf(this.model).runs?.compile(this.model, wanted);
+    if (compiled === undefined) throw new RangeError("only a `.steps` spec has runs");
+    if ("diagnostics" in compiled) return { kind: "invalid", diagnostics: compiled.diagnostics };
+    const from = typeof run === "string" || run.from === undefined ? undefined : this.#stateOf(run.from);
+    const outcome = await followLines(this.#engine, compiled.lines as readonly RunLine<S>[], { ...options, from });
+    if ("path" in outcome) return { kind: "fits", ...this.#describePath(outcome.path), states: outcome.states };
+    const { path, ...misfit } = outcome.misfit;
+    const whole = "name" in wanted ? { text: `run ${wanted.name}`, span: wanted.span } : undefined;
+    const { text, span } = outcome.line ?? whole ?? { text: "", span: { start: 0, end: 0 } };
+    const taken = path === undefined ? { start: undefined, steps: [] } : this.#describePath(path);
+    return { kind: "fails", ...taken, line: { text, span }, ...misfit };
   }
 
   initialStates(limit?: number): readonly StepperState[] {
@@ -288,6 +348,17 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const known = this.#states.get(state) ?? this.#engine.stateOf(state.values);
     this.#states.set(state, known);
     return known;
+  }
+
+  #describePath(path: Path<S>): { readonly start: StepperState; readonly steps: readonly StepperStep[] } {
+    const start = this.#toPlain(path.start);
+    let state = start;
+    const steps = path.branches.map((branch) => {
+      const step = this.#format(() => this.#describeStep(state, this.#stateOf(state), branch));
+      state = step.state ?? state;
+      return step;
+    });
+    return { start, steps };
   }
 
   #describeStep(before: StepperState, from: S, { step, next, fault }: Branch<S>): StepperStep {

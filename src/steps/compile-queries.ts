@@ -10,6 +10,7 @@ import { withMemory } from "./memory/memory.js";
 import type { Model } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import type { Resolution } from "./names/symbols.js";
+import { symmetricParametersOf, withSymmetricValues } from "./runs/symmetric-values.js";
 import type * as ast from "./syntax/ast.js";
 import { parseExpression } from "./syntax/parse.js";
 import { allExpressions, declarationsOf, definedOnly } from "./syntax/visit.js";
@@ -33,13 +34,14 @@ export interface Queries {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-interface Query {
-  readonly declaration: ast.ShowDeclaration | undefined;
-}
-
 /** Compiles expressions whose values are true or false. */
-export function compileConditions(model: Model, texts: readonly string[], evaluate: EvaluateConstants): Queries {
-  const queries = compileQueries(model, texts, evaluate);
+export function compileConditions(
+  model: Model,
+  texts: readonly string[],
+  evaluate: EvaluateConstants,
+  isInterpreted = false,
+): Queries {
+  const queries = compileQueries(model, texts, evaluate, isInterpreted);
   const errors = queries.expressions.flatMap(({ type }, at): readonly Diagnostic[] => {
     const text = texts[at] ?? "";
     if (type.kind === "bool") return [];
@@ -49,15 +51,46 @@ export function compileConditions(model: Model, texts: readonly string[], evalua
   return errors.length === 0 ? queries : { model: undefined, expressions: [], diagnostics: errors };
 }
 
-export function compileQueries(model: Model, texts: readonly string[], evaluate: EvaluateConstants): Queries {
-  const { spec, chosen, imported, files } = model.tree;
-  const { queries, source, errors } = parseQueries(model, texts);
+/** `isInterpreted`: true if only the interpreter evaluates them, so that they may name symmetric values. */
+export function compileQueries(
+  model: Model,
+  texts: readonly string[],
+  evaluate: EvaluateConstants,
+  isInterpreted = false,
+): Queries {
+  const { values, source, errors } = parseQueries(model, texts);
   if (errors.length > 0) return { model: undefined, expressions: [], diagnostics: errors };
+  return compileExpressions(model, values, source, evaluate, isInterpreted);
+}
+
+/** `source`: the file table to which the spans of the trees refer. The trees may be changed. */
+export function compileExpressions(
+  model: Model,
+  values: readonly ast.Expr[],
+  source: Source,
+  evaluate: EvaluateConstants,
+  isInterpreted: boolean,
+): Queries {
+  const { spec, chosen, imported, files } = model.tree;
+  const queries = values.map((value, at): ast.ShowDeclaration => {
+    const { span } = value;
+    const parameters = isInterpreted ? symmetricParametersOf(value) : [];
+    // No name of a spec has a blank.
+    return {
+      kind: "show",
+      name: { text: `query ${at}`, span },
+      parameters,
+      value,
+      says: undefined,
+      doc: undefined,
+      span,
+    };
+  });
   const bare = chosen && { ...chosen, expectations: [] };
   const own = spec.declarations.filter((each) => !imported.has(each));
   const declarations = [
     ...own.flatMap((declaration) => (declaration === chosen ? [bare ?? chosen] : declarationsInCopy(declaration))),
-    ...queries.flatMap(({ declaration }) => (declaration === undefined ? [] : [declaration])),
+    ...queries,
   ];
   const resolve = (copy: ast.Spec): Resolution => resolveNames(copy, storedReader(files), source);
   const resolved = resolveWithShows({ ...spec, declarations, original: spec.original ?? own }, queries, resolve);
@@ -69,7 +102,12 @@ export function compileQueries(model: Model, texts: readonly string[], evaluate:
     return { model: undefined, expressions: [], diagnostics: all.map((each) => inQuery(each, source)) };
   }
   const { shows } = lowered.model;
-  const expressions = shows.slice(shows.length - texts.length).flatMap(({ value }) => (value ? [value] : []));
+  const unknown: Diagnostic[] = [];
+  const expressions = shows
+    .slice(shows.length - values.length)
+    .flatMap(({ value, parameters }) => (value ? [withSymmetricValues(value, parameters, unknown)] : []));
+  if (unknown.length > 0)
+    return { model: undefined, expressions: [], diagnostics: unknown.map((each) => inQuery(each, source)) };
   const trimNames = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
     all.map((each) => ({ ...each, name: each.name.trim() }));
   const [claims, constraints] = [trimNames(lowered.model.claims), trimNames(lowered.model.constraints)];
@@ -87,7 +125,7 @@ export function compileQueries(model: Model, texts: readonly string[], evaluate:
  */
 function resolveWithShows(
   copy: ast.Spec,
-  queries: readonly Query[],
+  queries: readonly ast.ShowDeclaration[],
   resolve: (copy: ast.Spec) => Resolution,
 ): Resolution {
   const plain = resolve(copy);
@@ -97,7 +135,7 @@ function resolveWithShows(
   const shows = new Set(
     declarationsOf(copy.declarations, "show").flatMap((show) => (shownValue(show) ? [show.name.text] : [])),
   );
-  const uses = allExpressions(definedOnly(queries.map(({ declaration }) => declaration?.value)))
+  const uses = allExpressions(definedOnly(queries.map(({ value }) => value)))
     .filter((e) => e.kind === "name")
     .filter(({ text, span }) => shows.has(text) && undeclared.has(span.start));
   if (uses.length === 0) return plain;
@@ -114,10 +152,10 @@ function resolveWithShows(
 
 /** Parses the expressions, each at its offsets in the file table. */
 function parseQueries(model: Model, texts: readonly string[]) {
-  const queries: Query[] = [];
+  const values: ast.Expr[] = [];
   const errors: Diagnostic[] = [];
   let { source } = model;
-  for (const [at, query] of texts.entries()) {
+  for (const query of texts) {
     const start = source.nextStart;
     source = source.withFile(new Source("expression", query));
     const show = model.tree.spec.declarations.find((each) => each.kind === "show" && each.name.text === query.trim());
@@ -125,14 +163,10 @@ function parseQueries(model: Model, texts: readonly string[]) {
     const parsed =
       shown === undefined ? parseExpression(new Source("", " ".repeat(start) + query), model.tree.spec) : undefined;
     const value = shown ?? parsed?.expr;
-    const span = { start, end: start + query.length };
-    // No name of a spec has a blank.
-    const name = { text: `query ${at}`, span };
-    const base = { kind: "show", parameters: [], doc: undefined, says: undefined } as const;
-    queries.push({ declaration: value && { ...base, name, value, span } });
+    if (value !== undefined) values.push(value);
     errors.push(...(parsed?.diagnostics ?? []).map((each) => inQuery(each, source)));
   }
-  return { queries, errors, source };
+  return { values, errors, source };
 }
 
 /** Returns the expression that the name of a `show` stands for. One with parameters has no single value. */

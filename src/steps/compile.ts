@@ -17,6 +17,7 @@ import { withMemory } from "./memory/memory.js";
 import { findNonAtomicSteps } from "./memory/non-atomic-steps.js";
 import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
+import { runHeadErrors } from "./runs/heads.js";
 import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
 import { withInherited } from "./syntax/inheritance.js";
@@ -71,7 +72,9 @@ export function declaredModels(text: string): readonly string[] {
   const { tokens } = scan(text);
   return tokens.flatMap(({ kind, text: name }, at) => {
     const [before, after] = [tokens[at - 1]?.text, tokens[at + 1]?.text];
-    return kind === "word" && before === "model" && ["{", "with", "like"].includes(after ?? "") ? [name] : [];
+    const isOfRun = tokens[at - 2]?.text === "in" && tokens[at - 4]?.text === "run";
+    const isHead = ["{", "with", "like"].includes(after ?? "");
+    return kind === "word" && before === "model" && !isOfRun && isHead ? [name] : [];
   });
 }
 
@@ -106,6 +109,8 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
     const wrong = toCompilation(undefined, [], file, errors);
     return () => wrong;
   }
+  const ofRuns = runHeadErrors(parsed.spec);
+  if (ofRuns.length > 0) return () => toCompilation(undefined, [], file, ofRuns);
   return createTreeCompiler({ ...parsed.spec, original }, file, read);
 }
 

@@ -11,7 +11,7 @@ import type { Expr } from "../typed/ir/ir.js";
 import type { Program } from "../typed/program/program.js";
 import { toDatum } from "../typed/values/datum.js";
 import { compileConditions, compileQueries } from "./compile-queries.js";
-import { withTree } from "./model.js";
+import { type Model, withTree } from "./model.js";
 
 export type CompiledQuery = Query<State> | { readonly diagnostics: readonly Diagnostic[] };
 
@@ -33,18 +33,22 @@ export class QueryCompiler {
   }
 
   #compile(text: string, compile: typeof compileQueries): CompiledQuery {
-    const { model, constants } = this.#program;
-    const { model: copy, expressions, diagnostics } = compile(withTree(model), [text], evaluateConstants);
-    if (copy === undefined) return { diagnostics };
-    // The expression may be the first to decide a type: `[]` is a sequence unless it meets a map.
-    const types = new Map(copy.constants.map(({ name, type }) => [name, JSON.stringify(type)]));
-    const known = new Map(
-      model.constants.flatMap(({ name, type }, at) =>
-        types.get(name) === JSON.stringify(type) ? [[name, present(constants[at])] as const] : [],
-      ),
-    );
-    return queryOf(present(expressions[0]), programOf(copy, known));
+    const model = withTree(this.#program.model);
+    const { model: copy, expressions, diagnostics } = compile(model, [text], evaluateConstants, true);
+    return copy === undefined ? { diagnostics } : queryOf(present(expressions[0]), programOfCopy(copy, this.#program));
   }
+}
+
+/** Returns the program of a copy with further expressions. It takes the values of constants from the original. */
+export function programOfCopy(copy: Model, { model, constants }: Program): Program {
+  // An expression may be the first to decide a type: `[]` is a sequence unless it meets a map.
+  const types = new Map(copy.constants.map(({ name, type }) => [name, JSON.stringify(type)]));
+  const known = new Map(
+    model.constants.flatMap(({ name, type }, at) =>
+      types.get(name) === JSON.stringify(type) ? [[name, present(constants[at])] as const] : [],
+    ),
+  );
+  return programOf(copy, known);
 }
 
 /** `expr` belongs to the model of the program. */

@@ -179,6 +179,8 @@ export const rows: Readonly<Record<string, Row>> = {
       "choose-model",
       "check-repaired-spec",
       "compile-queries",
+      "runs/heads",
+      "runs/symmetric-values",
     ].map((name) => `steps/${name}`),
     folders: [...model, "steps/syntax"],
     files: ["src/engine/crash-caveat.js", "src/steps/memory/memory.js", "src/steps/memory/settings.js"],

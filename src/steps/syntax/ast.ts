@@ -4,6 +4,7 @@ import type { Arm, Binder, Comment, Expr, Name, Node, Pattern, Template, TypeExp
 import type { MemoryLine } from "./ast/memory.js";
 import type { Comparison, NarratedStep } from "./ast/narration.js";
 import type { ProgressLine, StepGroup } from "./ast/progress.js";
+import type { RunDeclaration } from "./ast/runs.js";
 
 /*
  * The syntax tree of a spec. Every node has its span. Names are not resolved: `name` may be a variable, a constant, a
@@ -15,11 +16,14 @@ export type * from "./ast/expressions.js";
 export type * from "./ast/memory.js";
 export type * from "./ast/narration.js";
 export type * from "./ast/progress.js";
+export type * from "./ast/runs.js";
 
 export interface Spec extends Node {
   readonly name: Name;
   readonly doc: string | undefined;
   readonly declarations: readonly Declaration[];
+  /** They are not among the declarations, so that no analysis of the spec depends on them. */
+  readonly runs?: readonly RunDeclaration[] | undefined;
   /** All comments in source order, including documentation comments. `fmt` prints them. */
   readonly comments: readonly Comment[];
   /** In a copy that a tool has changed: the declarations that the author wrote. They settle the order of fields. */

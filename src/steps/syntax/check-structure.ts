@@ -75,7 +75,9 @@ function nodeErrors(node: Checked, labels: Set<object>): readonly Diagnostic[] {
     case "depth":
       return Number.isSafeInteger(node.count) ? [] : [numberTooLarge(node.span)];
     case "fails":
-      return node.steps === undefined || Number.isSafeInteger(node.steps) ? [] : [numberTooLarge(node.span)];
+      return !("steps" in node) || node.steps === undefined || Number.isSafeInteger(node.steps)
+        ? []
+        : [numberTooLarge(node.span)];
     case "binary":
       return binaryErrors(node);
     case "unary":

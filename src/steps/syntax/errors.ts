@@ -456,3 +456,7 @@ export function missingBraces(span: Span, word: string): Diagnostic {
 export function missingBody(span: Span, owner: string): Diagnostic {
   return error("E0115", span, `the statements of ${quote(owner)} need braces: a \`{\` is missing`);
 }
+
+export function closedRun(span: Span): Diagnostic {
+  return error("E0660", span, "this `}` closes nothing", { hint: "give only the lines of the run" });
+}

@@ -64,8 +64,8 @@ for (const name of NESTING_RULES) {
   });
 }
 
-/** Lets a rule match only within one of the `outer` rules. */
-function confine(rule: string, ...outer: readonly string[]): void {
+/** Returns a function that is true while one of the rules is being matched. */
+function within(...outer: readonly string[]): () => boolean {
   let open = 0;
   for (const name of outer) {
     intercept(name, (_, match) => {
@@ -77,7 +77,13 @@ function confine(rule: string, ...outer: readonly string[]): void {
       }
     });
   }
-  intercept(rule, (_, match) => open > 0 && match());
+  return () => open > 0;
+}
+
+/** Lets a rule match only within one of the `outer` rules. */
+function confine(rule: string, ...outer: readonly string[]): void {
+  const isWithin = within(...outer);
+  intercept(rule, (_, match) => isWithin() && match());
 }
 
 // Among statements, `taken L:` is the name `taken` before a label. In `let b = taken A: b`, it is not.
@@ -85,6 +91,18 @@ confine("StatementStart", "Block", "Process");
 // Likewise, `taken` is a name in `taken helpful:` and `taken returns` only where a line or a clause can follow.
 confine("ProgressLineHead", "Progress");
 confine("armWord", "Linearizable");
+
+/* The expressions of a run are about single states. So `until` begins the next line, and `taken` is a name. */
+
+const [isInRun, isInDeclaration] = [within("RunLines"), within("Declaration")];
+
+intercept(
+  "infix",
+  ({ inputStream: { source, pos } }, match) => !(isInRun() && source.startsWith("until", pos)) && match(),
+);
+intercept("Taken", (_, match) => !isInRun() && match());
+intercept("symmetricValue", (_, match) => (isInRun() || !isInDeclaration()) && match());
+intercept("afterBlank", ({ inputStream: { source, pos } }, match) => /\s/.test(source.charAt(pos - 1)) && match());
 
 /*
  * A name by itself is a statement only if the text declares it with statements: `def Crash(s) { … }`. Any other name

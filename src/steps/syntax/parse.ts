@@ -2,10 +2,10 @@ import type { MatchResult } from "ohm-js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { characterAt, Source, type Span } from "../../base/source.js";
-import type { Comment, Declaration, Expr, Spec } from "./ast.js";
+import type { Comment, Declaration, Expr, RunLine, Spec } from "./ast.js";
 import { buildExpr, buildSpec, matchForTree } from "./build/tree.js";
 import { structureErrors } from "./check-structure.js";
-import { nestedTooDeeply, stackTooSmall } from "./errors.js";
+import { closedRun, nestedTooDeeply, stackTooSmall } from "./errors.js";
 import { importedMacros, macrosIn, TooDeep, withMacros } from "./grammar.js";
 import { withIntendedProcedures } from "./recovery/procedure-heads.js";
 import { type Recovery, recover } from "./recovery/recover.js";
@@ -82,9 +82,34 @@ function repairedSpec(
 
 /** Parses one expression, as in `--const N=4`, with the aliases of the imports of `spec`. Never throws. */
 export function parseExpression(source: Source, spec?: Spec): ParsedExpression {
-  const aliases = spec?.declarations.flatMap((d) => (d.kind === "import" ? [importedMacros(d.alias?.text)] : []));
-  const { tree, diagnostics } = parseRule(source, "Expr", buildExpr, undefined, new Set(aliases));
+  const { tree, diagnostics } = parseRule(source, "Expr", buildExpr, undefined, aliasesOf(spec));
   return { expr: diagnostics.length > 0 ? undefined : tree, diagnostics };
+}
+
+const RUN_HEAD = "spec s run r{";
+
+/** Parses the lines of a run as if they began at an offset after the text of `spec`. Never throws. */
+export function parseRunLines(
+  text: string,
+  start: number,
+  spec: Spec,
+): { readonly lines: readonly RunLine[] | undefined; readonly diagnostics: readonly Diagnostic[] } {
+  const source = new Source("", `${RUN_HEAD.padEnd(start)}${text}\n}`);
+  const { tree, diagnostics } = parseRule(source, "Spec", buildSpec, undefined, aliasesOf(spec));
+  const end = start + text.length;
+  // A brace of the text must not end the run.
+  const last = tree?.runs?.[0]?.span.end ?? source.text.length;
+  const found = last > end ? diagnostics : [closedRun(characterAt(last - 1))];
+  const inText = (each: Diagnostic): Diagnostic => {
+    const { span = { start, end } } = each;
+    const from = Math.min(Math.max(span.start, start), end);
+    return { ...each, span: { start: from, end: Math.min(Math.max(span.end, from), end) }, notes: [] };
+  };
+  return { lines: found.length > 0 ? undefined : tree?.runs?.[0]?.lines, diagnostics: found.map(inText) };
+}
+
+function aliasesOf(spec: Spec | undefined): ReadonlySet<string> {
+  return new Set(spec?.declarations.flatMap((d) => (d.kind === "import" ? [importedMacros(d.alias?.text)] : [])));
 }
 
 interface ParsedRule<Tree> {
@@ -156,7 +181,7 @@ export function attachComments(spec: Spec, comments: readonly Comment[], source:
     const outer = withDoc(declaration);
     return outer.kind === "process" ? { ...outer, locals: outer.locals.map(withDoc) } : outer;
   });
-  return { ...withDoc(spec), declarations, comments };
+  return { ...withDoc(spec), declarations, ...(spec.runs && { runs: spec.runs.map(withDoc) }), comments };
 }
 
 /** Maps the number of the line below each block of `///` lines to its text. Marks of a lab do not end a block. */

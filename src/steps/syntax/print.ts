@@ -9,6 +9,7 @@ import { PrintContext } from "./print/context.js";
 import { declarationItem } from "./print/declarations.js";
 import { type SequenceItem, sequence } from "./print/lists.js";
 import { render } from "./print/pretty-printer.js";
+import { runItem } from "./print/runs.js";
 import { refusedCharacter, replaceForeignSigns } from "./recovery/repair-characters.js";
 import { inOriginal } from "./recovery/repaired-text.js";
 
@@ -21,6 +22,10 @@ export function print(spec: Spec, source?: Source): string {
     doc: () => `spec ${spec.name.text}`,
   };
   const items = spec.declarations.map((declaration) => declarationItem(declaration, ctx));
+  for (const run of spec.runs ?? []) {
+    const next = items.findIndex(({ span }) => span.start > run.span.start);
+    items.splice(next < 0 ? items.length : next, 0, runItem(run, ctx));
+  }
   const text = render(sequence([head, ...items], { start: 0, end: Number.POSITIVE_INFINITY }, ctx, false));
   return source === undefined ? text : restoreColumnAlignment(text, source.text);
 }

@@ -106,6 +106,7 @@ function addBranches(
 ): boolean {
   const { length: first } = branches;
   let left = most;
+  let described: ReturnType<typeof describeBranches> | undefined;
   const add = (fault: Fault | undefined, frame: Frame, transition: number): boolean => {
     const { trail = [] } = frame;
     const { length } = branches;
@@ -121,7 +122,10 @@ function addBranches(
       next: fault === undefined ? new State(frame.values, state) : undefined,
       fault,
       calls,
-      describe: () => present(describeBranches(system, state, instance)[length - first]).step,
+      describe() {
+        described ??= describeBranches(system, state, instance);
+        return present(described[length - first]).step;
+      },
       choices(name) {
         const bound = trail.filter((event) => event.kind === "name").filter(({ binding }) => !temporaries.has(binding));
         const values = bound.sort((a, b) => Number(own.has(b.binding)) - Number(own.has(a.binding))).map(namedValue);

@@ -299,7 +299,7 @@ export const stepReferences: EverystepActionDict<StepReference> = {
   },
 };
 
-function stepArgumentOf(argument: Node): Expr | undefined {
+export function stepArgumentOf(argument: Node): Expr | undefined {
   const form = argument.child(0);
   return form.ctorName === "StepArgument_any" ? undefined : exprOf(form.child(0));
 }

@@ -1,10 +1,21 @@
 import type { Node } from "ohm-js";
 import type { Span } from "../../../base/source.js";
-import type { Binder, Block, Declaration, Expr, Name, Pattern, Statement, StepReference, TypeExpr } from "../ast.js";
+import type {
+  Binder,
+  Block,
+  Declaration,
+  Expr,
+  Name,
+  Pattern,
+  RunDeclaration,
+  Statement,
+  StepReference,
+  TypeExpr,
+} from "../ast.js";
 
 /* Typed access to the operations of `tree.ts`. Ohm's nodes carry operations as properties without a type. */
 
-export const declarationOf = (node: Node): Declaration => node.declaration();
+export const declarationOf = (node: Node): Declaration | RunDeclaration => node.declaration();
 export const typeOf = (node: Node): TypeExpr => node.type();
 export const exprOf = (node: Node): Expr => node.expr();
 export const patternOf = (node: Node): Pattern => node.pattern();

@@ -6,6 +6,7 @@ import { dropChildren, type Input, type MatchNode, withShrinking } from "../long
 import { declarations } from "./declarations.js";
 import { binders, expressions, patterns, stepReferences } from "./expressions.js";
 import { declarationOf, exprOf, nameOf, patternOf, spanOf, statementOf, typeOf } from "./ohm-nodes.js";
+import { runOf } from "./runs.js";
 import { blocks, statements } from "./statements.js";
 import { types } from "./types.js";
 
@@ -58,13 +59,22 @@ function createSemantics(): Semantics {
     .addOperation("expr()", { ...expressions, ...leaves })
     .addOperation("block()", blocks)
     .addOperation("statement()", { ...statements, ...leaves })
-    .addOperation("declaration()", { ...declarations, ...leaves })
+    .addOperation("declaration()", {
+      ...declarations,
+      ...leaves,
+      Run(_head, _lines, _close) {
+        return runOf(this);
+      },
+    })
     .addOperation("spec()", {
       Spec(_spec, name, list): Spec {
+        const all = list.child(0).children.map(declarationOf);
+        const runs = all.filter((each) => each.kind === "run");
         return {
           name: nameOf(name),
           doc: undefined,
-          declarations: list.child(0).children.map(declarationOf),
+          declarations: all.filter((each) => each.kind !== "run"),
+          ...(runs.length > 0 && { runs }),
           comments: [],
           span: spanOf(this),
         };

@@ -1,0 +1,43 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+import type { WantedCall } from "../calls.js";
+import type { Query } from "../engine.js";
+import type { Explanation, TraceStep } from "../result.js";
+import type { Fault } from "../transition-system.js";
+
+/** A `run` that a spec declares. */
+export interface DeclaredRun {
+  readonly name: string;
+  readonly doc: string | undefined;
+  readonly span: Span;
+}
+
+/** The runs of the models `M` of a language. */
+export interface Runs<M, S> {
+  declared(model: M): readonly DeclaredRun[];
+  /** Compiles one of `declared`, or lines that the spec does not contain. */
+  compile(
+    model: M,
+    run: DeclaredRun | { readonly lines: string },
+  ): { readonly lines: readonly RunLine<S>[] } | { readonly diagnostics: readonly Diagnostic[] };
+}
+
+export type RunLine<S> = { readonly text: string; readonly span: Span } & (
+  | { readonly kind: "step" | "refused"; stepIn(state: S): WantedStep | Fault }
+  | { readonly kind: "until" | "expect"; readonly condition: Query<S>; explain(state: S): Explanation }
+  | { readonly kind: "fails"; readonly claim: string }
+);
+
+/** The step of a line, with the values that its expressions have in some state. */
+export interface WantedStep {
+  readonly call: WantedCall;
+  /** Why no state has such a step; undefined if one may. */
+  readonly impossible: string | undefined;
+  /** True if a step of the call has the arguments. It may be blocked half way. */
+  hasArguments(step: TraceStep): boolean;
+  /** True if it also has the label at which it begins, and is a crash exactly if that is wanted. */
+  begins(step: TraceStep): boolean;
+  /** True if a step that an error has ended might have fitted. */
+  mayFit(step: TraceStep): boolean;
+  fits(step: TraceStep): boolean;
+}

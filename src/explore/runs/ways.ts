@@ -1,0 +1,125 @@
+import type { Branch, Engine } from "../../engine/engine.js";
+import type { TraceStep } from "../../engine/result.js";
+import type { Fault, StepVisitor } from "../../engine/transition-system.js";
+
+/** A state, with one way to it. Ways to one state count as the same only if they have broken the same claims. */
+export interface Way<S> {
+  readonly state: S;
+  /** Undefined in the first state. */
+  readonly last: { readonly from: Way<S>; describe(): TraceStep } | undefined;
+  /** In the order in which they broke. */
+  readonly broken: readonly Broken<S>[];
+}
+
+export interface Broken<S> {
+  /** An index into `Outline.claims`. */
+  readonly claim: number;
+  /** Present if it could not be evaluated. */
+  readonly fault: Fault | undefined;
+  /** The index of the line that broke it. */
+  readonly line: number;
+  readonly at: Pick<Way<S>, "state" | "last">;
+}
+
+/** Thrown if a run has tried all steps that it may. */
+export class TooManySteps extends Error {}
+
+/** The ways of a model as a transition system. It evaluates the claims on each step, and counts the steps. */
+export class Ways<S> {
+  /** The index of the line that is being followed. */
+  line = 0;
+  readonly constraints: number;
+
+  /** @param claims indices into `Outline.claims` */
+  constructor(
+    readonly engine: Engine<S>,
+    private readonly claims: ReadonlySet<number>,
+    private stepsLeft: number,
+  ) {
+    this.constraints = engine.system.constraints;
+  }
+
+  countStep(): void {
+    if (this.stepsLeft-- <= 0) throw new TooManySteps();
+  }
+
+  to(state: S, last?: Way<S>["last"]): Way<S> {
+    const { system, invariants, stepInvariants } = this.engine;
+    let broken = last?.from.broken ?? [];
+    const test = (claim: number, evaluate: () => boolean | Fault): void => {
+      const truth = this.claims.has(claim) ? evaluate() : true;
+      const fault = typeof truth === "boolean" ? undefined : truth;
+      if (truth !== true && !broken.some((each) => isAlike(each, { claim, fault })))
+        broken = [...broken, { claim, fault, line: this.line, at: { state, last } }];
+    };
+    for (const [index, claim] of invariants.entries()) test(claim, () => system.invariant(index, state));
+    if (last !== undefined)
+      for (const [index, claim] of stepInvariants.entries())
+        test(claim, () => system.stepInvariant(index, last.from.state, state));
+    return { state, last, broken };
+  }
+
+  successors(from: Way<S>, visitor: StepVisitor<Way<S>>): void {
+    const { engine } = this;
+    let branches = 0;
+    engine.system.successors(from.state, {
+      step: (next, transition) => {
+        this.countStep();
+        const branch = branches++;
+        return visitor.step(
+          this.to(next, { from, describe: () => engine.describeStep(from.state, branch) }),
+          transition,
+        );
+      },
+      fault: (fault, transition) => {
+        this.countStep();
+        branches += 1;
+        return visitor.fault(fault, transition);
+      },
+    });
+  }
+
+  initial(visitor: { state(way: Way<S>): boolean; fault(fault: Fault): boolean }): void {
+    this.engine.system.initial({
+      state: (state) => {
+        this.countStep();
+        return visitor.state(this.to(state));
+      },
+      fault: (fault) => visitor.fault(fault),
+    });
+  }
+
+  constraint(index: number, { state }: Way<S>): boolean | Fault {
+    return this.engine.system.constraint(index, state);
+  }
+
+  hash({ state }: Way<S>): number {
+    return this.engine.system.hash(state);
+  }
+
+  equals(left: Way<S>, right: Way<S>): boolean {
+    return (
+      left.broken.length === right.broken.length &&
+      left.broken.every((one) => right.broken.some((other) => isAlike(one, other))) &&
+      this.engine.system.equals(left.state, right.state)
+    );
+  }
+}
+
+function isAlike(one: Pick<Broken<unknown>, "claim" | "fault">, other: typeof one): boolean {
+  return one.claim === other.claim && (one.fault === undefined) === (other.fault === undefined);
+}
+
+/** The first state of a way, and the branches that lead on from it. */
+export interface Path<S> {
+  readonly start: S;
+  readonly branches: readonly Branch<S>[];
+}
+
+export function pathOf<S>(end: Pick<Way<S>, "state" | "last">): Path<S> {
+  const branches: Branch<S>[] = [];
+  let way = end;
+  for (; way.last !== undefined; way = way.last.from)
+    branches.push({ step: way.last.describe(), next: way.state, fault: undefined });
+  return { start: way.state, branches: branches.reverse() };
+}

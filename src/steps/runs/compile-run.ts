@@ -1,0 +1,88 @@
+import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
+import { limits } from "../../base/limits.js";
+import { present } from "../../base/present.js";
+import { Source } from "../../base/source.js";
+import { locateDiagnostic } from "../../base/sources/locate.js";
+import { isStateInvariant } from "../../engine/outline.js";
+import type { DeclaredRun, RunLine, Runs } from "../../engine/runs/run.js";
+import { explainPredicate } from "../../typed/interpreter/explain/predicate.js";
+import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-program.js";
+import { Frame, newEnvironment, type State } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { typeName } from "../../typed/ir/ir.js";
+import { compileExpressions } from "../compile-queries.js";
+import { interpret } from "../engine.js";
+import { notASafetyClaim, runTooLong } from "../errors/runs.js";
+import { notACondition } from "../errors/types.js";
+import type { Model } from "../model.js";
+import { programOfCopy, queryOf } from "../queries.js";
+import type * as ast from "../syntax/ast.js";
+import { parseRunLines } from "../syntax/parse.js";
+import { runExpressions } from "../syntax/runs.js";
+import { declarationsOf } from "../syntax/visit.js";
+import { compileStep, type RunContext } from "./compile-step.js";
+
+type CompiledRun = ReturnType<Runs<Model, State>["compile"]>;
+
+/** Returns the runs that belong to the chosen model. */
+export function runsOf({ tree: { spec, chosen } }: Model): readonly DeclaredRun[] {
+  const [first] = declarationsOf(spec.original ?? spec.declarations, "model");
+  return (spec.runs ?? [])
+    .filter(({ model = first?.name }) => model === undefined || model.text === chosen?.name.text)
+    .map(({ name, doc, span }) => ({ name: name.text, doc, span }));
+}
+
+export function compileRun(model: Model, run: DeclaredRun | { readonly lines: string }): CompiledRun {
+  const { spec } = model.tree;
+  if ("name" in run) {
+    const { lines } = present(spec.runs?.find(({ name }) => name.text === run.name));
+    return compileLines(structuredClone(lines), model, model.source);
+  }
+  const source = model.source.withFile(new Source("run", run.lines));
+  const { lines, diagnostics } = parseRunLines(run.lines, model.source.nextStart, spec);
+  return lines === undefined ? refuse(diagnostics, source) : compileLines(lines, model, source);
+}
+
+function refuse(diagnostics: readonly Diagnostic[], source: Source): CompiledRun {
+  return { diagnostics: inTextOrder(diagnostics).map((each) => ({ source, ...locateDiagnostic(each, source) })) };
+}
+
+/** All expressions are compiled at once, because each time costs as much as the whole spec. */
+function compileLines(lines: readonly ast.RunLine[], model: Model, source: Source): CompiledRun {
+  const excess = lines[limits.runLines.value];
+  if (excess !== undefined) return refuse([runTooLong(excess.span)], source);
+  const written = runExpressions({ lines });
+  const { model: copy, expressions, diagnostics } = compileExpressions(model, written, source, evaluateConstants, true);
+  if (copy === undefined) return { diagnostics };
+  const compiled = new Map(written.map((expr, at) => [expr, present(expressions[at])]));
+  const context: RunContext = {
+    program: programOfCopy(copy, programOf(model)),
+    signatures: interpret(model, []).calls().signatures.flat(),
+    exprOf: (expr) => present(compiled.get(expr)),
+    errors: [],
+  };
+  const all = lines.flatMap((line) => compileLine(line, source.slice(line.span), model, context) ?? []);
+  return context.errors.length > 0 ? refuse(context.errors, source) : { lines: all };
+}
+
+function compileLine(line: ast.RunLine, text: string, model: Model, context: RunContext): RunLine<State> | undefined {
+  const { program, errors } = context;
+  const { span } = line;
+  if ("step" in line) {
+    const stepIn = compileStep(line.step, context);
+    return stepIn && { kind: line.kind, text, span, stepIn };
+  }
+  if ("condition" in line) {
+    const expr = context.exprOf(line.condition);
+    const written = text.slice(line.condition.span.start - span.start);
+    if (expr.type.kind !== "bool") errors.push(notACondition(line.condition.span, written, typeName(expr.type)));
+    const explain = (state: State) => explainPredicate(expr, new Frame(program, state.values, newEnvironment(program)));
+    return { kind: line.kind, text, span, condition: queryOf(expr, program), explain };
+  }
+  const claim = line.claim.text;
+  const safety = model.claims.filter((each) => isStateInvariant(each) || each.kind === "step invariant");
+  const names = [...safety.map(({ name }) => name), "deadlock"];
+  const isDeclared = model.claims.some(({ name }) => name === claim);
+  if (!names.includes(claim)) errors.push(notASafetyClaim(line.claim, isDeclared, names));
+  return { kind: "fails", text, span, claim };
+}

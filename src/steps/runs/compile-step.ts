@@ -1,0 +1,144 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Signature } from "../../engine/calls.js";
+import type { Datum } from "../../engine/datum.js";
+import { writtenName } from "../../engine/outline.js";
+import type { TraceStep } from "../../engine/result.js";
+import type { WantedStep } from "../../engine/runs/run.js";
+import type { Fault } from "../../engine/transition-system.js";
+import { BRANCH_CHOICE } from "../../typed/interpreter/branch-choice.js";
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import type { Expr } from "../../typed/ir/ir.js";
+import type { Program } from "../../typed/program/program.js";
+import { impossibleStep, unknownPartOfStep, unknownStepOfRun, wrongCountOfArguments } from "../errors/runs.js";
+import { queryOf } from "../queries.js";
+import type * as ast from "../syntax/ast.js";
+import { isLoss } from "../syntax/runs.js";
+import { type Actor, actorsOf, findImpossible, type Given, isSame, readsState } from "./actors.js";
+
+export interface RunContext {
+  /** Of the copy of the model that has the expressions of the run. */
+  readonly program: Program;
+  readonly signatures: readonly Signature[];
+  exprOf(expr: ast.Expr): Expr;
+  readonly errors: Diagnostic[];
+}
+
+const CRASH = "crash";
+
+/** Returns the function that evaluates the step of a line in a state; undefined after an error. */
+export function compileStep(
+  step: ast.RunStep,
+  context: RunContext,
+): ((state: State) => WantedStep | Fault) | undefined {
+  const { program, errors } = context;
+  const actors = actorsOf(program.model, context.signatures);
+  const actor = actors.find(({ name }) => name === step.name.text);
+  const names = actors.map(({ name }) => name);
+  const wrong = actor === undefined ? [unknownStepOfRun(step.name, names)] : errorsIn(step, actor);
+  errors.push(...wrong);
+  if (actor === undefined || wrong.length > 0) return undefined;
+  const ofConstants = evaluateStep(step, undefined, context);
+  const impossible = "message" in ofConstants ? undefined : findImpossible(actor, ofConstants, program);
+  if (impossible !== undefined)
+    errors.push(impossibleStep(step.span, impossible, "correct it, or write `_` for any value"));
+  let latest: { readonly given: Given; readonly wanted: WantedStep } | undefined;
+  return (state) => {
+    const given = evaluateStep(step, state, context);
+    if ("message" in given) return given;
+    if (latest === undefined || !isSame(latest.given, given))
+      latest = { given, wanted: wantedStep(step, actor, given, program) };
+    return latest.wanted;
+  };
+}
+
+function errorsIn(step: ast.RunStep, { name, binders, key, labels, signatures }: Actor): readonly Diagnostic[] {
+  const choices = signatures.flatMap((each) => each.choices);
+  const branches = choices.flatMap(({ name, type }) =>
+    name === BRANCH_CHOICE && type?.kind === "seq" && type.of.kind === "variants"
+      ? type.of.variants.map((each) => each.name)
+      : [],
+  );
+  if (signatures.some((each) => each.name === `${name}.${CRASH}`)) branches.push(CRASH);
+  const namesOf = (some: Actor["labels"]) => some.flatMap((label) => [writtenName(label), label.name]);
+  const unknown = (part: "label" | "branch" | "choice", written: ast.Name | undefined, known: readonly string[]) =>
+    written === undefined || known.includes(written.text) ? [] : [unknownPartOfStep(written, part, name, known)];
+  const keyCount = key?.kind === "tuple" && step.arguments.length > 1 ? key.items.length : Number(key !== undefined);
+  const count = isLoss(step) ? keyCount : binders.flatMap(({ patterns }) => patterns).length;
+  const bound = choices.map((each) => each.name).filter((each) => each !== BRANCH_CHOICE);
+  return [
+    ...([0, count].includes(step.arguments.length) ? [] : [wrongCountOfArguments(step.span, name, count)]),
+    // Only a crash begins at the last label, `done`.
+    ...unknown("label", step.from, namesOf(isCrash(step) ? labels : labels.slice(0, -1))),
+    ...unknown("label", step.to, namesOf(labels)),
+    ...step.branches.flatMap((branch) =>
+      unknown(
+        "branch",
+        branch,
+        branches.filter((each) => each !== "_"),
+      ),
+    ),
+    ...step.choices.flatMap((choice) => unknown("choice", choice.name, bound)),
+  ];
+}
+
+function isCrash({ branches }: ast.RunStep): boolean {
+  return branches.some(({ text }) => text === CRASH);
+}
+
+/** Without a state, an expression that depends on one counts as `_`. */
+function evaluateStep(step: ast.RunStep, state: State | undefined, { program, exprOf }: RunContext): Given | Fault {
+  let fault: Fault | undefined;
+  const evaluate = (written: ast.Expr | undefined): Datum | undefined => {
+    const expr = written && exprOf(written);
+    if (expr === undefined || (state === undefined && readsState(expr, program.model))) return undefined;
+    const result = queryOf(expr, program).valueIn(state ?? new State([]));
+    if ("value" in result) return result.value;
+    fault ??= result.fault;
+    return undefined;
+  };
+  const values = step.arguments.map(evaluate);
+  const parts = values.filter((each) => each !== undefined);
+  const isTuple = isLoss(step) && values.length > 1;
+  const given = {
+    arguments: isTuple ? [parts.length === values.length ? { tuple: parts } : undefined] : values,
+    lost: evaluate(step.message),
+    choices: step.choices.map(({ name, value }) => ({ name: name.text, value: evaluate(value) })),
+  };
+  return fault ?? given;
+}
+
+function wantedStep(line: ast.RunStep, actor: Actor, given: Given, program: Program): WantedStep {
+  const isAt = (label: ast.Name | undefined, ...names: readonly (string | undefined)[]) =>
+    label === undefined || names.includes(label.text);
+  const hasArguments = (step: TraceStep): boolean =>
+    (step.kind === "lose" ? `lose ${step.name}` : step.name) === actor.name &&
+    given.arguments.every((value, at) => value === undefined || isSame(value, step.arguments[at]));
+  const mayCrash = actor.signatures.some(({ name }) => name === `${actor.name}.${CRASH}`);
+  const begins = (step: TraceStep): boolean =>
+    hasArguments(step) &&
+    isAt(line.from, step.from, step.written?.from) &&
+    (step.isCrash === true) === (mayCrash && isCrash(line));
+  const hasBranches = (step: TraceStep): boolean =>
+    line.branches.every(({ text }) => (step.isCrash && text === CRASH) || step.branches?.includes(text));
+  const hasChoice = ({ bindings }: TraceStep, { name, value }: Given["choices"][number]): boolean =>
+    bindings.some((each) => each.name === name && isSame(each.value, value));
+  const fits = (step: TraceStep): boolean =>
+    begins(step) &&
+    // Under `memory`, a part that does not finish its step has not gone to any label.
+    (step.isUnfinished ? line.to === undefined : !line.isUnfinished && isAt(line.to, step.to, step.written?.to)) &&
+    hasBranches(step) &&
+    (given.lost === undefined || isSame(given.lost, step.messages[0]?.message)) &&
+    given.choices.every((choice) => hasChoice(step, choice));
+  const mayFit = (step: TraceStep): boolean =>
+    begins(step) &&
+    (step.branches === undefined || hasBranches(step)) &&
+    given.choices.every((choice) => hasChoice(step, choice) || !step.bindings.some(({ name }) => name === choice.name));
+  const impossible = findImpossible(actor, given, program);
+  const patterns = actor.binders.flatMap((binder) => binder.patterns);
+  const scalars = given.arguments.flatMap((value, at) => {
+    const pattern = patterns[at];
+    const isScalar = impossible === undefined && pattern?.kind === "binding" && typeof value === "number";
+    return isScalar ? [[pattern.binding.name, value] as const] : [];
+  });
+  return { call: { name: actor.name, scalars: new Map(scalars) }, impossible, hasArguments, begins, mayFit, fits };
+}
