@@ -1,4 +1,4 @@
-import type { CallBranch, Calls, Parameter, Signature, WantedCall } from "../engine/calls.js";
+import type { CallBranch, Parameter, Signature, WantedCall } from "../engine/calls.js";
 import type { Engine } from "../engine/engine.js";
 import { pluralize } from "../report/phrases.js";
 import { groupBy } from "../report/plain-data.js";
