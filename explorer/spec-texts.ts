@@ -2,8 +2,9 @@ import { languageOfFile } from "../src/engine/language.js";
 import type { SpecInput } from "./types.js";
 
 /*
- * The texts of a spec that the user can edit. A `.steps` spec has one. A TLA+ module has its configurations and the
- * other modules in `files`, by their names without folders, and `model` names the chosen configuration.
+ * The texts of a spec that the user can edit. A `.steps` spec has its own and those of its parts. A TLA+ module has its
+ * configurations and the other modules in `files`, by their names without folders, and `model` names the chosen
+ * configuration.
  */
 
 export function isTla({ file }: Pick<SpecInput, "file">): boolean {
@@ -45,8 +46,18 @@ export function withProposal(spec: SpecInput, proposal: string): SpecInput {
 
 /** Returns the names of the files that the editor offers, the main file first. */
 export function editableFiles(spec: SpecInput): readonly string[] {
-  if (!isTla(spec)) return [spec.file];
+  if (!isTla(spec)) {
+    // A part stays while its first line is being edited. Imported and refined files begin with `spec`.
+    const parts = Object.entries(spec.files ?? {}).filter(([, text]) => !/^\s*spec\s/m.test(text));
+    return [spec.file, ...parts.map(([name]) => name)];
+  }
   return [...new Set([spec.file, configOf(spec), ...Object.keys(spec.files ?? {}).filter((name) => !isConfig(name))])];
+}
+
+/** Returns the files of a spec as the language service needs them for one that the editor shows. */
+export function seenFrom(spec: SpecInput, file: string): SpecInput {
+  if (file === spec.file) return spec;
+  return { ...spec, file, text: textOf(spec, file), files: { ...spec.files, [spec.file]: spec.text } };
 }
 
 export function textOf({ file, text, files = {} }: SpecInput, name: string): string {

@@ -1,7 +1,7 @@
 import { RangeSetBuilder, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 import type { Session } from "../page/session/session.js";
-import { isConfig, isTla } from "../spec-texts.js";
+import { isConfig, isTla, seenFrom } from "../spec-texts.js";
 
 /* Colours the tokens of the language service, or those of TLA+. Until they arrive, colours move along with the text. */
 
@@ -16,8 +16,8 @@ const field = StateField.define<DecorationSet>({
   provide: (self) => EditorView.decorations.from(self),
 });
 
-async function stepsColours(text: Text, { workers, spec }: Session): Promise<DecorationSet> {
-  const tokens = await workers.service.call("tokens", { ...spec.peek(), text: text.toString() });
+async function stepsColours(text: Text, file: string, { workers, spec }: Session): Promise<DecorationSet> {
+  const tokens = await workers.service.call("tokens", { ...seenFrom(spec.peek(), file), text: text.toString() });
   const builder = new RangeSetBuilder<Decoration>();
   for (const { line, start, end, type } of tokens) {
     if (line >= text.lines) break;
@@ -43,7 +43,7 @@ export function highlighting(session: Session, file: string) {
   const plugin = ViewPlugin.define((view) => {
     const colour = async (): Promise<void> => {
       const text = view.state.doc;
-      const colours = await (isTla({ file }) ? tlaColours(text, file) : stepsColours(text, session));
+      const colours = await (isTla({ file }) ? tlaColours(text, file) : stepsColours(text, file, session));
       if (view.state.doc.eq(text)) view.dispatch({ effects: setColours.of(colours) });
     };
     const refresh = () => colour().catch(session.reportError);

@@ -12,7 +12,7 @@ import type { CodeAction, CompletionItem, TextEdit } from "everystep";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import { diagnoseFile } from "../page/result/fixes.jsx";
 import type { Session } from "../page/session/session.js";
-import { isTla, withText } from "../spec-texts.js";
+import { isTla, seenFrom, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { markdownNodes } from "./markdown.js";
 import { offsetOf, positionOf } from "./positions.js";
@@ -47,11 +47,11 @@ export function languageFeatures(session: Session, file: string) {
     diagnostics,
     autocompletion({
       icons: false,
-      override: [(context: CompletionContext) => complete(context, session, specOf(context.state))],
+      override: [(context: CompletionContext) => complete(context, session, seenFrom(specOf(context.state), file))],
     }),
     hoverTooltip(async (view, offset) => {
       const position = positionOf(view.state.doc, offset);
-      const hover = await session.workers.service.call("hover", { spec: specOf(view.state), position });
+      const hover = await session.workers.service.call("hover", { spec: seenFrom(specOf(view.state), file), position });
       if (hover === undefined) return null;
       const { start, end } = hover.range;
       const dom = document.createElement("div");

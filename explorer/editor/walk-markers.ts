@@ -11,7 +11,7 @@ import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from
 import { Source, type Span } from "../../src/base/source.js";
 import type { Shown } from "../page/session/session.js";
 import { actorClass } from "../page/trace/actors.js";
-import { isTla, textOf } from "../spec-texts.js";
+import { textOf } from "../spec-texts.js";
 
 /* Shows a state in the source: each process in the gutter at its label, and the statements of the last step. */
 
@@ -106,14 +106,14 @@ function editsSince({ state }: EditorView, text: string): Marks["checked"] {
 /** Marks a state of `text`, which may have been edited since. Scrolls to the last step, unless the user is editing. */
 export function markState(editor: EditorView, shown: Shown | undefined, file: string, text = ""): void {
   const checked = editsSince(editor, text);
-  if (!shown || !checked || (isTla(shown.spec) && (shown.view.takenIn ?? shown.spec.file) !== file)) {
+  if (!shown || !checked || (shown.view.takenIn ?? shown.spec.file) !== file) {
     editor.dispatch({ effects: setMarks.of(noMarks) });
     return;
   }
   const { doc, edits } = checked;
   const { markers, taken, executed, read, actors, processes } = shown.view;
   // Offsets differ if the file has CRLF line ends, but lines do not.
-  const source = new Source("", textOf(shown.spec, isTla(shown.spec) ? file : shown.spec.file));
+  const source = new Source("", textOf(shown.spec, file));
   const lineStart = (offset: number): number => doc.line(Math.min(source.position(offset).line, doc.lines)).from;
   const offsetIn = (offset: number): number =>
     Math.min(doc.length, lineStart(offset) + offset - source.lineStart(source.lineOf(offset)));

@@ -6,9 +6,11 @@ import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
+import { isStepsModel } from "../../src/languages.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { formatArguments, formatBindings, formatBrief } from "../../src/report/values.js";
+import { isImported } from "../../src/steps/model.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "./compile.js";
@@ -23,7 +25,7 @@ export interface View {
   readonly markers: readonly Marker[];
   /** The statements of the step that led here. */
   readonly taken: Range | undefined;
-  /** The other TLA+ module that has that step. `markers`, `taken` and `executed` then refer to its text. */
+  /** The part or the other TLA+ module that has that step. `markers`, `taken` and `executed` then refer to its text. */
   readonly takenIn: string | undefined;
   /** The label or the head of that step, and those of its statements that ran. */
   readonly executed: readonly Range[];
@@ -75,7 +77,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const { source } = stepper.model;
   const executed = step && before ? executedText(stepper.model, before, step) : [];
   const taken = isTla(spec) ? executed[0] : step && statementsOf(stepper, step);
-  const shown = taken ?? (isTla(spec) ? markers[0] : undefined);
+  const shown = taken ?? markers[0];
   const file = source.fileAt(shown === undefined ? 0 : source.origin(shown).start);
   const inFile = (range: Range): Range => source.locate(range).span;
   // The statements of an imported macro are in another file.
@@ -88,7 +90,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     ),
     ending: stepper.ending(arrived ?? state),
     claims: stepper.claims(state).map(describeClaim),
-    markers: isTla(spec) ? markers.filter(isInFile).map((each) => ({ ...each, ...inFile(each) })) : markers,
+    markers: markers.filter(isInFile).map((each) => ({ ...each, ...inFile(each) })),
     taken: taken && inFile(taken),
     takenIn: file.start === 0 ? undefined : file.source.name,
     executed: executed.filter(isInFile).map(inFile),
@@ -124,9 +126,11 @@ function positionsIn(stepper: Stepper, state: StepperState): readonly { process:
   return positions.map(({ process, span }) => ({ process: process.name + formatArguments(process.arguments), span }));
 }
 
-/** Returns the place of a label in the main file. For that of an imported procedure, it is the call. */
-function placeOf(label: LabelOutline, { source }: Outline): Range | undefined {
-  return [...(label.copyOf?.calls ?? []), label].findLast(({ span }) => source.fileAt(span.start).start === 0)?.span;
+/** Returns the place of a label in the spec or its parts. For that of an imported procedure, it is the call. */
+function placeOf(label: LabelOutline, model: Outline): Range | undefined {
+  return [...(label.copyOf?.calls ?? []), label].findLast(
+    ({ span }) => !isStepsModel(model) || !isImported(span, model),
+  )?.span;
 }
 
 function processNames(stepper: Stepper): readonly string[] {
@@ -138,7 +142,7 @@ function processNames(stepper: Stepper): readonly string[] {
 function statementsOf({ model }: Stepper, { step }: StepperStep): Range | undefined {
   if (isOfMemory(step)) return undefined;
   const { kind, name, from } = step;
-  const text = model.source.text;
+  const text = model.source.allText;
   if (kind === "action") return actionsOf(model).find((action) => action.name === name)?.span;
   const process = model.processes?.find((each) => each.name === name);
   const labels = process?.labels.slice(0, -1) ?? [];

@@ -55,7 +55,7 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
       return { name, formula: quote(predicate.span), doc, isAnswer, isLemma };
     }),
     plainText: spec.text.replace(/\binductive(?=\s+invariant\b)/g, (word) => " ".repeat(word.length)),
-    whole: model && findWholeModel(tree, spec.text, spec.model),
+    whole: model && findWholeModel(model.tree.spec, source, spec.model),
     examples: examplesOf(tree, quote),
     words: [...new Set([...named.map(({ name }) => name.text), "forall", "exists"])],
   };

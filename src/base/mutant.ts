@@ -2,7 +2,7 @@ import type { Span } from "./source.js";
 
 /** A small change of the text of a spec. The changed text need not compile. */
 export interface Mutant {
-  /** In TLA+, the name of the changed file. The spans are offsets in its own text. */
+  /** The name of the changed file, unless it is the main file of `.steps`. The spans are offsets in its own text. */
   readonly file?: string;
   /** In TLA+, the definition, label or macro that is changed. */
   readonly within?: string;

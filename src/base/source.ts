@@ -58,6 +58,11 @@ export class Source {
     return (last === undefined ? this.text.length : last.start + last.source.text.length) + 1;
   }
 
+  /** The texts of all files, each at its offsets. */
+  get allText(): string {
+    return [this.text, ...this.others.map(({ source }) => source.text)].join("\n");
+  }
+
   /** Returns the table with one more file, at `nextStart`. */
   withFile(source: Source, path?: string): Source {
     return new Source(this.name, this.text, [...this.others, { source, start: this.nextStart, path }], this.origins);

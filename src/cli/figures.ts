@@ -1,5 +1,5 @@
 import { Source } from "../base/source.js";
-import { applyEdits } from "../engine/crash-caveat.js";
+import { editFiles } from "../engine/crash-caveat.js";
 import type { Outline } from "../engine/outline.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
 import type { Run } from "../node/saved-run.js";
@@ -30,12 +30,14 @@ export async function figureOfRun(run: Run, format: FigureFormat, { column = [] 
   const figure = figureOf(run.result);
   if (figure?.variant === undefined || !needsModel(format, column)) return { figure };
   const { edits } = figure.variant;
-  const { name, text, others } = run.source;
-  if (run.result.language !== "tla" && edits?.every(({ span }) => span.end <= text.length)) {
+  const { name, others } = run.source;
+  if (run.result.language !== "tla" && edits?.every(({ span }) => run.files || span.end <= run.source.text.length)) {
+    const { text, files } = editFiles(edits, run.source, run.files ?? []);
     const { compileSaved } = await import("./saved-model.js");
     const { model } = compileSaved(name, {
       ...run,
-      source: new Source(name, applyEdits(text, edits), others),
+      source: new Source(name, text, others),
+      files: run.files && files,
     }).compilation;
     if (model !== undefined) return { figure, variant: model };
   }

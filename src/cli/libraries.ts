@@ -2,7 +2,7 @@ import { realpathSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { importGraph } from "../base/sources/import-graph.js";
 import { attempt } from "../node/attempt.js";
-import { referencesIn } from "../steps/syntax/references.js";
+import { referencesIn, specOfPart } from "../steps/syntax/references.js";
 
 interface FoundSpec {
   readonly path: string;
@@ -12,14 +12,18 @@ interface FoundSpec {
   readonly declared: readonly string[];
 }
 
-/** Leaves out the files without models that a spec with models imports, directly or not. That spec tests them. */
+/**
+ * Leaves out the files without models that a spec with models imports, and the parts that a spec includes, directly or
+ * not. That spec tests them.
+ */
 export function withoutLibraries<T extends FoundSpec>(specs: readonly T[]): readonly T[] {
   if (specs.every(({ declared }) => declared.length > 0)) return specs;
+  const isPart = ({ text }: T): boolean => typeof text === "string" && specOfPart(text) !== undefined;
   const keyOf = (path: string): string => attempt(() => realpathSync.native(path)) ?? path;
   const texts = new Map(specs.map(({ path, text }) => [keyOf(path), text]));
   const imported = new Set<string>();
-  for (const { path: name, text, declared } of specs) {
-    if (typeof text !== "string" || declared.length === 0) continue;
+  for (const { path: name, text, declared } of specs.filter((each) => !isPart(each))) {
+    if (typeof text !== "string") continue;
     const identify = (path: string): string => keyOf(resolve(keyOf(dirname(name)), path));
     const read = (path: string): string => {
       const found = texts.get(identify(path));
@@ -27,7 +31,11 @@ export function withoutLibraries<T extends FoundSpec>(specs: readonly T[]): read
       return found;
     };
     const edges = importGraph({ name, text }, referencesIn, { read, identify }).flatMap((file) => file.edges);
-    for (const { reference, target } of edges) if (reference.kind === "import") imported.add(target.key);
+    for (const {
+      reference: { kind },
+      target,
+    } of edges)
+      if (kind === "include" || (kind === "import" && declared.length > 0)) imported.add(target.key);
   }
   return specs.filter(({ path, declared }) => declared.length > 0 || !imported.has(keyOf(path)));
 }

@@ -4,12 +4,16 @@ import type { OtherModel } from "../check/vacuity/taken-elsewhere.js";
 import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
+import { createFileReader } from "../node/files.js";
 import { moduleOf } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { isDoubt } from "../report/strict.js";
 import { plain } from "../report/style.js";
 import { type Compilation, declaredModels } from "../steps/compile.js";
+import { importOf } from "../steps/service/imports.js";
+import { includesIn, specOfPart } from "../steps/syntax/references.js";
+import { textsWithParts } from "../steps/syntax/spec-graph.js";
 import { withoutLibraries } from "./libraries.js";
 import type { Shard } from "./option-values.js";
 import { readSpec } from "./read-spec.js";
@@ -47,12 +51,13 @@ export class TestFile {
     configs: readonly string[],
     { part, parts }: Shard = { part: 1, parts: 1 },
     memory?: number,
+    root?: string,
   ): readonly TestSuite[] {
     let before = 0;
     const found = paths.map((path) => {
       const read = readWithin(memory, readSpec);
       const text = orCallError(() => read(path));
-      return { path, text, read, declared: typeof text === "string" ? declaredModels(text) : [] };
+      return { path, text, read, declared: typeof text === "string" ? modelsIn(path, text, root, read) : [] };
     });
     const specs = withoutLibraries(found).map(({ path, text, read, declared }) => {
       const models = declared.length === 0 ? [undefined] : declared;
@@ -95,6 +100,13 @@ export class TestFile {
   }
 }
 
+/** Returns the names of the models of a spec and its parts, without compiling it. A part by itself has none. */
+function modelsIn(path: string, text: string, root: string | undefined, read: typeof readSpec): readonly string[] {
+  if (specOfPart(text) !== undefined) return [];
+  if (includesIn(text).length === 0) return declaredModels(text);
+  return textsWithParts({ name: path, text }, { read: createFileReader(path, root, read) }).flatMap(declaredModels);
+}
+
 function configSuite(file: string): TestSuite {
   const model = parse(moduleOf(file)).name;
   const names = [{ file, model, line: undefined, isConfig: true, compilation: undefined, error: undefined }];
@@ -120,9 +132,11 @@ export function doubtsIn({ diagnostics, source }: FileCompilation<Outline>): str
   return doubts.length === 0 ? undefined : formatDiagnostics(doubts, source, plain).trimEnd();
 }
 
-/** Returns the line of the chosen model, or of the first error. */
+/** Returns the line of the chosen model, or of the first error. That of a model in a part is the line of `include`. */
 export function lineOf({ model, diagnostics, source }: Compilation): number | undefined {
   const error = diagnostics.find((each) => each.severity === "error" && each.source === undefined);
   const span = model?.chosen?.span ?? error?.span;
-  return span && source.position(span.start).line;
+  const { path } = source.fileAt(span?.start ?? 0);
+  const own = path === undefined ? span : importOf(path, source);
+  return own && source.position(own.start).line;
 }

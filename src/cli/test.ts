@@ -58,7 +58,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   if (command.junit !== undefined) refuseUnwritable(command.junit);
   checkResources(command.engine, command);
   const { specs, configs, skipped } = findTests(paths);
-  const files = TestFile.all(specs, configs, command.shard, command.memory);
+  const files = TestFile.all(specs, configs, command.shard, command.memory, command.root);
   const interrupt = new Interrupt();
   try {
     return await testFiles(files, skipped, command, interrupt.signal);

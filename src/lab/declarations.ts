@@ -18,7 +18,7 @@ export function answerNamesOf(d: Declaration): readonly Name[] {
 
 /** Returns the first words of a declaration: `invariant Fits`, `done when`. */
 export function headingOf(d: Declaration): string {
-  if (d.kind === "import") return `import "${d.file.text}"`;
+  if (d.kind === "import" || d.kind === "include") return `${d.kind} "${d.file.text}"`;
   if (d.kind === "progress") return `progress ${d.claim.text}`;
   if (!("name" in d)) return d.kind === "done" ? "done when" : d.kind;
   return `${d.kind === "claim" ? d.claim : d.kind === "macro" ? "def" : d.kind} ${d.name.text}`;

@@ -20,6 +20,12 @@ export function incompleteLab(span: Span, lacks: "answer" | "model"): Diagnostic
     : error("E0802", span, "this lab has no model, so it checks no answer", { hint: "add `model lab { holds … }`" });
 }
 
+export function labWithParts(span: Span): Diagnostic {
+  return error("E0802", span, "a lab cannot have parts: its handout is one file", {
+    hint: "move their declarations here, or to a spec for `import`",
+  });
+}
+
 export function uncheckedClaim(span: Span, name: string): Diagnostic {
   return error("E0802", span, `no model of this lab checks \`${name}\``, {
     hint: `add \`holds ${name}\` or \`fails ${name}\` to a model`,

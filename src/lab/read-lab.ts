@@ -39,6 +39,8 @@ export function readLab(text: string, { name, read }: Pick<CompileOptions, "name
   const refuse = (found: readonly Diagnostic[]) => ({ lab: undefined, diagnostics: inTextOrder(found), source });
   const { spec, diagnostics } = parse(source);
   if (spec === undefined) return refuse(diagnostics);
+  const other = spec.partOf ?? declarationsOf(spec.declarations, "include")[0];
+  if (other !== undefined) return refuse([errors.labWithParts(other.span)]);
   const compileModel = createTreeCompiler(spec, source, read);
   const models = declarationsOf(spec.declarations, "model");
   const compilations = (models.length === 0 ? [undefined] : models).map((d) => compileModel({ model: d?.name.text }));

@@ -163,8 +163,8 @@ function operatorMutants(e: ExprNode<"binary">, context: Context, parent: Expr |
     const [left, right] = (["left", "right"] as const).map((side) =>
       bracketed(source.slice(e[side].span), levelOfExpression(e[side]) < levelBeside(operator, side)),
     );
-    const before = source.text.slice(e.left.span.end, focus.start) || " ";
-    const after = source.text.slice(focus.end, e.right.span.start) || " ";
+    const before = source.slice({ start: e.left.span.end, end: focus.start }) || " ";
+    const after = source.slice({ start: focus.end, end: e.right.span.start }) || " ";
     const text = `${left}${before}${operator}${after}${right}`;
     return { ...replaced(source, focus, operator), ...rewritten(e, text, levelOf(operator), parent), focus };
   });
@@ -195,7 +195,7 @@ function droppedItems(items: readonly Node[], { source }: Context): readonly Mut
 
 export function operatorSpan({ left, right }: Pick<ExprNode<"binary">, "left" | "right">, { source }: Context): Span {
   const start = left.span.end;
-  const { tokens } = scan(source.text.slice(start, right.span.start));
+  const { tokens } = scan(source.slice({ start, end: right.span.start }));
   return { start: start + (tokens[0]?.span.start ?? 0), end: start + (tokens.at(-2)?.span.end ?? 0) };
 }
 

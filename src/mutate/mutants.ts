@@ -46,17 +46,23 @@ export function mutantsOf(
   return (declarations ?? systemOf(resolved))
     .filter((declaration) => !resolved.imported.has(declaration))
     .flatMap((declaration) => {
-      const mutants = distinct(declarationMutants(declaration, context), declaration.span, source);
+      const mutants = distinct(declarationMutants(declaration, context), declaration.span, resolved.source);
       const changedClaims = claims.get(declaration) ?? [];
       return mutants.map((mutant) => ({ ...mutant, changedClaims }));
     })
-    .sort((a, b) => a.focus.start - b.focus.start);
+    .sort((a, b) => a.focus.start - b.focus.start)
+    .map((mutant) => inOwnFile(mutant, resolved.source));
+}
+
+function inOwnFile(mutant: Mutant, table: Source): Mutant {
+  const { source, span } = table.locate(mutant.span);
+  return source === table ? mutant : { ...mutant, file: source.name, span, focus: table.locate(mutant.focus).span };
 }
 
 function distinct(mutants: readonly Mutant[], { start, end }: Span, source: Source): readonly Mutant[] {
-  const seen = new Set([source.text.slice(start, end)]);
+  const seen = new Set([source.slice({ start, end })]);
   return mutants.filter(({ span, replacement }) => {
-    const text = source.text.slice(start, span.start) + replacement + source.text.slice(span.end, end);
+    const text = source.slice({ start, end: span.start }) + replacement + source.slice({ start: span.end, end });
     return !seen.has(text) && seen.add(text);
   });
 }

@@ -77,7 +77,7 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
   if (tla !== undefined) sorted.sort((a, b) => Number(isPermissive(b)) - Number(isPermissive(a)));
   /** The worst change comes first. Each of TLA+ has a diff, and those of `.steps` are grouped by line. */
   const section = (title: string, noteOf: (outcome: Outcome) => string | false): (readonly string[])[] => {
-    const lines = new Map<number | Mutant, string[]>();
+    const lines = new Map<string | Mutant, string[]>();
     for (const { mutant, outcome } of sorted) {
       const note = noteOf(outcome);
       if (note === false) continue;
@@ -85,10 +85,12 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
         lines.set(mutant, diffBlock(sourceOf(mutant, report), mutant, note, style));
         continue;
       }
-      const { line, column } = source.position(mutant.focus.start);
-      const code = truncate(sanitize(source.line(line).trim()), MAX_CODE);
-      const block = lines.get(line) ?? [`${style.place(`${sanitize(source.name)}:${line}`)}: ${code}`];
-      lines.set(line, block);
+      const changed = sourceOf(mutant, report);
+      const { line, column } = changed.position(mutant.focus.start);
+      const code = truncate(sanitize(changed.line(line).trim()), MAX_CODE);
+      const place = `${sanitize(changed.name)}:${line}`;
+      const block = lines.get(place) ?? [`${style.place(place)}: ${code}`];
+      lines.set(place, block);
       block.push(
         `  ${style.faint(`column ${column}:`)} ${style.strong(sanitize(mutant.description))} (${sanitize(note)})`,
       );
@@ -122,7 +124,7 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
 }
 
 function sourceOf({ file = "" }: Mutant, { source, tla }: MutationReport): Source {
-  return tla?.files.get(file) ?? source;
+  return tla?.files.get(file) ?? source.others.find((each) => each.source.name === file)?.source ?? source;
 }
 
 function diffBlock(source: Source, mutant: Mutant, note: string, style: Style): string[] {

@@ -1,17 +1,19 @@
 import { isError } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
+import { Source } from "../base/source.js";
+import { storedReader } from "../base/sources/read-log.js";
 import { type CheckOptions, checkClaims } from "../check/check.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
+import { type CrashEdit, editFiles } from "../engine/crash-caveat.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { MAX_TRANSITIONS, transitionsOf } from "../lab/transitions.js";
 import { type Compilation, type CompileOptions, compile, createCompiler } from "../steps/compile.js";
-import { parseOnce } from "../steps/modules/load.js";
-import type { Declaration } from "../steps/syntax/ast.js";
+import { joinParts, parseOnce } from "../steps/modules/load.js";
 import { declarationsOf } from "../steps/syntax/visit.js";
 import type { Budget } from "./budget.js";
 import { type Baseline, baselineOf, checkMutant, describeCut } from "./check-mutant.js";
-import { applyMutant, type Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.js";
 import type { Outcome, Unnoticed } from "./outcome.js";
 
 /** The default limit for a model that expects only proofs. It may have infinitely many states. */
@@ -36,13 +38,28 @@ export interface Subject {
 /** Returns the subject for one model of a spec without errors. */
 export function specSubject(text: string, options: CompileOptions & Pick<CheckOptions, "claims">): Subject {
   const { claims } = options;
-  const original = parseOnce(text).spec?.declarations;
-  const bare = withoutProgress(text, original ?? []);
-  const compileMutant = (mutant: Mutant): Compilation => {
-    const compileIn = (whole: string) => createCompiler(applyMutant(whole, mutant), options, original)(options);
-    const compiled = compileIn(text);
+  const { spec } = parseOnce(text);
+  const main = new Source(options.name ?? "spec", text);
+  const joined = spec && joinParts(spec, main, options.read);
+  const [original, table] = [joined?.spec.declarations, joined?.source ?? main];
+  const files = table.others.map(({ path = "", source }) => ({ path, text: source.text }));
+  const blanks = declarationsOf(original ?? [], "progress").map(({ span }) => ({ span, text: "" }));
+  const compileMutant = ({ file, span: { start, end }, replacement }: Mutant): Compilation => {
+    const shift = table.others.find(({ source }) => source.name === file)?.start ?? 0;
+    const change = { span: { start: start + shift, end: end + shift }, text: replacement };
+    const compileWith = (edits: readonly CrashEdit[]): Compilation => {
+      const edited = editFiles(
+        edits.toSorted((a, b) => a.span.start - b.span.start),
+        table,
+        files,
+      );
+      const texts = storedReader(edited.files, options.read);
+      const read = Object.assign(texts, { identify: options.read?.identify ?? texts.identify });
+      return createCompiler(edited.text, { ...options, read }, original)(options);
+    };
+    const compiled = compileWith([change]);
     // A block may name a label or a branch that the mutant lacks. It may also give a definition its types.
-    return compiled.model === undefined && bare !== text ? compileIn(bare) : compiled;
+    return compiled.model === undefined && blanks.length > 0 ? compileWith([change, ...blanks]) : compiled;
   };
   const compare = comparerOf(() => present(compile(text, options).model), transitionsOf);
   return {
@@ -59,15 +76,6 @@ export function specSubject(text: string, options: CompileOptions & Pick<CheckOp
       return { ...outcome, difference: compare(model) };
     },
   };
-}
-
-/** Replaces the `progress` blocks by blanks, so that all offsets stay. */
-function withoutProgress(text: string, declarations: readonly Declaration[]): string {
-  return declarationsOf(declarations, "progress").reduce(
-    (rest, { span: { start, end } }) =>
-      rest.slice(0, start) + rest.slice(start, end).replace(/./g, " ") + rest.slice(end),
-    text,
-  );
 }
 
 /** Returns a function that compares the steps of a mutant with those of the original. Its first call lists these. */

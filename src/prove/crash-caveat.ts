@@ -1,7 +1,7 @@
 import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
 import { stepsOf } from "../check/further/crash-caveats.js";
-import { applyEdits, type CrashEdit, spanBefore } from "../engine/crash-caveat.js";
+import { type CrashEdit, editFiles, spanBefore } from "../engine/crash-caveat.js";
 import { expressionText } from "../engine/datum-text.js";
 import type { ClaimResult, CrashCaveat, FaultResult } from "../engine/result.js";
 import { findSharingRefinements } from "../steps/crashes/crash-at-done.js";
@@ -43,10 +43,10 @@ export async function findCrashCaveat(
 ): Promise<CrashCaveat | undefined> {
   const { input, model } = proved.problem;
   const { edits } = lastLabelRepair(findEndingProcesses(model), model);
-  const text = applyEdits(input.text, edits);
+  const edited = editFiles(edits, model.source, input.files ?? []);
   try {
-    const result = await prove({ ...input, text });
-    return caveatOf(result, proved, (span) => spanInSpec(edits, text, span, proved.model.source));
+    const result = await prove({ ...input, ...edited });
+    return caveatOf(result, proved, (span) => spanInSpec(edits, span, model.source, proved.model.source));
   } catch (error) {
     if (!(error instanceof ProofRefused)) throw error;
     return undecidedCaveat(proved, "the prover refuses the spec with a last label");
@@ -101,8 +101,9 @@ function describeSize({ size, constants }: ProofVerdict, { every }: ProofResult)
   return every && size !== undefined ? `${every.name} = ${size}` : undefined;
 }
 
-/** Maps a span of the edited text, or of a file after it, to the file table of the spec. */
-function spanInSpec(edits: readonly CrashEdit[], edited: string, span: Span, source: Source): Span {
-  const shift = source.text.length - edited.length;
-  return span.start > edited.length ? { start: span.start + shift, end: span.end + shift } : spanBefore(edits, span);
+/** Maps a span of the edited files to the file table of the spec. `proved` also has the lemmas after the main text. */
+function spanInSpec(edits: readonly CrashEdit[], edited: Span, proved: Source, source: Source): Span {
+  const span = spanBefore(edits, edited);
+  const shift = source.text.length - proved.text.length;
+  return span.start > proved.text.length ? { start: span.start + shift, end: span.end + shift } : span;
 }

@@ -35,8 +35,8 @@ export function errorsInRepairedSpec(
   );
   const inferred = inferTypes(resolved);
   const syntax = withBitOperators(found, inferred.typed, text, source);
-  // Imported files are not read here, and any name may come from them.
-  if (spec.declarations.some(({ kind }) => kind === "import")) return syntax;
+  // Other files are not read here, and any name may come from them.
+  if (spec.partOf || spec.declarations.some(({ kind }) => kind === "import" || kind === "include")) return syntax;
   const types = declaring.some(mayDeclareTypes) ? [] : inferred.diagnostics;
   const guessedNames = new Set(declaring.flatMap((piece) => piece.match(/[\p{L}\p{M}\d_]+/gu) ?? []));
   const isReliable = (span: Span): boolean => {

@@ -2,6 +2,7 @@ import { type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
 import { isStackOverflow } from "../base/limits.js";
 import { isOverlapping, Source } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
+import { resolvePath } from "../base/sources/paths.js";
 import type { Read } from "../base/sources/read-log.js";
 import { proofWithMemory } from "../base/whole-steps.js";
 import { evaluateConstants, examineRefinements } from "../typed/interpreter/semantics/abstract-program.js";
@@ -10,12 +11,14 @@ import { errorsInRepairedSpec } from "./check-repaired-spec.js";
 import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
 import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
+import { partByItself } from "./errors/parts.js";
 import { asErrorOfProof } from "./errors/proofs.js";
 import { findPartialModulo } from "./errors/warnings.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import { withMemory } from "./memory/memory.js";
 import { findNonAtomicSteps } from "./memory/non-atomic-steps.js";
 import { type Model, withDeadlockAllowed } from "./model.js";
+import { joinParts } from "./modules/load.js";
 import { resolveNames } from "./names/resolve-names.js";
 import { runHeadErrors } from "./runs/heads.js";
 import type { Spec } from "./syntax/ast.js";
@@ -34,9 +37,9 @@ import type { TypedSpec } from "./typing/typed-spec.js";
 export interface CompileOptions extends ModelChoice {
   readonly name?: string;
   /**
-   * Returns the text of a file that an `import` or a `refines` names. The path is relative to this spec, whichever file
-   * names it. Throws an `Error` with the reason if there is none. If one file can have several paths, as with links,
-   * give the function a member `identify` that returns one key for all of them.
+   * Returns the text of a file that an `import`, an `include` or a `refines` names. The path is relative to this spec,
+   * whichever file names it. Throws an `Error` with the reason if there is none. If one file can have several paths, as
+   * with links, give the function a member `identify` that returns one key for all of them.
    */
   readonly read?: Read;
   /** Also warns about steps that make several accesses of shared variables at once. */
@@ -109,9 +112,13 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
     const wrong = toCompilation(undefined, [], file, errors);
     return () => wrong;
   }
-  const ofRuns = runHeadErrors(parsed.spec);
-  if (ofRuns.length > 0) return () => toCompilation(undefined, [], file, ofRuns);
-  return createTreeCompiler({ ...parsed.spec, original }, file, read);
+  const { partOf } = parsed.spec;
+  if (partOf !== undefined)
+    return () => toCompilation(undefined, [], file, [partByItself(partOf.span, resolvePath(file.name, partOf.text))]);
+  const { spec, source, diagnostics } = joinParts(parsed.spec, file, read);
+  const errors = diagnostics.length > 0 ? diagnostics : runHeadErrors(spec);
+  if (errors.length > 0) return () => toCompilation(undefined, [], source, errors);
+  return createTreeCompiler({ ...spec, original }, source, read);
 }
 
 export type Compiler = (
@@ -122,7 +129,7 @@ export function compileTree(spec: Spec, file: Source, options: CompileOptions = 
   return createTreeCompiler(spec, file, options.read)(options);
 }
 
-/** `examined`: the names and types of the spec, if they are known. */
+/** `spec` has no `include`: see `joinParts`. `examined`: the names and types of the spec, if they are known. */
 export function createTreeCompiler(
   spec: Spec,
   file: Source,
@@ -200,7 +207,7 @@ function constantEndingAt(end: number, model: Model | undefined): unknown {
 function lowerChosen(typed: TypedSpec, { spec, model }: Chosen, source: Source, every?: readonly string[]): Lowered {
   const memory = memoryChoiceOf(model);
   if (memory !== undefined && every !== undefined) {
-    const whole = findWholeModel(spec, source.text, model?.name.text);
+    const whole = findWholeModel(spec, source, model?.name.text);
     return { model: undefined, diagnostics: [proofWithMemory(memory.span, source.name, whole)] };
   }
   const lowered = lowerToIr(typed, model, source, evaluateConstants, every);

@@ -1,7 +1,7 @@
 import { editableFiles } from "../../spec-texts.js";
 import type { Session } from "../session/session.js";
 
-/** The files of a TLA+ model, of which the editor shows one. */
+/** The files of a TLA+ model or of a spec with parts, of which the editor shows one. */
 export function FileTabs({ session }: { readonly session: Session }) {
   const names = editableFiles(session.spec.value);
   if (names.length === 1) return null;

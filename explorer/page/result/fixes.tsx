@@ -3,7 +3,7 @@ import { rangeOf, spanOf } from "../../../src/base/editor/positions.js";
 import { Source } from "../../../src/base/source.js";
 import { applyRepair } from "../../../src/report/advice/suggestion.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
-import { editableFiles, isTla, textOf } from "../../spec-texts.js";
+import { editableFiles, isTla, seenFrom, textOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { Diagnosed } from "../../worker/language-service.js";
 import type { SpecError } from "../../worker/spec-error.js";
@@ -15,7 +15,7 @@ import { type Latest, useLatest } from "./use-latest.js";
 type Fixes = Latest<readonly CodeAction[]>;
 
 export function diagnoseFile({ workers: { service } }: Session, spec: SpecInput, file: string): Promise<Diagnosed> {
-  return isTla(spec) ? service.call("diagnoseTla", { spec, file }) : service.call("diagnose", spec);
+  return isTla(spec) ? service.call("diagnoseTla", { spec, file }) : service.call("diagnose", seenFrom(spec, file));
 }
 
 /** Returns the fixes in the files that have these errors. An embedded page leaves them to the editor of its host. */

@@ -1,7 +1,7 @@
 import { effect } from "@preact/signals";
 import type { CheckResult, Trace } from "everystep";
 import { Source } from "../../../src/base/source.js";
-import { isTla, textOf } from "../../spec-texts.js";
+import { textOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { Session } from "./session.js";
 
@@ -71,7 +71,7 @@ export function followHost(session: Session): void {
   effect(() => {
     const shown = session.shown.value;
     if (shown === undefined) return;
-    const file = isTla(shown.spec) ? shown.view.takenIn : undefined;
+    const file = shown.view.takenIn;
     const source = new Source("", textOf(shown.spec, file ?? shown.spec.file));
     const placed = ({ start, end }: { readonly start: number; readonly end: number }) => {
       const [from, to] = [source.position(start), source.position(end)];

@@ -98,7 +98,7 @@ function isInfinite(type: Type): boolean {
 
 function isFreeName(letter: string, { source }: Outline): boolean {
   const declaration = `(\\b(var|const|def|channel|type\\s+\\w+\\s*=)|\\|)\\s*\\b${letter}\\b`;
-  return /^[a-z]$/.test(letter) && !new RegExp(declaration).test(source.text);
+  return /^[a-z]$/.test(letter) && !new RegExp(declaration).test(source.allText);
 }
 
 interface Start {

@@ -5,8 +5,10 @@ import { LINE_END, Source } from "../../base/source.js";
 import { languageOfFile } from "../../engine/language.js";
 import { loadTla } from "../../languages.js";
 import { everyChoices } from "../../prove/table/every-choices.js";
-import { compile } from "../../steps/compile.js";
-import { otherFiles } from "../../steps/syntax/spec-graph.js";
+import { compile, declaredModels } from "../../steps/compile.js";
+import { resolveUri } from "../../steps/service/document.js";
+import { includesIn, specOfPart } from "../../steps/syntax/references.js";
+import { otherFiles, textsWithParts } from "../../steps/syntax/spec-graph.js";
 import type { CheckRequest } from "./check-process.js";
 import type { Documents } from "./documents.js";
 import { headerOffset, isConfig, pairOf, partnersOf, type ReadText, readModel } from "./tla-models.js";
@@ -23,11 +25,24 @@ export interface ListedModel {
 export function modelsOf(documents: Documents, uri: string): readonly ListedModel[] {
   if (languageOfFile(uri) === "tla") return tlaModelsOf(documents, uri);
   if (documents.isTla(uri)) return [];
-  const models = documents.service.symbols(uri).filter(({ detail }) => detail === "model");
-  if (models.length > 0) return models.map(({ name, range }) => ({ name, range }));
+  if (specOfPart(documents.text(uri) ?? "") !== undefined) return [];
+  const own = documents.service.symbols(uri).filter(({ detail }) => detail === "model");
+  const models = [...own.map(({ name, range }) => ({ name, range })), ...includedModels(documents, uri)];
+  if (models.length > 0) return models.toSorted((one, other) => one.range.start.line - other.range.start.line);
   const line = (documents.text(uri) ?? "").split(LINE_END).findIndex((text) => /^\s*spec\s/.test(text));
   const range = { start: { line, character: 0 }, end: { line, character: 4 } };
   return line < 0 ? [] : [{ name: undefined, range }];
+}
+
+/** The models of a part stand at its `include`. */
+function includedModels(documents: Documents, uri: string): readonly ListedModel[] {
+  const source = new Source(uri, documents.text(uri) ?? "");
+  const read = (path: string): string => documents.text(resolveUri(uri, path)) ?? "";
+  return includesIn(source.text).flatMap(({ path, span }) =>
+    textsWithParts({ name: uri, text: read(path), path }, { read })
+      .flatMap(declaredModels)
+      .map((name) => ({ name, range: rangeOf(source, span) })),
+  );
 }
 
 function tlaModelsOf(documents: Documents, uri: string): readonly ListedModel[] {

@@ -38,8 +38,10 @@ function placesInSpec({ source, chosen, actions, processes }: Model, uri: string
     const label = processes.find(({ name }) => name === step.name)?.labels.find(({ name }) => name === step.from);
     return (label?.copyOf?.calls.find(({ isBuiltIn }) => isBuiltIn) ?? label)?.span;
   };
+  const pathOfModel = chosen && otherFile(chosen.span);
+  const ofModel = pathOfModel === undefined ? chosen?.span : importOf(pathOfModel, source);
   return {
-    start: chosen?.span ?? { start: Math.max(0, source.text.search(/^spec\b/m)), end: source.text.length },
+    start: ofModel ?? { start: Math.max(0, source.text.search(/^spec\b/m)), end: source.text.length },
     otherFile,
     mention: (path) => importOf(path, source),
     ofStep: (step) =>

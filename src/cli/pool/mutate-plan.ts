@@ -53,7 +53,9 @@ function planSteps(source: Source, model: Model, options: PlanOptions): Plan | u
   const setup = { name, text, files, isLab: isLab(text), model: options.model, constants, claims, checksDeadlock };
   const mutants = setup.isLab ? mutantsOfLab(setup, options) : mutantsOfSpec(source, model, claims);
   const growing = setup.isLab ? undefined : endlessVariantOf(model, [])?.growing;
-  return mutants && { source, isLab: setup.isLab, setup, mutants, growing };
+  return (
+    mutants && { source: new Source(name, text, model.source.others), isLab: setup.isLab, setup, mutants, growing }
+  );
 }
 
 async function planTla(model: Outline, options: PlanOptions): Promise<Plan> {

@@ -93,17 +93,17 @@ export function adviseOnModel({ claims }: CheckResult, { chosen, source }: Outli
     const claim = claims.find(({ name }) => expected.kind === "fails" && name === expected.claim);
     if (!claim?.status.startsWith("holds")) return [];
     const text = `holds ${claim.name}${claim.within.length === 0 ? "" : ` within ${claim.within.join(", ")}`}`;
+    const advice = sanitize(
+      `If you have repaired the design, and not just excluded the trace, write \`${text}\` in the model.`,
+    );
+    // A model in another file gets no button.
+    if (expected.span.end > source.text.length) return { text: advice };
     // The claim may be one of a list: `fails A, B in 4 steps, C`.
     const { start, end } = expected.span;
     const head = source.text.slice(0, start).trimEnd();
     const [tail = "", comma] = /^(?:\s+in\s+[\d_]+\s+steps?)?(\s*,)?/.exec(source.text.slice(end)) ?? [];
     const span = { start: head.replace(/(fails|,)$/, "").length, end: end + tail.length };
     const written = `${head.endsWith(",") ? "  " : ""}${text}${comma ? "  fails" : ""}`;
-    return {
-      text: sanitize(
-        `If you have repaired the design, and not just excluded the trace, write \`${text}\` in the model.`,
-      ),
-      repair: { label: "Update the model", span, text: written },
-    };
+    return { text: advice, repair: { label: "Update the model", span, text: written } };
   });
 }

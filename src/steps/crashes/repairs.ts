@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Source, Span } from "../../base/source.js";
+import { lineAt } from "../../base/sources/locate.js";
 import type { CrashEdit, CrashRepair } from "../../engine/crash-caveat.js";
 import type { Model } from "../model.js";
 import { crashOf } from "../processes/labels.js";
@@ -100,7 +101,7 @@ export function stopCrashesRepair({ source, tree }: Model): CrashRepair {
     advice:
       `To require a path without a crash, add \`${variable}\` and \`${action}\`. ` +
       `Then begin ${crashes.length > 1 ? "each " : ""}\`on crash\` with \`${guard}\`.`,
-    edits: [...guards, insert(source.text.trimEnd().length, `\n\n${variable}\n${action}`)],
+    edits: inTextOrder([...guards, insert(source.text.trimEnd().length, `\n\n${variable}\n${action}`)]),
   };
 }
 
@@ -117,7 +118,9 @@ function insert(offset: number, text: string): CrashEdit {
 }
 
 /** Returns a line break with the indentation of a statement that begins its line, and otherwise two blanks. */
-function separatorBefore(offset: number, source: Source): string {
+function separatorBefore(inTable: number, table: Source): string {
+  const { source, start } = table.fileAt(inTable);
+  const offset = inTable - start;
   const before = source.text.slice(source.lineStart(source.lineOf(offset)), offset);
   return before.trim() === "" ? `\n${before}` : "  ";
 }
@@ -129,6 +132,7 @@ function inTextOrder(edits: readonly CrashEdit[]): CrashEdit[] {
 }
 
 function linesOf(edits: readonly CrashEdit[], source: Source): string {
-  const lines = new Set(inTextOrder(edits).map(({ span }) => source.lineOf(span.start)));
+  const places = inTextOrder(edits).map(({ span }) => lineAt(source, span.start));
+  const lines = new Set(places.map(({ line, file }) => (file === undefined ? `${line}` : `${line} of ${file}`)));
   return `in ${lines.size === 1 ? "line" : "lines"} ${[...lines].join(", ")}`;
 }

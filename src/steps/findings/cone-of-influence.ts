@@ -4,6 +4,7 @@ import { AccessWalk, type StateAccess } from "../../typed/ir/analysis/accesses.j
 import type { Action, Block, Expr, Model, Process, Statement } from "../../typed/ir/ir.js";
 import { fairnessExprsOf, initialExprOf, slotsWrittenIn, statementsIn } from "../../typed/program/program.js";
 import { summaryOf } from "../../typed/values/evaluation-rules.js";
+import { isImported } from "../model.js";
 
 /*
  * Finds the declarations that no claim depends on. The dependencies are overestimated, so that no declaration is
@@ -24,8 +25,7 @@ export function findUnrelated(model: Model): Finding[] {
     return [{ kind: "no claim depends on", what: role.kind === "channel" ? "channel" : "variable", name, span }];
   });
   const constants = model.constants.flatMap(({ name, inTypes, span }, index): Finding[] => {
-    const isImported = model.source.fileAt(span.start).path !== undefined;
-    if (inTypes || isImported || needed.constants.has(index)) return [];
+    if (inTypes || isImported(span, model) || needed.constants.has(index)) return [];
     return [{ kind: "no claim depends on", what: "constant", name, span }];
   });
   return [...constants, ...variables].sort((left, right) => left.span.start - right.span.start);

@@ -18,7 +18,7 @@ export function endVariant(model: Model): EndVariant | undefined {
   if (processes.some((each, index) => present(members[index]).length > 0 && !mayEnd(each))) return undefined;
   const { span } = declaration;
   let name = NAME;
-  for (let count = 2; source.text.includes(name); count++) name = `${NAME}${count}`;
+  for (let count = 2; source.allText.includes(name); count++) name = `${NAME}${count}`;
   const claim = claimOf(name, toOneLine(source.slice(span)).replace(/^done when ?/, ""), model);
   const listing =
     model.chosen?.expectations.length || model.chosen?.proofs?.length ? `, and list ${name} in the model` : "";

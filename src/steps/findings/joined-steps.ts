@@ -2,7 +2,7 @@ import type { AddedLabels } from "../../base/joined-code.js";
 import { present } from "../../base/present.js";
 import { isInside, Source } from "../../base/source.js";
 import { storedReader } from "../../base/sources/read-log.js";
-import { applyEdits, type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
+import { type CrashEdit, editFiles, spanBefore } from "../../engine/crash-caveat.js";
 import type { LabelVariant } from "../../engine/language.js";
 import type { ClaimResult, Trace, TraceStep } from "../../engine/result.js";
 import type { Claim, Expr, Label } from "../../typed/ir/ir.js";
@@ -10,6 +10,7 @@ import { replaceExprs } from "../../typed/ir/replace.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { compileTree } from "../compile.js";
 import { choiceOf, type Model, withDeadlockAllowed } from "../model.js";
+import { joinParts } from "../modules/load.js";
 import type { Spec } from "../syntax/ast.js";
 import { parse } from "../syntax/parse.js";
 import { statementsOf } from "./ending.js";
@@ -80,19 +81,12 @@ export function isLiveness({ kind, predicate }: Claim, { definitions }: Pick<Mod
 
 /** The edits may be in any file of the model. */
 export function parseWith(edits: readonly CrashEdit[], model: Model) {
-  const { source, tree } = model;
-  const editedFileAt = (start: number): string => {
-    const own = edits.filter(({ span }) => source.fileAt(span.start).start === start);
-    const local = own.map(({ span, text }) => ({ span: source.locate(span).span, text }));
-    return applyEdits(source.fileAt(start).source.text, local);
-  };
-  const files = tree.files.map((file) => {
-    const imported = source.others.find(({ path }) => path === file.path);
-    return imported === undefined ? file : { ...file, text: editedFileAt(imported.start) };
-  });
+  const { text, files } = editFiles(edits, model.source, model.tree.files);
   const options = { read: storedReader(files), ...choiceOf(model) };
-  const file = new Source(source.name, editedFileAt(0));
-  return { spec: parse(file).spec, file, options };
+  const file = new Source(model.source.name, text);
+  const { spec } = parse(file);
+  const joined = spec && joinParts(spec, file, options.read);
+  return { spec: joined?.diagnostics.length === 0 ? joined.spec : undefined, file: joined?.source ?? file, options };
 }
 
 /** Returns undefined if the result has errors. */

@@ -53,7 +53,7 @@ class Sums {
 
   constructor(model: Model) {
     this.#model = model;
-    const words = new Set(model.source.text.match(/\w+/g));
+    const words = new Set(model.source.allText.match(/\w+/g));
     this.#isTaken = (word) => words.has(word);
     const visit = (node: Expr | Statement): void => this.#visit(node);
     const visitAll = (expr: Expr | undefined) => expr && eachExpr(expr, visit);

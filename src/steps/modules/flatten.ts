@@ -64,7 +64,7 @@ export function flatten({ root, imported }: Loaded, shared: readonly Part[]): Fl
     rename(name, unique);
   }
   const declarations = parts.flatMap((part) => part.declarations);
-  return { spec: imported.length === 0 ? root.spec : { ...root.spec, declarations }, parts };
+  return { spec: { ...root.spec, declarations }, parts };
 }
 
 function prefixesOf(root: Module, imported: readonly Module[]): ReadonlyMap<Module, string> {

@@ -1,15 +1,16 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { Source, type Span } from "../../base/source.js";
 import { type GraphFile, importGraph, type Reference } from "../../base/sources/import-graph.js";
-import { normalizePath } from "../../base/sources/paths.js";
-import type { ReadLog } from "../../base/sources/read-log.js";
+import { normalizePath, resolvePath } from "../../base/sources/paths.js";
+import { type Read, ReadLog } from "../../base/sources/read-log.js";
 import { importCycle, importedTwice, unreadableImport } from "../errors/imports.js";
+import { notASpec } from "../errors/parts.js";
 import type * as ast from "../syntax/ast.js";
 import { type Parsed, parse } from "../syntax/parse.js";
-import { declarationsOf } from "../syntax/visit.js";
+import { includeParts } from "./parts.js";
 import { SYNC_FILE, SYNC_TEXT } from "./sync.js";
 
-/** A parsed file. Its spans are offsets of the file table. */
+/** A parsed file, with the declarations of its parts. Its spans are offsets of the file table. */
 export interface Module {
   /** See `GraphFile`. */
   readonly key: string;
@@ -33,15 +34,30 @@ export interface Loaded {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Reads and parses all that a spec imports. `path` is that of the spec, unless it is the main file. */
+/** A spec with the declarations of its parts, and the file table that has them. */
+export interface Joined extends Pick<Loaded, "source" | "diagnostics"> {
+  readonly spec: ast.Spec;
+}
+
+/** Replaces each `include`, for callers that need all declarations before they resolve names. */
+export function joinParts(spec: ast.Spec, table: Source, read: Read | undefined): Joined {
+  if (!spec.declarations.some(({ kind }) => kind === "include")) return { spec, source: table, diagnostics: [] };
+  const { root, source, diagnostics } = loadModules(spec, table, new ReadLog(table.name, read));
+  return { spec: root.spec, source, diagnostics };
+}
+
+/**
+ * Reads and parses all that a spec includes and imports. `path` is that of the spec, unless it is the main file. If the
+ * main file is a part, as in an editor, the root is the spec that it names.
+ */
 export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?: string): Loaded {
   const references = (text: string, isRoot: boolean): readonly Reference[] => {
-    const declarations = (isRoot ? spec : parseOnce(text).spec)?.declarations ?? [];
-    return declarationsOf(declarations, "import").map(({ file }) => ({
-      path: file.text,
-      span: file.span,
-      builtIn: normalizePath(file.text) === SYNC_FILE ? SYNC_TEXT : undefined,
-    }));
+    const tree = isRoot ? spec : parseOnce(text).spec;
+    const named = (tree?.declarations ?? []).filter((d) => d.kind === "import" || d.kind === "include");
+    const whole = isRoot && spec.partOf ? [{ path: spec.partOf.text, span: spec.partOf.span }] : [];
+    const builtIn = ({ kind, file }: (typeof named)[number]) =>
+      kind === "import" && normalizePath(file.text) === SYNC_FILE ? SYNC_TEXT : undefined;
+    return [...whole, ...named.map((d) => ({ path: d.file.text, span: d.file.span, builtIn: builtIn(d) }))];
   };
   const [first] = importGraph({ name: files.name, text: table.text, ...(path && { path }) }, references, files);
   const modules = new Map<GraphFile, Module | undefined>();
@@ -49,8 +65,12 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
   /** The imports that are being followed, the outermost first. */
   const chain: { readonly file: GraphFile; readonly span: Span }[] = [];
   let source = table;
+  // The parts of a joined spec are not read again.
+  for (const each of table.others) if (each.path !== undefined) files.record(each.path, each.source.text);
 
-  const load = (file: GraphFile, text: string): Module | undefined => {
+  const treeOf = (file: GraphFile): ast.Spec | undefined => {
+    if (file === first) return spec;
+    const { text = "" } = file;
     // A saved run keeps its meaning if the built-in file changes, or the user adds a file of that name.
     if (text === SYNC_TEXT) files.record(file.path, text);
     // The table of a compiled model already has the file.
@@ -60,7 +80,14 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
     if (known === undefined) source = source.withFile(own, file.path);
     const parsed = parseOnce(text);
     diagnostics.push(...parsed.diagnostics.map((each) => ({ ...each, source: own })));
-    return parsed.spec && link(file, shiftedCopy(parsed.spec, start));
+    return parsed.spec && shiftedCopy(parsed.spec, start);
+  };
+
+  const load = (target: GraphFile, file: ast.ImportDeclaration["file"]): Module | undefined => {
+    const tree = treeOf(target);
+    if (tree?.partOf === undefined) return tree && link(target, tree);
+    diagnostics.push(notASpec(file, resolvePath(target.path, tree.partOf.text)));
+    return undefined;
   };
 
   const follow = (target: GraphFile, { file }: ast.ImportDeclaration): Module | undefined => {
@@ -69,22 +96,22 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
       diagnostics.push(importCycle(chain.slice(again).map(({ file: { path }, span }) => ({ path, span }))));
     } else if (target.text === undefined) {
       diagnostics.push(unreadableImport(file.span, file.text, target.problem ?? ""));
-    } else if (!modules.has(target)) modules.set(target, load(target, target.text));
+    } else if (!modules.has(target)) modules.set(target, load(target, file));
     return modules.get(target);
   };
 
-  const link = (file: GraphFile, tree: ast.Spec): Module => {
+  const link = (file: GraphFile, own: ast.Spec): Module => {
+    const whole = includeParts(file, own, treeOf, diagnostics);
     const imports: Import[] = [];
-    for (const [at, declaration] of declarationsOf(tree.declarations, "import").entries()) {
-      const target = file.edges[at]?.target;
+    for (const [declaration, target] of whole.imports) {
       chain.push({ file, span: declaration.file.span });
-      const module = target && follow(target, declaration);
+      const module = follow(target, declaration);
       chain.pop();
       const earlier = imports.find((each) => each.module === module);
       if (earlier !== undefined) diagnostics.push(importedTwice(declaration, earlier.declaration));
       else if (module !== undefined) imports.push({ declaration, module });
     }
-    return { key: file.key, path: file.path, spec: tree, imports };
+    return { key: file.key, path: file.path, spec: whole.spec, imports };
   };
 
   const root = link(first, spec);

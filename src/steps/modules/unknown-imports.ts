@@ -37,7 +37,10 @@ export function explainUnknown(diagnostic: Diagnostic, parts: readonly Part[], s
   const hasName = (part: Part): boolean => part.names.has(name) && !part.exports.withheld.has(name);
   const nearby = direct.find(({ part }) => hasName(part))?.declaration;
   if (nearby !== undefined) return withHint(`write \`${nearby.alias ? `${nearby.alias.text}.` : ""}${name}\``);
-  if (direct.some(({ declaration }) => declaration.alias?.text === written))
+  const aliased = direct.find(({ declaration }) => declaration.alias?.text === written)?.declaration;
+  if (aliased && source.fileAt(aliased.span.start).start !== source.fileAt(span.start).start)
+    return withHint(`each file that writes \`${written}.name\` needs the line \`import … as ${written}\``);
+  if (aliased)
     return withHint(`\`${written}\` is an alias: write \`${written}.name\`, without blanks, for a name of its file`);
   const bare = direct.find(({ part, declaration }) => !declaration.alias && part.module.spec.name.text === written);
   if (bare !== undefined) return withHint(`leave out \`${written}.\`, or add \`as ${written}\` to the import`);

@@ -106,6 +106,7 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
       ];
     }
     case "import":
+    case "include":
       return [];
     case "refines":
       return check(oneState("a refinement mapping", false, true));

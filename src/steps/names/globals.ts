@@ -56,6 +56,7 @@ function symbolsOf(r: NameResolver, d: ast.Declaration): readonly (readonly [ast
     case "constraint":
       return [[d.name, { kind: "constraint", name: d.name.text, declaration: d }]];
     case "import":
+    case "include":
     case "assume":
     case "init":
     case "fairness":

@@ -2,6 +2,7 @@ import { exceedsMemory } from "../../base/call-error.js";
 import { isError } from "../../base/diagnostic.js";
 import { Source } from "../../base/source.js";
 import type { Files } from "../../base/sources/import-graph.js";
+import { resolvePath } from "../../base/sources/paths.js";
 import {
   invalidAbstractSpec,
   mappedTwice,
@@ -11,6 +12,7 @@ import {
   unreadableAbstract,
 } from "../errors/claims.js";
 import { stepArguments } from "../errors/names.js";
+import { notASpec } from "../errors/parts.js";
 import { processUse } from "../errors/suggested-uses.js";
 import { parseOnce } from "../modules/load.js";
 import type * as ast from "../syntax/ast.js";
@@ -37,6 +39,10 @@ export function readAbstract(
   if (text === undefined) return undefined;
   const source = new Source(file, text);
   const parsed = parseOnce(text);
+  if (parsed.spec?.partOf !== undefined) {
+    r.report(notASpec(d.file, resolvePath(file, parsed.spec.partOf.text)));
+    return undefined;
+  }
   const resolved = parsed.spec === undefined ? undefined : resolveAbstract(parsed.spec, source);
   const errors = [...parsed.diagnostics, ...(resolved?.diagnostics ?? [])].filter(isError);
   if (errors.length === 0) return resolved?.resolved;

@@ -233,7 +233,8 @@ function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementN
   if (symbol?.kind !== "macro") {
     const similar =
       symbol === undefined ? suggest(use.name.text, [...r.namesOf("macro", "procedure"), "skip"]) : undefined;
-    if (r.spec.declarations.some(({ kind }) => kind === "import") || r.diagnostics.every((each) => !isError(each)))
+    const hasOtherFiles = r.spec.declarations.some(({ kind, span }) => kind === "import" || span.end > r.spec.span.end);
+    if (hasOtherFiles || r.diagnostics.every((each) => !isError(each)))
       r.report(unknownMacro(use.name, symbol, similar));
     return;
   }

@@ -8,6 +8,7 @@ import { TypeDescriber } from "../typing/describe-types.js";
 import { Unifier } from "../typing/unify.js";
 import { editorDiagnostics } from "./diagnostics.js";
 import type { Analysis, SpecDocument } from "./document.js";
+import { isOwn } from "./imports.js";
 
 /** Returns the fixes that the compiler builds for the errors in a part of the text. Each may have several edits. */
 export function builtFixesIn(document: SpecDocument, { start, end }: Span): readonly CodeAction[] {
@@ -16,7 +17,8 @@ export function builtFixesIn(document: SpecDocument, { start, end }: Span): read
     const { span } = diagnostic;
     const build = diagnostic.source === undefined ? fixOf(diagnostic) : undefined;
     if (build === undefined || span === undefined || span.start > end || span.end < start) return [];
-    const fix = build(source, new RepairWriter(analysis.typed, new TypeDescriber(new Unifier())));
+    const fix = build(analysis.resolved.source, new RepairWriter(analysis.typed, new TypeDescriber(new Unifier())));
+    if (!fix.edits.every((edit) => isOwn(edit.span, source))) return [];
     const edits = fix.edits.toSorted((a, b) => a.span.start - b.span.start || a.span.end - b.span.end);
     const edited = edits.reduceRight(
       (text, edit) => text.slice(0, edit.span.start) + edit.text + text.slice(edit.span.end),

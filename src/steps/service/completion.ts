@@ -29,7 +29,7 @@ const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMe
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
-  "always done constraint show refines model import narration procedure progress linearizable atomic";
+  "always done constraint show refines model import include narration procedure progress linearizable atomic";
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
@@ -180,7 +180,9 @@ class Completion {
       case "new name":
         return [];
       case "declaration":
-        return keywords(this.analysis.parsed.tokens[0]?.text === "spec" ? DECLARATIONS : `spec ${DECLARATIONS}`);
+        return keywords(
+          /^(spec|part)$/.test(this.analysis.parsed.tokens[0]?.text ?? "") ? DECLARATIONS : `spec ${DECLARATIONS}`,
+        );
       case "operator or declaration":
         return keywords(`${OPERATORS} ${DECLARATIONS}`);
       case "initial value":
@@ -197,7 +199,7 @@ class Completion {
         return this.#symbols(expected);
       case "constraint": {
         const hasBound = visibleNames(this.analysis.resolved).some(isLinearizable);
-        const hasMemory = hasMemoryModel(this.analysis.parsed.spec);
+        const hasMemory = hasMemoryModel(this.analysis.whole);
         return [
           ...this.#symbols("constraint"),
           ...(hasBound ? keywords("pending") : []),

@@ -6,6 +6,7 @@ import type { CodeAction, EditorDiagnostic, Location } from "../../base/editor/p
 import type { Source, Span } from "../../base/source.js";
 import { fixOf } from "../errors/fixes.js";
 import { SYNC_TEXT } from "../modules/sync.js";
+import { specOfPart } from "../syntax/references.js";
 import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
 import { importOf } from "./imports.js";
 
@@ -24,7 +25,8 @@ export function editorDiagnostics(
     const { source, span = START } = diagnostic;
     if (source === undefined) return [inOwnFile(diagnostic, table, uri)];
     const path = pathOf(source, table);
-    if (path === undefined) return [];
+    // A part does not repeat the warnings of the other files.
+    if (path === undefined || (diagnostic.severity !== "error" && specOfPart(table.text) !== undefined)) return [];
     const shown = inOwnFile(diagnostic, table, uri);
     const cause = { location: { uri: resolveUri(uri, path), range: shown.range }, message: diagnostic.message };
     return {

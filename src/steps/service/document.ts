@@ -6,6 +6,7 @@ import { type Compilation, createTreeCompiler } from "../compile.js";
 import type { Read } from "../names/refinement.js";
 import { resolveNames } from "../names/resolve-names.js";
 import type { ResolvedSpec } from "../names/symbols.js";
+import type { Spec } from "../syntax/ast.js";
 import { tracedText } from "../syntax/recovery/repaired-text.js";
 import { inferTypes } from "../typing/infer-types.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
@@ -40,6 +41,11 @@ export class Analysis {
 
   get resolved(): ResolvedSpec {
     return this.resolving.resolved;
+  }
+
+  /** The spec with all its parts, also if this text is one of them. */
+  get whole(): Spec {
+    return this.resolved.parts.at(-1)?.module.spec ?? this.parsed.spec;
   }
 
   get typed(): TypedSpec {
@@ -97,8 +103,8 @@ export class Analysis {
     const { spec, diagnostics, repaired } = this.parsed;
     const { source } = this;
     if (diagnostics.length === 0) {
-      const examined = { spec, resolved: this.resolving, typed: this.#inferred };
-      return createTreeCompiler(spec, source, undefined, examined)({ model: this.chosenModel });
+      const examined = { spec: this.whole, resolved: this.resolving, typed: this.#inferred };
+      return createTreeCompiler(this.whole, this.resolved.source, undefined, examined)({ model: this.chosenModel });
     }
     const text = repaired && { ...tracedText(source.text), broken: repaired };
     const all = text === undefined ? diagnostics : errorsInRepairedSpec({ spec, text }, source, diagnostics);
@@ -107,7 +113,7 @@ export class Analysis {
 
   /** The name of the chosen model, as long as the text has one of that name. */
   get chosenModel(): string | undefined {
-    const { declarations } = this.parsed.spec;
+    const { declarations } = this.whole;
     return declarations.some((each) => each.kind === "model" && each.name.text === this.model) ? this.model : undefined;
   }
 }

@@ -21,7 +21,8 @@ export function fileCompletionAt(
   const at = tokens.findLastIndex(({ span }) => span.start < offset);
   const token = tokens[at];
   const isRefined = tokens[at - 1]?.text === "from" && tokens[at - 3]?.text === "refines";
-  if (token === undefined || !(isRefined || tokens[at - 1]?.text === "import")) return undefined;
+  const isNamed = ["import", "include", "of"].includes(tokens[at - 1]?.text ?? "");
+  if (token === undefined || !(isRefined || isNamed)) return undefined;
   if (token.kind !== "string" && token.kind !== "open string") return undefined;
   const isClosed = token.kind === "string";
   if (offset > token.span.end - (isClosed ? 1 : 0)) return undefined;

@@ -17,8 +17,8 @@ export function namesFrom({ parts, globals }: ResolvedSpec, d: ast.Declaration):
 
 /** Returns the global names that a spec can write: its own, and those of the files that it imports itself. */
 export function visibleNames(resolved: ResolvedSpec): readonly AnySymbol[] {
-  const { globals, source, spec } = resolved;
-  const own = [...globals.values()].filter((each) => "declaration" in each && isOwn(each.declaration.span, source));
+  const { globals, parts, spec } = resolved;
+  const own = [...(parts.at(-1)?.names.values() ?? [])].flatMap((name) => globals.get(name) ?? []);
   return [...own, ...spec.declarations.filter((d) => d.kind === "import").flatMap((d) => namesFrom(resolved, d))];
 }
 
@@ -33,9 +33,9 @@ export function filesBehind(path: string, table: Source): readonly string[] {
   return otherFiles({ name: table.name, text: `import "${path}"` }, { read: storedReader(files) }).map((f) => f.path);
 }
 
-/** Returns the span of the path in the `import` of the main text that leads to a file. */
+/** Returns the span of the path in the `import`, `include` or `part of` of the main text that leads to a file. */
 export function importOf(path: string, table: Source): Span | undefined {
-  const imports = referencesIn(table.text).filter(({ kind }) => kind === "import");
+  const imports = referencesIn(table.text).filter(({ kind }) => kind !== "refines");
   const direct = imports.find((each) => resolvePath("", each.path) === path);
   return (direct ?? imports.find((each) => filesBehind(each.path, table).includes(path)) ?? imports[0])?.span;
 }

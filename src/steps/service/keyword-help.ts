@@ -7,7 +7,8 @@ import { isKeyword } from "./semantic-tokens.js";
 
 /** Words, and one line of help for them. Two words stand for either of them, if they stand together. */
 const HELP: readonly (readonly [words: string, help: string])[] = [
-  ["spec", "`spec Name` begins a spec. One file is one spec."],
+  ["spec", "`spec Name` begins a spec."],
+  ["include", '`include "a.steps"` adds all declarations of a file that begins with `part of "this.steps"`.'],
   ["import", '`import "a.steps"` adds the constants, types, definitions, macros and procedures of another file.'],
   ["as", '`import "a.steps" as Q` adds the names of the file as `Q.name`.'],
   ["const", "`const N = 3` declares a constant. A model or `--const` can give it another value."],

@@ -54,7 +54,7 @@ export const WORDS: ReadonlySet<string> = new Set(
   ).split(" "),
 );
 
-const BEFORE_STRINGS = ["import", "marks", "by", "compare"];
+const BEFORE_STRINGS = ["import", "include", "marks", "by", "compare"];
 
 /** Each is a keyword only at the start of the declaration or statement whose kind it is. */
 const CONTEXTUAL: ReadonlySet<string> = new Set(["procedure", "return", "break", "continue"]);
@@ -150,6 +150,7 @@ function typeOf({ kind, text }: Token, before: string | undefined, after: string
       if (before === ".") return "property";
       if (isReserved(text)) return "keyword";
       if (text === "as" && before?.startsWith('"')) return "keyword";
+      if (text === "part" && after === "of" && before === undefined) return "keyword";
       if (text === "every" && before === "for") return "keyword";
       if ((text === "on" && after === "crash") || (text === "crash" && before === "on")) return "keyword";
       if (BEFORE_STRINGS.includes(text) && after?.startsWith('"')) return "keyword";

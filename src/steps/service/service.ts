@@ -291,7 +291,8 @@ class Service implements LanguageService {
   #relatedSpecs(): RelatedSpecs {
     return new RelatedSpecs(
       (uri) => this.#find(uri),
-      () => this.#uris(),
+      // A spec's parts count even if the host lists no specs.
+      () => [...new Set([...this.#uris(), ...[...this.#documents.values()].flatMap(({ others }) => [...others])])],
     );
   }
 }

@@ -60,7 +60,7 @@ export function listCandidates(main: SpecFile, files: readonly SpecFile[]): read
     }
   }
   const ordered = [...named.values()].sort((one, other) => Number(other.isIndex) - Number(one.isIndex));
-  return [...ordered, ...listUnnamed(main)];
+  return [...ordered, ...[main, ...files.filter(({ spec }) => spec.partOf)].flatMap(listUnnamed)];
 }
 
 function listUnnamed(file: SpecFile): readonly Candidate[] {

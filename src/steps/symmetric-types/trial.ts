@@ -12,6 +12,7 @@ import { evaluateBound, reportConstantErrors } from "../lower/bounds.js";
 import { Context } from "../lower/context.js";
 import { boundErrors, valuesOf } from "../lower/lower-to-ir.js";
 import { choiceOf, type Model } from "../model.js";
+import { joinParts } from "../modules/load.js";
 import { resolveNames } from "../names/resolve-names.js";
 import type { ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -50,7 +51,9 @@ export function editSpec({ source: old, tree }: Model, edits: readonly Edit[]): 
   const files = tree.files.map((file) => ({ ...file, text: file.text && applyEdits(file.text, editsIn(file.path)) }));
   const source = new Source(old.name, applyEdits(old.text, editsIn(undefined)));
   const { spec } = parse(source);
-  return spec && { spec, source, read: storedReader(files) };
+  const read = storedReader(files);
+  const joined = spec && joinParts(spec, source, read);
+  return joined?.diagnostics.length === 0 ? { spec: joined.spec, source: joined.source, read } : undefined;
 }
 
 /** Compiles a spec in which the candidate is symmetric, with the model and the constants of the original. */
@@ -62,7 +65,7 @@ export function runTrial({ spec, source, read }: EditedSpec, candidate: Candidat
   // A process may have no members in another model, but a symmetric type needs a value.
   const inModels = declarationsOf(spec.declarations, "model")
     .filter((each) => model !== undefined && each !== chosen.model && boundErrors(typed, each).length > 0)
-    .map(({ span }) => ({ source, span, isSilent: false }));
+    .map(({ span }) => ({ ...source.locate(span), isSilent: false }));
   const errors = diagnostics.filter(isError).map((each) => ({
     source: each.source ?? source,
     span: each.span ?? spec.span,

@@ -19,7 +19,10 @@ export type * from "./ast/progress.js";
 export type * from "./ast/runs.js";
 
 export interface Spec extends Node {
+  /** In a part, an empty text with the span of `partOf`. */
   readonly name: Name;
+  /** Present in a file that begins with `part of "main.steps"`. */
+  readonly partOf?: ImportDeclaration["file"];
   readonly doc: string | undefined;
   readonly declarations: readonly Declaration[];
   /** They are not among the declarations, so that no analysis of the spec depends on them. */
@@ -32,6 +35,7 @@ export interface Spec extends Node {
 
 export type Declaration =
   | ImportDeclaration
+  | IncludeDeclaration
   | ConstDeclaration
   | AssumeDeclaration
   | TypeDeclaration
@@ -64,6 +68,12 @@ export interface ImportDeclaration extends Declared {
   readonly kind: "import";
   readonly file: { readonly text: string; readonly span: Span };
   readonly alias: Name | undefined;
+}
+
+/** `include "election.steps"`. The declarations of that part replace it: see modules/load.ts. */
+export interface IncludeDeclaration extends Declared {
+  readonly kind: "include";
+  readonly file: ImportDeclaration["file"];
 }
 
 export interface ConstDeclaration extends Declared {

@@ -25,7 +25,7 @@ export function emptyFile(): Diagnostic {
 
 export function missingSpecLine(span: Span): Diagnostic {
   return error("E0103", span, "a file begins with the name of its spec: `spec Name`", {
-    hint: "only comments are allowed before it",
+    hint: 'only comments are allowed before it. A file for `include` begins with `part of "main.steps"`',
   });
 }
 

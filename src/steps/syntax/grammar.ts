@@ -163,6 +163,7 @@ for (const [body, statement] of [
 /*
  * A text is parsed without the files that it imports. So the set of its macros also has `Q.` for `import … as Q`, and
  * ANY_IMPORTED for an import without an alias. A name that may be imported is a macro if it looks like a statement.
+ * An `include` and a `part of` count as such an import.
  */
 
 const ANY_IMPORTED = "*";
@@ -223,7 +224,7 @@ const DECLARING: ReadonlySet<string> = new Set(["def", "macro", "inline"]);
 
 /** Returns the names that a `{` follows, directly or after their parameters, and those of procedures and imports. */
 export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
-  const imports = referencesAmong(tokens).filter(({ kind }) => kind === "import");
+  const imports = referencesAmong(tokens).filter(({ kind }) => kind !== "refines");
   const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
   for (const [at, { text }] of tokens.entries())
     if (KEYWORD_NAMES.has(text) && ["const", "def"].includes(tokens[at - 1]?.text ?? "")) macros.add(`=${text}`);

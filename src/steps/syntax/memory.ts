@@ -1,3 +1,4 @@
+import type { Source } from "../../base/source.js";
 import type { WholeModel } from "../../base/whole-steps.js";
 import type * as ast from "./ast.js";
 import { modelsOf } from "./inheritance.js";
@@ -41,13 +42,13 @@ export function labelListsOf({ memory = [] }: ast.ModelDeclaration): readonly as
  * Returns a model that a proof can use in place of one with `memory`, if possible with the same constants.
  * `chosen`: undefined for the first model.
  */
-export function findWholeModel(spec: ast.Spec, text: string, chosen: string | undefined): WholeModel | undefined {
+export function findWholeModel(spec: ast.Spec, source: Source, chosen: string | undefined): WholeModel | undefined {
   const models = modelsOf(spec.original ?? spec.declarations);
   const model = models.find(({ name }) => name.text === chosen) ?? models[0];
   if (model === undefined || memoryChoiceOf(model) === undefined) return undefined;
   const constantsOf = ({ constants }: ast.ModelDeclaration): string =>
     constants
-      .map(({ name, value: { span } }) => `${name.text}=${text.slice(span.start, span.end)}`)
+      .map(({ name, value: { span } }) => `${name.text}=${source.slice(span)}`)
       .sort()
       .join();
   const whole = models.filter((each) => memoryChoiceOf(each) === undefined);

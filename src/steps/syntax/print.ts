@@ -19,7 +19,7 @@ export function print(spec: Spec, source?: Source): string {
   const head: SequenceItem = {
     span: { start: spec.span.start, end: spec.name.span.end },
     documentation: spec.doc,
-    doc: () => `spec ${spec.name.text}`,
+    doc: () => (spec.partOf ? `part of "${spec.partOf.text}"` : `spec ${spec.name.text}`),
   };
   const items = spec.declarations.map((declaration) => declarationItem(declaration, ctx));
   for (const run of spec.runs ?? []) {

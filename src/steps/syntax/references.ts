@@ -1,9 +1,9 @@
 import type { Reference } from "../../base/sources/import-graph.js";
 import { scan, type Token } from "./tokens.js";
 
-/** The file of an `import` or a `refines`. The span includes the quotes. */
+/** The file of an `import`, an `include`, a `part of` or a `refines`. The span includes the quotes. */
 export interface SpecReference extends Reference {
-  readonly kind: "import" | "refines";
+  readonly kind: "import" | "include" | "part of" | "refines";
   readonly alias: string | undefined;
 }
 
@@ -18,7 +18,19 @@ export function referencesAmong(tokens: readonly Token[]): readonly SpecReferenc
     const word = (distance: number): string | undefined => tokens[at + distance]?.text;
     const file = { path: text.slice(1, -1), span };
     if (word(-1) === "from" && word(-3) === "refines") return [{ kind: "refines", ...file, alias: undefined }];
+    if (word(-1) === "include") return [{ kind: "include", ...file, alias: undefined }];
+    if (at === 2 && word(-2) === "part" && word(-1) === "of") return [{ kind: "part of", ...file, alias: undefined }];
     if (word(-1) !== "import") return [];
     return [{ kind: "import", ...file, alias: word(1) === "as" ? word(2)?.normalize() : undefined }];
   });
+}
+
+/** Returns the path after the `part of` with which a text begins; undefined if it is no part. */
+export function specOfPart(text: string): string | undefined {
+  const [first] = referencesIn(text);
+  return first?.kind === "part of" ? first.path : undefined;
+}
+
+export function includesIn(text: string): readonly SpecReference[] {
+  return referencesIn(text).filter(({ kind }) => kind === "include");
 }

@@ -7,21 +7,28 @@ import {
 } from "../../base/sources/import-graph.js";
 import { resolvePath } from "../../base/sources/paths.js";
 import type { StoredFile } from "../../base/sources/read-log.js";
-import { referencesIn, type SpecReference } from "./references.js";
+import { includesIn, referencesIn, type SpecReference } from "./references.js";
 
 /* The files that a check of a spec reads, for hosts that pass them on. A text with errors has them too. */
 
 /** Texts by the names of their files. */
 export type Texts = Readonly<Record<string, string>>;
 
-/** Only the main file's `refines` is checked. That of another file is a claim of that file. */
+/** The `refines` of the main file and of its parts are checked. That of another spec is a claim of that spec. */
 function neededBy(text: string, isRoot: boolean): readonly SpecReference[] {
-  return referencesIn(text).filter(({ kind }) => isRoot || kind === "import");
+  const references = referencesIn(text);
+  if (references[0]?.kind === "part of") return references.slice(1);
+  return references.filter(({ kind }) => isRoot || kind !== "refines");
 }
 
 /** Returns the other files of a spec. */
 export function otherFiles(root: Root, files: Files): readonly GraphFile<SpecReference>[] {
   return importGraph(root, neededBy, files).slice(1);
+}
+
+/** Returns the text of a file, and those of the parts that it includes, directly or not. */
+export function textsWithParts(root: Root, files: Files): readonly string[] {
+  return importGraph(root, includesIn, files).flatMap(({ text }) => text ?? []);
 }
 
 /** Returns the texts of the other files of a spec. `read` gets a name: a path from where that of the spec starts. */

@@ -319,6 +319,7 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "done":
       return [d.condition];
     case "import":
+    case "include":
     case "type":
       return [];
     case "var":

@@ -65,9 +65,9 @@ export function orderFields(t: Inference): void {
   }
 }
 
-/** Returns the records and record types, in the order of the text. */
+/** Returns the records and record types, in the order of the text. A part counts at its `include`. */
 function recordsIn(declarations: readonly ast.Declaration[]): readonly Written[] {
-  return recordsAmong(declarations.flatMap(expressionsIn), declarations.flatMap(typesIn));
+  return declarations.flatMap((d) => recordsAmong(expressionsIn(d), typesIn(d)));
 }
 
 function recordsAmong(expressions: readonly ast.Expr[], types: readonly ast.TypeExpr[]): readonly Written[] {

@@ -121,6 +121,7 @@ export class Grower extends ValueGrower {
         ...declared,
       }),
       () => ({ kind: "import", file: { text: "lib/a.steps", span: name.span }, alias: undefined, ...declared }),
+      () => ({ kind: "include", file: { text: "parts/a.steps", span: name.span }, ...declared }),
       () => ({ kind: "done", condition: expr(), ...declared }),
       () => ({ kind: "constraint", name, predicate: expr(), ...declared }),
       () => ({ kind: "show", parameters: [], name, value: expr(), says: undefined, ...declared }),

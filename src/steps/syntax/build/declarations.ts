@@ -24,6 +24,7 @@ import {
   bindersOf,
   blockOf,
   exprOf,
+  fileOf,
   listOf,
   nameOf,
   optional,
@@ -182,10 +183,13 @@ function modelConstantOf(constant: Node): ModelDeclaration["constants"][number] 
 }
 
 export const declarations: EverystepActionDict<Declaration> = {
+  Include(_include, file) {
+    return { kind: "include", file: fileOf(file), ...baseOf(this) };
+  },
   Import(_import, file, alias) {
     return {
       kind: "import",
-      file: { text: file.sourceString.slice(1, -1), span: spanOf(file) },
+      file: fileOf(file),
       alias: optional(alias, (phrase) => nameOf(phrase.child(1))),
       ...baseOf(this),
     };

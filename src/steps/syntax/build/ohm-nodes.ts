@@ -45,3 +45,8 @@ export function optional<T>(node: Node, build: (child: Node) => T): T | undefine
   const child = node.children[0];
   return child === undefined ? undefined : build(child);
 }
+
+/** Returns the path in a string. Its span includes the quotes. */
+export function fileOf(node: Node): { readonly text: string; readonly span: Span } {
+  return { text: node.sourceString.slice(1, -1), span: spanOf(node) };
+}

@@ -5,7 +5,7 @@ import grammar from "../grammar.js";
 import { dropChildren, type Input, type MatchNode, withShrinking } from "../long-texts.js";
 import { declarations } from "./declarations.js";
 import { binders, expressions, patterns, stepReferences } from "./expressions.js";
-import { declarationOf, exprOf, nameOf, patternOf, spanOf, statementOf, typeOf } from "./ohm-nodes.js";
+import { declarationOf, exprOf, fileOf, nameOf, patternOf, spanOf, statementOf, typeOf } from "./ohm-nodes.js";
 import { runOf } from "./runs.js";
 import { blocks, statements } from "./statements.js";
 import { types } from "./types.js";
@@ -67,11 +67,12 @@ function createSemantics(): Semantics {
       },
     })
     .addOperation("spec()", {
-      Spec(_spec, name, list): Spec {
+      Spec(keyword, name, list): Spec {
+        const partOf = keyword.ctorName === "PartOf" ? fileOf(name) : undefined;
         const all = list.child(0).children.map(declarationOf);
         const runs = all.filter((each) => each.kind === "run");
         return {
-          name: nameOf(name),
+          ...(partOf ? { name: { text: "", span: partOf.span }, partOf } : { name: nameOf(name) }),
           doc: undefined,
           declarations: all.filter((each) => each.kind !== "run"),
           ...(runs.length > 0 && { runs }),

@@ -34,6 +34,8 @@ export function declarationItem(declaration: Declaration, ctx: PrintContext): Se
 
 function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
   switch (declaration.kind) {
+    case "include":
+      return `include "${declaration.file.text}"`;
     case "import":
       return `import "${declaration.file.text}"${declaration.alias ? ` as ${declaration.alias.text}` : ""}`;
     case "const": {

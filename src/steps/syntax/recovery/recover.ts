@@ -157,7 +157,7 @@ function repairSpec(text: TracedText, tokens: readonly Token[], names: Names): r
   const [one, two, three] = tokens;
   if (one?.text === "spec" && two?.kind === "word" && three?.text === "{")
     return repairWithoutBraces(text, tokens, three, names);
-  if (one?.text === "spec") {
+  if (one?.text === "spec" || (one?.text === "part" && two?.text === "of")) {
     return [
       repairPiece(sliceText(text, first), "Spec", names),
       ...rest.map((piece) => repairDeclarations(sliceText(text, piece), names)),

@@ -31,7 +31,7 @@ export function isDeclarationStart(first: Token, second: Token | undefined): boo
   if (first.text === "assume") return ![":=", ":", "[", ".", "="].includes(second.text);
   if (FOREIGN_WORDS.has(first.text.toLowerCase())) return second.kind === "word" && !isReserved(second.text);
   if (WORDS_BEFORE_NAMES.has(first.text)) return second.kind === "word";
-  if (first.text === "import") return second.kind === "string";
+  if (first.text === "import" || first.text === "include") return second.kind === "string";
   if (first.text === "init" || first.text === "narration") return second.text === "{";
   if (first.text === "fair" && second.text === "procedure") return true;
   return SECOND_WORDS.get(first.text)?.includes(second.text) ?? false;

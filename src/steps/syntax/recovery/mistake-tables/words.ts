@@ -57,7 +57,10 @@ export const WORDS: readonly string[] = [
     "E0135 # a block ends with `}`",
   "«print» $e… # skip # print n # " +
     'E0135 # `show name = e` adds a value to each state of a trace; `says "…"` describes a step',
-  "^^ «import/include» … #  # import A # " +
+  "^^ «include» … #  # include A # " +
+    'E0135 an `include` has the form `include "a.steps"` # ' +
+    'write the name of the file in quotes. For only its constants, types and definitions, write `import "a.steps"`',
+  "^^ «import» … #  # import A # " +
     'E0135 an import has the form `import "a.steps"` or `import "a.steps" as A` # ' +
     'to use the constants, types and definitions of another file, write `import "a.steps"`',
   "^^ «extends» … #  # EXTENDS Naturals # E0135 # " +
