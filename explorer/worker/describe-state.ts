@@ -1,4 +1,5 @@
 import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
+import type { SourceFile } from "../../src/base/source.js";
 import { isOfMemory } from "../../src/engine/memory/buffers.js";
 import type { LabelOutline, Outline } from "../../src/engine/outline.js";
 import type { TraceVariable } from "../../src/engine/result.js";
@@ -6,11 +7,10 @@ import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
-import { isStepsModel } from "../../src/languages.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { formatArguments, formatBindings, formatBrief } from "../../src/report/values.js";
-import { isImported } from "../../src/steps/model.js";
+import { specOfPart } from "../../src/steps/syntax/references.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "./compile.js";
@@ -127,10 +127,9 @@ function positionsIn(stepper: Stepper, state: StepperState): readonly { process:
 }
 
 /** Returns the place of a label in the spec or its parts. For that of an imported procedure, it is the call. */
-function placeOf(label: LabelOutline, model: Outline): Range | undefined {
-  return [...(label.copyOf?.calls ?? []), label].findLast(
-    ({ span }) => !isStepsModel(model) || !isImported(span, model),
-  )?.span;
+function placeOf(label: LabelOutline, { source }: Outline): Range | undefined {
+  const isOwn = ({ start, source: { text } }: SourceFile): boolean => start === 0 || specOfPart(text) !== undefined;
+  return [...(label.copyOf?.calls ?? []), label].findLast(({ span }) => isOwn(source.fileAt(span.start)))?.span;
 }
 
 function processNames(stepper: Stepper): readonly string[] {

@@ -5,8 +5,8 @@ import { exportsOf } from "./exports.js";
 import type { Module } from "./load.js";
 
 /**
- * Returns the tree of a file in which `break` and `continue` are uses of the macros that it imports under these names, or
- * that another of its parts declares. The parser cannot know them.
+ * Returns the tree of a file in which `break` and `continue` are uses of the macros that it imports under these names,
+ * or that another of its parts declares. The parser cannot know them.
  */
 export function withImportedExits({ spec, imports }: Module): ast.Spec {
   const hasParts = spec.declarations.some(({ span }) => !isInside(span, spec.span));

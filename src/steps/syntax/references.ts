@@ -27,7 +27,7 @@ export function referencesAmong(tokens: readonly Token[]): readonly SpecReferenc
 
 /** Returns the path after the `part of` with which a text begins; undefined if it is no part. */
 export function specOfPart(text: string): string | undefined {
-  const [first] = referencesIn(text);
+  const [first] = /\bpart\s/.test(text) ? referencesIn(text) : [];
   return first?.kind === "part of" ? first.path : undefined;
 }
 

@@ -162,7 +162,7 @@ describe("a spec in parts", () => {
     [appended("sender.steps", "action A { Missing(1) }"), "E0203 sender.steps:6"],
     [appended("sender.steps", "var x: bool == true"), "E0122 sender.steps:6"],
     [appended("models.steps", "var got: bool = true"), "E0201 models.steps:4"],
-    [appended("models.steps", "def f(unused: int) = 1"), "W0101 models.steps:4"],
+    [appended("models.steps", "var unread: bool = true"), "W0101 models.steps:4"],
     [appended("models.steps", 'include "gone.steps"'), "E0240 models.steps:4"],
     [appended("models.steps", 'include "./sender.steps"'), "E0241 models.steps:4"],
     [appended("parts/claims.steps", 'include "receiver.steps"'), "E0241 parts/claims.steps:5"],
