@@ -23,10 +23,10 @@ export function includedTwice({ text, span }: File, first: Span): Diagnostic {
 
 const ONE_NAMESPACE = "remove this `include`: each file of a spec sees the names of all others";
 
-/** `head`: the first line that the file needs. */
-export function notAPart({ text, span }: File, head: string): Diagnostic {
+/** `spec`: the path of the spec, from the folder of the file. */
+export function notAPart({ text, span }: File, spec: string): Diagnostic {
   return error("E0242", span, `\`${text}\` cannot be included: it does not begin with \`part of\``, {
-    hint: `begin that file with \`${head}\`, and give it no \`spec\` line`,
+    hint: `begin that file with \`part of "${spec}"\`, and give it no \`spec\` line`,
   });
 }
 

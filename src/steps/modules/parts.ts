@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import { isInside, type Span } from "../../base/source.js";
 import type { GraphFile } from "../../base/sources/import-graph.js";
 import { relativePath, resolvePath } from "../../base/sources/paths.js";
@@ -28,68 +29,68 @@ export function includeParts(
   treeOf: (file: GraphFile) => ast.Spec | undefined,
   diagnostics: Diagnostic[],
 ): Whole {
+  const declarations: ast.Declaration[] = [];
+  const runs: ast.RunDeclaration[] = [];
   const imports = new Map<ast.ImportDeclaration, GraphFile>();
   /** The span of the path with which each part was included. */
   const included = new Map<GraphFile, Span>();
-  const refuse = (diagnostic: Diagnostic): [] => {
-    diagnostics.push(diagnostic);
-    return [];
-  };
 
   /** `outer`: the files whose `include` leads here. */
-  const expand = (file: GraphFile, tree: ast.Spec, outer: readonly GraphFile[]): readonly ast.Declaration[] => {
-    return tree.declarations.flatMap((d): readonly ast.Declaration[] => {
-      if (!("file" in d)) return [d];
-      const target = targetOf(file, d.file);
-      if (d.kind === "include") return target ? include(target, d, [...outer, file]) : [];
-      const isMoved = tree !== startTree;
-      const moved = isMoved ? { ...d, file: { ...d.file, text: resolvePath(file.path, d.file.text) } } : d;
-      if (moved.kind === "refines" || target === undefined) return [moved];
-      // Each file that writes an alias has its import, because the parser has to know it.
-      const isRepeated = [...imports].some(
-        ([other, same]) =>
-          same === target && other.alias?.text === moved.alias?.text && !isInside(other.span, tree.span),
-      );
-      if (isRepeated) return [];
-      imports.set(moved, target);
-      return [moved];
-    });
+  const add = (file: GraphFile, tree: ast.Spec, outer: readonly GraphFile[]): void => {
+    let laterRuns = tree.runs ?? [];
+    for (const d of tree.declarations) {
+      if (d.kind === "include") {
+        runs.push(...laterRuns.filter(({ span }) => span.start < d.span.start));
+        laterRuns = laterRuns.filter(({ span }) => span.start > d.span.start);
+        const problem = include(targetOf(file, d.file), d, [...outer, file]);
+        if (problem !== undefined) diagnostics.push(problem);
+      } else if (d.kind === "import" || d.kind === "refines") {
+        const moved = tree === startTree ? d : { ...d, file: { ...d.file, text: resolvePath(file.path, d.file.text) } };
+        if (moved.kind === "import") addImport(moved, targetOf(file, d.file), tree);
+        else declarations.push(moved);
+      } else declarations.push(d);
+    }
+    runs.push(...laterRuns);
+  };
+
+  /** Files may repeat each other's imports, because the parser has to know the aliases that a file writes. */
+  const addImport = (d: ast.ImportDeclaration, target: GraphFile, { span }: ast.Spec): void => {
+    for (const [other, same] of imports)
+      if (same === target && other.alias?.text === d.alias?.text && !isInside(other.span, span)) return;
+    imports.set(d, target);
+    declarations.push(d);
   };
 
   const include = (target: GraphFile, { file }: ast.IncludeDeclaration, outer: readonly GraphFile[]) => {
-    const again = outer.indexOf(target);
-    if (again >= 0) return refuse(errors.includeCycle(file.span, outer.slice(again)));
-    if (target.text === undefined) return refuse(errors.unreadablePart(file, target.problem ?? ""));
+    if (outer.includes(target)) return errors.includeCycle(file.span, outer.slice(outer.indexOf(target)));
+    if (target.text === undefined) return errors.unreadablePart(file, target.problem ?? "");
     const first = included.get(target);
-    if (first !== undefined) return refuse(errors.includedTwice(file, first));
+    if (first !== undefined) return errors.includedTwice(file, first);
     included.set(target, file.span);
-    const head = `part of "${relativePath(target.path, outer[0]?.path ?? "")}"`;
-    if (target !== start && specOfPart(target.text) === undefined) return refuse(errors.notAPart(file, head));
+    if (target !== start && specOfPart(target.text) === undefined)
+      return errors.notAPart(file, relativePath(target.path, present(outer[0]).path));
     const tree = treeOf(target);
-    return tree ? expand(target, tree, outer) : [];
+    if (tree !== undefined) add(target, tree, outer);
+    return undefined;
   };
 
-  const join = (file: GraphFile, tree: ast.Spec): Whole => ({
-    spec: { ...tree, declarations: expand(file, tree, []) },
-    imports,
-  });
-
-  const { partOf } = startTree;
-  const main = partOf && targetOf(start, partOf);
-  if (partOf === undefined || main === undefined) return join(start, startTree);
-  const tree = main.text === undefined ? undefined : treeOf(main);
-  const problem = main.problem ?? (tree?.partOf && "it is a part too");
-  if (problem !== undefined) diagnostics.push(errors.wrongSpecOfPart(partOf, problem));
-  if (tree === undefined || problem !== undefined) return join(start, startTree);
-  const whole = join(main, tree);
-  if (included.has(start)) return whole;
-  diagnostics.push(errors.wrongSpecOfPart(partOf, "it does not include this file"));
-  return {
-    ...whole,
-    spec: { ...whole.spec, declarations: [...whole.spec.declarations, ...expand(start, startTree, [])] },
+  /** Adds the spec that a part names, and returns its tree. */
+  const addSpecOf = (partOf: ast.IncludeDeclaration["file"]): ast.Spec | undefined => {
+    const main = targetOf(start, partOf);
+    const tree = main.text === undefined ? undefined : treeOf(main);
+    const problem = main.problem ?? (tree?.partOf && "it is a part too");
+    if (problem !== undefined) diagnostics.push(errors.wrongSpecOfPart(partOf, problem));
+    if (tree === undefined || problem !== undefined) return undefined;
+    add(main, tree, []);
+    if (!included.has(start)) diagnostics.push(errors.wrongSpecOfPart(partOf, "it does not include this file"));
+    return tree;
   };
+
+  const head = (startTree.partOf && addSpecOf(startTree.partOf)) ?? startTree;
+  if (!included.has(start)) add(start, startTree, []);
+  return { spec: { ...head, declarations, ...(runs.length > 0 && { runs }) }, imports };
 }
 
-function targetOf({ edges }: GraphFile, { text }: ast.ImportDeclaration["file"]): GraphFile | undefined {
-  return edges.find(({ reference }) => reference.path === text)?.target;
+function targetOf({ edges }: GraphFile, { text }: ast.IncludeDeclaration["file"]): GraphFile {
+  return present(edges.find(({ reference }) => reference.path === text)).target;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
-import { check, createLanguageService, format, formatReport } from "../../../src/index.js";
+import { check, createLanguageService, createStepper, format, formatReport } from "../../../src/index.js";
 import { mutantsOf } from "../../../src/mutate/mutants.js";
 import { specSubject } from "../../../src/mutate/subject.js";
 import { type CompileOptions, compile } from "../../../src/steps/compile.js";
@@ -124,6 +124,21 @@ describe("a spec in parts", () => {
       { read: present(optionsOf(all).read) },
     );
     expect(graph.map(({ path }) => path).sort()).toEqual(others);
+  });
+
+  test("has the runs of all files, in the order of one file", async () => {
+    const { model } = compileAll(
+      {
+        ...appended("main.steps", "run last in model broken { Send  Receive  expect got == 1 }"),
+        ...appended("models.steps", "run second in model broken { Receive }"),
+        ...appended("sender.steps", "run first in model broken { Send }"),
+      },
+      { model: "broken" },
+    );
+    const stepper = createStepper(present(model));
+    expect(stepper.runs.map(({ name }) => name)).toEqual(["first", "second", "last"]);
+    const kinds = await Promise.all(stepper.runs.map(async ({ name }) => (await stepper.follow(name)).kind));
+    expect(kinds).toEqual(["fits", "fails", "fits"]);
   });
 
   test("answers queries about the names of all parts", () => {

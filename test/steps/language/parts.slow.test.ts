@@ -16,10 +16,10 @@ const SPECS = ["specs", "examples"].flatMap((folder) =>
 
 /** The second quarter of the declarations stays in the main file, so offsets and declarations differ in order. */
 function split(text: string): ReadonlyMap<string, string> {
-  const { name, declarations } = present(parse(new Source("", text)).spec);
+  const { name, declarations, span } = present(parse(new Source("", text)).spec);
   const cuts = Array.from({ length: PARTS + 1 }, (_, at) => {
     const before = declarations[Math.floor((at * declarations.length) / PARTS) - 1];
-    return (before ?? name).span.end;
+    return at === PARTS ? span.end : (before ?? name).span.end;
   });
   const pieces = cuts.slice(1).map((end, at) => text.slice(cuts[at], end));
   const aliases = declarations.flatMap((d) =>
