@@ -48,7 +48,7 @@ export interface Engine<S> {
   /** Present if `code` is missing. */
   readonly actions?: ActionCode<S>;
   /** Explains the value of an invariant or reachable, by its index into `Outline.claims`. */
-  explain(claim: number, state: S): Explanation;
+  explain(claim: number, state: S, isPassed?: IsPassed): Explanation;
   blocked(state: S): readonly Wait[];
   whyNoInitialState(): readonly Wait[];
   temporal(): TemporalSemantics<S>;
@@ -194,3 +194,6 @@ export interface EngineEffects {
   /** Describes the effect at an offset of the source, or else the first one. */
   refusalAt(offset: number | undefined): Refused;
 }
+
+/** True for a case of a quantifier that an explanation must not take as its witness. */
+export type IsPassed = (bindings: Explanation["bindings"]) => boolean;

@@ -80,7 +80,8 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     calls: () => ({ ...callsOf(system, definitionNames(model)), types: declaredTypes(model) }),
     query: (text, kind) => queries.compile(text, kind),
     code: stepCodeOf(system, (step, executed) => executedSpans(model, step, executed)),
-    explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
+    explain: (claim, state, isPassed) =>
+      explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state), isPassed),
     blocked: (state) => blockedIn(system.frame(state), undefined, undefined, system.draws),
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),

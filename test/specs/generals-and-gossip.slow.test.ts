@@ -82,7 +82,7 @@ describe("oral messages", () => {
 
   it("let two traitors split seven who have one round", async () => {
     const { marked, end } = await storyOf(text, "one_round", "Agreement");
-    expect(marked).toEqual(["general 0 lies to {2, 3}: “retreat”", "general 1 lies to {2}: “retreat”"]);
+    expect(marked).toEqual(["general 0 lies to generals 2 and 3: “retreat”", "general 1 lies to general 2: “retreat”"]);
     expect(end).toMatchObject({
       "role(2)": "loyal",
       "role(3)": "loyal",

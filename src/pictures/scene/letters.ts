@@ -1,7 +1,7 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace } from "../../engine/result.js";
 import type { Causality } from "../../explore/causality/causality.js";
-import type { Arrow } from "../../report/messages/space-time-diagram.js";
+import type { Arrow, SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
 import { groupBy, hasForm, isEqual } from "../../report/plain-data.js";
 import { accessesOf, namePlace, type Place, valueAt, valuesAround } from "../../report/steps/places.js";
 import type { StepAccount } from "../../report/steps/step-account.js";
@@ -42,8 +42,10 @@ const MAX_READS = 2;
 export function messagesOf(
   { arrows, columns }: Causality,
   accounts: readonly (StepAccount | undefined)[],
-  inTransit: readonly Arrow[],
+  { inTransit, slots }: SpaceTimeDiagram,
+  { variables }: Trace,
 ): Letter[] {
+  const hasOneChannel = slots.length + variables.filter(({ role }) => role === "channel").length === 1;
   // The arrows are these, and then those in transit.
   const taken = accounts.flatMap((account) => account?.messages.filter(({ kind }) => kind !== "send") ?? []);
   const kept = new Map<string, Letter>();
@@ -52,11 +54,14 @@ export function messagesOf(
     const key = `${from} ${toColumn} ${text}`;
     const arrow = taken[at] ?? inTransit[at - taken.length];
     const isOpen = kind !== "received" && fromColumn === toColumn && !arrow?.isAddressed;
+    // The diagram calls a bare number after its channel. On a road, `inbox 1` would read as the inbox of actor 1.
+    const isBare = arrow !== undefined && label !== arrow.label;
+    const words = isBare ? `${hasOneChannel ? "" : `${arrow.channel}: `}${arrow.label}` : (label ?? text);
     const letter: Letter = {
       id: `m${at}`,
       from: columns[fromColumn] ?? "",
       to: isOpen ? NOBODY : (columns[toColumn] ?? ""),
-      label: `${label ?? text}${isOpen ? " (to anyone)" : ""}`,
+      label: `${words}${isOpen ? " (to anyone)" : ""}`,
       kind: kind === "lost" ? "lost" : "message",
       // A message that stays after it is received sets out again.
       start: kept.get(key)?.end ?? from + 1,

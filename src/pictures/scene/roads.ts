@@ -15,6 +15,7 @@ import {
   type Size,
 } from "../geometry.js";
 import type { Text } from "../text.js";
+import type { Cut } from "./faults.js";
 import type { Scene } from "./frames.js";
 import { type Letter, NOBODY } from "./letters.js";
 import { clamp, fontOf, type Style } from "./texts.js";
@@ -63,13 +64,29 @@ const MAX_PAST = 12;
 /** On more crowded roads than this, a waiting message has only its first words. */
 const MAX_WORDY = 6;
 
-export function wayOf({ from, to }: Letter): string {
+/** The size of the gap in a cut road. */
+const GAP = { width: 74, height: 30 };
+
+export function wayOf({ from, to }: Pick<Letter, "from" | "to">): string {
   return `${from}\n${to}`;
 }
 
+function wayOfCut(cut: Cut): string {
+  return `${cut.join("\n")}\ncut`;
+}
+
+/** Returns the cut roads of a frame, each with its gap. */
+export function cutsAt({ scene, roads }: Ground, frame: number) {
+  return (scene.frames[frame]?.cuts ?? []).map((cut) => {
+    const road = roads.get(wayOfCut(cut)) ?? [];
+    return { road, gap: { ...pointAt(road, lengthOf(road) / 2), ...GAP } };
+  });
+}
+
 /** A road keeps to the right. It bends further to pass a card, or to have room for a message. */
-export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[], area: Box): Ground["roads"] {
-  const roadOf = ({ from, to }: Letter): Line => {
+export function layRoads({ letters, frames, cards: actors }: Scene, cards: readonly Box[], area: Box): Ground["roads"] {
+  const bends = cards.length === 2 ? BENDS.slice(4) : BENDS;
+  const roadOf = (from: string, to: string, tried: readonly number[]): Line => {
     const [start = area, end = start] = [from, to].map((name) => cards[actors.findIndex((each) => each.name === name)]);
     const others = cards.filter((box) => box !== start && box !== end);
     const trim = (line: Line): Line =>
@@ -85,7 +102,7 @@ export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[
       return curve(start, { x: half.x + dx, y: half.y + dy }, end, 24);
     };
     const own = to === NOBODY ? exitsOf(start, others) : loops;
-    const lines = start === end ? own : (cards.length === 2 ? BENDS.slice(4) : BENDS).map(bent);
+    const lines = start === end ? own : tried.map(bent);
     const hasRoom = (road: Line): boolean =>
       road.some(
         (point) =>
@@ -98,7 +115,14 @@ export function layRoads({ letters, cards: actors }: Scene, cards: readonly Box[
       Math.max(0, 100 - lengthOf(road));
     return lines.map(trim).reduce((best, road) => (costOf(road) < costOf(best) ? road : best));
   };
-  return new Map([...groupBy(letters, wayOf)].map(([way, [first]]) => [way, roadOf(first)]));
+  const cuts = groupBy(
+    frames.flatMap((frame) => frame.cuts),
+    wayOfCut,
+  );
+  return new Map([
+    ...[...groupBy(letters, wayOf)].map(([way, [{ from, to }]]) => [way, roadOf(from, to, bends)] as const),
+    ...[...cuts].map(([way, [[from, to]]]) => [way, roadOf(from, to, [0, ...bends])] as const),
+  ]);
 }
 
 /** Returns short lines out of a card, first those that end farthest from the other cards. */
@@ -132,6 +156,7 @@ export function placeLetters(ground: Ground, frame: number) {
   const letters = lettersAt(ground.scene, frame);
   const ways = [...groupBy(letters, wayOf).values()];
   const roads = ways.map(([first]) => ground.roads.get(wayOf(first)) ?? []);
+  const gaps = cutsAt(ground, frame).map(({ gap }) => ({ box: gap }));
   const placed: (readonly PlacedLetter[])[] = [];
   /** Returns the index of the first of these forms that fits; -1 if none does. */
   const place = (way: number, forms: readonly Fold[]): number =>
@@ -149,7 +174,7 @@ export function placeLetters(ground: Ground, frame: number) {
           ahead: own.at(-1)?.box,
           isShy: isPast && !isLost,
         };
-        const box = findSpot(ground, roads, way, text, [...taken, ...own], wish);
+        const box = findSpot(ground, roads, way, text, [...gaps, ...taken, ...own], wish);
         if (box === undefined) return false;
         own.push({ ...letter, text, box });
       }
@@ -214,7 +239,7 @@ function findSpot(
   roads: readonly Line[],
   way: number,
   text: Size,
-  placed: readonly PlacedLetter[],
+  placed: readonly { readonly box: Box }[],
   { share: ideal, ahead, isShy }: Wish,
 ): Box | undefined {
   const [road = [], width, height] = [roads[way], text.width + 10, text.height + 4];
@@ -232,7 +257,9 @@ function findSpot(
       const overtakes = ahead !== undefined && distance(box, goal) < distance(ahead, goal);
       if (overtakes || obstacles.some((other) => overlaps(box, other))) continue;
       const crossings = roads.filter((other) => other !== road && crosses(other, box)).length;
-      const cost = near + 0.7 * crossings;
+      // A label that hides most of a short road is better beside it.
+      const hidden = road.filter((point) => isInside(point, grow(box, -4))).length / road.length;
+      const cost = near + 0.7 * crossings + 2 * Math.max(0, hidden - 0.4);
       if (cost < (best?.cost ?? Infinity) && !(isShy && crossings > 0)) best = { box, cost };
     }
   }

@@ -1,9 +1,10 @@
+import type { Datum } from "../../engine/datum.js";
 import type { Shown, Trace } from "../../engine/result.js";
 import { textOf } from "../../explore/causality/participant-labels.js";
 import { groupBy, hasForm } from "../../report/plain-data.js";
 import { entriesOf, isCompound } from "../../report/untyped-values.js";
 import { formatBrief, formatDatum } from "../../report/values.js";
-import type { Cast, Holding } from "./cast.js";
+import { type Cast, type Holding, restOf } from "./cast.js";
 
 /* Chooses the rows of the cards, and those that the actors share. */
 
@@ -33,9 +34,13 @@ interface Draft extends Row {
 
 const [MAX_CELLS, MAX_CELL, MAX_ROLE, LONG_VALUE, MAX_VALUE] = [8, 9, 24, 60, 200];
 
-/** Returns the rows, and the words that never change. These join the name of their actor. */
-export function rowsOf({ states }: Trace, cast: Cast): { readonly rows: Row[]; readonly roles: Row[] } {
-  const lines = (states[0]?.shows ?? []).map((line, at): Draft => {
+/**
+ * Returns the rows, and the words that never change. These join the name of their actor. `drawn` names the variables
+ * and `show` lines that the picture shows without words.
+ */
+export function rowsOf({ states, variables: declared }: Trace, cast: Cast, drawn: ReadonlySet<string>) {
+  const lines = (states[0]?.shows ?? []).flatMap((line, at): Draft | [] => {
+    if (drawn.has(line.name)) return [];
     const values = states.map(({ shows }) => shows[at]?.value);
     const owner = cast.actorOf(line.name, line.key);
     const isPhrase =
@@ -62,6 +67,7 @@ export function rowsOf({ states }: Trace, cast: Cast): { readonly rows: Row[]; r
     const isBulky = all.some(({ values }) => values.some(isBulkyValue));
     // A variable that changes exactly when a `show` does says nothing new.
     if ((rhythm !== "" && !holdings[0].isLabel && told.includes(rhythm)) || (hasWords && isBulky)) return [];
+    if (drawn.has(declared[holdings[0].slot]?.name ?? "") || shows.some((own) => isSaidBy(own, all))) return [];
     return all.map((each): Draft => {
       return { ...each, isWords: false, isOptional: rhythm === "" || (hasWords && each.owner !== undefined) };
     });
@@ -75,6 +81,25 @@ export function rowsOf({ states }: Trace, cast: Cast): { readonly rows: Row[]; r
   // A row that is sometimes blank leaves its gap at the bottom.
   const hasGap = ({ texts, strip }: Row): number => Number(strip === undefined && texts.includes(""));
   return { rows: rows.sort((one, other) => hasGap(one) - hasGap(other)), roles: shows.filter(isRole).flatMap(finish) };
+}
+
+/** True if the text has this word or name, and not just a longer one. */
+export function mentions(text: string, word: string): boolean {
+  const tokensOf = (each: string): string => ` ${each.match(/[\p{L}\d_#]+/gu)?.join(" ")} `;
+  return tokensOf(text).includes(tokensOf(word));
+}
+
+/** True if the words of each actor have its value of a variable, or are blank for one value only. */
+function isSaidBy(lines: readonly Draft[], variable: readonly Pick<Row, "owner" | "texts">[]): boolean {
+  const pairs = variable.flatMap(({ owner, texts }) => {
+    const words = lines.find(
+      (line) => line.isWords && (owner === undefined ? lines.length === 1 : line.owner === owner),
+    )?.texts;
+    return texts.map((text, at) => ({ text, said: words?.[at] ?? "" }));
+  });
+  const unsaid = new Set(pairs.flatMap(({ text, said }) => (said === "" ? text : [])));
+  const isSaid = ({ text, said }: (typeof pairs)[number]) => said === "" || (mentions(said, text) && !unsaid.has(text));
+  return rhythmOf(variable) !== "" && unsaid.size <= 1 && pairs.every(isSaid);
 }
 
 /** Gives the rows of one name the same keys, and drops those that are always blank. */
@@ -123,7 +148,7 @@ function rhythmOf(all: readonly Pick<Row, "owner" | "texts">[]): string {
   return changes.sort().join();
 }
 
-/** A shared set of actors, such as `inside`, becomes a boolean of each. */
+/** A shared set of actors, such as `inside`, becomes a boolean of each. Of a set of pairs, each gets its own. */
 function asMembers(holding: Holding, { actors, actorOf }: Cast): readonly Holding[] {
   if (holding.owner !== undefined) return [holding];
   const members = holding.history.map((value) =>
@@ -131,5 +156,11 @@ function asMembers(holding: Holding, { actors, actorOf }: Cast): readonly Holdin
   );
   if (new Set(members.map(String)).size < 2 || members.flat().includes(undefined)) return [holding];
   const owners = actors.filter((actor) => members.some((each) => each.includes(actor)));
-  return owners.map((owner) => ({ ...holding, owner, history: members.map((each) => each.includes(owner)) }));
+  const sets = holding.history.map((value) => (hasForm(value, "set") ? value.set : []));
+  const hasPairs = sets.flat().some((each) => hasForm(each, "tuple"));
+  const partOf = (owner: string, set: readonly Datum[]): Datum => {
+    const own = set.filter((each) => actorOf(holding.name, each) === owner);
+    return hasPairs ? { set: own.map(restOf) } : own.length > 0;
+  };
+  return owners.map((owner) => ({ ...holding, owner, history: sets.map((set) => partOf(owner, set)) }));
 }

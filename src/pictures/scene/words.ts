@@ -1,4 +1,4 @@
-import type { Frame, Scene } from "./frames.js";
+import { type Frame, type Scene, titleIn } from "./frames.js";
 import { lettersAt } from "./roads.js";
 
 /* What each frame shows, for a reader who cannot see it. */
@@ -13,7 +13,8 @@ export function withWords(scene: Scene): DescribedScene {
   return { ...scene, frames: scene.frames.map((frame, at) => ({ ...frame, ...describe(scene, frame, at) })) };
 }
 
-function describe(scene: Scene, { state, down }: Frame, at: number) {
+function describe(scene: Scene, frame: Frame, at: number) {
+  const { state, down, cuts } = frame;
   const rowsOf = (actor: string | undefined) =>
     scene.rows
       .filter(({ owner }) => owner === actor)
@@ -29,8 +30,15 @@ function describe(scene: Scene, { state, down }: Frame, at: number) {
   });
   const { verdict, claim, reason, steps } = scene.ending;
   return {
-    cards: scene.cards.map(({ name, title }) => ({ title, rows: rowsOf(name), isDown: down.includes(name) })),
-    shared: rowsOf(undefined),
+    cards: scene.cards.map((card) => ({
+      title: titleIn(card, frame),
+      rows: rowsOf(card.name),
+      isDown: down.includes(card.name),
+    })),
+    shared: [
+      ...rowsOf(undefined),
+      ...cuts.map((cut) => ({ name: "cut", text: `between ${cut.join(" and ")}`, cells: undefined })),
+    ],
     letters,
     ending: at >= scene.endsAt ? [verdict, claim, reason, steps] : [],
   };

@@ -8,6 +8,7 @@ import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
 import { formatArguments, formatDatum } from "../values.js";
 import { fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
+import { findParties } from "./parties.js";
 import type { SetEvent, StepMeaning } from "./set-messages.js";
 import { formatLane } from "./step-lane.js";
 
@@ -71,7 +72,7 @@ export class Actors {
       if (step.lane !== undefined) return formatLane(step.lane);
       return participant === undefined ? sanitize(step.name) : this.nameOf(participant);
     });
-    this.aliases = findAliases(this.#steps, own);
+    this.aliases = new Map([...findAliases(this.#steps, own), ...findParties(trace, this.#steps, own, meanings)]);
     this.ofStep = own.map((name, at) => name && sanitize(this.#steps[at]?.actor ?? this.columnOf(name)));
     for (const [at, { events }] of meanings.entries()) {
       for (const destination of events.filter(({ kind }) => kind === "receive").map(destinationOf))

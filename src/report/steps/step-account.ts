@@ -117,7 +117,7 @@ function accountOf(trace: Trace, state: number, { step, actor, arrows }: Diagram
   return {
     step,
     participant: actor,
-    sentence: step.says && sanitize(step.says),
+    sentence: step.says === undefined ? lossIn(trace, step, arrows) : sanitize(step.says),
     reads: readsOf(trace, step, before).filter((read) => messagesIn(read).length === 0),
     changes: changes.filter((change) => !isMessage(change)),
     messages,
@@ -128,6 +128,12 @@ function accountOf(trace: Trace, state: number, { step, actor, arrows }: Diagram
     isFailing: after === undefined,
     omitted: trace.omitted ?? 0,
   };
+}
+
+/** A spec cannot narrate the loss by a channel. So among sentences, that step gets one too. */
+function lossIn({ states }: Trace, { kind }: TraceStep, [lost]: DiagramStep["arrows"]): string | undefined {
+  if (kind !== "lose" || lost === undefined || !states.some(({ step }) => step?.says)) return undefined;
+  return `“${lost.label}” is lost on its way to ${lost.to}`;
 }
 
 function readsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepRead[] {

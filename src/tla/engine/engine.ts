@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
-import type { Counters, EndedSearch, Engine, EngineEffects } from "../../engine/engine.js";
+import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
 import { withNotes } from "../../engine/note.js";
 import { dataFilesMember } from "../../engine/outline.js";
 import { withRemarks } from "../../engine/remark.js";
@@ -65,7 +65,7 @@ export function engineOf(
       queries.set(`${kind} ${text}`, query);
       return query;
     },
-    explain: (claim, state) => explainClaim(machine, claim, state, undefined),
+    explain: (claim, state, isPassed) => explainClaim(machine, claim, state, undefined, isPassed),
     blocked: (state) => steps.blocked(state),
     whyNoInitialState: () => steps.blockedAtStart(),
     temporal,
@@ -122,9 +122,15 @@ function countersOf({ transitions, evaluator }: Machine): Counters {
 }
 
 /** Explains a claim that is no `liveness`, in a state or on a step. */
-export function explainClaim(machine: Machine, claim: number, state: State, after: State | undefined): Explanation {
+export function explainClaim(
+  machine: Machine,
+  claim: number,
+  state: State,
+  after: State | undefined,
+  isPassed?: IsPassed,
+): Explanation {
   load(machine, state, after);
-  return explainConjuncts(machine.evaluator, present(machine.claims[claim]).conjuncts);
+  return explainConjuncts(machine.evaluator, present(machine.claims[claim]).conjuncts, isPassed);
 }
 
 function stateOf(machine: Machine, data: readonly Datum[]): State {

@@ -1,3 +1,4 @@
+import type { IsPassed } from "../../../engine/engine.js";
 import type { Explanation } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../../core.js";
@@ -15,11 +16,17 @@ import { oneLine, textOf } from "./text.js";
  */
 
 /** Explains a conjunction by its first false conjunct, narrowed through conjunctions and definitions. */
-export function explainConjuncts(evaluator: Evaluator, conjuncts: readonly Conjunct[]): Explanation {
-  const found = conjuncts.find(({ term }) => truthOf(evaluator, term) === false);
+export function explainConjuncts(
+  evaluator: Evaluator,
+  conjuncts: readonly Conjunct[],
+  isPassed?: IsPassed,
+): Explanation {
+  const found = conjuncts.find(
+    ({ term, bindings }) => truthOf(evaluator, term) === false && !isPassed?.(namedValues(evaluator, bindings)),
+  );
   const conjunct = found ?? conjuncts[0];
   if (conjunct === undefined) return { text: "TRUE", value: true, bindings: [], parts: [] };
-  const explainer = new Explainer(evaluator, conjunct.bindings);
+  const explainer = new Explainer(evaluator, conjunct.bindings, false, isPassed);
   const term = found === undefined ? conjunct.term : explainer.narrow(conjunct.term);
   explainer.explain(term);
   const text = textOf(evaluator, term.expr);
@@ -58,6 +65,7 @@ class Explainer {
     readonly evaluator: Evaluator,
     bindings: readonly Binding[],
     readonly skipsPremises = false,
+    readonly isPassed?: IsPassed,
   ) {
     this.bindings = [...bindings];
     this.#parts = new Parts(evaluator);
@@ -157,7 +165,9 @@ class Explainer {
     const cases = attempt(() => this.evaluator.cases(term, MAX_EVALUATIONS)) ?? [];
     const isDecidedByOne = truth === (term.expr.kind === "exists") || cases.length === 1;
     if (!isDecidedByOne && !truth && this.evaluator.level(term) === Level.action) return this.#explainClosest(cases);
-    const found = isDecidedByOne ? attempt(() => this.evaluator.cases(term, 1, truth)[0]) : undefined;
+    const most = this.isPassed ? MAX_EVALUATIONS : 1;
+    const deciding = isDecidedByOne ? attempt(() => this.evaluator.cases(term, most, truth)) : undefined;
+    const found = deciding?.find(({ bindings }) => !this.isPassed?.(namedValues(this.evaluator, bindings)));
     if (found === undefined || !this.#tryBind(found.bindings)) return false;
     // In `\A p, q \in crit : p = q`, only the set depends on the state.
     if ("binders" in term.expr && this.evaluator.level(found.term) === Level.constant) {

@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import type { IsPassed } from "../../../engine/engine.js";
 import type { Explanation, NamedValue } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Binding, Expr, ExprNode } from "../../ir/ir.js";
@@ -16,9 +17,9 @@ import { InformativeParts, isStandIn } from "../semantics/subexpression-values.j
  * a false `forall` to a counterexample with its bindings. If both sides count, both are explained. A part that is not
  * divided further is reported with its value and the values of its operands.
  */
-export function explainPredicate(predicate: Expr, frame: Frame): Explanation {
+export function explainPredicate(predicate: Expr, frame: Frame, isPassed?: IsPassed): Explanation {
   const value = holds(predicate, frame);
-  const explainer = new PredicateExplainer(frame);
+  const explainer = new PredicateExplainer(frame, false, isPassed);
   explainer.explain(predicate, true);
   return { text: frame.text(predicate.span), value, bindings: explainer.bindings, parts: explainer.parts.list };
 }
@@ -54,6 +55,7 @@ class PredicateExplainer {
   constructor(
     readonly frame: Frame,
     readonly skipsPremises = false,
+    readonly isPassed?: IsPassed,
   ) {}
 
   get bindings(): readonly NamedValue[] {
@@ -137,7 +139,13 @@ class PredicateExplainer {
   #explainQuantifier(expr: ExprNode<"quantifier">, isAlone: boolean): void {
     const isExists = expr.quantifier === "exists";
     let left = MAX_CASES;
-    const goesOn = (): boolean => --left >= 0 && holds(expr.body, this.frame) !== isExists;
+    const named = (binding: Binding): NamedValue => ({
+      name: binding.name,
+      value: toDatum(this.frame.lookUp(binding)),
+    });
+    const goesOn = (): boolean =>
+      --left >= 0 &&
+      (holds(expr.body, this.frame) !== isExists || this.isPassed?.(namesOfBinders(expr.binders).map(named)) === true);
     const hasWitness = !forEachChoice(expr.binders, this.frame, goesOn) && left >= 0;
     if (hasWitness && this.#tryBind(namesOfBinders(expr.binders))) this.explain(expr.body, isAlone);
     else this.#addLeaf(expr);

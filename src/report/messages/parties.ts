@@ -1,0 +1,63 @@
+import type { Trace, TraceStep } from "../../engine/result.js";
+import { groupBy } from "../plain-data.js";
+import { sanitize } from "../printable-text.js";
+import { formatMailbox } from "../step.js";
+import { formatDatum } from "../values.js";
+import type { StepMeaning } from "./set-messages.js";
+
+/*
+ * An action that names no participant has a lane of its own. Such actions are one party if they share a variable that
+ * no other participant uses, unless one of them receives a message of another. A trace without messages has no parties:
+ * its actions may well be the threads of a shared memory.
+ */
+
+/** A name lists at most this many actions. */
+const MAX_NAMED = 3;
+
+/** Returns the party of each action that has one. `lanes` and `meanings` have an entry for each step. */
+export function findParties(
+  trace: Trace,
+  steps: readonly TraceStep[],
+  lanes: readonly (string | undefined)[],
+  meanings: readonly StepMeaning[],
+): ReadonlyMap<string, string> {
+  const taken = steps.flatMap((step, at) => {
+    const lane = lanes[at];
+    const isNameless = step.kind === "action" && step.actor === undefined && lane === sanitize(step.name);
+    const events = [...step.messages, ...(meanings[at]?.events ?? [])];
+    return lane === undefined ? [] : { step, lane, isNameless, events };
+  });
+  const events = taken.flatMap(({ lane, events: own }) => own.map((event) => ({ ...event, lane })));
+  if (events.length === 0) return new Map();
+  const posts = [
+    ...groupBy(events, ({ channel, key, message }) => formatMailbox(channel, key) + formatDatum(message)).values(),
+  ];
+  const talksToItself = (party: readonly string[]): boolean =>
+    posts.some((all) => {
+      const own = all.filter(({ lane, kind }) => party.includes(lane) && kind !== "lose");
+      return new Set(own.map(({ kind }) => kind)).size > 1 && new Set(own.map(({ lane }) => lane)).size > 1;
+    });
+
+  const mail = new Set(events.map(({ channel }) => channel));
+  const users = trace.variables.flatMap(({ name, role }) => {
+    const own = taken.filter(({ step }) => step.accesses?.some(({ variable }) => variable === name));
+    const isPrivate = role === "variable" && !mail.has(name) && own.every(({ isNameless }) => isNameless);
+    return isPrivate ? [[...new Set(own.map(({ lane }) => lane))]] : [];
+  });
+  const parties = new Map<string, readonly string[]>();
+  for (const own of users.sort((one, other) => one.length - other.length)) {
+    const party = [...new Set(own.flatMap((lane) => parties.get(lane) ?? lane))];
+    if (party.length > 1 && !talksToItself(party)) for (const lane of party) parties.set(lane, party);
+  }
+  const all = [...new Set(taken.map(({ lane }) => lane))];
+  return new Map([...parties].map(([lane, party]) => [lane, nameOf(party, all)]));
+}
+
+/** `TM` for `TMCommit` and `TMAbort`, if no other lane begins with that word. Otherwise `Ask/Hear`. */
+function nameOf(party: readonly string[], lanes: readonly string[]): string {
+  const firstWordOf = (name: string): string => /^(?:[A-Z]+(?![a-z])|[A-Z]?[a-z]+)\d*/.exec(name)?.[0] ?? name;
+  const word = firstWordOf(party[0] ?? "");
+  if (lanes.every((lane) => party.includes(lane) === (firstWordOf(lane) === word))) return word;
+  const names = lanes.filter((lane) => party.includes(lane));
+  return (names.length > MAX_NAMED ? [...names.slice(0, MAX_NAMED - 1), "…"] : names).join("/");
+}
