@@ -1,15 +1,17 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import type { Box } from "../../src/pictures/geometry.js";
 import { MAX_LABELLED } from "../../src/pictures/graph-dots.js";
 import { pluralize } from "../../src/report/phrases.js";
 import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import type { DrawnGraph } from "../worker/graph.js";
+import { briefState, inTwoLines } from "./far-text.js";
 import { useRoom } from "./space-time-fit.js";
 
 /* Limits of the initial zoom. Dots and small graphs are shown whole, and other labels stay readable. */
 const MIN_ZOOM = { labels: 0.9, whole: 0.2 };
 const MAX_ZOOM = 1.4;
-/* Below this zoom, a box has only its first line, in larger letters. */
+/* Below this zoom, a box has a brief text in larger letters. */
 const MIN_READABLE = 0.5;
 /* As in the layout. */
 const PADDING = 8;
@@ -52,7 +54,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
         <p class="muted">
           {pluralize(states, "state")}
           {nodes.length < states && ` in ${pluralize(nodes.length, "group")}`}.{" "}
-          {isFar ? "Zoom in to read all lines." : "Choose one to go there."}
+          {isFar ? "Zoom in for all names." : "Choose one to go there."}
           {nodes.some(isFailure) && <span class="bad"> Red marks a failure.</span>}
         </p>
         <button type="button" onClick={() => zoomToFit(0)}>
@@ -95,7 +97,17 @@ export function Picture({ graph, path, position, go }: PictureProps) {
               <g key={`${from} ${to}`} class={`edge ${kind}`}>
                 <title>{steps.join("\n")}</title>
                 <path d={path} marker-end="url(#step-end)" />
-                <Lines lines={lines} x={x} y={y - (lines.length * LINE) / 2} />
+                {isFar ? (
+                  <Fitted
+                    lines={inTwoLines(lines.join(" ").split(" "), " ")}
+                    x={x}
+                    y={y}
+                    width={0.61 * FONT * columnsOf(lines)}
+                    height={3 * LINE}
+                  />
+                ) : (
+                  <Lines lines={lines} x={x} y={y - (lines.length * LINE) / 2} />
+                )}
               </g>
             );
           })}
@@ -168,9 +180,13 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
       {data.isEnd && <rect x={x - 3} y={y - 3} width={width + 6} height={height + 6} rx={radius + 3} />}
       <rect x={x} y={y} width={width} height={height} rx={radius} />
       {isFar ? (
-        <text x={x + width / 2} y={y + height / 2} style={{ fontSize: `${sizeToFill(width, lines[0])}px` }}>
-          {lines[0]}
-        </text>
+        <Fitted
+          lines={briefState(lines)}
+          x={x + width / 2}
+          y={y + height / 2}
+          width={width - PADDING}
+          height={height}
+        />
       ) : hasLabels ? (
         <Lines lines={lines} x={x + PADDING} y={y + PADDING} />
       ) : (
@@ -183,8 +199,27 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
   );
 }
 
-function sizeToFill(width: number, line = ""): number {
-  return Math.min(2 * FONT, (width - PADDING) / (0.61 * line.length));
+function columnsOf(lines: readonly string[]): number {
+  return Math.max(1, ...lines.map(({ length }) => length));
+}
+
+/** Lines around a centre, as large as their room allows. */
+function Fitted({ lines, x, y, width, height }: Box & { readonly lines: readonly string[] }) {
+  const size = Math.min(2 * FONT, width / (0.61 * columnsOf(lines)), height / lines.length);
+  return (
+    <>
+      {lines.map((line, at) => (
+        <text
+          key={`${at} ${line}`}
+          x={x}
+          y={y + (at - (lines.length - 1) / 2) * size}
+          style={{ fontSize: `${size}px` }}
+        >
+          {line}
+        </text>
+      ))}
+    </>
+  );
 }
 
 function isFailure({ isDeadlock, breaks, stepBreaks }: DrawnGraph["nodes"][number]): boolean {

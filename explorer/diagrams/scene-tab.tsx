@@ -7,6 +7,7 @@ import { Loading } from "../page/widgets/loading.jsx";
 import "./diagram.css";
 import { useExample } from "./example-run.jsx";
 import "./scene.css";
+import { inPage } from "./scene-in-page.js";
 import { ScenePicture } from "./scene-picture.jsx";
 import { requestOf, usePart } from "./space-time-walk.jsx";
 
@@ -26,7 +27,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
   useEffect(() => {
     let isCurrent = true;
     session.workers.stepper.call("sceneOfWalk", part).then((scene) => {
-      if (isCurrent) reply.value = { part, scene };
+      if (isCurrent) reply.value = { part, scene: scene && inPage(scene, part, session.shown.peek()?.view) };
     }, session.reportError);
     return () => {
       isCurrent = false;
@@ -41,7 +42,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
   const save = async (): Promise<void> =>
     downloadFile(
       `${stemOf(spec.file)}-${position}.svg`,
-      await session.workers.stepper.call("sceneSvg", { scene, index }),
+      await session.workers.stepper.call("sceneSvg", { request: part, index }),
     );
   return (
     <div class="diagram scene">

@@ -1,3 +1,4 @@
+import { present } from "../../src/base/present.js";
 import { formatSceneSvg, type Scene, sceneOf } from "../../src/pictures/scene/scene.js";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import { type DiagramRequest, traceOf } from "./causal-order.js";
@@ -33,6 +34,12 @@ async function compose(request: DiagramRequest): Promise<Scene | undefined> {
 }
 
 /** Returns one frame as an SVG document. */
-export function sceneSvg({ scene, index }: { readonly scene: Scene; readonly index: number }): string {
-  return formatSceneSvg(scene, index);
+export async function sceneSvg({
+  request,
+  index,
+}: {
+  readonly request: DiagramRequest;
+  readonly index: number;
+}): Promise<string> {
+  return formatSceneSvg(present(await sceneOfWalk(request)), index);
 }

@@ -10,6 +10,10 @@ import type { View } from "../../worker/describe-state.js";
 import { MAX_DRAWN_STEPS } from "../layout.js";
 
 type Steps = Pick<Walk, "start" | "steps">;
+interface Columns {
+  readonly columns: readonly string[];
+  readonly events: readonly Pick<Causality["events"][number], "column" | "isLoss" | "state">[];
+}
 type Names = Pick<View, "actors" | "processes" | "steps" | "variables">;
 
 /** Number of colours in theme.css. */
@@ -35,7 +39,7 @@ export function colourByParticipant(walk: Steps, view: Names): (step: TraceStep)
 }
 
 /** Gives each column of a diagram the colour that its steps have in the lists, or a free one if another has that. */
-export function coloursOfColumns({ columns, events }: Causality, walk: Steps, view: Names): readonly number[] {
+export function coloursOfColumns({ columns, events }: Columns, walk: Steps, view: Names): readonly number[] {
   const { order, nameOf } = listParticipants(walk, view);
   const wanted = columns.map((name, column) => {
     const state = events.find((event) => event.column === column && !event.isLoss)?.state ?? 0;
@@ -58,7 +62,10 @@ function listParticipants(walk: Steps, view: Names) {
   const steps = [...walk.steps, ...view.steps].filter(({ step }) => step.kind !== "lose");
   const names = new Set(steps.map(({ step }) => nameOf(step)));
   const functions = walk.start.values.map((value) => keysOf(value).map(formatDatum));
-  const keys = functions.find((own) => own.some((key) => names.has(key))) ?? [];
+  // With `by "general {g}"`, the participant of the key 1 is "general 1".
+  const prefixes = new Set(["", ...[...names].flatMap((name) => /^.* /.exec(name) ?? [])]);
+  const lists = [...prefixes].flatMap((prefix) => functions.map((own) => own.map((key) => prefix + key)));
+  const keys = lists.find((own) => own.some((key) => names.has(key))) ?? [];
   const others = [...names].filter((name) => !actors.includes(name));
   return { order: [...new Set([...processes, ...keys, ...others, ...actors])], nameOf };
 }

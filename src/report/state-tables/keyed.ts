@@ -81,7 +81,9 @@ type Column = ReturnType<typeof readColumn>;
 
 function readColumn(part: Part, all: readonly Part[], keys: ReadonlyMap<string, Key>, { state, before }: Context) {
   const [values, old] = [entriesOf(part.read(state)), entriesOf(part.read(before))];
-  const width = widthOfCell(part.shape);
+  // The letters of a sentence can be wider than those of a value, and a word must not break.
+  const scale = part.isProse ? 1.2 : 1;
+  const width = Math.ceil(scale * widthOfCell(part.shape));
   const mayWrap = part.isProse || part.shape.is("set", "seq", "function");
   const isPath = part.role === "pc" && part.variable?.type !== undefined;
   const isAmbiguous = all.some((other) => other !== part && other.label === part.label);
@@ -97,7 +99,7 @@ function readColumn(part: Part, all: readonly Part[], keys: ReadonlyMap<string, 
     part,
     heading,
     width,
-    least: Math.min(width, mayWrap ? WRAPPED_WIDTH : isPath ? MAX_PATH_WIDTH : MAX_UNWRAPPED_WIDTH),
+    least: Math.min(width, mayWrap ? Math.ceil(scale * WRAPPED_WIDTH) : isPath ? MAX_PATH_WIDTH : MAX_UNWRAPPED_WIDTH),
     isChanged: (key: string) => !isSameDatum(values.get(key), old.get(key)),
     cell: (key: string) => ({
       ...cellOf(values.get(key), old.get(key)),
