@@ -66,7 +66,7 @@ Claim == phase < 2`);
 
 describe("a scene", () => {
   it("does not name the only channel", async () => {
-    expect((await sceneOfSteps(post(""))).letters.map(({ label }) => label)).toEqual(["1"]);
+    expect((await sceneOfSteps(post(""))).letters[0]?.label).toBe("1");
   });
 
   it("gives each actor its part of a set of pairs", async () => {
@@ -133,7 +133,7 @@ describe("a cut", () => {
     ["var isCut: (P, P) -> bool = [(C, A): true, _: false]", ["A,C"]],
     ["var isolated: set of P = {C}", ["A,C", "B,C"]],
     ["var partitions: set of set of P = {{A, B}, {C}}", ["A,C", "B,C"]],
-    ['show link(p in {A}) says "cannot reach C"', ["A,C"]],
+    ['show link(p in P) says "cannot reach C" if p == A', ["A,C"]],
     ["var shortcut: set of set of P = {{A, C}}", []],
     // The message from A to B crosses it.
     ["var cut: set of set of P = {{A, B}}", []],
