@@ -23,6 +23,6 @@ it("joins the actions that have the same `by`", () => {
   expect(diagram.arrows.at(-1)).toMatchObject({ kind: "in transit", fromColumn: 1, toColumn: 0 });
 });
 
-it("gives any other action without parameters a column of its own", () => {
-  expect(diagramOf(post.replace(/narration \{[^}]*\}/, "")).columns).toEqual(["Order", "Again", "Work", "Read"]);
+it("gives other actions without parameters one column if they share a variable", () => {
+  expect(diagramOf(post.replace(/narration \{[^}]*\}/, "")).columns).toEqual(["Order/Again/Read", "Work"]);
 });

@@ -113,7 +113,7 @@ action Expire { when isHeld }
 action Store { receive _ from toStore }`;
 
   it.each([
-    ["", ["Grant", "Expire", "Store"]],
+    ["", ["Grant/Expire", "Store"]],
     ['narration { Grant by "lock service"\nExpire by "lock service" }', ["lock service", "Store"]],
     ['narration { Expire by "clock" }', ["Grant", "clock", "Store"]],
   ])("are the same in text and pictures: %s", (narration, columns) => {
