@@ -88,10 +88,7 @@ export function compileExpressions(
   });
   const bare = chosen && { ...chosen, expectations: [] };
   const own = spec.declarations.filter((each) => !imported.has(each));
-  const declarations = [
-    ...own.flatMap((declaration) => (declaration === chosen ? [bare ?? chosen] : declarationsInCopy(declaration))),
-    ...queries,
-  ];
+  const declarations = [...own.flatMap(declarationsInCopy), ...queries];
   const resolve = (copy: ast.Spec): Resolution => resolveNames(copy, storedReader(files), source);
   const resolved = resolveWithShows({ ...spec, declarations, original: spec.original ?? own }, queries, resolve);
   const typed = inferTypes(resolved.resolved);

@@ -388,9 +388,7 @@ export function stepArguments(
 export function argumentCount(span: Span, symbol: AnySymbol, use: string, expected: string, given: number): Diagnostic {
   const hides = symbol.kind !== "builtin" && symbol.kind !== "macro" && builtins.has(symbol.name);
   const isBare = symbol.kind === "variant" && given === 0;
-  const test = isBare
-    ? `; to test whether m is one, \`match m { ${use.replace(/\w+(?=[,)])/g, "_")}: true, _: false }\``
-    : "";
+  const test = isBare ? `; to test whether m is one, \`m is ${symbol.name}\`` : "";
   return error(
     "E0221",
     span,

@@ -5,12 +5,19 @@ import type { BindingSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { lineOf, patternText } from "../syntax/print/expressions.js";
 import { typeText } from "../syntax/print/types.js";
-import { blocksOf, declarationStatements, leadingVars, namesIn, patternsBoundBy } from "../syntax/visit.js";
+import {
+  blocksOf,
+  declarationStatements,
+  leadingVars,
+  namesIn,
+  patternsBoundBy,
+  testedPatterns,
+} from "../syntax/visit.js";
 import type { Type } from "../typing/typed-spec.js";
 import { atStartOf, declarations, type Edit, gapAt, insertion, replacement } from "./fixes.js";
 import { type Body, declareText, type Repair, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
 
-/* Advice for a name of `receive`, `let`, `var`, `pick` or `match` that is meant as a variable. */
+/* Advice for a name of `receive`, `let`, `var`, `pick`, `match` or `is` that is meant as a variable. */
 
 export function findBindingStatement(spec: ast.Spec, { node }: BindingSymbol): ast.Statement | undefined {
   return spec.declarations
@@ -23,7 +30,12 @@ export function findBindingStatement(spec: ast.Spec, { node }: BindingSymbol): a
 }
 
 function patternsOf(s: ast.Statement): readonly ast.Pattern[] {
+  if (s.kind === "if") return s.branches.flatMap(({ condition }) => testedPatterns(condition));
   return s.kind === "match" ? s.arms.map(({ pattern }) => pattern) : patternsBoundBy(s);
+}
+
+function conditionAround({ branches }: ast.StatementNode<"if">, { node }: BindingSymbol): ast.Expr | undefined {
+  return branches.find(({ condition }) => isInside(node.span, condition.span))?.condition;
 }
 
 export function binderText({ patterns, set, condition }: ast.Binder): string {
@@ -71,6 +83,8 @@ export function storingTexts(s: ast.Statement, names: readonly StoredName[]): re
   switch (s.kind) {
     case "receive":
       return simple(`receive ${patternText(s.pattern)} from ${lineOf(s.channel)}`);
+    case "when":
+      return simple(`when ${lineOf(s.condition)}`);
     case "let":
     case "var": {
       const [head, value] = [textBeforeValue(s), lineOf(s.value)];
@@ -78,6 +92,8 @@ export function storingTexts(s: ast.Statement, names: readonly StoredName[]): re
         return [`${head} ${value}`, `${names[0]?.variable} := ${value}`];
       return [`${head} ${value}`, `${withNewNames(head, names)} ${value}  ${assignments}`];
     }
+    case "if":
+      return withBlock(`if ${lineOf(present(conditionAround(s, present(names[0]).symbol)))}`);
     case "pick":
     case "for":
       return withBlock(`${s.kind} ${s.binders.map(binderText).join(", ")}`);
@@ -97,7 +113,9 @@ export function groupByBinder(
   for (const symbol of symbols) {
     const statement = findBindingStatement(spec, symbol);
     const arms = statement?.kind === "match" ? statement.arms : [];
-    const key = arms.find(({ pattern }) => isInside(symbol.node.span, pattern.span)) ?? statement ?? symbol;
+    const condition = statement?.kind === "if" ? conditionAround(statement, symbol) : undefined;
+    const key =
+      arms.find(({ pattern }) => isInside(symbol.node.span, pattern.span)) ?? condition ?? statement ?? symbol;
     groups.set(key, { statement, symbols: [...(groups.get(key)?.symbols ?? []), symbol] });
   }
   return [...groups.values()];

@@ -60,7 +60,7 @@ export function fieldNotShared(name: ast.Name, target: ast.Expr, without: readon
   const variants = joinCode(without);
   const has = without.length === 1 ? "has" : "have";
   return error("E0304", name.span, `${quote(target)} may be ${variants}, which ${has} no field \`${name.text}\``, {
-    hint: "use `match`, or a pattern in a binder: `for V(x) in S`",
+    hint: `name the field in a pattern, after \`is\`, in a \`match\` or in a binder: \`V(${name.text}: x)\``,
   });
 }
 
@@ -223,13 +223,14 @@ export function patternMismatch(span: Span, pattern: string, is: string): Diagno
 export function fieldCount(span: Span, variant: AnySymbol, fields: readonly string[], given: number): Diagnostic {
   const has = fields.length === 0 ? "no fields" : fields.length === 1 ? "one field" : `${fields.length} fields`;
   const use = fields.length === 0 ? variant.name : `${variant.name}(${fields.join(", ")})`;
+  const byName = fields.length < 2 ? "" : `, or name the needed ones: \`${variant.name}(${fields[0]}: x)\``;
   return error(
     "E0319",
     span,
     `\`${variant.name}\` has ${has}, but ${given === 0 ? "none" : given} ${given === 1 ? "is" : "are"} named`,
     {
       notes: declarationNote(variant),
-      hint: `write \`${use}\`, with \`_\` for fields that are not needed`,
+      hint: `write \`${use}\`, with \`_\` for fields that are not needed${byName}`,
     },
   );
 }

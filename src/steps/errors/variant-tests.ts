@@ -10,7 +10,7 @@ export function noVariantAfterIs(
   variants: readonly string[],
 ): Diagnostic {
   const hint = symbol === undefined ? hintForUnknown(text, variants) : hintForDeclared(text, symbol);
-  return error("E0240", span, `\`is\` tests for a variant, and \`${text}\` is none`, { hint });
+  return error("E0250", span, `\`is\` needs a variant, and \`${text}\` is not one`, { hint });
 }
 
 function hintForDeclared(text: string, { kind }: AnySymbol): string {
@@ -28,7 +28,7 @@ function hintForUnknown(text: string, variants: readonly string[]): string {
 }
 
 export function outsideVariantTest(use: ast.Name, bound: ast.Name): Diagnostic {
-  return error("E0241", use.span, `\`${use.text}\` has no value here: only code that its \`is\` guards can use it`, {
+  return error("E0251", use.span, `\`${use.text}\` has no value here: only code that its \`is\` guards can use it`, {
     notes: [{ message: `\`is\` binds \`${use.text}\` here`, span: bound.span }],
     hint:
       "use it after `and`, `=>` or `then`, in the block of the `if`, or after the statement `when`. " +

@@ -8,8 +8,8 @@ import { isReserved } from "../syntax/errors.js";
 import { hasMemoryModel } from "../syntax/memory.js";
 import { branchNamesOf } from "../syntax/narration.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
-import type { Token } from "../syntax/tokens.js";
-import { expressionsIn, statementsIn, variantsIn } from "../syntax/visit.js";
+import { findOpenBracket, type Token } from "../syntax/tokens.js";
+import { declarationsOf, expressionsIn, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type } from "../typing/typed-spec.js";
 import { boundAt, boundIn } from "./bindings.js";
 import { closersOf } from "./brackets.js";
@@ -38,7 +38,8 @@ const EXPECTATIONS =
   "holds fails proved deadlock states steps depth reduced within in and for compare view ends " +
   "memory except max up atomic fence";
 
-const OPERATORS = "and or in not union intersect subset div mod until at with then else for when says from to of max";
+const OPERATORS =
+  "and or in not union intersect subset div mod until at is with then else for when says from to of max";
 const PATTERNS = "none true false _";
 
 /** A name that no spec has. It stands where the next name will, so that the text around it has a tree. */
@@ -55,9 +56,25 @@ export function completionAt(document: SpecDocument, offset: number): readonly C
   const alias = text[start - 1] === "." ? aliasBefore(text, start, document.analysis.parsed.spec) : "";
   // `Q.x` is one name, so it can stand wherever a name can.
   const prefix = alias.normalize();
-  return itemsFor(document, start - alias.length, end)
+  return [...itemsFor(document, start - alias.length, end), ...variantFieldsAt(document.analysis, start)]
     .filter(({ label }) => label.startsWith(prefix))
     .map((item) => ({ ...item, label: item.label.slice(prefix.length) }));
+}
+
+/** Returns the fields that can be named after `Ask(` or `Ask(term: t,`. */
+function variantFieldsAt({ parsed, resolved, source }: Analysis, start: number): readonly CompletionItem[] {
+  const before = parsed.tokens.filter(({ span }) => span.start < start);
+  const last = before.at(-1);
+  if (last?.text !== "(" && last?.text !== ",") return [];
+  const open = findOpenBracket(before);
+  if (before[open]?.text !== "(" || source.text.slice(last.span.end, start).includes("//")) return [];
+  const written = before.slice(open - (before[open - 2]?.text === "." ? 3 : 1), open);
+  const symbol = resolved.globals.get(written.map(({ text }) => text).join(""));
+  const inside = before.slice(open + 1);
+  if (symbol?.kind !== "variant" || (inside.length > 0 && inside[1]?.text !== ":")) return [];
+  const named = inside.filter((_, at) => inside[at + 1]?.text === ":").map(({ text }) => text);
+  const fields = symbol.declaration.fields.map(({ name }) => name.text).filter((name) => !named.includes(name));
+  return fields.map((label) => ({ label, kind: KIND.field, detail: `a field of ${symbol.name}` }));
 }
 
 /** Returns what can replace a word, which may be empty. */
@@ -232,6 +249,13 @@ class Completion {
         return this.#fields();
       case "pattern":
         return fittingFirst([...this.#symbols("variant"), ...keywords(PATTERNS)], this.analysis, this.start);
+      case "variant":
+        return fittingFirst(this.#symbols("variant"), this.analysis, this.start);
+      case "model": {
+        const models = declarationsOf(this.analysis.resolved.spec.declarations, "model");
+        const others = models.filter(({ span }) => this.start < span.start || span.end < this.start);
+        return others.map(({ name }) => ({ label: name.text, kind: KIND.constant, detail: "a model" }));
+      }
       case "mapped name":
         return mappedNames(this.#abstract());
       case "operator":

@@ -25,6 +25,9 @@ export type Expected =
   /** The braces of a `says` sentence may use the names of its step. */
   | "sentence"
   | "pattern"
+  | "variant"
+  /** After `like`. */
+  | "model"
   | "type"
   | "field"
   | "updated field"
@@ -113,6 +116,7 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (kind === "channel" && open < 0 && last === ",") return { words: "fifo lossy fair duplicating max" };
   if (kind === "channel" && last === "fair" && before.at(-2)?.text === ",") return { words: "lossy" };
   if (["seq", "set", "subset"].includes(last)) return { words: "of" };
+  if (last === "is" && !isFirst && isValueEnd(before.at(-2))) return "variant";
   if (last === "goto") return "label of this body";
   if (last === "return" && kind === "procedure" && !isFirst) return "expression";
   if (last === "enabled" || (kind === "fairness" && open < 0 && [":", "or"].includes(last))) return "step";
@@ -240,6 +244,8 @@ function expectedInModel(before: readonly Token[], isHead: boolean): Expected {
   const word = before.findLast(({ text }) => leading.includes(text))?.text;
   const last = before.at(-1)?.text ?? "";
   if (isHead && (last === "with" || last === ",")) return "constant";
+  if (isHead && before.length === 2) return { words: "like with" };
+  if (isHead && before.length === 3 && last === "like") return "model";
   if (isHead) return isValueEnd(before.at(-1)) ? { words: "with" } : "expression";
   const compared = before.findLastIndex(({ text }) => ["view", "ends", "holds", "fails", "proved"].includes(text));
   if (["view", "ends"].includes(before[compared]?.text ?? "") && (compared === before.length - 1 || OPEN.has(last)))

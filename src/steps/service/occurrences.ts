@@ -330,8 +330,11 @@ function readFields({ typeOf, patternType }: TypedSpec): readonly FieldUse[] {
   return uses;
 }
 
-/** The fields of written types and of records. */
-function writtenFields({ resolved, typeOf, writtenType }: TypedSpec, read: ReadonlySet<string>): readonly FieldUse[] {
+/** The fields of written types, of records, and of `Ask(term: t)` as a value or a pattern. */
+function writtenFields(
+  { resolved, typeOf, patternType, writtenType }: TypedSpec,
+  read: ReadonlySet<string>,
+): readonly FieldUse[] {
   const uses: FieldUse[] = [];
   for (const e of typeOf.keys()) {
     if (e.kind !== "record") continue;
@@ -344,14 +347,20 @@ function writtenFields({ resolved, typeOf, writtenType }: TypedSpec, read: Reado
     for (const field of type.fields)
       uses.push({ name: field.name, key: recordKey(names, field.name.text), declaration: field });
   }
+  const keyOf = (type: ast.TypeDeclaration, variant: ast.VariantDeclaration, field: ast.Name): string => {
+    const shared = sharedKey(type.name.text, field.text);
+    return read.has(shared) ? shared : `${shared} of ${variant.name.text}`;
+  };
   for (const d of declarationsOf(resolved.spec.declarations, "type")) {
-    for (const variant of variantsIn(d)) {
-      for (const field of variant.fields) {
-        const shared = sharedKey(d.name.text, field.name.text);
-        const key = read.has(shared) ? shared : `${shared} of ${variant.name.text}`;
-        uses.push({ name: field.name, key, declaration: field });
-      }
-    }
+    for (const variant of variantsIn(d))
+      for (const field of variant.fields)
+        uses.push({ name: field.name, key: keyOf(d, variant, field.name), declaration: field });
+  }
+  for (const node of [...typeOf.keys(), ...patternType.keys()]) {
+    if (node.kind !== "call" && node.kind !== "variant") continue;
+    const symbol = resolved.symbolOf.get(node.kind === "call" ? node.callee : node.name);
+    if (symbol?.kind !== "variant") continue;
+    for (const name of node.fields ?? []) uses.push({ name, key: keyOf(symbol.type, symbol.declaration, name) });
   }
   return uses;
 }

@@ -50,7 +50,7 @@ export const WORDS: ReadonlySet<string> = new Set(
   (
     "spec const assume type var init def strongly fair action process fairness weak strong channel fifo lossy " +
     "duplicating max invariant inductive step property reachable possible constraint show refines from model holds " +
-    "fails proved within deadlock states steps depth reduced seq symmetric at to always taken narration"
+    "fails proved within deadlock states steps depth reduced seq symmetric at is to always taken narration"
   ).split(" "),
 );
 
@@ -99,6 +99,7 @@ function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefi
   if (token === undefined) return undefined;
   const type = typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text);
   const { start } = token.span;
+  if (token.text === "like" && tokens[index - 2]?.text === "model") return "keyword";
   if (PROGRESS_WORDS.has(token.text) && progressPhrases(spec).some(({ span }) => span.start === start))
     return "keyword";
   if (

@@ -52,9 +52,9 @@ function isAfterAssertion({ kind, text }: Token, before: Token | undefined): boo
   const isOperand = endsValue(before) && !PREFIXES.includes(before?.text ?? "");
   if (kind !== "word" || !isOperand) return false;
   if (text === "if") return before?.kind !== "string";
-  return text === "when" || !(OPEN.has(text) || ["at", "with", "subset"].includes(text));
+  return text === "when" || !(OPEN.has(text) || ["at", "is", "with", "subset"].includes(text));
 }
 
 function endsValue(token: Token | undefined): boolean {
-  return token !== undefined && !OPEN.has(token.text) && token.text !== "at";
+  return token !== undefined && !OPEN.has(token.text) && token.text !== "at" && token.text !== "is";
 }

@@ -16,6 +16,7 @@ import { joinParts } from "../modules/load.js";
 import { resolveNames } from "../names/resolve-names.js";
 import type { ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { modelsOf, withInherited } from "../syntax/inheritance.js";
 import { parse } from "../syntax/parse.js";
 import { declarationsOf, isClaim } from "../syntax/visit.js";
 import { displayedIn } from "../typing/display.js";
@@ -63,8 +64,8 @@ export function runTrial({ spec, source, read }: EditedSpec, candidate: Candidat
   const { model, diagnostics, source: table } = compileChosen(chosen, examined, [], {});
   const { typed } = examined.typed;
   // A process may have no members in another model, but a symmetric type needs a value.
-  const inModels = declarationsOf(spec.declarations, "model")
-    .filter((each) => model !== undefined && each !== chosen.model && boundErrors(typed, each).length > 0)
+  const inModels = modelsOf(spec.declarations)
+    .filter((each) => model !== undefined && each.name !== chosen.model?.name && boundErrors(typed, each).length > 0)
     .map(({ span }) => ({ ...source.locate(span), isSilent: false }));
   const errors = diagnostics.filter(isError).map((each) => ({
     source: each.source ?? source,
@@ -81,7 +82,7 @@ export function runTrial({ spec, source, read }: EditedSpec, candidate: Candidat
   return {
     model: objections.length === 0 ? model : undefined,
     objections,
-    size: sizeOf(candidate, typed, chosen.model),
+    size: sizeOf(candidate, typed, chosen.model && withInherited(chosen.model, spec.declarations)),
   };
 }
 
@@ -138,7 +139,9 @@ export function withoutIncidentals(edited: EditedSpec, claims: readonly string[]
   const silent = withoutSentences(edited.spec) as ast.Spec;
   const needed = silent.declarations.flatMap((d): ast.Declaration[] => {
     if (d.kind === "model")
-      return d.name.text === chosen?.name ? [{ ...d, expectations: [], comparison: undefined }] : [];
+      return d.name.text === chosen?.name
+        ? [{ ...withInherited(d, silent.declarations), expectations: [], comparison: undefined }]
+        : [];
     if (isClaim(d)) return claims.includes(d.name.text) ? [d] : [];
     return d.kind === "show" || d.kind === "narration" || d.kind === "progress" ? [] : [d];
   });

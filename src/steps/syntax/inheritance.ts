@@ -50,7 +50,8 @@ function inherit(
   if (inherited.every(isSetting) && !own.expectations.every(isSetting)) {
     const { span } = like ?? own;
     const claims = declarations.filter(isClaim).map(({ name }) => ({ text: name.text, span }));
-    inherited.push({ kind: "holds", span, claims, within: [] });
+    const within = declarationsOf(declarations, "constraint").map(({ name }) => name);
+    inherited.push({ kind: "holds", span, claims, within });
   }
   const expectations = [...inherited.flatMap((line) => withoutOverridden(line, own)), ...own.expectations];
 

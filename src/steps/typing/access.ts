@@ -200,7 +200,7 @@ function fieldHint(t: Inference, name: ast.Name, target: ast.Expr, type: Type): 
       ? `for the length of a sequence, write \`len(${text})\``
       : `for the number of elements, write \`size(${text})\``;
   }
-  if (type.kind === "variants") return "to read the fields of a variant, use `match` or `let V(x) = …`";
+  if (type.kind === "variants") return "to read the fields of a variant, use `is V(x)`, `match` or `let V(x) = …`";
   if (type.kind === "function") return "to read a value of a function, write `f[k]`";
   if (type.kind === "tuple") return tupleHint(t, type.items);
   return undefined;

@@ -1,4 +1,3 @@
-import { present } from "../../base/present.js";
 import {
   comparesInPattern,
   fieldCount,
@@ -9,7 +8,7 @@ import {
 } from "../errors/types.js";
 import type { VariantSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { comparedIn, inFieldOrder } from "../syntax/visit.js";
+import { comparedIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
 import { checkExhaustive, type MatchNode } from "./exhaustive-match.js";
 import { check } from "./expressions.js";
@@ -48,7 +47,7 @@ export function inferPattern(t: Inference, pattern: ast.Pattern, type: Type): vo
       return;
     case "variant": {
       const symbol = t.symbol(pattern.name);
-      if (symbol?.kind === "variant") inferVariantPattern(t, pattern, symbol, checkedFields(t, pattern, symbol), type);
+      if (symbol?.kind === "variant") inferVariantPattern(t, pattern, symbol, pattern.arguments, type);
       else for (const argument of pattern.arguments) inferPattern(t, argument, ERROR_TYPE);
       return;
     }
@@ -80,34 +79,25 @@ function requirePattern(t: Inference, pattern: ast.Pattern, expected: Type, word
   if (!t.types.unify(expected, actual)) t.report(patternMismatch(pattern.span, words, t.describe.value(actual)));
 }
 
-/** Like `inFieldOrder`, and reports the named fields that the variant lacks. */
-function checkedFields(t: Inference, pattern: ast.VariantPattern, { declaration }: VariantSymbol) {
-  const declared = declaration.fields.map(({ name }) => name.text);
-  for (const [at, field] of (pattern.fields ?? []).entries()) {
-    if (declared.includes(field.text)) continue;
-    t.report(unknownVariantField(field, pattern.name.text, declared));
-    inferPattern(t, present(pattern.arguments[at]), ERROR_TYPE);
-  }
-  return inFieldOrder(pattern, declaration);
-}
-
 function inferVariantPattern(
   t: Inference,
   pattern: ast.Pattern,
   symbol: VariantSymbol,
-  given: readonly (ast.Pattern | undefined)[],
+  given: readonly ast.Pattern[],
   type: Type,
 ): void {
   const named = t.namedType.get(symbol.type) ?? ERROR_TYPE;
   requirePattern(t, pattern, named, t.describe.value(named), type);
-  const fields = symbol.declaration.fields;
-  if (given.length !== fields.length) {
-    const names = fields.map((field) => field.name.text);
-    t.report(fieldCount(pattern.span, symbol, names, given.length));
-  }
+  const declared = symbol.declaration.fields.map((field) => field.name.text);
+  const written = pattern.kind === "variant" ? pattern.fields : undefined;
+  if (written === undefined && given.length !== declared.length)
+    t.report(fieldCount(pattern.span, symbol, declared, given.length));
   const types = t.variantFields.get(symbol.declaration) ?? [];
   given.forEach((argument, i) => {
-    if (argument !== undefined) inferPattern(t, argument, types[i] ?? ERROR_TYPE);
+    const field = written?.[i];
+    const position = field === undefined ? i : declared.indexOf(field.text);
+    if (field !== undefined && position < 0) t.report(unknownVariantField(field, symbol.name, declared));
+    inferPattern(t, argument, types[position] ?? ERROR_TYPE);
   });
 }
 

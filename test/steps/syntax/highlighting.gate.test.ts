@@ -59,6 +59,8 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
     'import "a.steps" as Q',
     { import: "storage.type", "a.steps": "string.quoted.double", as: "storage.type", Q: "entity.name.namespace" },
   ],
+  ["invariant I: job[j] is Leased(left: 1)", { "is ": WORD }],
+  ["model b like a with N = 4 { }", { model: "storage.type", like: "storage.type", "a ": "entity.name.section.model" }],
   ["const Most = 3", { const: "storage.type", Most: "variable.other.constant", 3: "constant.numeric.integer" }],
   ["procedure f(var l: T): int {", { procedure: "storage.type", f: "entity.name.function", l: DECLARED }],
   ["  a: if p { break } else { x += 1  continue }", { break: KEYWORD, "+=": OPERATOR, continue: KEYWORD }],

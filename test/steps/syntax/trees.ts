@@ -144,6 +144,7 @@ export class Grower extends ValueGrower {
       () => ({
         kind: "model",
         name,
+        ...this.perhaps(() => ({ base: this.name() })),
         constants: this.list(() => ({ name: this.name(), value: expr() })),
         expectations: this.list(() => this.#expectation()),
         ...declared,
@@ -189,7 +190,7 @@ export class Grower extends ValueGrower {
       span,
     });
     const variants = this.flip() ? [variant(1)] : this.list(() => variant(0), 2);
-    return { kind: "variantsType", variants, span };
+    return { kind: "variantsType", variants, ...this.perhaps(() => ({ hasLeadingBar: true as const })), span };
   }
 
   #stepGroup(): ast.StepGroup {

@@ -34,7 +34,7 @@ const BINARY: readonly ast.BinaryOperator[] = [
 const BOUND: readonly ast.BinaryOperator[] = ["+", "-", "*", "div", "mod"];
 
 /** Forms that end where their last part ends, and operators: as operands they stand in parentheses. */
-const LOOSE = new Set(["unary", "binary", "at", "with", "quantifier", "the", "let", "if", "fold"]);
+const LOOSE = new Set(["unary", "binary", "at", "is", "with", "quantifier", "the", "let", "if", "fold"]);
 
 /** Grows the trees of values. Each level has less depth left. */
 export class ValueGrower extends Chance {
@@ -116,6 +116,11 @@ export class ValueGrower extends Chance {
       () => ({ kind: "unary", operator: this.of(["not", "-", "always", "eventually"]), operand: tight(), span }),
       () => ({ kind: "binary", operator: this.of(BINARY), left: tight(), right: tight(), span }),
       () => this.#at(tight()),
+      () => {
+        const fields = this.list(() => this.word());
+        const tested = { kind: "variant", name: this.name(), arguments: fields.map(pattern), fields, span } as const;
+        return { kind: "is", subject: tight(), pattern: tested, span };
+      },
       () => ({ kind: "with", target: tight(), updates: this.list(() => this.#update(depth - 1), 1), span }),
       () => ({
         kind: "quantifier",
@@ -218,6 +223,10 @@ export class ValueGrower extends Chance {
     return this.one<ast.Pattern>(
       ...leaves,
       () => ({ kind: "variant", name: this.name(), arguments: this.list(inner, 1), span }),
+      () => {
+        const fields = this.list(() => this.word(), 1);
+        return { kind: "variant", name: this.name(), arguments: fields.map(inner), fields, span };
+      },
       () => ({ kind: "record", fields: this.list(() => ({ name: this.word(), pattern: inner() }), 1), span }),
       () => ({ kind: "tuple", items: this.list(inner, 2), span }),
     );

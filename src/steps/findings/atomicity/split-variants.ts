@@ -12,6 +12,7 @@ import { findLocalsAroundAccess, labelAt } from "../../memory/refusals/steps.js"
 import type { LabelPlace, MemorySettings } from "../../memory/settings.js";
 import { type Model, withDeadlockAllowed } from "../../model.js";
 import type { ModelDeclaration } from "../../syntax/ast.js";
+import { modelsOf } from "../../syntax/inheritance.js";
 import { labelListsOf } from "../../syntax/memory.js";
 import { isClaim } from "../../syntax/visit.js";
 import { statementsOf } from "../ending.js";
@@ -144,8 +145,8 @@ function constantsOf(declaration: ModelDeclaration | undefined, { source }: Mode
 /** Returns the name of a model with just these constants and lines. It may also expect counts and lengths. */
 function findModel(original: Model, parts: readonly string[]): string | undefined {
   const { source, tree } = original;
-  for (const each of tree.spec.declarations) {
-    if (each.kind !== "model" || each.memory === undefined) continue;
+  for (const each of modelsOf(tree.spec.declarations)) {
+    if (each.memory === undefined) continue;
     const verdicts = each.expectations.filter((expected) => !("count" in expected));
     const lines = [...each.memory, ...verdicts].map(({ span }) => source.slice(span));
     const own = [...constantsOf(each, original), ...lines.map((line) => line.replace(/ in \d+ steps?$/, ""))];

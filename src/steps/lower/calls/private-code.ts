@@ -122,6 +122,7 @@ function offencesOf(statement: ir.Statement, privacy: Privacy, model: ir.Model):
   const { kind, span } = statement;
   // The assignment of the pending elements reads the same set.
   if (kind === "pick" && statement.isOfLoop) return [];
+  if (kind === "pick" && statement.isOfWhen) return [{ kind: "blocks", name: "when", span }];
   if (kind === "when" || kind === "pick" || kind === "receive") return [{ kind: "blocks", name: kind, span }];
   if (kind === "assign" && statement.implicit === "blank") return [];
   const { parameter, locals } = privacy.process;

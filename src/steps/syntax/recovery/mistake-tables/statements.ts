@@ -4,6 +4,10 @@ const NO_EXCEPTIONS =
   "there is no `$0`: the language has no exceptions # " +
   "return a failure as a value, and test it in the caller. For what must never happen, write `assert false`";
 
+const MIXED_FIELDS =
+  "E0113 the fields of `$v` must all have names, or none # " +
+  "name each field, as in `$v($f: …)`. A pattern can leave out those that it does not need";
+
 export const STATEMENTS: readonly string[] = [
   // Choices
   "let $y = «choose» $x in $s… :/where/when $p… # let $y = 1 # let y = choose x in S: x < 2 # E0135 # " +
@@ -26,10 +30,15 @@ export const STATEMENTS: readonly string[] = [
     "write `either { … } or { skip }`",
   "«either» $x→ := … # skip # either n := 1 or n := 2 # E0115 each branch of `either` needs braces # " +
     "write `either { … } or { … }`",
-  "if $e→ «is/matches» $v ( $a… ) { # if true { # if m is Ask(t) { skip } # E0135 # " +
-    "to test for a variant, write `match $e { $v($a): { … }, _: { … } }`",
-  "$e→ ==/is $v ( «_» $a… ) # match $e { $v(_$a): true, _: false } # when m == Ask(_) # E0145 # " +
-    "to test for a variant, write `$ours`",
+  "$e→ «matches/instanceof» $v # $e is $v # if m matches Ask(t) { skip } # E0135 # to test for a variant, write `$ours`",
+  "$e→ == $v ( «_» $a… ) # $e is $v(_$a) # when m == Ask(_) # E0145 # to test for a variant, write `$ours`",
+  "$e→ != $v ( «_» $a… ) # not $e is $v(_$a) # when m != Ask(_) # E0145 # to test for a variant, write `$ours`",
+  "$e→ is $v «|» $w # ($e is $v or $e is $w) # when m is Ask | Ok # E0107 `is` tests for one variant # write `$ours`",
+  "$e→ «is» { $v , $w… } # ($e is $v) # when m is {Ask, Ok} # E0107 `is` tests for one variant # " +
+    "write `$e is $v or $e is …`; for values without fields, `$e in {$v, $w}`",
+  `$v ( $f : $p… «, _» ) # $v($f: $p) # when m is Ask(term: t, _) # ${MIXED_FIELDS}`,
+  `$v ( $f : $p… «, ..» ) # $v($f: $p) # when m is Ask(term: t, ..) # ${MIXED_FIELDS}`,
+  `$v ( «$p=x/_/1» , $f : # $v($f: # when m is Ask(t, from: f) # ${MIXED_FIELDS}`,
 
   // Loops
   "^ «forall» $b… : $s→ := $e‥ # for $b { $s := $e } # forall x in S: f[x] := 0 # " +

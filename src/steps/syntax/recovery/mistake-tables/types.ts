@@ -18,7 +18,6 @@ export const VARIANTS: readonly string[] = [
     "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
   "^^ type $t = «$v , $w…» # type $t = «$v | $w|» # type C = red, green # " +
     "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
-  "= «|» # = # type C = | red | green # E0116 there is no `|` before the first variant",
   "$t :: $v # $v # c := C::red # E0149 write a variant without its type: `$v`",
   "$v «{ $f : $a… }» # $v($f: $a) ‖ $v($a) # type M = Req {n: int} # E0149 write the fields of `$v` in parentheses",
   "^^ type $t… $v «( $a… )» # type $t $v(field: $a) # type M = Req(S) | Ack # " +

@@ -30,6 +30,12 @@ export const WORDS: readonly string[] = [
   "^^ «struct/interface/record/class» $t { # type $t = { # struct R { a: T } # E0135 # " +
     "for a record, write `type $t = {f: T, …}`",
   "enum # type # enum C = red | green # E0135 # for an enumeration, write `type T = a | b`",
+  "^^ model $m «extends/inherits/from/:» $b # model $m like $b # model b extends a { } # " +
+    "E0135 a model names its base with `like`, not with `$0` # write `$ours`",
+  "^^ model $m with $c… «like $b» { # model $m like $b with $c { # model b with N = 3 like a { } # " +
+    "E0113 `like` stands before `with` # write `model $m like $b with $c`",
+  "^^ model $m like $b «, $c» # model $m like $b # model c like a, b { } # " +
+    "E0113 a model builds on only one other # write `$ours`, and add the lines that you need of `$c`",
   "proctype/proc # process # proctype P { skip } # E0135 # for a process, write `process P(i in S) { … }`",
   "ltl/temporal/liveness # property # ltl F: always n < 4 # E0135 # " +
     "for a temporal property, write `property F: formula`",
@@ -73,7 +79,8 @@ export const WORDS: readonly string[] = [
     `E0114 there is no temporal operator \`$0\` # ${INSTEAD_OF_NEXT}`,
   "is not empty # != {} # when s is not empty # " +
     "E0107 write `!= []` for a sequence or a channel, and `$ours` for a set",
-  "is empty # == {} # when s is empty # " + "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",
+  "$e→ «is not» $v # not $e is $v # when m is not Ask # E0107 there is no `$0` # " +
+    "for a variant, write `$ours`; for another value, `$e != $v`",
   "is not # != # when n is not 1",
   "is/equals # == # when n is 1",
   "isnt/xor # != # when n isnt 1 # E0107 # it is a comparison, so put each operand with an operator in parentheses",
