@@ -180,7 +180,7 @@ export function malformedSentences(failure: ParseFailure): readonly Repair[] {
   return [{ diagnostic, edits: [replace(token.span, '""')] }];
 }
 
-/** `Req(n: 1, m: 2)` as a pattern, or with only some names. People copy these names from reports. */
+/** `Go(n: 1, m: 2)` where neither a value nor a pattern can stand, as after `enabled`. */
 export function namedFields(failure: ParseFailure): readonly Repair[] {
   const variant = failure.at(-2).text === "(" ? failure.at(-3) : undefined;
   if (
