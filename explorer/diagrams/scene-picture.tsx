@@ -1,5 +1,13 @@
+import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { type DrawnMessage, drawScene, type Scene, stageOf } from "../../src/pictures/scene/scene.js";
+import {
+  type DrawnMessage,
+  type DrawnScene,
+  drawScene,
+  type Scene,
+  type Stage,
+  stageOf,
+} from "../../src/pictures/scene/scene.js";
 import { PALETTE } from "../palette.js";
 import { useRoom } from "./space-time-fit.js";
 import { render } from "./space-time-shapes.jsx";
@@ -7,8 +15,15 @@ import { render } from "./space-time-shapes.jsx";
 /** Play shows a state for a second. */
 const GLIDE = { duration: 600, easing: "ease-in-out" };
 
+interface PictureProps {
+  readonly scene: Scene;
+  readonly index: number;
+  /** Returns what lies on top of the picture, in a box of exactly its size. */
+  readonly overlay: (stage: Stage, drawn: DrawnScene) => ComponentChildren;
+}
+
 /** One frame of a scene, as large as its room. */
-export function ScenePicture({ scene, index }: { readonly scene: Scene; readonly index: number }) {
+export function ScenePicture({ scene, index, overlay }: PictureProps) {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame, true);
   const stage = useMemo(() => room && stageOf(scene, { width: room.width, height: room.height ?? 0 }), [scene, room]);
@@ -37,6 +52,11 @@ export function ScenePicture({ scene, index }: { readonly scene: Scene; readonly
             </g>
           ))}
         </svg>
+      )}
+      {stage && drawn && (
+        <div class="overlay" style={{ "--ratio": stage.width / stage.height }}>
+          {overlay(stage, drawn)}
+        </div>
       )}
       <p class="hidden" role="status">
         {scene.frames[index]?.caption}

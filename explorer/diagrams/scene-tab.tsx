@@ -1,9 +1,15 @@
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { Scene } from "../../src/pictures/scene/scene.js";
+import { play } from "../game/game.js";
+import "../game/game.css";
+import { GameBar } from "../game/game-bar.jsx";
+import { GameExports } from "../game/game-exports.jsx";
+import { Targets, useKeptFocus } from "../game/targets.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { Loading } from "../page/widgets/loading.jsx";
+import { useReply } from "../page/widgets/use-reply.js";
 import "./diagram.css";
 import { useExample } from "./example-run.jsx";
 import "./scene.css";
@@ -19,10 +25,14 @@ export function SceneTab({ session }: { readonly session: Session }) {
 
 function ScenePanel({ session, shown }: { readonly session: Session; readonly shown: Shown }) {
   const { spec } = shown;
-  const example = useExample(session, spec, shown.walk.steps.length === 0 ? shown.walk.start : undefined);
+  const isPlaying = session.isPlaying.value && shown.outcome === undefined;
+  const example = useExample(session, spec, shown.walk.steps.length === 0 && !isPlaying ? shown.walk.start : undefined);
   const walk = example ?? shown.walk;
   const position = example?.steps.length ?? shown.position;
-  const part = usePart({ ...requestOf(session, shown), walk }, position);
+  const plain = usePart({ ...requestOf(session, shown), walk }, position);
+  const part = useMemo(() => (isPlaying ? { ...plain, isPlaying } : plain), [plain, isPlaying]);
+  const played = useMemo(() => ({ start: walk.start, steps: walk.steps.slice(0, position) }), [walk, position]);
+  const turn = useReply(() => session.workers.stepper.call("turnAfter", { spec, walk: played }), [spec, played])?.value;
   const reply = useSignal<{ readonly part: unknown; readonly scene: Scene | undefined } | undefined>(undefined);
   useEffect(() => {
     let isCurrent = true;
@@ -37,16 +47,34 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
   const drawn = useRef({ scene: reply.value?.scene, index: 0 });
   if (reply.value?.part === part) drawn.current = { scene: reply.value.scene, index: position - (part.first ?? 0) };
   const { scene, index } = drawn.current;
+  const moves = reply.value?.part === part ? turn?.moves : undefined;
+  const panel = useKeptFocus(moves !== undefined);
   if (reply.value === undefined) return <Loading />;
-  if (scene === undefined) return <p class="withheld">These steps have no scene. The tab Space-time shows them.</p>;
+  const bar = isPlaying && <GameBar session={session} shown={shown} walk={played} turn={turn} />;
+  if (scene === undefined)
+    return (
+      <>
+        {bar}
+        <p class="withheld">These steps have no scene. The tab Space-time shows them.</p>
+      </>
+    );
   const save = async (): Promise<void> =>
     downloadFile(
       `${stemOf(spec.file)}-${position}.svg`,
       await session.workers.stepper.call("sceneSvg", { request: part, index }),
     );
   return (
-    <div class="diagram scene">
-      <ScenePicture scene={scene} index={index} />
+    <div class={isPlaying ? "diagram scene playing" : "diagram scene"} ref={panel}>
+      {bar}
+      <ScenePicture
+        scene={scene}
+        index={index}
+        overlay={(stage, drawn) =>
+          moves && (
+            <Targets stage={stage} drawn={drawn} moves={moves} take={({ step }) => play(session, played, [step])} />
+          )
+        }
+      />
       <div class="tools">
         {example && <p class="muted">The end of one run, as an example</p>}
         {example && (
@@ -57,6 +85,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
         {walk.back && position === walk.steps.length && (
           <p class="bad">The next step returns to state {walk.back.to}, and so on for ever.</p>
         )}
+        {isPlaying && <GameExports session={session} spec={spec} walk={played} />}
         <button type="button" onClick={() => save().catch(session.reportError)}>
           Save as SVG
         </button>

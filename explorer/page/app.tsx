@@ -6,7 +6,7 @@ import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
-import { activeTab, hasDetails, isNarrow, showDetails } from "./layout.js";
+import { activeTab, hasDetails, isAtGame, isNarrow, showDetails } from "./layout.js";
 import { NextSteps } from "./next-steps/next-steps.jsx";
 import { isProofVisible, isSourceVisible, isStateBelowSource, isVisible, sizeOf } from "./panels.js";
 import { ReplayOffer } from "./result/replay-offer.jsx";
@@ -103,11 +103,13 @@ function ViewPane({ session }: Props) {
   const hasState = useComputed(() => session.shown.value !== undefined).value;
   const tab = activeTab.value;
   const hasResult = tab === "Proof" ? session.verdict.value === "hidden" : isVisible("Result") || !hasState;
+  // A game has its own line for the claims.
+  const isGame = hasState && isAtGame.value && session.verdict.value !== "hidden";
   const hasRun = hasState && tab !== "Proof" && tab !== "Spec";
   return (
     <div class="view-pane">
-      {hasResult && <Result session={session} />}
-      <ReplayOffer session={session} />
+      {hasResult && !isGame && <Result session={session} />}
+      {!isGame && <ReplayOffer session={session} />}
       {(tab === "Space-time" || tab === "Steps") && <CallsPanel session={session} />}
       {(tab === "Proof" || (hasRun && tab !== "Steps")) && <TabPanel session={session} tab={tab} />}
       {hasRun && (

@@ -35,6 +35,8 @@ export const activeTab = computed<Tab>(() => (isNarrow.value && isSpecOpen.value
 export const isAtFailure = signal(false);
 /** True while the diagram shows an example run. */
 export const isAtExample = signal(false);
+/** True while the scene shows a game. */
+export const isAtGame = signal(false);
 
 const isUnfolded = signal(false);
 /** True if the page shows counts, all claims, and the tools for a state. A phone has them in the tab of the steps. */

@@ -4,6 +4,7 @@ import {
   hasDetails,
   isAtExample,
   isAtFailure,
+  isAtGame,
   isCramped,
   isLow,
   isNarrow,
@@ -33,7 +34,8 @@ export function isVisible(panel: Panel): boolean {
   const choice = choices.value[panel];
   if (panel === "Next steps") {
     const isDiagramFull = isAtFailure.value || (isAtExample.value && isLow.value);
-    const isPictureFull = tab === "Scene" ? isAtFailure.value || isLow.value : tab === "State graph" && isLow.value;
+    const isSceneFull = isAtFailure.value || isAtGame.value || isLow.value;
+    const isPictureFull = tab === "Scene" ? isSceneFull : tab === "State graph" && isLow.value;
     const isRoomNeeded = tab === "Space-time" ? isDiagramFull : isPictureFull;
     return (choice ?? (!isRoomNeeded || hasDetails.value)) === true;
   }

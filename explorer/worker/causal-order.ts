@@ -15,6 +15,8 @@ export interface DiagramRequest {
   readonly arbitrary?: Trace["arbitrary"];
   /** Index of the walk's first state, if it is a part of a longer one. */
   readonly first?: number | undefined;
+  /** True if a player is to continue the walk. */
+  readonly isPlaying?: boolean | undefined;
 }
 
 /** Returns the content of a walk's diagram. A step back to an earlier state, or a failing one, is the last. */

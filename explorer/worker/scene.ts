@@ -4,6 +4,7 @@ import { isSameDatum } from "../../src/report/plain-data.js";
 import { type DiagramRequest, traceOf } from "./causal-order.js";
 import { stepperOf } from "./compile.js";
 import { exampleWalk } from "./example-walk.js";
+import { lookAhead } from "./game.js";
 
 /** The page asks twice: to offer the scene, and to draw it. */
 let latest: { readonly request: DiagramRequest; readonly scene: Promise<Scene | undefined> } | undefined;
@@ -21,6 +22,11 @@ async function compose(request: DiagramRequest): Promise<Scene | undefined> {
   const last = walk.steps.at(-1);
   const violated = last?.breaks[0];
   const ending = failure ?? { violated };
+  if (request.isPlaying && violated === undefined) {
+    const steps = [...walk.steps, ...lookAhead(stepper, walk)];
+    const longer = sceneOf({ ...stepper.trace(walk.start, steps), omitted: first }, model);
+    if (longer !== undefined) return longer;
+  }
   // The start of the loop, and the states that an explanation names, can lie before a part of a walk.
   const part = first ? { ...stepper.trace(walk.start, walk.steps), omitted: first } : undefined;
   const scene = sceneOf(part ?? (await traceOf(request)), model, part ? { ...ending, why: undefined } : ending);

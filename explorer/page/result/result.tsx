@@ -1,12 +1,13 @@
 import { formatDuration, joinWords, pluralize } from "../../../src/report/phrases.js";
 import { sanitize, truncate } from "../../../src/report/printable-text.js";
 import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
+import { StartButton } from "../../game/start-button.jsx";
 import { InductionNotes } from "../../induction/check-result.jsx";
 import { changedFiles, isProposed } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckProgress, CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
-import { hasDetails, isNarrow } from "../layout.js";
+import { activeTab, hasDetails, hasScene, isNarrow } from "../layout.js";
 import { labOf } from "../session/lab.js";
 import type { Session } from "../session/session.js";
 import { CorrectLink, ProofLink } from "../site-links.jsx";
@@ -72,6 +73,7 @@ function Hidden({ session }: { readonly session: Session }) {
       >
         Reveal
       </button>
+      {hasScene.value && <StartButton session={session} />}
     </div>
   );
 }
@@ -136,6 +138,7 @@ function Done({ session, spec, report }: DoneProps) {
           <Meaning outcomes={outcomes} shown={session.shown.value?.outcome} />
           {remark && <span class="remark">{remark}</span>}
           {tone === "good" && <ProofLink session={session} text="Why is it true?" />}
+          {hasScene.value && (status === "holds" || activeTab.value === "Scene") && <StartButton session={session} />}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
         {report.rungs.map((line) => (

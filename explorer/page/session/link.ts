@@ -48,6 +48,8 @@ export interface Snapshot {
   /** The open comparison. Its first run is the walk. */
   readonly comparison?: DeclaredComparison | undefined;
   readonly proof?: ProofChoices | undefined;
+  /** True if the walk is a game in the scene. */
+  readonly isPlaying?: true | undefined;
 }
 
 /** Returns a link to the explorer at an address. */
@@ -145,6 +147,7 @@ export function parseSnapshot(data: unknown): Snapshot {
     verdict: VERDICT_MODES.find((mode) => mode === verdict),
     comparison: optional(comparison, parseComparison),
     proof: optional(proof, parseProof),
+    isPlaying: record(data).isPlaying === true || undefined,
   };
 }
 

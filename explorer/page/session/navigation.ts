@@ -99,7 +99,8 @@ export function revert(session: Session): void {
   session.edits.offerDraft();
 }
 
-export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, comparison, verdict }: Session): Snapshot {
+export function takeSnapshot(session: Session): Snapshot {
+  const { spec, linkedWalk, expressions, groupBy, comparison, verdict, isPlaying } = session;
   return {
     spec: spec.value,
     walk: linkedWalk.value,
@@ -109,6 +110,7 @@ export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, compariso
     comparison: comparison.value,
     verdict: verdict.value,
     proof: proofChoices.value,
+    isPlaying: isPlaying.value || undefined,
   };
 }
 
@@ -191,7 +193,7 @@ function showFile(session: Session, file: GivenFile, entry: Entry | undefined, i
 
 function show(
   session: Session,
-  { spec, walk, tab, expressions = [], groupBy, comparison, verdict, proof, origin }: Entry,
+  { spec, walk, tab, expressions = [], groupBy, comparison, verdict, proof, isPlaying, origin }: Entry,
 ): void {
   restoreTab(tab ?? (spec.lab === undefined ? undefined : "Spec"));
   if (spec.text === newSpec().text && walk === undefined) openTab("Spec");
@@ -202,6 +204,7 @@ function show(
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
   const opening = session.open(spec, { walk, verdict, result: savedResultOf(spec) });
+  session.isPlaying.value = isPlaying === true;
   opening.then(() => renewAddress(session, spec)).catch(session.reportError);
   const line = spec.lab === undefined || !isSourceVisible.peek() ? undefined : firstExerciseLine(spec.text);
   session.line.value = line === undefined ? undefined : { line, isAtEnd: true };

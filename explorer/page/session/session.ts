@@ -74,6 +74,8 @@ export class Session {
   /** The line that the editor has to show. 0 only moves the focus there. A quiet request only scrolls. */
   readonly line = signal<LineRequest | undefined>(undefined);
   readonly verdict = signal<VerdictMode>("shown");
+  /** True while the walk is a game in the scene. A check or its trace ends that. */
+  readonly isPlaying = signal(false);
   readonly edits = new Edits(this.spec);
 
   readonly #walk = computed(() => this.shown.value?.walk);
@@ -311,6 +313,7 @@ export class Session {
   /** Stops the check, and the calls about any other spec. */
   #switchTo(spec: SpecInput): void {
     this.cancel();
+    this.isPlaying.value = false;
     const question = (of: SpecInput | undefined) => [
       of?.text,
       of?.model,
@@ -421,6 +424,7 @@ export class Session {
       );
       if (viewId !== this.#lastViewId || !isCurrent()) return;
       const shown = { spec, walk, position, view, outcome };
+      if (outcome !== undefined) this.isPlaying.value = false;
       this.shown.value = this.verdict.peek() === "hidden" ? withoutSpoilers(shown) : shown;
     } catch (error) {
       if (isCurrent()) this.reportError(error);

@@ -1,0 +1,97 @@
+import { useEffect, useRef } from "preact/hooks";
+import type { Box } from "../../src/pictures/geometry.js";
+import type { DrawnScene, Stage } from "../../src/pictures/scene/scene.js";
+import { pluralize } from "../../src/report/phrases.js";
+import type { Move } from "../worker/game.js";
+import { choiceOf, Offer } from "./offer.jsx";
+
+interface TargetsProps {
+  readonly stage: Stage;
+  readonly drawn: DrawnScene;
+  readonly moves: readonly Move[];
+  readonly take: (move: Move) => void;
+}
+
+/**
+ * Buttons on top of the picture. A message has the moves that take it, and a card all moves of its participant. One
+ * more button has the rest, so that each enabled step has a place.
+ */
+export function Targets({ stage, drawn, moves, take }: TargetsProps) {
+  const percent = (part: number, whole: number): string => `${(100 * part) / whole}%`;
+  const pointOf = (x: number, y: number) => ({ left: percent(x, stage.width), top: percent(y, stage.height) });
+  const boxOf = ({ x, y, width, height }: Box) => {
+    return { ...pointOf(x, y), width: percent(width, stage.width), height: percent(height, stage.height) };
+  };
+  const choicesOf = (own: readonly Move[]) => own.map((move) => choiceOf(move, () => take(move)));
+  const messages = drawn.messages.map(({ at, posts, name }) => {
+    const taking = (kind: "receives" | "loses") =>
+      moves.filter((move) => move[kind].some((post) => posts.includes(post)));
+    return { at, name, deliveries: taking("receives"), losses: taking("loses") };
+  });
+  const cards = stage.scene.cards.map(({ name, title }) => ({
+    title,
+    // Before its first step, only the title has the name that `by` gives a participant.
+    own: moves.filter(({ actor }) => actor === name || actor === title.split(" · ")[0]),
+  }));
+  const placed = new Set([
+    ...messages.flatMap(({ deliveries, losses }) => [...deliveries, ...losses]),
+    ...cards.flatMap(({ own }) => own),
+  ]);
+  const others = moves.filter((move) => !placed.has(move));
+  return (
+    <>
+      {stage.cards.map((box, at) => {
+        const { title, own = [] } = cards[at] ?? {};
+        if (own.length === 0) return null;
+        const choices = choicesOf(own);
+        const mark = choices.find((choice) => choice.mark)?.mark;
+        return (
+          <Offer
+            key={title}
+            class={mark ? "target card marked" : "target card"}
+            style={boxOf(box)}
+            name={`Steps of ${title}`}
+            badge={mark ? `${mark}?` : pluralize(own.length, "step")}
+            choices={choices}
+          />
+        );
+      })}
+      {messages.map(({ at, name, deliveries, losses }) => [
+        deliveries.length > 0 && (
+          <Offer class="target" style={boxOf(at)} name={`Deliver ${name}`} choices={choicesOf(deliveries)} isDirect />
+        ),
+        losses.length > 0 && (
+          <Offer
+            class="target loss"
+            style={pointOf(at.x + at.width / 2, at.y - at.height / 2)}
+            name={`Lose ${name}`}
+            choices={choicesOf(losses)}
+            isDirect
+          />
+        ),
+      ])}
+      {others.length > 0 && (
+        <Offer
+          class="target others"
+          name="Other steps"
+          badge={pluralize(others.length, "other step")}
+          choices={choicesOf(others)}
+        />
+      )}
+    </>
+  );
+}
+
+/** A move removes its button. If that had the focus, the first button of the next turn gets it. */
+export function useKeptFocus(isReady: boolean) {
+  const panel = useRef<HTMLDivElement>(null);
+  const hadFocus = useRef(false);
+  if (document.activeElement !== document.body)
+    hadFocus.current = panel.current?.contains(document.activeElement) ?? false;
+  useEffect(() => {
+    if (!isReady || !hadFocus.current || document.activeElement !== document.body) return;
+    const first = (selector: string) => panel.current?.querySelector<HTMLElement>(selector);
+    (first(".target") ?? first("button"))?.focus({ preventScroll: true });
+  }, [isReady]);
+  return panel;
+}

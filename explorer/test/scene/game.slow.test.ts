@@ -1,0 +1,92 @@
+import { deflateRawSync } from "node:zlib";
+import type { Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { axeViolations, chromium, expectText, linkTo, openBrowser, poll } from "../open-browser.js";
+
+const viewport = { width: 960, height: 540 };
+
+const CALL = `spec Call
+channel mail: 1..2 of int, lossy
+var got: 1..2 -> bool = [_: false]
+action Send(n in 1..2) says "<b id=mine>{n} calls</b>" {
+  when mail[3 - n] == []
+  send n to mail[3 - n]
+}
+action Take(n in 1..2) {
+  receive m from mail[n]
+  got[n] := true
+}
+action Dusk says "night falls" { }
+`;
+
+const PING = `---- MODULE Ping ----
+VARIABLES msgs, seen
+Node == {"a", "b"}
+Init == msgs = {} /\\ seen = [n \\in Node |-> FALSE]
+Send(n) == \\E o \\in Node \\ {n}: msgs' = msgs \\cup {[type |-> "ping", from |-> n, to |-> o]} /\\ UNCHANGED seen
+Take(n) == \\E m \\in msgs: m.to = n /\\ msgs' = msgs \\ {m} /\\ seen' = [seen EXCEPT ![n] = TRUE]
+Next == \\E n \\in Node: Send(n) \\/ Take(n)
+Deaf == ~seen["b"]
+====`;
+
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();
+const expectWords = (page: Page) => poll(() => page.locator(".scene svg").getAttribute("aria-label"));
+const expectFocus = (page: Page) => poll(() => page.evaluate("document.activeElement.ariaLabel"));
+
+describe.skipIf(chromium === undefined)("a game in the scene", () => {
+  const opened = openBrowser("/");
+
+  it("keeps the focus of the keyboard, loses a message, and has a place for a step without a card", async () => {
+    const page = await opened.open(linkTo(CALL), { viewport });
+    await button(page, "Try to break it").press("Enter");
+    await button(page, "Steps of 1").press("Enter");
+    await expectText(page, ".choices button").toContain("<b id=mine>1 calls</b>");
+    expect(await axeViolations(page)).toEqual([]);
+    await page.keyboard.press("Escape");
+    await expectFocus(page).toBe("Steps of 1, 1 step");
+    await page.keyboard.press("Enter");
+    await page.locator(".choices button:focus").waitFor();
+    await page.keyboard.press("Enter");
+    await expectWords(page).toMatch(/^State 1/);
+    await expectFocus(page).toMatch(/^Steps of/);
+    await button(page, /^Lose/).press("Enter");
+    await expectWords(page).toMatch(/^State 2.*lost/);
+    await button(page, "Other steps").click();
+    await button(page, "night falls").click();
+    await expectWords(page).toMatch(/^State 3: night falls/);
+  });
+
+  it("offers a crash on a card", async () => {
+    const page = await opened.open("#specs/paxos.steps?scene", { viewport });
+    await button(page, "Try to break it").click();
+    await page.locator(".playing .target", { hasText: "crash?" }).first().click();
+    await button(page, "A crashes").click();
+    await expectWords(page).toMatch(/^State 1: .*A crashes/);
+  });
+
+  it("skips the steps of loyal generals", async () => {
+    const page = await opened.open("#examples/seven_generals.steps?model=four&scene", { viewport });
+    await button(page, "Try to break it").click();
+    await button(page, "{3}").click();
+    await button(page, /^Steps of general 0 · loyal/).click();
+    await button(page, "the commander orders").click();
+    await button(page, "Skip ahead").click();
+    await expectWords(page).toMatch(/^State 3/);
+    await expectText(page, ".target").toContain("lie?");
+  });
+
+  it("breaks a TLA+ module by touch, on a phone", async () => {
+    const files = { "Ping.cfg": "INIT Init NEXT Next INVARIANT Deaf" };
+    const snapshot = { spec: { file: "Ping.tla", text: PING, model: "Ping.cfg", files }, tab: "Scene" };
+    const hash = `#1.${deflateRawSync(JSON.stringify(snapshot)).toString("base64url")}`;
+    const page = await opened.open(hash, { viewport: { width: 390, height: 760 }, hasTouch: true });
+    await expectWords(page).toContain("Deaf is violated");
+    await button(page, "Try to break it").tap();
+    await expectWords(page).toMatch(/^State 0/);
+    await button(page, /^Steps of "?a/).tap();
+    await page.locator(".choices button").tap();
+    await button(page, /^Deliver/).tap();
+    await expectText(page, ".game-bar > p").toContain("You broke Deaf with move 2");
+    expect(await button(page, "Write as run").count()).toBe(0);
+  });
+});

@@ -1,0 +1,155 @@
+import type { StepperState, StepperStep } from "everystep";
+import { isInternal, shownName } from "../../src/engine/scopes.js";
+import { formatRun } from "../../src/explore/run-text.js";
+import type { Stepper } from "../../src/explore/stepper.js";
+import { postOf } from "../../src/pictures/scene/scene.js";
+import { drawSpaceTime } from "../../src/report/messages/space-time-diagram.js";
+import { groupBy, isSameDatum } from "../../src/report/plain-data.js";
+import { sanitize } from "../../src/report/printable-text.js";
+import { formatChoices, formatStep } from "../../src/report/step.js";
+import { lazyAccountsOf } from "../../src/report/steps/step-account.js";
+import { phrasesOf } from "../../src/report/steps/step-phrases.js";
+import { formatDatum, inLanguage } from "../../src/report/values.js";
+import type { SpecInput, Walk } from "../types.js";
+import { stepperOf } from "./compile.js";
+
+/* What a player of the scene can do after a walk. */
+
+/** The earlier steps that are read for all moves together, to learn who takes each and which messages it takes. */
+const MAX_EARLIER_STEPS = 3000;
+const MAX_STARTS = 1000;
+const MAX_FORCED = 100;
+const AHEAD = { steps: 16, branches: 300 };
+
+/** An enabled step. */
+export interface Move {
+  readonly step: StepperStep;
+  /** The sentence of the spec, or else the name of the step. */
+  readonly text: string;
+  /** What it does beyond that, as far as this tells it from other moves. */
+  readonly detail: string;
+  /** The name of its card; undefined for a loss. */
+  readonly actor: string | undefined;
+  /** The `postOf` of the messages that it receives, and of those that it loses. */
+  readonly receives: readonly string[];
+  readonly loses: readonly string[];
+}
+
+/** A variable that differs among the initial states. */
+export interface StartChoice {
+  readonly name: string;
+  readonly value: string;
+  /** For each value, the initial state with it that is most like the present one. */
+  readonly options: readonly { readonly text: string; readonly start: StepperState }[];
+}
+
+export interface Turn {
+  readonly moves: readonly Move[];
+  /** Empty after the first move. */
+  readonly starts: readonly StartChoice[];
+  /** False if there are more initial states than those. */
+  readonly hasAllStarts: boolean;
+}
+
+interface GameRequest {
+  readonly spec: SpecInput;
+  readonly walk: Walk;
+}
+
+export async function turnAfter({ spec, walk }: GameRequest): Promise<Turn> {
+  const stepper = await stepperOf(spec);
+  const initial = walk.steps.length === 0 ? stepper.initialStates(MAX_STARTS + 1) : [];
+  return inLanguage(stepper.about.language, () => ({
+    moves: listMoves(stepper, walk),
+    starts: listStarts(stepper, walk.start, initial),
+    hasAllStarts: initial.length <= MAX_STARTS,
+  }));
+}
+
+/** Returns the steps up to the next choice, the end of the run, or a broken claim. */
+export async function forcedSteps({ spec, walk }: GameRequest): Promise<readonly StepperStep[]> {
+  const stepper = await stepperOf(spec);
+  const steps: StepperStep[] = [];
+  while (steps.length < MAX_FORCED && !steps.at(-1)?.breaks.length) {
+    const [only, other] = stepper.steps(steps.at(-1)?.state ?? lastStateOf(walk));
+    if (only?.state === undefined || other !== undefined) break;
+    steps.push(only);
+  }
+  return steps;
+}
+
+/** Returns the text of a `run` that repeats a game. The spec has no word like its name. */
+export async function runOfGame({ spec, walk }: GameRequest): Promise<string> {
+  const words = new Set([spec.text, ...Object.values(spec.files ?? {})].flatMap((text) => text.match(/\w+/g) ?? []));
+  let number = 1;
+  while (words.has(`game${number}`)) number += 1;
+  return formatRun(await stepperOf(spec), { name: `game${number}`, ...walk });
+}
+
+/**
+ * Returns one way to go on, which takes each kind of step early. A scene learns its cards and rows from a trace, so
+ * without these steps they would change with each move.
+ */
+export function lookAhead(stepper: Stepper, walk: Walk): readonly StepperStep[] {
+  const steps = [...walk.steps];
+  const kindOf = ({ step }: StepperStep): string => formatStep(step);
+  const taken = steps.map(kindOf);
+  const lastUseOf = (next: StepperStep): number => taken.lastIndexOf(kindOf(next));
+  for (let branches = 0; branches < AHEAD.branches && steps.length < walk.steps.length + AHEAD.steps; ) {
+    const enabled = stepper.steps(lastStateOf({ ...walk, steps }));
+    const plain = enabled.filter(({ state, step }) => state && step.kind !== "lose" && !step.isCrash);
+    if (plain.length === 0) break;
+    const rarest = plain.reduce((best, next) => (lastUseOf(next) < lastUseOf(best) ? next : best));
+    steps.push(rarest);
+    taken.push(kindOf(rarest));
+    branches += enabled.length;
+  }
+  return steps.slice(walk.steps.length);
+}
+
+function lastStateOf({ start, steps }: Walk): StepperState {
+  return steps.at(-1)?.state ?? start;
+}
+
+function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
+  const enabled = stepper.steps(lastStateOf(walk));
+  const first = Math.max(0, walk.steps.length - Math.floor(MAX_EARLIER_STEPS / enabled.length));
+  const [start, earlier] = [walk.steps[first - 1]?.state ?? walk.start, walk.steps.slice(first)];
+  const moves = enabled.map((step) => {
+    const trace = stepper.trace(start, [...earlier, step]);
+    const diagram = drawSpaceTime(trace, step.state ? undefined : step.step, [], stepper.model.receivers);
+    const account = lazyAccountsOf(trace, diagram)(earlier.length + 1);
+    const messages = account?.messages.map((message) => ({ ...message, sent: undefined })) ?? [];
+    const phrases = account ? phrasesOf({ ...account, messages, races: [], missed: [] }) : [];
+    const posts = (kind: string) => messages.filter((message) => message.kind === kind).map(postOf);
+    return {
+      step,
+      text: account?.sentence ?? formatStep(step.step),
+      phrases: phrases.filter(({ kind }) => kind !== "read").map(({ text }) => text),
+      actor: account?.participant,
+      receives: posts("receive"),
+      loses: posts("lose"),
+    };
+  });
+  const namesakes = groupBy(moves, ({ text }) => text);
+  return moves.map(({ phrases, ...move }) => {
+    const alike = namesakes.get(move.text) ?? [];
+    const own = phrases.filter((phrase) => !alike.every((other) => other.phrases.includes(phrase)));
+    const telling = move.step.step.says ? own : phrases;
+    const isUnclear = alike.length > 1 && own.length === 0;
+    return { ...move, detail: isUnclear ? formatChoices(move.step.step).trim() : telling.join("; ") };
+  });
+}
+
+function listStarts({ variables }: Stepper, present: StepperState, initial: readonly StepperState[]): StartChoice[] {
+  const distanceOf = ({ values }: StepperState): number =>
+    values.filter((value, slot) => !isSameDatum(value, present.values[slot])).length;
+  const nearest = (one: StepperState, other: StepperState) => (distanceOf(other) < distanceOf(one) ? other : one);
+  return variables.flatMap((variable, slot) => {
+    const textOf = ({ values }: StepperState): string => formatDatum(values[slot] ?? null);
+    const byValue = groupBy(initial, textOf);
+    if (byValue.size < 2 || isInternal(variable)) return [];
+    const options = [...byValue].map(([text, states]) => ({ text, start: states.reduce(nearest) }));
+    return { name: sanitize(shownName(variable)), value: textOf(present), options };
+  });
+}
