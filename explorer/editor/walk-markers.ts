@@ -11,7 +11,7 @@ import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from
 import { Source, type Span } from "../../src/base/source.js";
 import type { Shown } from "../page/session/session.js";
 import { actorClass } from "../page/trace/actors.js";
-import { textOf } from "../spec-texts.js";
+import { isTla, textOf } from "../spec-texts.js";
 
 /* Shows a state in the source: each process in the gutter at its label, and the statements of the last step. */
 
