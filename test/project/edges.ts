@@ -438,7 +438,14 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** The page shows data. It imports no engine and no search. */
   "explorer/page": {
-    also: ["explorer/diagrams", "explorer/editor", "explorer/induction", "explorer/table", "explorer/proof"],
+    also: [
+      "explorer/diagrams",
+      "explorer/editor",
+      "explorer/game",
+      "explorer/induction",
+      "explorer/table",
+      "explorer/proof",
+    ],
     folders: [
       ...outline,
       "steps/syntax",
