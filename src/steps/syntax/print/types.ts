@@ -99,7 +99,7 @@ function barredDoc(variants: readonly VariantDeclaration[], ctx: PrintContext): 
   });
 }
 
-/** Prints a type after the `=` of its declaration. Variants with a leading bar share its line, or all stand below it. */
+/** Prints what follows `type T =`. Variants with a leading bar share that line, or all stand below it. */
 export function definitionDoc(declaration: TypeDeclaration, ctx: PrintContext): Doc {
   const { name, definition } = declaration;
   if (definition.kind !== "variantsType" || !definition.hasLeadingBar)

@@ -30,7 +30,8 @@ export const STATEMENTS: readonly string[] = [
     "write `either { … } or { skip }`",
   "«either» $x→ := … # skip # either n := 1 or n := 2 # E0115 each branch of `either` needs braces # " +
     "write `either { … } or { … }`",
-  "$e→ «matches/instanceof» $v # $e is $v # if m matches Ask(t) { skip } # E0135 # to test for a variant, write `$ours`",
+  "$e→ «matches/instanceof» $v # $e is $v # if m matches Ask(t) { skip } # E0135 # " +
+    "to test for a variant, write `$ours`",
   "$e→ == $v ( «_» $a… ) # $e is $v(_$a) # when m == Ask(_) # E0145 # to test for a variant, write `$ours`",
   "$e→ != $v ( «_» $a… ) # not $e is $v(_$a) # when m != Ask(_) # E0145 # to test for a variant, write `$ours`",
   "$e→ is $v «|» $w # ($e is $v or $e is $w) # when m is Ask | Ok # E0107 `is` tests for one variant # write `$ours`",
