@@ -87,7 +87,7 @@ export function findCauses(
 }
 
 /** A mixture of two states can be no state at all, or one in which the claim has an error. */
-function attempt<T>(evaluate: () => T): T | undefined {
+export function attempt<T>(evaluate: () => T): T | undefined {
   try {
     return evaluate();
   } catch (error) {

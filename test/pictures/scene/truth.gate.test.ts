@@ -78,6 +78,7 @@ describe("a scene", () => {
   it.each([
     ["forall p in P: got[B] == 1 => got[p] == 1", ["A", "C"]],
     ["forall p in {B, C}: got[B] == 1 => got[p] == 1", ["C"]],
+    ["forall p in P: got[B] == 1 => p != A and 1 div (got[B] - 1) == 0", ["A"]],
   ])("is red for all that break `%s`", async (claim, expected) => {
     expect(redOf(await sceneOfSteps(post("", claim)))).toEqual(expect.arrayContaining(expected));
     expect(redOf(await sceneOfSteps(post("", claim))).includes("A")).toBe(expected.includes("A"));
