@@ -1,22 +1,30 @@
 /* The texts of a state graph from afar: fewer characters, so that their letters can be larger. */
 
 /** `a, b = 0` or `P(1), P(2) at read` */
-const LINE = /^(.*?) (?:=|at) (.*)$/;
+const LINE = /^(.*?) (=|at) (.*)$/;
+/** The shape and the colour of a box show these. */
+const MARK = /^(initial|end|✗ .*)$/;
 
-/** Returns the first line of a state, and of the others only the values. */
+/** Returns the first line of a state, and of the others only the labels of processes and the values. */
 export function briefState([first = "", ...others]: readonly string[]): readonly string[] {
-  const values = others.flatMap((line) => {
-    const [, names = "", value = line] = LINE.exec(line) ?? [];
-    return names
-      .replace(/\(.*?\)|\[.*?\]/g, "")
-      .split(", ")
-      .map(() => value.trim());
-  });
-  return [first, ...inTwoLines(values, ", ")];
+  const [labels, values]: [string[], string[]] = [[], []];
+  for (const line of others.filter((each) => !MARK.test(each))) {
+    const [, names = "", sign, value = line] = LINE.exec(line) ?? [];
+    const owners = names.replace(/\(.*?\)|\[.*?\]/g, "").split(", ");
+    (sign === "at" ? labels : values).push(...owners.map(() => value.trim()));
+  }
+  const rest = labels.length > 0 ? [labels.join(", "), values.join(", ")] : inTwoLines(values, ", ");
+  return [first, ...rest.filter(Boolean)];
+}
+
+/** Returns the sentence of the first step of an arrow, or else its name. */
+export function briefStep([first = "", ...others]: readonly string[]): readonly string[] {
+  const words = first.replace(/.* — /, "").split(" ");
+  return inTwoLines(others.length > 0 ? [...words, "…"] : words, " ");
 }
 
 /** Joins the parts into at most two lines of about equal length. */
-export function inTwoLines(parts: readonly string[], separator: string): readonly string[] {
+function inTwoLines(parts: readonly string[], separator: string): readonly string[] {
   const splits = parts.map((_, at) =>
     [parts.slice(0, at + 1), parts.slice(at + 1)].map((half) => half.join(separator)),
   );

@@ -5,7 +5,7 @@ import { MAX_LABELLED } from "../../src/pictures/graph-dots.js";
 import { pluralize } from "../../src/report/phrases.js";
 import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import type { DrawnGraph } from "../worker/graph.js";
-import { briefState, inTwoLines } from "./far-text.js";
+import { briefState, briefStep } from "./far-text.js";
 import { useRoom } from "./space-time-fit.js";
 
 /* Limits of the initial zoom. Dots and small graphs are shown whole, and other labels stay readable. */
@@ -89,7 +89,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
               <path d="M0 0L8 4L0 8z" />
             </marker>
           </defs>
-          {edges.map(({ from, to, steps }, at) => {
+          {edges.map(({ from, to, steps, sentences = steps }, at) => {
             const { x, y, path, lines } = layout.edges[at] ?? { x: 0, y: 0, path: "", lines: [] };
             const isBack = (layout.nodes[to]?.y ?? 0) <= (layout.nodes[from]?.y ?? 0);
             const kind = taken.has(`${from} ${to}`) ? "taken" : isBack && from !== node ? "back" : "";
@@ -99,7 +99,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
                 <path d={path} marker-end="url(#step-end)" />
                 {isFar ? (
                   <Fitted
-                    lines={inTwoLines(lines.join(" ").split(" "), " ")}
+                    lines={briefStep(sentences)}
                     x={x}
                     y={y}
                     width={0.61 * FONT * columnsOf(lines)}
