@@ -19,7 +19,9 @@ import { compileSpec, textOf } from "../support/models.js";
  */
 const slow = textOf("test/project/large-models.txt").trim().split("\n");
 
-const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
+const files = projectFiles()
+  .filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path))
+  .filter((path) => !/^part of "/m.test(textOf(path)));
 
 const cases = files.flatMap((file) => {
   const { models } = compileSpec(file);

@@ -6,11 +6,12 @@ import { type CheckResult, check, compareExpectations, type ExpectationOutcome }
 import { type Compilation, createCompiler } from "../../src/steps/compile.js";
 import { root } from "./command.js";
 
-/** The specs in a folder of the project, as paths from the project's folder. */
+/** The specs in a folder of the project, as paths from the project's folder. Those in parts have tests of their own. */
 export function specsIn(folder: string): string[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".steps"))
-    .map((name) => `${folder}/${name.replaceAll(sep, "/")}`);
+    .map((name) => `${folder}/${name.replaceAll(sep, "/")}`)
+    .filter((file) => !/^(include|part of) "/m.test(textOf(file)));
 }
 
 export function textOf(file: string): string {

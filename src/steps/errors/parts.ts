@@ -46,6 +46,6 @@ export function wrongSpecOfPart({ text, span }: File, reason: string): Diagnosti
 /** `spec`: its path from the working directory. */
 export function partByItself(span: Span, spec: string): Diagnostic {
   return error("E0243", span, "this file is a part of a spec, and cannot be checked by itself", {
-    hint: `name \`${spec}\` instead. It needs an \`include\` of this file`,
+    hint: `run the command on \`${spec}\`, which has to \`include\` this file`,
   });
 }
