@@ -12,10 +12,11 @@ import {
   TestRunProfileKind,
   type TestRunRequest,
   tests,
-  type Uri,
+  Uri,
   workspace,
 } from "vscode";
 import type { CheckReport } from "../../../src/cli/lsp/protocol.js";
+import { specOfPart } from "../../../src/steps/syntax/references.js";
 
 /** Diagnostics of this severity are failures. 2 is a finding. */
 const ERROR = 1;
@@ -90,9 +91,11 @@ function itemsOf(items: TestController["items"]): TestItem[] {
 }
 
 async function check(run: TestRun, item: TestItem, token: CancellationToken): Promise<void> {
-  const { uri, label: model } = item;
-  if (uri === undefined) return;
+  const { uri: own, label: model } = item;
+  if (own === undefined) return;
   run.started(item);
+  const spec = specOfPart((await workspace.openTextDocument(own)).getText());
+  const uri = spec === undefined ? own : Uri.joinPath(own, "..", spec);
   // The server checks documents that are open.
   await workspace.openTextDocument(uri);
   const name = uri.toString();

@@ -131,6 +131,21 @@ it.each([
   expect(await lensesOf(name)).toHaveLength(1);
 });
 
+it("checks a model of a part from the `include` of its spec", async () => {
+  const parts = {
+    "parts/main.steps": 'spec S\nvar x: 0..1 = 0\ninclude "rest.steps"\n',
+    "parts/rest.steps": 'part of "main.steps"\naction A { x := 1 - x }\ninvariant Low: x < 1\nmodel m { holds Low }\n',
+  };
+  writeFiles(folder, parts);
+  for (const [name, text] of Object.entries(parts)) await editor.open(uriOf(name), text);
+  expect(await lensesOf("parts/rest.steps")).toEqual([]);
+  const { diagnostics } = await checkDocument("parts/main.steps");
+  expect(diagnostics[0]?.range.start.line).toBe(2);
+  const step = { uri: uriOf("parts/rest.steps"), range: { start: { line: 1 } } };
+  expect(diagnostics[0]?.relatedInformation?.at(-1)?.location).toMatchObject(step);
+  expect((await lensesOf("parts/main.steps"))?.[1]).toContain("Low");
+});
+
 it("marks a verdict when the data that it read changes", async () => {
   writeFiles(folder, { "log/Log.cfg": "", "log/log.json": "[1]" });
   const text = '---- MODULE Log ----\nEXTENDS Json\nASSUME JsonDeserialize("log.json") = <<1>>\n====';
