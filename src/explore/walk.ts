@@ -1,15 +1,19 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import { present } from "../base/present.js";
 import { suggest } from "../base/suggest.js";
-import { notationOf } from "../engine/notation.js";
+import { isFieldName, notationOf } from "../engine/notation.js";
 import type { Signal } from "../engine/time-slices.js";
 import { formatDiagnostic } from "../report/diagnostics.js";
 import { formatPartLines, formatWhyLines } from "../report/explain-violation.js";
 import { fillLines, REPORT_WIDTH, wrapWords } from "../report/fill-lines.js";
 import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
+import { isEqual } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import type { Style } from "../report/style.js";
 import { formatAvoidability } from "./avoidability-text.js";
+import { actionsOf } from "./engine-of.js";
+import { formatRun, type RunOfSteps } from "./run-text.js";
 import type { ClaimValue, Stepper, StepperState, StepperStep } from "./stepper.js";
 import {
   changesOf,
@@ -20,7 +24,12 @@ import {
   type Visit,
 } from "./walk-text.js";
 
-/* A walk by typed commands: a line of text goes in, and text comes out. It needs no terminal. */
+/*
+ * A walk by typed commands: a line of text goes in, and text comes out. It needs no terminal.
+ *
+ * The lines of a `run` are commands too. Several states may fit them, but a walk is in one. So it keeps such lines
+ * open, and follows them again with the next line, which may choose another of these states.
+ */
 
 export interface Answer {
   readonly text: string;
@@ -49,6 +58,21 @@ const NO_STATES = "The module has no states. `print EXPR` evaluates an expressio
 /** An invalid command. */
 class CommandError extends Error {}
 
+/** The name of a step that is not enabled. */
+class BlockedError extends CommandError {}
+
+/** An action or a process with such a name takes precedence over the command. */
+const YIELDING_COMMANDS = ["state", "run", "expect", "refused", "fails"];
+
+/** The latest lines of a run, if more than the current state may fit them. */
+interface OpenLines {
+  /** The number of states before them. It is 0 if they also choose the initial state. */
+  readonly at: number;
+  readonly lines: readonly string[];
+  /** True if the user was told so. Otherwise, names and `until` go on from the current state if they can. */
+  readonly isAnnounced: boolean;
+}
+
 export class Walk {
   readonly #stepper: Stepper;
   readonly #options: WalkOptions;
@@ -57,6 +81,9 @@ export class Walk {
   #visits: Visit[];
   #at: number;
   #steps: readonly StepperStep[] = [];
+  #open: OpenLines | undefined;
+  /** The `expect` and `refused` lines that were true, for `run`. */
+  #checks: NonNullable<RunOfSteps["checks"]> = [];
 
   constructor(stepper: Stepper, options: WalkOptions) {
     this.#stepper = stepper;
@@ -79,10 +106,9 @@ export class Walk {
     if (word === "") return { text: "", isError: false };
     if (/^(quit|exit|q)$/.test(word)) return { text: "", isError: false, isEnd: true };
     try {
-      // A spec may have an action named `state`.
-      const steps = word !== "state" && Object.hasOwn(this.#commands, word) ? undefined : this.#readSteps(line.trim());
-      if (steps !== undefined) return { text: joinLines(this.#take(steps)), isError: false };
-      return { text: joinLines(await this.#findCommand(word).run(argument, signal)), isError: false };
+      const isCommand = Object.hasOwn(this.#commands, word) && !YIELDING_COMMANDS.includes(word);
+      const taken = isCommand ? undefined : await this.#takeLine(line.trim(), signal);
+      return { text: joinLines(taken ?? (await this.#findCommand(word).run(argument, signal))), isError: false };
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       const text = line.trim();
@@ -139,6 +165,18 @@ export class Walk {
     },
     trace: { use: "trace", help: "list the steps so far", run: () => this.#formatSteps(0, this.#visits.length) },
     save: { use: "save FILE", help: "save this trace; `everystep trace` shows it", run: (path) => this.#save(path) },
+    run: { use: "run [NAME]", help: "print the steps so far as a `run`, to paste", run: (name) => this.#asRun(name) },
+    expect: {
+      use: "expect EXPR",
+      help: "confirm that EXPR is true here, and note it for `run`",
+      run: (condition, signal) => this.#check(`expect ${condition}`, signal),
+    },
+    refused: {
+      use: "refused STEP",
+      help: "confirm that STEP is not enabled here, and note it for `run`",
+      run: (step, signal) => this.#check(`refused ${step}`, signal),
+    },
+    fails: { use: "fails CLAIM", run: (claim, signal) => this.#confirmFailure(claim, signal) },
     help: { use: "help", help: "list the commands", run: () => this.#help() },
     quit: { use: "quit", help: "end, like Ctrl-D", run: () => [] },
   };
@@ -172,6 +210,93 @@ export class Walk {
   #enter(): void {
     const here = this.#here;
     this.#steps = here === undefined ? [] : this.#stepper.steps(here.state);
+    this.#open = undefined;
+  }
+
+  /** Replaces all but the first `kept` states, and goes to the last one. */
+  #replace(kept: number, visits: readonly Visit[]): void {
+    this.#checks = this.#checks.filter(({ at }) => at < this.#at);
+    this.#visits = [...this.#visits.slice(0, kept), ...visits];
+    this.#at = this.#visits.length;
+    this.#enter();
+  }
+
+  /** Takes the steps of a line, by their numbers, their names, or as a run does. Undefined if it has none. */
+  async #takeLine(line: string, signal: Signal | undefined): Promise<string[] | undefined> {
+    const isOfRun = this.#beginsWithStep(line);
+    let blocked: BlockedError | undefined;
+    try {
+      const steps = isOfRun && this.#open?.isAnnounced ? undefined : this.#readSteps(line);
+      if (steps !== undefined) return this.#take(steps);
+    } catch (error) {
+      if (!isOfRun || !(error instanceof CommandError)) throw error;
+      if (error instanceof BlockedError) blocked = error;
+    }
+    if (!isOfRun) return undefined;
+    return this.#follow(line, signal).catch((error: unknown) => {
+      throw error instanceof CommandError ? (blocked ?? error) : error;
+    });
+  }
+
+  get #hasRuns(): boolean {
+    return this.#stepper.about.language !== "tla";
+  }
+
+  #beginsWithStep(line: string): boolean {
+    if (!this.#hasRuns) return false;
+    const { model } = this.#stepper;
+    const names = ["lose", ...[...actionsOf(model), ...(model.processes ?? [])].map(({ name }) => name)];
+    return names.some((name) => line.startsWith(name) && /^($|[\s(:;])/.test(line.slice(name.length)));
+  }
+
+  /** Follows a line of a run after the open ones. Returns what is new: nothing, if the walk stays where it is. */
+  async #follow(line: string, signal: Signal | undefined): Promise<string[]> {
+    this.#requireRuns();
+    const { at, lines: earlier } = this.#open ?? { at: this.#at, lines: [] };
+    const lines = [...earlier, line];
+    const from = this.#visits[at - 1]?.state;
+    const followed = await this.#stepper.follow({ lines: lines.join("\n"), ...(from && { from }) }, { signal });
+    if (followed.kind === "invalid") throw new CommandError(this.#formatDiagnostics(followed.diagnostics));
+    // A walk may break a claim.
+    if (followed.kind === "fails" && followed.reason !== "claim")
+      throw new CommandError([followed.message, ...followed.details].map(sanitize).join("\n  "));
+    const first = from === undefined ? [{ state: present(followed.start), step: undefined }] : [];
+    const visits = [...first, ...visitsOf(followed.steps)];
+    const old = this.#visits.slice(at, this.#at);
+    const changed = visits.findIndex(({ state }, index) => !isEqual(state.values, old[index]?.state.values));
+    if (changed >= 0) this.#replace(at, visits);
+    const isSeveral = followed.kind === "fails" || followed.states > 1;
+    this.#open = isSeveral ? { at, lines, isAnnounced: true } : undefined;
+    if (changed < 0) return [];
+    const way = changed === visits.length - 1 ? [] : ["", ...this.#formatSteps(at + changed, this.#at)];
+    const note = isSeveral ? ["", "Other states fit too. A further line of a run can choose one of them."] : [];
+    return [...way, ...this.#view(), ...note];
+  }
+
+  #requireRuns(): void {
+    if (!this.#hasRuns) throw new CommandError("only a `.steps` spec has runs");
+  }
+
+  async #check(line: string, signal: Signal | undefined): Promise<string[]> {
+    const moved = await this.#follow(line, signal);
+    this.#checks = [...this.#checks, { at: this.#at - 1, line: sanitize(line) }];
+    return [...moved, "As expected."];
+  }
+
+  async #confirmFailure(claim: string, signal: Signal | undefined): Promise<string[]> {
+    const settled = this.#visits.slice(0, this.#open?.at ?? this.#at);
+    const isBroken = settled.some(({ step }) => step?.breaks.includes(claim));
+    return [...(isBroken ? [] : await this.#follow(`fails ${claim}`, signal)), "As expected."];
+  }
+
+  #asRun(name: string): string[] {
+    this.#requireRuns();
+    if (name !== "" && !(isFieldName(name) && /^\p{L}/u.test(name)))
+      throw new CommandError("the name of a run is one word, like `run late_grant`");
+    const { state: start } = this.#visits.slice(0, this.#at)[0] ?? this.#present;
+    const steps = this.#visits.slice(1, this.#at).flatMap(({ step }) => step ?? []);
+    const run = formatRun(this.#stepper, { name: name || "walk", start, steps, checks: this.#checks });
+    return ["", ...run.trimEnd().split("\n")];
   }
 
   /** Returns the numbers and names of the steps on a line; undefined if it does not begin with one. */
@@ -198,18 +323,19 @@ export class Walk {
       throw new CommandError(`\`${text}\` can take one of several steps: ${joinWords(numbers, "or")}`);
     const blocked = this.#here && this.#stepper.blocked(this.#here.state);
     const waiting = numbers.length > 0 ? undefined : blocked?.find(({ description }) => isNamed(description));
-    if (waiting !== undefined) throw new CommandError(`it is blocked: ${waiting.description}`);
+    if (waiting !== undefined) throw new BlockedError(`it is blocked: ${waiting.description}`);
     return numbers[0];
   }
 
   /** Takes the steps with these numbers or names, one after another, or none of them. */
   #take(numbers: readonly string[]): string[] {
-    const [visits, at] = [this.#visits, this.#at];
+    const [visits, at, open, checks] = [this.#visits, this.#at, this.#open, this.#checks];
     try {
       for (const [index, number] of numbers.entries()) this.#takeOne(number, numbers.slice(0, index));
     } catch (error) {
       [this.#visits, this.#at] = [visits, at];
       this.#enter();
+      [this.#open, this.#checks] = [open, checks];
       throw error;
     }
     return this.#view();
@@ -227,9 +353,7 @@ export class Walk {
     const state = this.#here === undefined ? this.#initial[index] : step?.state;
     if (state === undefined)
       throw new CommandError(`step ${number} ends in an error of the spec: ${step?.fault?.message ?? ""}`);
-    this.#visits = [...this.#visits.slice(0, this.#at), { state, step }];
-    this.#at += 1;
-    this.#enter();
+    this.#replace(this.#at, [{ state, step }]);
   }
 
   #goBack(argument: string): string[] {
@@ -268,6 +392,11 @@ export class Walk {
   async #runUntil(condition: string, signal: Signal | undefined): Promise<string[]> {
     const example = `turn ${notationOf(this.#stepper.about.language).equality} 1`;
     if (condition === "") throw new CommandError(`\`until\` needs a condition, like \`until ${example}\``);
+    const line = `until ${condition}`;
+    if (this.#hasRuns && (this.#here === undefined || this.#open?.isAnnounced)) {
+      const moved = await this.#follow(line, signal);
+      return moved.length === 0 ? ["It is true here."] : moved;
+    }
     const found = await this.#stepper.find(this.#present.state, condition, { signal });
     switch (found.kind) {
       case "invalid":
@@ -283,10 +412,9 @@ export class Walk {
       case "found": {
         if (found.steps.length === 0) return ["It is true here."];
         const first = this.#at;
-        this.#visits = this.#visits.slice(0, this.#at);
-        for (const step of found.steps) if (step.state !== undefined) this.#visits.push({ state: step.state, step });
-        this.#at = this.#visits.length;
-        this.#enter();
+        const { at, lines } = this.#open ?? { at: first, lines: [] };
+        this.#replace(first, visitsOf(found.steps));
+        this.#open = { at, lines: [...lines, line], isAnnounced: false };
         return ["", ...this.#formatSteps(first, this.#at), ...this.#view()];
       }
     }
@@ -341,7 +469,7 @@ export class Walk {
     const column = Math.max(...commands.map(({ use }) => use.length));
     return [
       `  ${"N".padEnd(column)}   take the step with this number; several numbers take several steps`,
-      `  ${"NAME".padEnd(column)}   take the only step of this process or action, such as P(1), or P(1) P(2)`,
+      `  ${"NAME".padEnd(column)}   take a step by its name, such as P(1), Take(1, _), or P(1) P(2)`,
       ...commands.map(({ use, help }) => `  ${use.padEnd(column)}   ${help}`),
       "The first letters of a command are enough.",
     ];
@@ -356,6 +484,10 @@ export class Walk {
   #formatDiagnostics(diagnostics: readonly Diagnostic[]): string {
     return diagnostics.map((each) => formatDiagnostic(each, undefined, this.#style)).join("\n");
   }
+}
+
+function visitsOf(steps: readonly StepperStep[]): Visit[] {
+  return steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
 }
 
 function explainClaim(claims: readonly ClaimValue[], name: string, style: Style): string[] {
