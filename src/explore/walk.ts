@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { suggest } from "../base/suggest.js";
-import { isFieldName, notationOf } from "../engine/notation.js";
+import { notationOf } from "../engine/notation.js";
 import type { Signal } from "../engine/time-slices.js";
 import { formatDiagnostic } from "../report/diagnostics.js";
 import { formatPartLines, formatWhyLines } from "../report/explain-violation.js";
@@ -291,7 +291,7 @@ export class Walk {
 
   #asRun(name: string): string[] {
     this.#requireRuns();
-    if (name !== "" && !(isFieldName(name) && /^\p{L}/u.test(name)))
+    if (name !== "" && !/^\p{L}[\p{L}\d_]*$/u.test(name))
       throw new CommandError("the name of a run is one word, like `run late_grant`");
     const { state: start } = this.#visits.slice(0, this.#at)[0] ?? this.#present;
     const steps = this.#visits.slice(1, this.#at).flatMap(({ step }) => step ?? []);

@@ -39,7 +39,7 @@ describe("a walk by commands", () => {
     for (const [command, reason] of [
       ["3", "there is no step 3 here: there are steps 1 to 2"],
       ["1 1 9", "there is no step 9 after 1 1: there are steps 1 to 2"],
-      ["P", "`P` can take one of several steps: 1 or 2"],
+      ["P(0): nsc", "did you mean `ncs`?"],
       ["1x", "there is no step 1x here"],
       ["back", "only 0 steps can be taken back"],
       ["goto", "`goto` needs a number"],
@@ -63,10 +63,10 @@ describe("a walk by commands", () => {
     const walk = walkOf(peterson("right"));
     expect(await answerTo(walk, "P(1)", "P(1)", "P(0): ncs", "P(1)")).toMatch(/^State 4, after P\(1\): give → wait/);
     expect(await answerTo(walk, "P(0)", "P(1)")).toMatch(/^it is blocked: P\(1\) at wait, line 10/);
-    const { isError, text } = await walkOf(peterson("right")).answer("P(2)");
+    const { isError, text } = await walkOf(peterson("right")).answer("Q(2)");
     expect([isError, text]).toEqual([
       true,
-      "there is no command `P(2)`: `print EXPR` shows a value, and `help` lists the commands\n",
+      "there is no command `Q(2)`: `print EXPR` shows a value, and `help` lists the commands\n",
     ]);
   });
 
@@ -157,5 +157,74 @@ describe("a walk with a violated invariant", () => {
 
   it.each(["9", "back", "hlep"])("does not take %s for an expression", async (line) => {
     expect(await answerTo(walk, line)).not.toContain("its value");
+  });
+});
+
+describe("the lines of a run in a walk", () => {
+  const text = `spec Grants
+type Node = 1..2
+var late: bool = any
+var inbox: Node -> set of 1..2 = [_: {}]
+var holders: set of Node = {}
+action Offer(n in Node) { inbox[n] += {n} }
+action Take(n in Node, t in inbox[n]) { holders += {n} }
+action Leave(n in holders) { holders -= {n} }
+invariant OneHolder: size(holders) <= 1`;
+  const grants = (): Walk => walkOf(createStepper(modelOf(text)));
+
+  it("take steps, and are printed with the checks that still apply", async () => {
+    const walk = grants();
+    expect(await answerTo(walk, "until late", "Offer(1)", "refused Take(2, _)")).toBe("As expected.");
+    expect(await answerTo(walk, "Take(1, _)")).toMatch(/^State 2, after Take\(1, 1\)/);
+    await answerTo(walk, "expect holders == {1}", "back", "Offer(2); Take(2, _); Take(1, _)", "Leave(2)");
+    expect(await answerTo(walk, "fails OneHolder")).toBe("As expected.");
+    expect((await answerTo(walk, "expect OneHolder", "run both")).split(/\n */)).toEqual([
+      "run both {",
+      "until late",
+      "Offer(1)",
+      "refused Take(2, _)",
+      "Offer(2)",
+      "Take(2, 2)",
+      "Take(1, 1)",
+      "fails OneHolder",
+      "Leave(2)",
+      "expect OneHolder",
+      "}",
+    ]);
+  });
+
+  it("keep all states that fit, until a line chooses one", async () => {
+    const walk = grants();
+    expect(await answerTo(walk, "Offer")).toMatch(/^0 {2}initial state\n {2}1 {2}Offer\(1\).*Other states fit too/s);
+    expect(await answerTo(walk, "expect inbox[1] == {1}")).toContain("in at least one of the 4 states");
+    expect(await answerTo(walk, "Take(2, _)", "until late")).not.toContain("Other states");
+    expect(await answerTo(walk, "run")).toBe("run walk {\n  until late\n  Offer(2)\n  Take(2, 2)\n}");
+  });
+
+  it("go on from another nearest state if a step needs it", async () => {
+    const walk = grants();
+    expect(await answerTo(walk, "1", "until size(holders) == 1", "Leave(2)")).toContain("State 3, after Leave(2)");
+  });
+
+  it.each([
+    ["Take(2, _)", "this step is not enabled"],
+    ["refused Offer", "this step is enabled"],
+    ["expect late", "this is false"],
+    ["fails OneHolder", "has held so far"],
+    ["Offer(3)", "error"],
+    ["expect", "error"],
+    ["run two words", "one word"],
+  ])("change nothing if they are wrong: %s", async (line, reason) => {
+    const walk = grants();
+    await walk.answer("1");
+    const before = walk.show();
+    expect(await walk.answer(line)).toEqual({ isError: true, text: expect.stringContaining(reason) });
+    expect([walk.show(), await answerTo(walk, "run")]).toEqual([before, "run walk {\n  until not late\n}"]);
+  });
+
+  it("leave an action its name", async () => {
+    const walk = walkOf(createStepper(modelOf("spec S  var x: 0..1 = 0  action run { x := 1 }")));
+    expect(await answerTo(walk, "run")).toMatch(/^State 1, after run/);
+    expect(await answerTo(walk, "ru")).toBe("run walk {\n  run\n}");
   });
 });
