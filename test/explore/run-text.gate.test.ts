@@ -3,6 +3,7 @@ import { present } from "../../src/base/present.js";
 import { formatRun } from "../../src/explore/run-text.js";
 import { createStepper, type StepperStep } from "../../src/index.js";
 import { modelOf } from "../support/spec.js";
+import { expectRoundTrip } from "./round-trip.js";
 
 /** Prints a walk, given by the positions of its initial state and its steps. */
 function printed(text: string, initial: number, ...positions: readonly number[]): string[] {
@@ -58,3 +59,11 @@ process P(i in 1..1) {
     ]);
   });
 });
+
+it.each([
+  ["specs/bakery_memory.steps", "x86"],
+  ["specs/bakery_crash.steps", "two"],
+  ["specs/alternating_bit.steps", "no_bit"],
+  ["specs/paxos.steps", undefined],
+  ["examples/byzantine.steps", undefined],
+])("a random walk of %s fits when it is pasted", (file, model) => expectRoundTrip(file, model, 7, 20));

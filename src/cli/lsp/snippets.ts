@@ -59,6 +59,7 @@ const SNIPPETS: readonly (readonly [label: string, description: string, ...lines
     "}",
   ],
   ["model", "A check, and what it has to find", "model ‹three› with ‹N› = ‹3› { holds ‹Claim› }"],
+  ["run", "A behaviour that `everystep test` checks", "run ‹name› {", "  until ‹true›", "}"],
   ["either", "Any of the branches", "either { ‹skip› } or { skip }"],
   ["on crash", "The process can crash until it is done", "on crash { goto ‹done› }"],
   ["pick", "Any element", "pick ‹j› in ‹Proc› { ‹skip› }"],

@@ -1,4 +1,5 @@
 import type { CompletionItem } from "../../base/editor/protocol.js";
+import { characterAt, isInside } from "../../base/source.js";
 import { builtins, FLUSHED, hidesBuiltin } from "../names/builtin-names.js";
 import { followWrittenPath } from "../names/label-paths.js";
 import { isLinearizable } from "../names/linearizable.js";
@@ -21,6 +22,7 @@ import { aliasBefore, visibleNames } from "./imports.js";
 import { findCondition, isNarration } from "./narration.js";
 import { NAME_KINDS } from "./occurrences.js";
 import { membersAfter, pathPartsAfter } from "./path-completion.js";
+import { RUN_LINE_WORDS } from "./runs.js";
 import { withoutConditions } from "./sentences.js";
 import { statementKeywordsAt } from "./statement-keywords.js";
 
@@ -29,7 +31,7 @@ const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMe
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
-  "always done constraint show refines model import include narration procedure progress linearizable atomic";
+  "always done constraint show refines model import include narration procedure progress linearizable atomic run";
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
@@ -121,8 +123,8 @@ function fillers(expected: Expected): readonly string[] {
   return mayBeTarget ? ["", " := 0"] : [""];
 }
 
-function hasTree({ parsed }: Analysis, offset: number): boolean {
-  return parsed.spec.declarations.some(({ span }) => span.start < offset && offset <= span.end);
+function hasTree({ declarations }: Analysis, offset: number): boolean {
+  return declarations.some(({ span }) => span.start < offset && offset <= span.end);
 }
 
 /**
@@ -186,6 +188,7 @@ class Completion {
       if ("partOf" in expected) return this.#fairParts(expected.partOf, expected.path);
       if ("listedOf" in expected) return this.#listedParts(expected.listedOf, expected.path);
       if ("stepOf" in expected) return this.#narratable(expected.stepOf);
+      if ("branchOf" in expected) return this.#branches(expected.branchOf);
       if ("fieldBeside" in expected) return this.#recordFields(expected.fieldBeside);
       const process = this.#abstract()?.globals.get(expected.of);
       if (process?.kind !== "process") return [];
@@ -238,6 +241,16 @@ class Completion {
         return this.#symbols("const");
       case "step":
         return this.#symbols("action", "process");
+      case "line of a run":
+        return [...this.items("step"), ...keywords(RUN_LINE_WORDS.join(" "))];
+      case "step of a run":
+        return [...this.items("step"), ...keywords("lose")];
+      case "broken claim":
+        return [...visibleNames(this.analysis.resolved).filter(isSafetyClaim).map(itemOf), ...keywords(DEADLOCK)];
+      case "model": {
+        const models = declarationsOf(this.analysis.whole.declarations, "model");
+        return models.map(({ name }) => ({ label: name.text, kind: KIND.class, detail: "a model" }));
+      }
       case "step or clause":
         return [...this.items("step"), ...this.#symbols("procedure"), ...keywords("says marks by else")];
       case "step or operator":
@@ -282,6 +295,7 @@ class Completion {
             ? this.#symbols("const", "variant", "definition", "type")
             : this.#symbols("variable", "const", "variant", "definition", "type", "channel", "process")),
           ...this.#callsWithResult(),
+          ...(this.#isInRun() ? this.#symbols("claim") : []),
           ...[...builtins.keys()]
             .filter((name) => !hidesBuiltin(this.analysis.resolved.globals.get(name)))
             .map((name) => itemOf({ kind: "builtin", name })),
@@ -305,7 +319,7 @@ class Completion {
   }
 
   #declaration(): ast.Declaration | undefined {
-    return this.analysis.parsed.spec.declarations.findLast(({ span }) => span.start <= this.start);
+    return this.analysis.declarations.findLast(({ span }) => span.start <= this.start);
   }
 
   /** The declaration that the entry of a `narration` around the place describes. */
@@ -361,6 +375,18 @@ class Completion {
     return [...this.#pathParts(name, path).filter(({ label }) => label !== "done"), ...[...names].map(branchItem)];
   }
 
+  #isInRun(): boolean {
+    return this.analysis.parsed.spec.runs?.some(({ span }) => isInside(characterAt(this.start), span)) ?? false;
+  }
+
+  #branches(owner: string): readonly CompletionItem[] {
+    const symbol = this.analysis.resolved.globals.get(owner);
+    const statements = symbol?.kind === "action" || symbol?.kind === "process" ? statementsIn(symbol.declaration.body) : [];
+    const branches = statements.filter(({ kind }) => kind === "either").flatMap(branchNamesOf);
+    const crash = statements.some(({ kind }) => kind === "crash") ? keywords("crash") : [];
+    return [...[...new Set(branches.map(({ text }) => text))].map(branchItem), ...crash];
+  }
+
   #listedParts(owner: string, path: string): readonly CompletionItem[] {
     const routine = this.analysis.resolved.globals.get(owner);
     if (routine === undefined || !("labels" in routine)) return [];
@@ -394,7 +420,7 @@ class Completion {
   #fields(): readonly CompletionItem[] {
     let target: ast.Expr | undefined;
     const isHere = ({ span }: ast.Name): boolean => span.start === this.start;
-    for (const e of this.analysis.parsed.spec.declarations.flatMap(expressionsIn)) {
+    for (const e of this.analysis.declarations.flatMap(expressionsIn)) {
       if (e.kind === "field" && isHere(e.name)) target = e.target;
       if (e.kind === "with" && e.updates.some((each) => each.kind === "field" && isHere(each.name))) target = e.target;
     }
@@ -417,6 +443,10 @@ class Completion {
 
 function isProperty(symbol: AnySymbol): boolean {
   return symbol.kind === "claim" && symbol.declaration.kind === "claim" && symbol.declaration.claim === "property";
+}
+
+function isSafetyClaim(symbol: AnySymbol): boolean {
+  return symbol.kind === "claim" && (symbol.declaration.kind !== "claim" || symbol.declaration.claim.endsWith("invariant"));
 }
 
 function mappedNames(abstract: ResolvedSpec | undefined): readonly CompletionItem[] {

@@ -92,10 +92,10 @@ export function fixesIn(document: SpecDocument, { start, end }: Span): readonly 
       const after = ownDiagnostics(document.analyse(applyFix(source, each)));
       return removesError(each, diagnostic, { source, before, after });
     });
-    return fix ? codeActionOf(fix, source, editorDiagnostics([diagnostic], analysis.resolved.source, uri)) : [];
+    return fix ? codeActionOf(fix, source, editorDiagnostics([diagnostic], analysis.table, uri)) : [];
   });
 }
 
-function ownDiagnostics({ compilation }: Analysis): readonly Diagnostic[] {
-  return compilation.diagnostics.filter(({ source }) => source === undefined);
+function ownDiagnostics({ diagnostics }: Analysis): readonly Diagnostic[] {
+  return diagnostics.filter(({ source }) => source === undefined);
 }

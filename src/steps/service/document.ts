@@ -2,7 +2,7 @@ import { type Diagnostic, inTextOrder, isError } from "../../base/diagnostic.js"
 import { Source } from "../../base/source.js";
 import { isAbsolutePath } from "../../base/sources/paths.js";
 import { errorsInRepairedSpec } from "../check-repaired-spec.js";
-import { type Compilation, createTreeCompiler } from "../compile.js";
+import { type Compilation, type Compiler, createTreeCompiler } from "../compile.js";
 import type { Read } from "../names/refinement.js";
 import { resolveNames } from "../names/resolve-names.js";
 import type { ResolvedSpec } from "../names/symbols.js";
@@ -13,12 +13,39 @@ import type { TypedSpec } from "../typing/typed-spec.js";
 import { isOwn } from "./imports.js";
 import { IncrementalParser, type ParsedText } from "./incremental-parser.js";
 import { fieldsIn, type Named, type Occurrence, occurrencesIn } from "./occurrences.js";
+import { errorsInRuns, withRunsAsShows } from "./runs.js";
+
+/** The names and types of a tree, on demand. */
+class Meaning {
+  #resolving: ReturnType<typeof resolveNames> | undefined;
+  #typing: ReturnType<typeof inferTypes> | undefined;
+
+  constructor(
+    readonly spec: Spec,
+    readonly read: Read,
+    readonly source: Source,
+  ) {}
+
+  get resolving(): ReturnType<typeof resolveNames> {
+    this.#resolving ??= resolveNames(this.spec, this.read, this.source);
+    return this.#resolving;
+  }
+
+  get typing(): ReturnType<typeof inferTypes> {
+    this.#typing ??= inferTypes(this.resolving.resolved);
+    return this.#typing;
+  }
+}
 
 /** One version of a text, with what is computed of it on demand. */
 export class Analysis {
   readonly parsed: ParsedText;
-  #resolving: ReturnType<typeof resolveNames> | undefined;
-  #typing: ReturnType<typeof inferTypes> | undefined;
+  /** What the compiler sees, which no run changes. */
+  readonly compiled: Meaning;
+  /** The same with the expressions of runs, for all that concerns names. */
+  readonly #shown: Meaning;
+  #compiler: Compiler | undefined;
+  #diagnostics: readonly Diagnostic[] | undefined;
   #occurrences: readonly Occurrence[] | undefined;
   #allFields: readonly Occurrence[] | undefined;
   #fields: readonly Occurrence[] | undefined;
@@ -32,38 +59,37 @@ export class Analysis {
     readonly model: string | undefined,
   ) {
     this.parsed = parser.parse(source);
+    const { spec } = this.parsed;
+    this.compiled = new Meaning(spec, read, source);
+    this.#shown = spec.runs === undefined ? this.compiled : new Meaning(withRunsAsShows(spec), read, source);
   }
 
-  get resolving(): ReturnType<typeof resolveNames> {
-    this.#resolving ??= resolveNames(this.parsed.spec, this.read, this.source);
-    return this.#resolving;
+  /** The declarations of the text, with a `show` in the place of each run. */
+  get declarations(): Spec["declarations"] {
+    return this.#shown.spec.declarations;
   }
 
   get resolved(): ResolvedSpec {
-    return this.resolving.resolved;
+    return this.#shown.resolving.resolved;
   }
 
   /** The spec with all its parts, also if this text is one of them. */
   get whole(): Spec {
-    return this.resolved.parts.at(-1)?.module.spec ?? this.parsed.spec;
+    return this.compiled.resolving.resolved.parts.at(-1)?.module.spec ?? this.parsed.spec;
   }
 
   get typed(): TypedSpec {
-    return this.#inferred.typed;
-  }
-
-  get #inferred(): ReturnType<typeof inferTypes> {
-    this.#typing ??= inferTypes(this.resolved);
-    return this.#typing;
+    return this.#shown.typing.typed;
   }
 
   get nameAndTypeErrors(): readonly Diagnostic[] {
-    return [...this.resolving.diagnostics, ...this.#inferred.diagnostics].filter(isError);
+    const { resolving, typing } = this.compiled;
+    return [...resolving.diagnostics, ...typing.diagnostics].filter(isError);
   }
 
   /** Every name whose meaning is known, in the order of the text. */
   get occurrences(): readonly Occurrence[] {
-    this.#occurrences ??= occurrencesIn(this.resolved);
+    this.#occurrences ??= occurrencesIn(this.resolved, this.parsed.spec.runs);
     return this.#occurrences;
   }
 
@@ -99,12 +125,26 @@ export class Analysis {
     return this.#compilation;
   }
 
+  /** Those of `compile`, and the mistakes in the runs of the text. */
+  get diagnostics(): readonly Diagnostic[] {
+    const { model, diagnostics } = this.compilation;
+    if (model === undefined || this.#compiler === undefined) return diagnostics;
+    this.#diagnostics ??= [...diagnostics, ...errorsInRuns(this.whole, this.#compiler, this.source)];
+    return this.#diagnostics;
+  }
+
+  /** The file table to which the diagnostics refer. */
+  get table(): Source {
+    return this.compiled.resolving.resolved.source;
+  }
+
   #compile(): Pick<Compilation, "model" | "diagnostics"> {
     const { spec, diagnostics, repaired } = this.parsed;
     const { source } = this;
     if (diagnostics.length === 0) {
-      const examined = { spec: this.whole, resolved: this.resolving, typed: this.#inferred };
-      return createTreeCompiler(this.whole, this.resolved.source, undefined, examined)({ model: this.chosenModel });
+      const examined = { spec: this.whole, resolved: this.compiled.resolving, typed: this.compiled.typing };
+      this.#compiler = createTreeCompiler(this.whole, this.table, undefined, examined);
+      return this.#compiler({ model: this.chosenModel });
     }
     const text = repaired && { ...tracedText(source.text), broken: repaired };
     const all = text === undefined ? diagnostics : errorsInRepairedSpec({ spec, text }, source, diagnostics);

@@ -5,6 +5,7 @@ import { LINE_WORDS } from "../syntax/progress.js";
 import { DECLARING, findOpenBracket, isFirstOnLine, SECOND_WORDS, scan, type Token } from "../syntax/tokens.js";
 import { CLAUSES } from "../syntax/visit.js";
 import { type Bracket, bracketAt, OPEN } from "./brackets.js";
+import { expectedInRun } from "./runs.js";
 import { WORDS } from "./semantic-tokens.js";
 
 /** What can stand at a place after the words before it. */
@@ -49,6 +50,11 @@ export type Expected =
   | "step or operator"
   /** At the start of a line of a `narration`. */
   | "step or clause"
+  | "line of a run"
+  | "step of a run"
+  /** After `fails` in a run. */
+  | "broken claim"
+  | "model"
   | "channel"
   | "new name"
   /** The left side of a mapping in a `refines`. */
@@ -62,6 +68,8 @@ export type Expected =
   | { readonly listedOf: string; readonly path: string }
   /** A label or a branch, in an entry of a `narration`. */
   | { readonly stepOf: string }
+  /** A branch or a crash, after a step of a run. */
+  | { readonly branchOf: string }
   /** A field of a record that has these fields already. */
   | { readonly fieldBeside: readonly string[] }
   /** The names of a process of the refined spec. */
@@ -92,6 +100,8 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   const inClaim = expectedInLinearizable(before, source);
   if (inClaim !== undefined) return inClaim;
   if (before.length === 0) return "declaration";
+  const inRun = kind === "run" ? expectedInRun(before, source, isFirst) : undefined;
+  if (inRun !== undefined) return inRun;
   if (open < 0 && isFirst && !OPEN.has(last))
     return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
   if (kind === "import") return before.length === 2 ? { words: "as" } : "new name";

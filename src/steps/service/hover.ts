@@ -36,6 +36,8 @@ export function kindText(named: Named): string {
   if (named.kind === "label") return `a label of \`${named.routine.name}\``;
   if (named.kind === "branch") return "the name of a branch: traces show it, and `fairness` can name it";
   if (named.kind === "field") return "a field";
+  if (named.kind === "model") return "a model";
+  if (named.kind === "run") return "a run: `everystep test` checks that it fits";
   if (named.kind === "alias") return "the alias of an import";
   if (named.kind === "binding" && isVarParameter(named))
     return "a `var` parameter: it stands for the variable that is passed";

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { Source, type Span } from "../../base/source.js";
-import type { Comment, Declaration, Spec } from "../syntax/ast.js";
+import type { Comment, Declaration, RunDeclaration, Spec } from "../syntax/ast.js";
 import { macrosIn } from "../syntax/grammar.js";
 import { attachComments, parse, parseWithoutRecovery, type SurroundingNames } from "../syntax/parse.js";
 import { inOriginal, joinTexts, originalSpan, type TracedText, tracedText } from "../syntax/recovery/repaired-text.js";
@@ -48,7 +48,7 @@ export class IncrementalParser {
     const trees = this.#parsePieces(source.text, pieces, around);
     const correct = trees.filter((piece) => piece !== undefined);
     const head = trees[0]?.spec;
-    const declarations = correct.flatMap(({ spec }) => spec.declarations);
+    const declarations = correct.flatMap(({ spec }) => topLevelOf(spec));
     if (head !== undefined && correct.length === pieces.length) {
       return {
         spec: withComments(head, declarations, comments, source),
@@ -100,18 +100,27 @@ function move(piece: Piece, start: number): void {
   piece.start = start;
 }
 
-function declarationsIn({ declarations }: Spec, pieces: readonly Span[]): readonly Declaration[] {
-  return declarations.filter(({ span }) => pieces.some((piece) => span.start >= piece.start && span.start < piece.end));
+type TopLevel = Declaration | RunDeclaration;
+
+function topLevelOf({ declarations, runs = [] }: Spec): readonly TopLevel[] {
+  return [...declarations, ...runs];
+}
+
+function declarationsIn(spec: Spec, pieces: readonly Span[]): readonly TopLevel[] {
+  return topLevelOf(spec).filter(({ span }) => pieces.some(({ start, end }) => span.start >= start && span.start < end));
 }
 
 function withComments(
   head: Spec,
-  declarations: readonly Declaration[],
+  all: readonly TopLevel[],
   comments: readonly Comment[],
   source: Source,
 ): Spec {
-  const span = { start: head.span.start, end: Math.max(head.span.end, declarations.at(-1)?.span.end ?? 0) };
-  return attachComments({ ...head, declarations, span }, comments, source);
+  const span = { start: head.span.start, end: Math.max(head.span.end, all.at(-1)?.span.end ?? 0) };
+  const declarations = all.filter((each) => each.kind !== "run");
+  const runs = all.filter((each) => each.kind === "run");
+  const { runs: _, ...rest } = head;
+  return attachComments({ ...rest, declarations, ...(runs.length > 0 && { runs }), span }, comments, source);
 }
 
 function emptySpec({ text }: Source): Spec {

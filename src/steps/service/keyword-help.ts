@@ -74,6 +74,10 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["from", "`from` names the mailbox of a `receive`, the file of a `refines`, or the single copy of a `linearizable`."],
   ["model", "`model m with N = 3 { … }` chooses constants, and states the expected result."],
   ["like", "`model b like a` takes over the constants, `holds`, `fails` and settings of a, but none of its counts."],
+  ["run", "`run r in model m { … }` writes down a behaviour, step by step. `everystep test` checks that it fits."],
+  ["expect", "`expect p`: p is true in all states that fit the lines above."],
+  ["refused", "`refused A(p, _)`: this step is enabled in none of the states that fit the lines above."],
+  ["lose", "`lose c[k]: m` is the step in which a `lossy` mailbox loses the message m."],
   ["holds", "`holds A, B`: the model expects these claims to hold."],
   ["proved", "`proved A, B`: the model expects that `everystep prove` proves A and B by induction."],
   ["every", "`proved A for every N`: the proof covers each value of the constant N that the assumptions allow."],
@@ -159,6 +163,9 @@ const RANKING_HELP =
 
 const HELP_IN_DECLARATION: ReadonlyMap<string, string> = new Map([
   ["progress while", "`while p`: p is true from the start of the wait until the goal of the property is reached."],
+  ["run until", "`until p` goes to the nearest states in which p is true. If p is true in some, it takes no step."],
+  ["run fails", "`fails A`: the claim A is false here, or was broken on the way."],
+  ["run with", "`with x = e` chooses the step in which `pick`, `let` or `receive` binds x to e."],
   ["model max", "`max n` bounds the search to n waiting writes in each process. The default is 6."],
   ["linearizable pick", "`pick x in S`: the call may take effect with any element. An empty S rules out the arm."],
   ["linearizable when", "`when p`: the arm applies only if p is true. After `x in S`, it selects elements."],
@@ -188,7 +195,7 @@ export function keywordHelpAt({ parsed, source }: Analysis, offset: number): Hov
   const general = [`${neighbour(at - 1)} ${token.text}`, `${token.text} ${neighbour(at + 1)}`, token.text]
     .map((words) => HELP_BY_WORDS.get(words))
     .find((help) => help !== undefined);
-  const around = parsed.spec.declarations.find(({ span }) => isInside(token.span, span));
+  const around = [...parsed.spec.declarations, ...(parsed.spec.runs ?? [])].find(({ span }) => isInside(token.span, span));
   const value = HELP_IN_DECLARATION.get(`${around?.kind} ${token.text}`) ?? general;
   return value === undefined
     ? undefined

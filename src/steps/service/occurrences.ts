@@ -12,9 +12,10 @@ import type * as ast from "../syntax/ast.js";
 import { labelListsOf } from "../syntax/memory.js";
 import { branchNamesOf, narratedSteps } from "../syntax/narration.js";
 import { stepGroupsIn } from "../syntax/progress.js";
-import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
+import { declarationsOf, definedOnly, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isOwn } from "./imports.js";
+import { branchesOfRuns, namesInRuns, type StepOfRun, sectionsIn, stepsOfRuns } from "./run-names.js";
 
 /** A label of a process or a procedure. There is one object for each. */
 export interface LabelSymbol {
@@ -38,7 +39,14 @@ export interface AliasSymbol {
   readonly declaration: ast.ImportDeclaration & { readonly name: ast.Name };
 }
 
-export type Named = AnySymbol | LabelSymbol | BranchSymbol | FieldSymbol | AliasSymbol;
+/** A model or a run. Each kind has a namespace of its own. */
+export interface SectionSymbol {
+  readonly kind: "model" | "run";
+  readonly name: string;
+  readonly declaration: ast.ModelDeclaration | ast.RunDeclaration;
+}
+
+export type Named = AnySymbol | LabelSymbol | BranchSymbol | FieldSymbol | AliasSymbol | SectionSymbol;
 
 /** How an editor shows each kind of name: as a semantic token, and as an item of a completion. */
 export const NAME_KINDS = {
@@ -61,6 +69,8 @@ export const NAME_KINDS = {
   branch: { token: "label" },
   field: { token: "property" },
   alias: { token: "namespace" },
+  model: { token: "namespace" },
+  run: { token: "namespace" },
 } as const;
 
 export interface Occurrence {
@@ -71,23 +81,27 @@ export interface Occurrence {
 }
 
 /** Returns the occurrences of all names in a spec's own text, in its order. `Q.x` is two: the alias and the name. */
-export function occurrencesIn(resolved: ResolvedSpec): readonly Occurrence[] {
+export function occurrencesIn(resolved: ResolvedSpec, runs: readonly ast.RunDeclaration[] = []): readonly Occurrence[] {
   const { source } = resolved;
   const aliases = aliasesIn(resolved);
+  const steps = stepsOfRuns(runs, resolved);
+  const uses = usesIn(resolved);
   const all = [
-    ...usesIn(resolved),
+    ...uses,
+    ...sectionsIn(resolved, runs),
+    ...namesInRuns(runs, resolved, uses),
     ...declarationsIn(resolved),
-    ...new LabelOccurrences(resolved, aliases).occurrences,
-    ...branchesIn(resolved),
+    ...new LabelOccurrences(resolved, aliases, steps).occurrences,
+    ...branchesIn(resolved, steps),
   ];
   const own = all.filter(({ span }) => isOwn(span, source));
   const found = aliases.length === 0 ? own : [...aliases, ...own.flatMap((each) => splitAtDot(each, aliases, source))];
   return found.toSorted((left, right) => left.span.start - right.span.start);
 }
 
-function branchesIn(resolved: ResolvedSpec): readonly Occurrence[] {
+function branchesIn(resolved: ResolvedSpec, steps: readonly StepOfRun[]): readonly Occurrence[] {
   const { globals, spec, symbolOf } = resolved;
-  const fairBranches = fairBranchesIn(resolved);
+  const elsewhere = [...fairBranchesIn(resolved), ...branchesOfRuns(steps)];
   return [...globals.values()].flatMap((owner) => {
     if (owner.kind !== "action" && owner.kind !== "process" && owner.kind !== "procedure") return [];
     const written = statementsIn(owner.declaration.body).flatMap((s) => (s.kind === "either" ? branchNamesOf(s) : []));
@@ -97,8 +111,8 @@ function branchesIn(resolved: ResolvedSpec): readonly Occurrence[] {
     const entries = narratedSteps(spec)
       .flatMap((step) => (symbolOf.get(step.owner) === owner ? (step.label ?? []) : []))
       .filter(({ text }) => owner.kind === "action" || !owner.labelIndices.has(text));
-    const fair = fairBranches.filter((each) => each.owner === owner).map(({ name }) => name);
-    return [...written, ...entries, ...fair].flatMap((name) => {
+    const listed = elsewhere.filter((each) => each.owner === owner).map(({ name }) => name);
+    return [...written, ...entries, ...listed].flatMap((name) => {
       const named = symbols.get(name.text);
       return named ? { span: name.span, named, isDeclaration: named.declaration.name === name } : [];
     });
@@ -157,6 +171,7 @@ function usesIn({ symbolOf, members }: ResolvedSpec): readonly Occurrence[] {
 
 /** Returns the span of a name where it is declared; undefined for a built-in function. */
 export function spanOfDeclaration(named: Named): Span | undefined {
+  if (named.kind === "model" || named.kind === "run") return named.declaration.name.span;
   if (named.kind === "label" || named.kind === "branch" || named.kind === "field" || named.kind === "alias")
     return named.declaration.name.span;
   return named.kind === "binding" ? nameSpan(named.node) : declarationSpan(named);
@@ -186,6 +201,7 @@ class LabelOccurrences {
   constructor(
     readonly resolved: ResolvedSpec,
     readonly aliases: readonly Occurrence[],
+    steps: readonly StepOfRun[],
   ) {
     const procedures = [...resolved.globals.values()].filter((symbol) => symbol.kind === "procedure");
     for (const routine of [...resolved.processes.values(), ...procedures]) {
@@ -199,6 +215,8 @@ class LabelOccurrences {
       if (label !== undefined && routine !== undefined && "labels" in routine) this.#add(label, routine, false);
     }
     for (const { step, part } of fairPartsIn(resolved)) if (step?.kind === "process") this.#addPath(part, step);
+    for (const { step, actor } of steps)
+      if (actor.kind === "process") for (const path of definedOnly([step.from, step.to])) this.#addPath(path, actor);
     const lists = declarationsOf(resolved.spec.declarations, "model").flatMap(labelListsOf);
     for (const { owner, path } of lists.flatMap(({ labels }) => labels)) {
       const routine = resolved.symbolOf.get(owner);

@@ -84,7 +84,7 @@ function newErrorIn(renamed: ReadonlyMap<SpecDocument, Renamed>, specs: RelatedS
 function newError(before: Analysis, after: Analysis): string | undefined {
   const [syntax] = after.parsed.diagnostics;
   if (syntax !== undefined) return syntax.message;
-  const errors = (analysis: Analysis) => analysis.compilation.diagnostics.filter(isError);
+  const errors = (analysis: Analysis) => analysis.diagnostics.filter(isError);
   const [old, now] = [errors(before), errors(after)];
   if (now.length > old.length) {
     return now.find(({ message }) => !old.some((each) => each.message === message))?.message ?? now[0]?.message;

@@ -100,6 +100,7 @@ function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefi
   const type = typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text);
   const { start } = token.span;
   if (token.text === "like" && tokens[index - 2]?.text === "model") return "keyword";
+  if (spec.runs?.some((run) => isWordOfRun(token, run))) return "keyword";
   if (PROGRESS_WORDS.has(token.text) && progressPhrases(spec).some(({ span }) => span.start === start))
     return "keyword";
   if (
@@ -116,6 +117,13 @@ function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefi
   if (around === undefined) return "keyword";
   const nodes = [around, ...declarationStatements(around)];
   return nodes.some(({ kind, span }) => kind === token.text && span.start === start) ? "keyword" : undefined;
+}
+
+/** True for `run`, the first word of a line or of a step, and `crash`. Names are found before words. */
+function isWordOfRun({ text, span: { start } }: Token, run: ast.RunDeclaration): boolean {
+  if (!/^(run|expect|refused|lose|flush|flicker|crash)$/.test(text)) return false;
+  const steps = run.lines.flatMap((line) => ("step" in line ? [line.step, ...line.step.branches] : []));
+  return [run, ...run.lines, ...steps].some(({ span }) => span.start === start);
 }
 
 /** Returns the `progress` blocks, their lines, and each `no deadlock`. */

@@ -159,7 +159,7 @@ class Service implements LanguageService {
   diagnostics(uri: string): readonly EditorDiagnostic[] {
     const { analysis, source } = this.#document(uri);
     return (
-      withinStack(() => editorDiagnostics(analysis.compilation.diagnostics, analysis.resolved.source, uri)) ??
+      withinStack(() => editorDiagnostics(analysis.diagnostics, analysis.table, uri)) ??
       editorDiagnostics([stackTooSmall()], source, uri)
     );
   }
@@ -167,7 +167,7 @@ class Service implements LanguageService {
   importedDiagnostics(uri: string): Readonly<Record<string, readonly EditorDiagnostic[]>> {
     const { analysis } = this.#document(uri);
     return (
-      withinStack(() => importedDiagnostics(analysis.compilation.diagnostics, analysis.resolved.source, uri)) ?? {}
+      withinStack(() => importedDiagnostics(analysis.compilation.diagnostics, analysis.table, uri)) ?? {}
     );
   }
 

@@ -25,6 +25,7 @@ const KINDS = {
   linearizable: { detail: "linearizable", kind: 17 },
   progress: { detail: "progress", kind: 2 },
   model: { detail: "model", kind: 2 },
+  run: { detail: "run", kind: 6 },
 };
 
 /** Returns the declarations of a spec. Variants, and the locals and labels of a body, are children. */
@@ -36,13 +37,14 @@ export function symbolsIn(spec: ast.Spec, source: Source): readonly DocumentSymb
     selectionRange: rangeOf(source, name.span),
     children: [],
   });
-  const childrenOf = (d: ast.Declaration): readonly DocumentSymbol[] => {
+  const childrenOf = (d: ast.Declaration | ast.RunDeclaration): readonly DocumentSymbol[] => {
     if (d.kind === "type") return variantsIn(d).map((each) => symbol(each, "variant"));
     if (d.kind !== "process" && d.kind !== "procedure") return [];
     const locals = d.kind === "process" ? d.locals : localsOf(d);
     return [...locals.map((each) => symbol(each, "local")), ...labelsIn(d.body).map((each) => symbol(each, "label"))];
   };
-  return spec.declarations
+  return [...spec.declarations, ...(spec.runs ?? [])]
+    .sort((one, other) => one.span.start - other.span.start)
     .map((d) => (d.kind === "progress" ? { ...d, name: d.claim } : d))
     .filter((d) => "name" in d)
     .map((d) => ({ ...symbol(d, d.kind), ...(d.kind === "claim" && { detail: d.claim }), children: childrenOf(d) }));

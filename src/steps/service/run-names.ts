@@ -1,0 +1,85 @@
+import { isInside } from "../../base/source.js";
+import { followWrittenPath, proceduresBelow } from "../names/label-paths.js";
+import type { AnySymbol, ResolvedSpec } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { runExpressions } from "../syntax/runs.js";
+import { allExpressions, declarationsOf, definedOnly } from "../syntax/visit.js";
+import type { Named, Occurrence, SectionSymbol } from "./occurrences.js";
+
+/* The names of runs that no expression of a spec could have: steps, choices, claims, models and `Node#1`. */
+
+/** A step of a line, with the action, process or channel that it names. */
+export interface StepOfRun {
+  readonly step: ast.RunStep;
+  readonly actor: AnySymbol;
+}
+
+export function stepsOfRuns(runs: readonly ast.RunDeclaration[], { globals }: ResolvedSpec): readonly StepOfRun[] {
+  const steps = runs.flatMap(({ lines }) => lines).flatMap((line) => ("step" in line ? [line.step] : []));
+  return steps.flatMap((step) => {
+    // It may follow `lose` or `flush`.
+    const actor = globals.get(step.name.text.split(" ").at(-1) ?? "");
+    return actor === undefined ? [] : [{ step, actor }];
+  });
+}
+
+/** Returns the branches of the steps, each with the declaration in which its step begins. */
+export function branchesOfRuns(steps: readonly StepOfRun[]) {
+  return steps.flatMap(({ step, actor }) => {
+    const [start] = actor.kind === "process" && step.from ? followWrittenPath(step.from.text, actor) : [];
+    return step.branches.map((name) => ({ owner: start?.node ?? actor, name }));
+  });
+}
+
+/** Returns the names of models and runs, and the uses of models. */
+export function sectionsIn({ spec }: ResolvedSpec, runs: readonly ast.RunDeclaration[]): readonly Occurrence[] {
+  const models = declarationsOf(spec.declarations, "model");
+  const symbols = [...models, ...runs].map(
+    (declaration): SectionSymbol => ({ kind: declaration.kind, name: declaration.name.text, declaration }),
+  );
+  const uses = [...models.flatMap(({ base, comparison }) => [base, comparison?.model]), ...runs.map((run) => run.model)];
+  const modelNamed = (text: string) => symbols.find(({ kind, name }) => kind === "model" && name === text);
+  return [
+    ...symbols.map((named) => ({ span: named.declaration.name.span, named, isDeclaration: true })),
+    ...definedOnly(uses).flatMap(({ text, span }) => useOf(span, modelNamed(text))),
+  ];
+}
+
+/** `known`: the occurrences that the resolver has found. */
+export function namesInRuns(
+  runs: readonly ast.RunDeclaration[],
+  resolved: ResolvedSpec,
+  known: readonly Occurrence[],
+): readonly Occurrence[] {
+  const { globals, symbolOf, source } = resolved;
+  const ofSteps = stepsOfRuns(runs, resolved).flatMap(({ step, actor }) => {
+    const { start, end } = step.name.span;
+    const span = { start: start + source.slice(step.name.span).search(/\S+$/), end };
+    const choices = step.choices.flatMap(({ name }) => useOf(name.span, findChoice(name.text, step, actor, known)));
+    return [...useOf(span, actor), ...choices];
+  });
+  const claims = runs.flatMap(({ lines }) => lines).flatMap((line) => (line.kind === "fails" ? [line.claim] : []));
+  const values = allExpressions(runs.flatMap(runExpressions)).filter((each) => each.kind === "name");
+  const others = [...claims, ...values.filter((each) => !symbolOf.has(each))].flatMap(({ text, span }) => {
+    const [written = ""] = source.slice(span).split("#");
+    return useOf({ start: span.start, end: span.start + written.length }, globals.get(text.replace(/#.*/, "")));
+  });
+  return [...ofSteps, ...others];
+}
+
+/** Returns the binding that `with` names. Of several, it is the first one after the label of the step. */
+function findChoice(name: string, { from }: ast.RunStep, actor: AnySymbol, known: readonly Occurrence[]) {
+  if (actor.kind !== "action" && actor.kind !== "process") return undefined;
+  const bodies = [actor, ...(actor.kind === "process" ? proceduresBelow(actor) : [])];
+  const bindings = known
+    .filter(({ named, isDeclaration }) => isDeclaration && named.name === name)
+    .filter(({ span }) => bodies.some(({ declaration }) => isInside(span, declaration.span)))
+    .toSorted((one, other) => one.span.start - other.span.start);
+  const [start] = actor.kind === "process" && from ? followWrittenPath(from.text, actor) : [];
+  const label = start?.node.labels.find(({ text }) => text === start.label);
+  return (bindings.find(({ span }) => span.start > (label?.span.start ?? 0)) ?? bindings[0])?.named;
+}
+
+function useOf(span: ast.Name["span"], named: Named | undefined): readonly Occurrence[] {
+  return named === undefined ? [] : [{ span, named, isDeclaration: false }];
+}
