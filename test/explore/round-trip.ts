@@ -28,5 +28,6 @@ export async function expectRoundTrip(file: string, model: string | undefined, s
   expect(followed.steps.length, run).toBe(steps.length);
   // Under `memory`, states can differ in what no expression reads.
   if (followed.states > 1) expect(pasted.model?.memory, run).toBeDefined();
-  else expect((followed.steps.at(-1)?.state ?? followed.start).values, run).toEqual((steps.at(-1)?.state ?? start).values);
+  else
+    expect((followed.steps.at(-1)?.state ?? followed.start).values, run).toEqual((steps.at(-1)?.state ?? start).values);
 }

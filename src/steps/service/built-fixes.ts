@@ -17,7 +17,10 @@ export function builtFixesIn(document: SpecDocument, { start, end }: Span): read
     const { span } = diagnostic;
     const build = diagnostic.source === undefined ? fixOf(diagnostic) : undefined;
     if (build === undefined || span === undefined || span.start > end || span.end < start) return [];
-    const fix = build(analysis.table, new RepairWriter(analysis.compiled.typing.typed, new TypeDescriber(new Unifier())));
+    const fix = build(
+      analysis.table,
+      new RepairWriter(analysis.compiled.typing.typed, new TypeDescriber(new Unifier())),
+    );
     if (!fix.edits.every((edit) => isOwn(edit.span, source))) return [];
     const edits = fix.edits.toSorted((a, b) => a.span.start - b.span.start || a.span.end - b.span.end);
     const edited = edits.reduceRight(

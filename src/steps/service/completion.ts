@@ -381,7 +381,8 @@ class Completion {
 
   #branches(owner: string): readonly CompletionItem[] {
     const symbol = this.analysis.resolved.globals.get(owner);
-    const statements = symbol?.kind === "action" || symbol?.kind === "process" ? statementsIn(symbol.declaration.body) : [];
+    const statements =
+      symbol?.kind === "action" || symbol?.kind === "process" ? statementsIn(symbol.declaration.body) : [];
     const branches = statements.filter(({ kind }) => kind === "either").flatMap(branchNamesOf);
     const crash = statements.some(({ kind }) => kind === "crash") ? keywords("crash") : [];
     return [...[...new Set(branches.map(({ text }) => text))].map(branchItem), ...crash];
@@ -446,7 +447,9 @@ function isProperty(symbol: AnySymbol): boolean {
 }
 
 function isSafetyClaim(symbol: AnySymbol): boolean {
-  return symbol.kind === "claim" && (symbol.declaration.kind !== "claim" || symbol.declaration.claim.endsWith("invariant"));
+  return (
+    symbol.kind === "claim" && (symbol.declaration.kind !== "claim" || symbol.declaration.claim.endsWith("invariant"))
+  );
 }
 
 function mappedNames(abstract: ResolvedSpec | undefined): readonly CompletionItem[] {

@@ -107,15 +107,12 @@ function topLevelOf({ declarations, runs = [] }: Spec): readonly TopLevel[] {
 }
 
 function declarationsIn(spec: Spec, pieces: readonly Span[]): readonly TopLevel[] {
-  return topLevelOf(spec).filter(({ span }) => pieces.some(({ start, end }) => span.start >= start && span.start < end));
+  return topLevelOf(spec).filter(({ span }) =>
+    pieces.some(({ start, end }) => span.start >= start && span.start < end),
+  );
 }
 
-function withComments(
-  head: Spec,
-  all: readonly TopLevel[],
-  comments: readonly Comment[],
-  source: Source,
-): Spec {
+function withComments(head: Spec, all: readonly TopLevel[], comments: readonly Comment[], source: Source): Spec {
   const span = { start: head.span.start, end: Math.max(head.span.end, all.at(-1)?.span.end ?? 0) };
   const declarations = all.filter((each) => each.kind !== "run");
   const runs = all.filter((each) => each.kind === "run");

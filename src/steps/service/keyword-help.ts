@@ -195,7 +195,9 @@ export function keywordHelpAt({ parsed, source }: Analysis, offset: number): Hov
   const general = [`${neighbour(at - 1)} ${token.text}`, `${token.text} ${neighbour(at + 1)}`, token.text]
     .map((words) => HELP_BY_WORDS.get(words))
     .find((help) => help !== undefined);
-  const around = [...parsed.spec.declarations, ...(parsed.spec.runs ?? [])].find(({ span }) => isInside(token.span, span));
+  const around = [...parsed.spec.declarations, ...(parsed.spec.runs ?? [])].find(({ span }) =>
+    isInside(token.span, span),
+  );
   const value = HELP_IN_DECLARATION.get(`${around?.kind} ${token.text}`) ?? general;
   return value === undefined
     ? undefined

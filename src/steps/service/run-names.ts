@@ -37,7 +37,10 @@ export function sectionsIn({ spec }: ResolvedSpec, runs: readonly ast.RunDeclara
   const symbols = [...models, ...runs].map(
     (declaration): SectionSymbol => ({ kind: declaration.kind, name: declaration.name.text, declaration }),
   );
-  const uses = [...models.flatMap(({ base, comparison }) => [base, comparison?.model]), ...runs.map((run) => run.model)];
+  const uses = [
+    ...models.flatMap(({ base, comparison }) => [base, comparison?.model]),
+    ...runs.map((run) => run.model),
+  ];
   const modelNamed = (text: string) => symbols.find(({ kind, name }) => kind === "model" && name === text);
   return [
     ...symbols.map((named) => ({ span: named.declaration.name.span, named, isDeclaration: true })),

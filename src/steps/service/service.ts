@@ -166,9 +166,7 @@ class Service implements LanguageService {
 
   importedDiagnostics(uri: string): Readonly<Record<string, readonly EditorDiagnostic[]>> {
     const { analysis } = this.#document(uri);
-    return (
-      withinStack(() => importedDiagnostics(analysis.compilation.diagnostics, analysis.table, uri)) ?? {}
-    );
+    return withinStack(() => importedDiagnostics(analysis.compilation.diagnostics, analysis.table, uri)) ?? {};
   }
 
   links(uri: string): readonly DocumentLink[] {

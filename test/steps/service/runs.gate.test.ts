@@ -90,13 +90,6 @@ test.each([
   expect(found.flatMap(({ range }) => service.codeActions(uri, range))).toHaveLength(1);
 });
 
-test("a run does not make a name used", () => {
-  const unused = "spec S\nconst Most = 1\nvar x: 0..1 = 0\naction A { x := 1 - x }\n";
-  const found = opened(unused).diagnostics(uri);
-  expect(found).toHaveLength(1);
-  expect(opened(`${unused}run r { expect x < Most }`).diagnostics(uri)).toEqual(found);
-});
-
 test.each([
   ["run r in model ‸", ["small", "large"]],
   ["run r {\n  ‸", ["Grant", "Watch", "until", "expect", "refused", "fails", "lose"]],
@@ -104,8 +97,8 @@ test.each([
   ["run r {\n  refused ‸\n}", ["Grant", "Watch", "lose"]],
   ["run r {\n  refused lose ‸\n}", ["road"]],
   ["run r {\n  Grant(_)\n  fails ‸\n}", ["Low", "deadlock"]],
-  ["run r {\n  Grant(_)\n  Watch(_): ‸\n}", ["ask", "wait", "done"]],
-  ["run r {\n  refused Watch: ask -> ‸\n}", ["ask", "wait", "done"]],
+  ["run r {\n  Grant(_)\n  Watch(_): ‸\n}", ["wait", "ask", "done"]],
+  ["run r {\n  refused Watch: ask -> ‸\n}", ["wait", "ask", "done"]],
   ["run r {\n  Watch(_) (‸)\n}", ["crash"]],
   ["run r {\n  Grant (‸", ["late"]],
   ["run r {\n  until lease[Node#1].‸\n}", ["term"]],

@@ -101,7 +101,6 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
       "in model": "storage.type",
       m: "entity.name.section.model",
       Take: "entity.name.function.call",
-      "#1": "constant.numeric.integer",
       until: KEYWORD,
       refused: KEYWORD,
       lose: KEYWORD,

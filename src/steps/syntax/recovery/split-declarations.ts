@@ -55,6 +55,13 @@ function isLinearizableHead(tokens: readonly Token[], index: number): boolean {
   return !mayFollowValue(name) && from?.text === "from" && object?.kind === "word" && !isReserved(object.text);
 }
 
+/** True for `run name {` and `run name in`. */
+function isRunHead(tokens: readonly Token[], index: number): boolean {
+  const [first, name, next] = tokens.slice(index, index + 3);
+  if (first?.text !== "run" || name?.kind !== "word") return false;
+  return !mayFollowValue(name) && (next?.text === "{" || next?.text === "in");
+}
+
 function mayFollowValue({ text }: Token): boolean {
   return isReserved(text) || KEYWORD_NAMES.has(text) || ["at", "to", "from"].includes(text);
 }
@@ -79,6 +86,7 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
       const isStart =
         isDeclarationStart(token, tokens[index + 1]) ||
         isProgressHead(tokens, index) ||
+        isRunHead(tokens, index) ||
         isLinearizableHead(tokens, index);
       if (index > 0 && isTopLevel && !isValue && isStart) {
         starts.push(token.span.start);
