@@ -247,10 +247,6 @@ class Completion {
         return [...this.items("step"), ...keywords("lose")];
       case "broken claim":
         return [...visibleNames(this.analysis.resolved).filter(isSafetyClaim).map(itemOf), ...keywords(DEADLOCK)];
-      case "model": {
-        const models = declarationsOf(this.analysis.whole.declarations, "model");
-        return models.map(({ name }) => ({ label: name.text, kind: KIND.class, detail: "a model" }));
-      }
       case "step or clause":
         return [...this.items("step"), ...this.#symbols("procedure"), ...keywords("says marks by else")];
       case "step or operator":

@@ -54,7 +54,6 @@ export type Expected =
   | "step of a run"
   /** After `fails` in a run. */
   | "broken claim"
-  | "model"
   | "channel"
   | "new name"
   /** The left side of a mapping in a `refines`. */
