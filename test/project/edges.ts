@@ -190,7 +190,10 @@ export const rows: Readonly<Record<string, Row>> = {
     files: ["src/steps/memory/memory.js", "src/steps/memory/non-atomic-steps.js"],
   },
   /** The language service. */
-  "steps/service": { folders: [...frontEnd, ...model, "typed/values", "typed/interpreter/semantics"] },
+  "steps/service": {
+    folders: [...frontEnd, ...model, "typed/values", "typed/interpreter/semantics"],
+    files: ["src/steps/runs/compile-run.js"],
+  },
   /** `.steps` as a `Language`, and its static findings. */
   steps: {
     folders: [

@@ -56,7 +56,7 @@ function isLinearizableHead(tokens: readonly Token[], index: number): boolean {
 }
 
 /** True for `run name {` and `run name in`. */
-function isRunHead(tokens: readonly Token[], index: number): boolean {
+export function isRunHead(tokens: readonly Token[], index: number): boolean {
   const [first, name, next] = tokens.slice(index, index + 3);
   if (first?.text !== "run" || name?.kind !== "word") return false;
   return !mayFollowValue(name) && (next?.text === "{" || next?.text === "in");
