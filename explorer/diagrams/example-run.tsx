@@ -17,7 +17,8 @@ interface ExampleProps {
 /** Stands in for the diagram until a step is taken: an example run if the model holds, and otherwise a hint. */
 export function ExampleRun({ session, spec, start }: ExampleProps & { readonly start: StepperState }) {
   const walk = useExample(session, spec, start);
-  if (walk === undefined) return <p class="muted">Take a step to begin the diagram. Play takes random steps.</p>;
+  if (walk === undefined)
+    return <p class="muted no-steps">Take a step to begin the diagram. Play takes random steps.</p>;
   return <Example session={session} spec={spec} walk={walk} />;
 }
 

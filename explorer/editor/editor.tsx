@@ -2,7 +2,6 @@ import { isolateHistory } from "@codemirror/commands";
 import type { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { algorithmOf } from "../algorithms.js";
 import { isProofVisible, isSourceVisible, showSource } from "../page/panels.js";
 import type { Session } from "../page/session/session.js";
 import { markedStep } from "../proof/choices.js";
@@ -10,6 +9,9 @@ import { editableFiles, isConfig, textOf } from "../spec-texts.js";
 import { createEditorState, isFromSession } from "./editor-state.js";
 import { offsetOf } from "./positions.js";
 import { markSpan, markState } from "./walk-markers.js";
+
+/** Matches the bundled specs that begin with their sources. Those of the tutorial are numbered, and read from the top. */
+const CITING = /^(specs\/|examples\/\D)/;
 
 /** The source of the spec. The editor has a shadow root of its own, so that its styles need no inline style sheet. */
 export function Editor({ session }: { readonly session: Session }) {
@@ -70,7 +72,7 @@ export function Editor({ session }: { readonly session: Session }) {
   useEffect(() => {
     if (editor === undefined || !isVisible) return;
     markState(editor, shown, file, ofShown);
-    if (open.isUnseen && !shown?.position && algorithmOf(file) !== undefined) scrollToAlgorithm(editor);
+    if (open.isUnseen && !shown?.position && CITING.test(file)) scrollToAlgorithm(editor);
     if (step?.text === text) markSpan(editor, text, step.span);
     open.isUnseen = false;
   }, [editor, shown, step, isVisible, file]);
@@ -118,7 +120,7 @@ function uncoverCursor(editor: EditorView): void {
 /** Scrolls past the declarations, to the first process or action with its comment. */
 function scrollToAlgorithm(editor: EditorView): void {
   const { doc } = editor.state;
-  let line = doc.lineAt(Math.max(0, doc.toString().search(/^(fair )?(process|action) /m)));
+  let line = doc.lineAt(Math.max(0, doc.toString().search(/^(strongly )?(fair )?(process|action) /m)));
   while (line.number > 1 && doc.line(line.number - 1).text.startsWith("//")) line = doc.line(line.number - 1);
   editor.dispatch({ selection: { anchor: line.from }, effects: EditorView.scrollIntoView(line.from, { y: "start" }) });
 }

@@ -1,7 +1,7 @@
-import { computed } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import { editableFiles } from "../spec-texts.js";
 import type { SpecError } from "../worker/check.js";
-import { activeTab, isAtFailure, openTab } from "./layout.js";
+import { activeTab, isAtAdvice, isAtFailure, openTab } from "./layout.js";
 import { isProofVisible, isVisible } from "./panels.js";
 import { labOf } from "./session/lab.js";
 import type { Session } from "./session/session.js";
@@ -29,6 +29,11 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
     const latest = run.peek();
     if (latest.kind === "done" && latest.report.errors === undefined && outcome === latest.report.outcomes[0])
       scrollTo(latest.report.fault);
+  });
+  effect(() => {
+    const report = run.value.kind === "done" ? run.value.report : undefined;
+    const isOpen = report !== undefined && report.errors === undefined && report.status === "incomplete";
+    isAtAdvice.value = isOpen && shown.value?.walk.steps.length === 0;
   });
   run.subscribe((latest) => {
     if (latest.kind !== "done") return;

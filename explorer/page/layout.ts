@@ -37,6 +37,8 @@ export const isAtFailure = signal(false);
 export const isAtExample = signal(false);
 /** True while the scene shows a game. */
 export const isAtGame = signal(false);
+/** True while a check without a verdict has advice, and no step is taken. */
+export const isAtAdvice = signal(false);
 
 const isUnfolded = signal(false);
 /** True if the page shows counts, all claims, and the tools for a state. A phone has them in the tab of the steps. */

@@ -2,6 +2,7 @@ import { computed, signal } from "@preact/signals";
 import {
   activeTab,
   hasDetails,
+  isAtAdvice,
   isAtExample,
   isAtFailure,
   isAtGame,
@@ -33,7 +34,7 @@ export function isVisible(panel: Panel): boolean {
   const tab = activeTab.value;
   const choice = choices.value[panel];
   if (panel === "Next steps") {
-    const isDiagramFull = isAtFailure.value || (isAtExample.value && isLow.value);
+    const isDiagramFull = isAtFailure.value || ((isAtExample.value || isAtAdvice.value) && isLow.value);
     const isSceneFull = isAtFailure.value || isAtGame.value || isLow.value;
     const isPictureFull = tab === "Scene" ? isSceneFull : tab === "State graph" && isLow.value;
     const isRoomNeeded = tab === "Space-time" ? isDiagramFull : isPictureFull;

@@ -23,7 +23,7 @@ describe.skipIf(chromium === undefined)("the report of a check with --no-deadloc
     const packed = deflateRawSync(JSON.stringify({ spec: JSON.parse(run).spec })).toString("base64url");
     const page = await opened.open(`explorer.html#1.${packed}`);
     await expectText(page, ".omitted").toContain("no deadlock");
-    await page.getByRole("button", { name: "Check without --no-deadlock" }).click();
+    await page.getByRole("button", { name: "Check for deadlocks too" }).click();
     await expectVerdict(page).toMatch(/^Fails.*deadlock/);
   });
 

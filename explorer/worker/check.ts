@@ -23,6 +23,7 @@ import {
   formatClaimName,
   formatOutcome,
   inOrderOfTraces,
+  isAllowedDeadlock,
   isNotInductive,
   wholeClaims,
 } from "../../src/report/claims.js";
@@ -48,6 +49,7 @@ import type { Context } from "./calls.js";
 import { compileSpec, specError } from "./compile.js";
 import type { Counterexample, FirstState } from "./induction.js";
 import { placeIn, type SpecError } from "./spec-error.js";
+import { isAsBundled } from "./spec-files.js";
 
 /* Checks a spec, and describes the result in words. */
 
@@ -137,8 +139,12 @@ export interface Weakness {
 /** Bytes that a search may take. Browsers give a page about twice as much. */
 export const MEMORY = 2 ** 31;
 
+/** The remark that advises an option which the page lacks. */
+const ONLY_FOR_COMMANDS = "checked only if named";
+
 interface CheckRequest {
   readonly spec: SpecInput;
+  /** The time limit. A bundled model has none: it is known to end, and a slow computer has to reach its verdict too. */
   readonly seconds?: number | undefined;
   readonly isBounded?: boolean | undefined;
   /** A saved result, which replaces the search. */
@@ -160,6 +166,8 @@ export async function checkSpec(
   if (compiled.model === undefined)
     return { errors: compiled.diagnostics.map((each) => specError(each, compiled.source, spec)) };
   const all = spec.allClaims ? { claims: compiled.model.claims.map(({ name }) => name), continue: true } : {};
+  const isStated = seconds !== undefined && compiled.model.chosen !== undefined && !spec.allClaims && !saved;
+  const limit = isStated && (await isAsBundled(spec)) ? undefined : seconds;
   let news: readonly string[] = [];
   let rungs: readonly string[] = [];
   const onInterim = (interim: CheckResult, searched: Outline): void => {
@@ -174,7 +182,7 @@ export async function checkSpec(
   const { result, compilation } = saved
     ? { result: saved, compilation: compiled }
     : await checkBothVersions(compiled, {
-        seconds,
+        seconds: limit,
         check: (each, rest) => checkThenWalk(present(each.model), { ...options, seconds: rest }),
       });
   const [model, source] = [present(compilation.model), compilation.source];
@@ -198,7 +206,7 @@ export async function checkSpec(
   // The advice names the variables that grow, but a lab shows no advice.
   const notes = listShownNotes(result).filter(({ kind }) => kind !== "variable grows" || spec.lab !== undefined);
   // The headline has the other levels, and `assumes` has a shorter form.
-  const remarks = remarksOf({ ...result, notes, assumes: undefined });
+  const remarks = remarksOf({ ...result, notes, assumes: undefined }).filter(({ code }) => code !== ONLY_FOR_COMMANDS);
   const withLevel = (level: RemarkLevel): Remark[] => remarks.filter((each) => levelOf(each) === level);
   // As in the terminal, the cuts of constraints stand among the findings, which are folded.
   const cuts = remarks.filter(({ code }) => code === "cut off by a constraint");
@@ -334,7 +342,7 @@ function outcomeOf(
   return {
     name: formatClaimName(claim),
     status,
-    text: formatOutcome(claim, name, selection) + busyWait,
+    text: isAllowedDeadlock(claim) ? "not checked: turned off" : formatOutcome(claim, name, selection) + busyWait,
     isQualified: status !== "fails" && busyWait !== "",
     trace,
     failure: status === "fails" ? { violated: claim.name, why: claim.why, history: claim.history } : undefined,

@@ -20,6 +20,14 @@ export async function bundledText(path: string): Promise<string | undefined> {
   return texts.get(path);
 }
 
+/** True if the spec, its other files and its constants are those of the site. */
+export async function isAsBundled({ file, text, files, constants }: SpecInput): Promise<boolean> {
+  if (Object.keys(constants).length > 0) return false;
+  for (const [path, own] of Object.entries({ ...files, [file]: text }))
+    if ((await bundledText(path)) !== own) return false;
+  return true;
+}
+
 /** The scripts are in a folder of the site. A page in one file has no address for others, so this fails there. */
 async function fetchBundled(path: string): Promise<Response> {
   return fetch(new URL(path, new URL(/* @vite-ignore */ "..", import.meta.url)));

@@ -42,7 +42,7 @@ const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
 /** With fewer records, a note is early. Guards often allow three of a kind, and a sum includes bounded fields. */
 const EVIDENT_RECORDS: Size = { elements: 5, number: 5, sum: 25, characters: 5 };
 const MEASURES = ["elements", "number", "sum", "characters"] as const;
-const UNITS = { elements: "nested values", number: "in magnitude", sum: "in sum", characters: "characters" };
+const UNITS = { elements: "nested values", number: "size", sum: "sum", characters: "characters" };
 /** The elements that are measured in all. */
 const MAX_WORK = 500_000;
 /** Measuring also ends if a value has grown by this factor. It may double with each step. */
@@ -84,7 +84,9 @@ function isGuarded(part: VariablePart, sizes: readonly Measured[], measure: keyo
 
 export function noteOnGrowth(part: VariablePart, series: readonly number[], unit: string, isEarly = false): CheckNote {
   const { name, span, label } = part;
-  const growth = `${label} grows so far, from ${series[0]} to at least ${Math.max(...series)} ${unit}`;
+  const most = Math.max(...series);
+  const amount = unit === UNITS.number || unit === UNITS.sum ? `a ${unit} of ${most}` : `${most} ${unit}`;
+  const growth = `${label} keeps growing, and has reached ${amount}`;
   const message = isEarly ? `${growth}, as it may in a finite model` : `${growth}. That may be a bug`;
   const note = { kind: "variable grows", name, span, message } as const;
   return { ...note, ...(label !== name && { part: label }), ...(isEarly && { isEarly }) };

@@ -179,7 +179,7 @@ describe("no advice offers the edit that only removes the failure", () => {
 
   it("a `max` for a mailbox that grows", async () => {
     const { report } = await run(specOf("reorder.steps", [/invariant.*/, ""]), 100);
-    expect(report).toContain("updates grows so far");
+    expect(report).toContain("updates keeps growing");
     expect(report).toMatch(/1\. .*however many messages wait.*2\. .*--bounded.*3\. Bound the search/);
     expect(report).not.toContain("`max");
   });

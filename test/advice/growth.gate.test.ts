@@ -28,7 +28,7 @@ describe("the field that grows", () => {
 
   it("is named, and alone gets a bound", async () => {
     const { growth, advice } = await reportOn(modelOf(nodes("")));
-    expect(growth).toMatch(/^node\[n\]\.term grows so far[^:]*$/);
+    expect(growth).toMatch(/^node\[n\]\.term keeps growing[^:]*$/);
     const line = "constraint Small: forall n in Node: node[n].term <= 3";
     expect(advice).toContain(`\`${line}\``);
     expect((await check(modelOf(nodes(line)))).exact).toBe(true);
@@ -38,7 +38,7 @@ describe("the field that grows", () => {
     const model = tla(`VARIABLE s  Init == s = [p \\in 1..2 |-> [up |-> 0, log |-> <<>>]]
 Next == \\E p \\in 1..2 : s' = [s EXCEPT ![p].log = Append(@, 0)] \\/ s' = [s EXCEPT ![p].up = 1]`);
     const { growth, advice } = await reportOn(model, 400);
-    expect(growth).toMatch(/^s\[k1\]\.log grows so far[^:]*$/);
+    expect(growth).toMatch(/^s\[k1\]\.log keeps growing[^:]*$/);
     expect(advice).toContain("`Small == \\A k1 \\in DOMAIN s: Len(s[k1].log) <= 2`");
   });
 
@@ -57,7 +57,7 @@ describe("a number that is compared with a constant", () => {
   it("gets no bound below that of a claim", async () => {
     const text = "spec S  const Max = 250  var n: int = 0  action Up { n += 1 }  invariant Low: n < 2 * Max";
     const { growth, advice } = await reportOn(modelOf(text), 100);
-    expect(growth).toMatch(/^n grows/);
+    expect(growth).toMatch(/^n keeps growing/);
     expect(advice).toContain("`constraint Small: n <= 501`");
   });
 
@@ -89,8 +89,8 @@ describe("if all random runs end", () => {
     action Decide { when phase == 8  phase := 9 }`;
 
   it.each([
-    [rounds("true"), /^round grows/],
-    [resends("true"), /^asks grows/],
+    [rounds("true"), /^round keeps growing/],
+    [resends("true"), /^asks keeps growing/],
   ])("a pump is named: %#", async (body, growth) => {
     expect(await survey(body)).toEqual({ seemsFinite: false, growth: expect.stringMatching(growth) });
   });

@@ -178,7 +178,7 @@ it("a variable is not blamed for growing a few times", async () => {
   ] as const) {
     const { model, result } = await run(files, { maxStates });
     expect(result.notes?.[0]?.kind).toBe("variable grows");
-    expect(JSON.stringify(listAdvice(result, model)).includes("log grows")).toBe(isBlamed);
+    expect(JSON.stringify(listAdvice(result, model)).includes("log keeps growing")).toBe(isBlamed);
   }
 });
 

@@ -43,7 +43,7 @@ describe("a long search", () => {
 
   it("names what grows, and the line that prevents renumbering", async () => {
     const { said, advice } = await listen(wide("action Even { when n mod 2 == 0  noise := 0 }"));
-    expect(said).toMatch(/^n grows so far.*\n`n` cannot be renumbered because of line 5/);
+    expect(said).toMatch(/^n keeps growing.*\n`n` cannot be renumbered because of line 5/);
     expect(said).toContain("`everystep check test.steps --bounded`");
     expect(advice).toContain("add `constraint Small: n <= 3`");
     expect(advice).toContain("because of line 5");
@@ -65,7 +65,7 @@ it("runs that end because processes may quit leave the note on growth", async ()
   const model = modelOf(`spec Quit
     var count: 1..3 -> int = [_: 0]
     process P(i in 1..3) { rest: either { skip } or { goto done }  work: count[i] += 1  goto rest }`);
-  expect(describeGrowth(await checkThenWalk(model, { maxStates: 100_001 })).join()).toMatch(/^count grows/);
+  expect(describeGrowth(await checkThenWalk(model, { maxStates: 100_001 })).join()).toMatch(/^count keeps growing/);
 });
 
 it.each([
@@ -80,7 +80,7 @@ it.each([
   const result = await checkThenWalk(model, { maxStates: 100_001 });
   const advice = adviseOnSize(result, model).join();
   expect(advice).toContain("can be symmetric");
-  expect(describeGrowth(result).join().startsWith("link grows")).toBe(isEndless);
+  expect(describeGrowth(result).join().startsWith("link keeps growing")).toBe(isEndless);
 });
 
 it("an option that switches off renumbering comes first, even before the growth shows", async () => {

@@ -115,7 +115,7 @@ invariant Once: runs[1] <= 1  ${rest}`;
     const entries = await entriesFor(model, 200);
     expect(entries[0]).toContain("--bounded`");
     expect(entries.join()).not.toMatch(/`max|`when|done when/);
-    expect((await entriesFor(model, 200, "page"))[0]).toContain("press Check within bounds");
+    expect((await entriesFor(model, 200, "page"))[0]).toContain("within rising bounds. That");
   });
 
   it("gets no bound after the rising bounds, and these not twice", async () => {
@@ -152,8 +152,8 @@ invariant One: not (leads(1) and leads(2) and term[1] == term[2])`;
     const result = await search(model, 200);
     const grows = { kind: "variable grows", span: { start: 0, end: 0 } } as const;
     const notes = [
-      { ...grows, name: "votes", message: "from 0 to at least 9 elements" },
-      { ...grows, name: "term", message: "from 0 to at least 9 in magnitude" },
+      { ...grows, name: "votes", message: "has reached 9 elements" },
+      { ...grows, name: "term", message: "has reached a size of 9" },
     ];
     const advice = adviseOnSize({ ...result, notes, renumberingAttempt: undefined }, model).join("\n");
     const line = present(/`(constraint .*?)`/.exec(advice) ?? undefined)[1];
@@ -195,7 +195,7 @@ Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine 
   });
 
   it.each<[RenumberingAttempt["outcome"], RegExp]>([
-    ["switched off", /`--max-states` switches off.*hides nothing\.$/],
+    ["switched off", /`--max-states` switches off.*missed that way\.$/],
     ["too large", /--const N=3/],
     ["out of time", /^Give renumbering more time: `everystep check s.steps`/],
     ["failed", /everystep prove/],

@@ -99,7 +99,7 @@ describe("walks after a cut-off", () => {
 
   it.each([
     ["n < 30", []],
-    ["true", [expect.stringMatching(/^inbox grows so far, from 0 to at least \d elements/)]],
+    ["true", [expect.stringMatching(/^inbox keeps growing, and has reached \d elements/)]],
   ])("drop the note on growth only if they end by themselves: %s", async (guard, messages) => {
     const model = modelOf(`spec Mail
       type Msg = Hello(a: 1..4, b: 1..1)

@@ -246,14 +246,14 @@ describe("a brief report of TLA+", () => {
 
   it("has one line for all variables that grow", async () => {
     const [brief, full] = await reportsOf("VARIABLES x, y Init == x = 0 & y = 0 Next == x' = x + 1 & y' = y + 2", "");
-    expect(brief).toMatch(/x grows so far.*Also growing: y\n\n/);
-    expect(full).toContain("y grows so far");
+    expect(brief).toMatch(/x keeps growing.*Also growing: y\n\n/);
+    expect(full).toContain("y keeps growing");
   });
 
   it("does not take the start of a search for endless growth", async () => {
     const model = moduleOf(tla("VARIABLE x Init == x = 0 Next == x < 50 & x' = x + 1"));
     const result = await checkThenWalk(model, { maxStates: 20 });
-    expect(formatCheck(result, { ...REPORT, full: true })).not.toContain("grows");
+    expect(formatCheck(result, { ...REPORT, full: true })).not.toContain("growing");
   });
 
   it("has one line for the labels of PlusCal that are never taken", async () => {

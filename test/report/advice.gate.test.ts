@@ -15,7 +15,7 @@ const run = (model: Outline) => check(model, { engine: "reference" });
 /** Returns the advice of the page, which the terminal has to print too. */
 async function advise(model: Outline) {
   const result = await run(model);
-  const advice = listAdvice(result, model);
+  const advice = listAdvice(result, model, false);
   const text = advice.map((each) => each.text).join(" ");
   const report = formatCheck(result, { style: plain, source: model.source, ...selectionOf(model, undefined) });
   expect(report.replaceAll("\n", " ")).toContain(text);

@@ -1,4 +1,5 @@
-import { applyRepair, type Repair, type Suggestion } from "../../../src/report/advice/suggestion.js";
+import { applyRepair, type FollowUp, type Repair, type Suggestion } from "../../../src/report/advice/suggestion.js";
+import { openProof } from "../../proof/choices.js";
 import { configOf, isProposed, textOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { isEmbedded } from "../session/embedded.js";
@@ -6,25 +7,29 @@ import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 import "./advice.css";
 
-/** Says what to do after a check. A button makes the edit, and checks again. */
+/** Says what to do after a check. A button makes the edit and checks again, or follows up. */
 export function Advice({ session, advice }: { readonly session: Session; readonly advice: readonly Suggestion[] }) {
   const apply = (repair: Repair): Promise<void> => {
     const spec = session.spec.peek();
     const file = repair.span === undefined ? configOf(spec) : spec.file;
     const text = applyRepair(textOf(spec, file), repair);
     session.edit(file, text);
-    if (repair.model !== undefined)
-      return session.configure({ model: repair.model, ...(repair.isLaterFailure && { allClaims: true }) });
+    if (repair.entry !== undefined) {
+      const config = configOf(spec);
+      session.edit(config, `${textOf(spec, config).trimEnd()}\n${repair.entry}\n`);
+    }
+    const claims = repair.isLaterFailure ? { allClaims: true } : {};
+    if (repair.model !== undefined) return session.configure({ model: repair.model, ...claims });
     if (repair.span !== undefined) {
       const line = text.slice(0, repair.span.start + repair.text.length).split("\n").length;
       session.line.value = { line, isQuiet: true };
     }
-    return session.configure({});
+    return session.configure(claims);
   };
   const mayEdit = !isEmbedded && !session.isStale.value;
   return (
     <>
-      {advice.map(({ text, repair }) => (
+      {advice.map(({ text, repair, followUp }) => (
         <p key={text} class="suggestion">
           <Prose text={text} />{" "}
           {repair && mayEdit && (
@@ -32,9 +37,42 @@ export function Advice({ session, advice }: { readonly session: Session; readonl
               {repair.label}
             </button>
           )}
+          {followUp && <FollowUpButton session={session} followUp={followUp} />}
         </p>
       ))}
     </>
+  );
+}
+
+const FOLLOW_UPS: Readonly<Record<FollowUp["kind"], string>> = {
+  check: "Check without a time limit",
+  bounds: "Check within bounds",
+  prove: "Open the proof",
+  "no deadlock": "Check them",
+  constants: "Check that model",
+};
+
+export function FollowUpButton({ session, followUp }: { readonly session: Session; readonly followUp: FollowUp }) {
+  const follow = (): unknown => {
+    switch (followUp.kind) {
+      case "check":
+        return session.check();
+      case "bounds":
+        return session.checkWithinBounds();
+      case "prove":
+        return openProof();
+      case "no deadlock":
+        return session.configure({ checksDeadlock: false });
+      case "constants":
+        return session.configure({ constants: { ...session.spec.peek().constants, ...followUp.constants } });
+    }
+  };
+  // A host runs proofs itself.
+  if (isEmbedded && followUp.kind === "prove") return null;
+  return (
+    <button type="button" onClick={follow}>
+      {FOLLOW_UPS[followUp.kind]}
+    </button>
   );
 }
 

@@ -12,7 +12,7 @@ import { labOf } from "../session/lab.js";
 import type { Session } from "../session/session.js";
 import { CorrectLink, ProofLink } from "../site-links.jsx";
 import { Prose } from "../widgets/prose.jsx";
-import { Advice, CrashTraces, Proposal } from "./advice.jsx";
+import { Advice, CrashTraces, FollowUpButton, Proposal } from "./advice.jsx";
 import { ErrorResult } from "./error-result.jsx";
 import { LabResult } from "./lab-result.jsx";
 import { Meaning } from "./meaning.jsx";
@@ -107,7 +107,7 @@ interface DoneProps {
 function Done({ session, spec, report }: DoneProps) {
   if (report.errors !== undefined) return <ErrorResult session={session} spec={spec} errors={report.errors} />;
   if (session.verdict.value === "hidden") return <Hidden session={session} />;
-  const { status, isTimedOut, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
+  const { status, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
   const original = session.edits.origin.value?.original;
   // The model describes the text before the edit, so another result is no surprise.
   const isOutdated = Boolean(surprises?.length) && original !== undefined && changedFiles(spec, original).length > 0;
@@ -128,6 +128,7 @@ function Done({ session, spec, report }: DoneProps) {
   const hasSeveral = outcomes.slice(1).some(({ weakness }) => weakness);
   const isBrief = status === "fails" && !hasDetails.value && !hasSeveral && outcomes[0]?.trace !== undefined;
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
+  const offers = listOffers(report, labOf(spec) !== undefined);
   return (
     <>
       <div class={`verdict ${tone}`} role="status">
@@ -146,16 +147,11 @@ function Done({ session, spec, report }: DoneProps) {
             <Prose text={line} />
           </p>
         ))}
-        {report.offersBounds && labOf(spec) === undefined && (
-          <p>
-            <button type="button" onClick={() => session.checkWithinBounds()}>
-              Check within bounds
-            </button>
-          </p>
-        )}
-        {isTimedOut && (
-          <p class="surprise">
-            <b>Check</b> searches without a time limit.
+        {offers.length > 0 && (
+          <p class="suggestion offers">
+            {offers.map((kind) => (
+              <FollowUpButton key={kind} session={session} followUp={{ kind }} />
+            ))}
           </p>
         )}
         {report.rejection && <pre class="rejection">{report.rejection}</pre>}
@@ -199,7 +195,7 @@ function Done({ session, spec, report }: DoneProps) {
         {spec.checksDeadlock === false && (
           <p>
             <button type="button" class="link" onClick={() => session.configure({ checksDeadlock: undefined })}>
-              Check without --no-deadlock
+              Check for deadlocks too
             </button>
           </p>
         )}
@@ -218,6 +214,12 @@ function Done({ session, spec, report }: DoneProps) {
       </div>
     </>
   );
+}
+
+/** Returns the further checks that have no button among the advice. A lab shows no advice. */
+function listOffers({ isTimedOut, offersBounds, advice }: CheckReport & { errors?: undefined }, isLab: boolean) {
+  const kinds = [...(isTimedOut ? ["check" as const] : []), ...(offersBounds ? ["bounds" as const] : [])];
+  return isLab ? [] : kinds.filter((kind) => !advice.some(({ followUp }) => followUp?.kind === kind));
 }
 
 const MAX_OPEN_NOTES = 3;

@@ -5,8 +5,8 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 /*
  * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
  * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
- * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof, and `?model=four&scene` the
- * scene. Links are untrusted data.
+ * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof, `?model=four&scene` the scene,
+ * `?graph` the state graph, and `?run=late` a run in its model. Links are untrusted data.
  */
 
 const VERSION = "1";
@@ -41,6 +41,8 @@ export interface ProofChoices {
 export interface Snapshot {
   readonly spec: SpecInput;
   readonly walk?: LinkedWalk | undefined;
+  /** The name of the run of the spec that is shown. It takes the place of the walk, except for its position. */
+  readonly run?: string | undefined;
   readonly tab?: string | undefined;
   readonly expressions?: readonly string[] | undefined;
   readonly groupBy?: readonly string[] | undefined;
@@ -83,7 +85,7 @@ export function whyLocal(address: string): string | undefined {
 export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
-  if (/\.(steps|tla)(\?(model=.+|(proof|scene)(&.+)?))?$/.test(text)) return decodeURIComponent(text);
+  if (/\.(steps|tla)(\?((model|run)=.+|(proof|scene|graph)(&.+)?))?$/.test(text)) return decodeURIComponent(text);
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
@@ -99,13 +101,15 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
 }
 
 /** Splits the path of a bundled spec from its query. */
-export function parsePath(path: string): Pick<SpecInput, "file" | "model"> & Pick<Snapshot, "tab" | "proof"> {
+export function parsePath(path: string): Pick<SpecInput, "file" | "model"> & Pick<Snapshot, "run" | "tab" | "proof"> {
   const [file = "", text] = path.split("?");
   const query = new URLSearchParams(text);
   const [every, without, also] = ["every", "without", "also"].map((key) => query.get(key)?.split(",").filter(Boolean));
   const model = query.get("model") ?? undefined;
-  if (query.has("scene")) return { file, model, tab: "Scene" };
-  return { file, model, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };
+  const run = query.get("run") ?? undefined;
+  if (query.has("scene")) return { file, model, run, tab: "Scene" };
+  if (query.has("graph")) return { file, model, run, tab: "State graph" };
+  return { file, model, run, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };
 }
 
 function hasTranslation({ text, files = {} }: SpecInput): boolean {
@@ -137,10 +141,11 @@ async function unpack(text: string): Promise<string> {
 
 /** @throws TypeError if the data is not a snapshot */
 export function parseSnapshot(data: unknown): Snapshot {
-  const { spec, walk, tab, expressions, groupBy, verdict, comparison, proof } = record(data);
+  const { spec, walk, run, tab, expressions, groupBy, verdict, comparison, proof } = record(data);
   return {
     spec: parseSpec(spec),
     walk: optional(walk, parseWalk),
+    run: optional(run, string),
     tab: optional(tab, string),
     expressions: optional(expressions, strings),
     groupBy: optional(groupBy, strings),

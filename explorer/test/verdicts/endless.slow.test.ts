@@ -55,10 +55,10 @@ describe.skipIf(chromium === undefined)("an endless spec in the page", () => {
     const page = await check(`${COUNTERS}\ninvariant Natural: count[1] * count[2] >= 0`);
     const result = page.locator(".result");
     await expectText(page, ".verdict.running").toContain("count cannot be renumbered because of line 4");
-    expect((await result.textContent())?.match(/count grows/g)).toHaveLength(1);
+    expect((await result.textContent())?.match(/count keeps growing/g)).toHaveLength(1);
     await page.getByRole("button", { name: "Cancel" }).click();
     await expectText(page, ".verdict.warn").toContain("count cannot be renumbered because of line 4");
-    expect((await result.textContent())?.match(/count grows/g)).toHaveLength(1);
+    expect((await result.textContent())?.match(/count keeps growing/g)).toHaveLength(1);
   });
 
   it("shows a failing random run after Cancel", async () => {

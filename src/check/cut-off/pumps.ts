@@ -41,7 +41,7 @@ export function notePumps<S>(engine: Engine<S>, runs: readonly Run[]): readonly 
   return open
     .filter((part) => pumped.has(part))
     .map((part) => {
-      const unit = typeof part.initial === "number" ? "in magnitude" : "elements";
+      const unit = typeof part.initial === "number" ? "size" : "elements";
       return noteOnGrowth(part, [extentOf(part.initial), ...peaksOf(part)], unit);
     });
 }

@@ -9,7 +9,7 @@ import { sanitize } from "../printable-text.js";
 import { adviseOnCrashes, caveatsOf, offerRepair } from "./crashes.js";
 import { adviseOnLateWaits, adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import { adviseOnFairness } from "./fairness.js";
-import { adviseOnSize, describeGrowth } from "./large-search.js";
+import { describeGrowth, suggestOnSize } from "./large-search.js";
 import { withReplacedSet } from "./replaced-sets.js";
 import type { Suggestion } from "./suggestion.js";
 
@@ -21,6 +21,8 @@ export interface AdviceOptions {
   readonly outline?: Outline | undefined;
   /** The result of `countOthersIfAllHold`. */
   readonly holding?: number | undefined;
+  /** True if buttons take the place of commands. */
+  readonly isPage?: boolean | undefined;
 }
 
 /** By the code of a remark. These repairs remove no behaviour. */
@@ -33,14 +35,16 @@ const BUTTONS = new Map([
 
 const STOPS = "The system stops here, and all other claims hold.";
 
-export function listAdvice(result: CheckResult, outline: Outline): readonly Suggestion[] {
-  const options = { outline, source: outline.source, holding: countOthersIfAllHold(result) };
+/** Returns all advice. That of the page names no command. */
+export function listAdvice(result: CheckResult, outline: Outline, isPage = true): readonly Suggestion[] {
+  const options = { outline, source: outline.source, holding: countOthersIfAllHold(result), isPage };
   const all = [
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...inOrderOfTraces(result).flatMap((claim) => adviseOnClaim(claim, options)),
     ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
     ...(result.ownRemarks ?? []).flatMap((remark) => adviseOnRemark(remark, outline.source)),
-    ...[...describeGrowth(result), ...adviseOnSize(result, outline, "page")].map((text) => ({ text })),
+    ...describeGrowth(result).map((text) => ({ text })),
+    ...suggestOnSize(result, outline, isPage ? "page" : {}),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];
 }
@@ -60,16 +64,19 @@ function adviseOnRemark({ code, repair, evidence }: Remark, source: Source): rea
   return [{ text, repair: { ...edit, model, isLaterFailure: !evidence.isRepaired } }];
 }
 
-export function adviseOnClaim(claim: ClaimResult, { source, outline, holding }: AdviceOptions): readonly Suggestion[] {
+export function adviseOnClaim(claim: ClaimResult, options: AdviceOptions): readonly Suggestion[] {
+  const { source, outline, holding, isPage } = options;
   const { kind, status, trace } = claim;
   const waits = nearestFirst(claim.waits ?? []);
   if (status !== "fails" || trace === undefined) return [];
   // Only a deadlock of busy waits has a reason. Its processes are neither blocked nor idle.
   if (kind === "deadlock" && claim.reason !== undefined) return [];
   if (kind === "deadlock" && trace.language === "tla")
-    return withStop(holding, withReplacedSet(waits, adviseOnTlaDeadlock(trace, waits, source)));
+    return withStop(holding, withReplacedSet(waits, adviseOnTlaDeadlock(trace, waits, source, isPage)));
   if (kind === "deadlock")
-    return outline ? withStop(holding, adviseOnStepsDeadlock(trace, waits, outline, holding !== undefined)) : [];
+    return outline
+      ? withStop(holding, adviseOnStepsDeadlock(trace, waits, outline, holding !== undefined, isPage))
+      : [];
   if (trace.loop === undefined) {
     const sentences = outline && languageOf(outline).adviceOnViolation?.(outline, claim.name, trace);
     return (sentences ?? []).map((text) => ({ text: sanitize(text) }));

@@ -26,7 +26,6 @@ const NO_MAIL = "Each process that is not done waits at an empty mailbox.";
 const MISSING_MAIL = "If one of them still needs a message, that is a bug.";
 const MAKE_ROOM =
   "Receive from the mailbox. Raise its `max` only if the real system guarantees room for more messages.";
-const USE_LADDER = "use `check --bounded`, whose bounds cause no deadlock";
 const IF_END_IS_RIGHT = "Only if the real system may end like this";
 const IF_STUCK_IS_RIGHT = "Only if the real system may wait like this for ever";
 
@@ -36,14 +35,15 @@ export function adviseOnStepsDeadlock(
   waits: readonly Wait[],
   model: Outline,
   isOnlyFault: boolean,
+  isPage = false,
 ): readonly Suggestion[] {
   const ofLabels = adviseOnLateWaits(waits, model);
   const ending = findEnding(trace, waits, model);
   const { cause } = ending;
   const others =
     cause && "channels" in cause
-      ? adviseOnMax(cause.channels, waits, trace, isOnlyFault)
-      : [...adviseOnEnding(trace, waits, ending, isOnlyFault), ...(cause ? [describeBound(cause.guard)] : [])];
+      ? adviseOnMax(cause.channels, waits, trace, isOnlyFault, isPage)
+      : [...adviseOnEnding(trace, waits, ending, isOnlyFault), ...(cause ? [describeBound(cause.guard, isPage)] : [])];
   return ofLabels.length === 0 ? others : [...ofLabels, { text: "If the deadlock remains after that:" }, ...others];
 }
 
@@ -53,6 +53,7 @@ function adviseOnMax(
   waits: readonly Wait[],
   { states }: Trace,
   isOnlyFault: boolean,
+  isPage: boolean,
 ): readonly Suggestion[] {
   const bounds = joinWords(channels.map(({ name, max }) => `the \`max ${max}\` of ${quote(name)}`));
   const cause = `This deadlock is caused by ${bounds}: with more room, a step would be enabled.`;
@@ -61,15 +62,25 @@ function adviseOnMax(
   const mailboxes = full.flatMap(({ ways }) => ways.flatMap(({ parts }) => parts.slice(0, 1)));
   const isFilledByStep = mailboxes.some(({ value }) => !last.includes(JSON.stringify(value)));
   const within = isFilledByStep ? " The mailbox is full only after an earlier `send` of the same step." : "";
-  const ofBound = `If the \`max\` only bounds the search, remove it and ${USE_LADDER}.`;
+  const ofBound = `If the \`max\` only bounds the search, remove it and ${formatLadder(isPage)}.`;
   const ofDesign = `If real senders wait there too, the deadlock is real. ${MAKE_ROOM}`;
-  const rest = isOnlyFault ? "" : " `check --no-deadlock` checks the other claims.";
-  return [{ text: `${cause} ${describeWaits(full)}${within}` }, { text: `${ofBound} ${ofDesign}${rest}` }];
+  const rest = isOnlyFault || isPage ? "" : " `check --no-deadlock` checks the other claims.";
+  const others: Suggestion = { text: "The other claims are not decided yet.", followUp: { kind: "no deadlock" } };
+  return [
+    { text: `${cause} ${describeWaits(full)}${within}` },
+    { text: `${ofBound} ${ofDesign}${rest}`, followUp: { kind: "bounds" } },
+    ...(isPage && !isOnlyFault ? [others] : []),
+  ];
 }
 
-function describeBound(guard: string): Suggestion {
+function formatLadder(isPage: boolean): string {
+  return `use ${isPage ? "a check within bounds" : "`check --bounded`"}, whose bounds cause no deadlock`;
+}
+
+function describeBound(guard: string, isPage: boolean): Suggestion {
   const cause = `The bound ${quote(guard)} ends this run: without it, a step would be enabled.`;
-  return { text: `${cause} If it only bounds the search, remove it and ${USE_LADDER}.` };
+  const text = `${cause} If it only bounds the search, remove it and ${formatLadder(isPage)}.`;
+  return { text, followUp: { kind: "bounds" } };
 }
 
 function adviseOnEnding(
@@ -170,7 +181,12 @@ function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Endin
   }
 }
 
-export function adviseOnTlaDeadlock(trace: Trace, waits: readonly Wait[], source?: Source): readonly Suggestion[] {
+export function adviseOnTlaDeadlock(
+  trace: Trace,
+  waits: readonly Wait[],
+  source?: Source,
+  isPage = false,
+): readonly Suggestion[] {
   const positions = positionsIn(trace, trace.states.at(-1)?.values ?? []);
   const lost = positions.flatMap(({ process, label, calls: [call] }) =>
     label === "Error" && call
@@ -190,7 +206,7 @@ export function adviseOnTlaDeadlock(trace: Trace, waits: readonly Wait[], source
   );
   const entry = "CHECK_DEADLOCK FALSE";
   const risk = "That allows every other deadlock too.";
-  const add = `add \`${entry}\` to the configuration, or use \`check --no-deadlock\`. ${risk}`;
+  const add = `add \`${entry}\` to the configuration${isPage ? "" : ", or use `check --no-deadlock`"}. ${risk}`;
   if (stuck.length > 0) return [{ text: describeWaits(stuck) }, { text: `${UNBLOCK} ${IF_STUCK_IS_RIGHT}, ${add}` }];
   return [
     { text: positions.length > 0 ? `${ALL_IDLE} ${MISSING_STEP}` : MISSING_STEP },

@@ -1,10 +1,17 @@
 import type { Span } from "../../base/source.js";
+import type { GivenConstants } from "../../engine/language.js";
 
 /** Sentences that say what to do, with code in backquotes. */
 export interface Suggestion {
   readonly text: string;
   readonly repair?: Repair | undefined;
+  readonly followUp?: FollowUp | undefined;
 }
+
+/** What a terminal does with another command, and the page with a button. */
+export type FollowUp =
+  | { readonly kind: "check" | "bounds" | "prove" | "no deadlock" }
+  | { readonly kind: "constants"; readonly constants: GivenConstants };
 
 /** The edit that a suggestion describes. */
 export interface Repair {
@@ -13,9 +20,11 @@ export interface Repair {
   /** What it replaces in the spec. Without a span, the text is a line for the configuration. */
   readonly span?: Span;
   readonly text: string;
+  /** A line for the configuration, besides the edit of the span. */
+  readonly entry?: string;
   /** The model to check after the edit. The text is empty if the spec has that model already. */
   readonly model?: string;
-  /** True if that model shows the failure only in a search that continues after the first one. */
+  /** True if only a check of all claims, which continues after the first failure, shows this one. */
   readonly isLaterFailure?: boolean;
 }
 

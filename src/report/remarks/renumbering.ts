@@ -66,9 +66,11 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
       return [`${change} ${cause}.`];
     }
     case "switched off":
-      return option === "expected count"
-        ? [`The count that the model expects switches off renumbering, which ${promise}. Remove that count.`]
-        : [`\`--${option}\` switches off renumbering, which ${promise}. Use \`--time\` in its place.`];
+      if (option === "expected count")
+        return [`The count that the model expects switches off renumbering, which ${promise}. Remove that count.`];
+      return hasFlags
+        ? [`\`--${option}\` switches off renumbering, which ${promise}. Use \`--time\` in its place.`]
+        : [`An option of the saved check has switched off renumbering, which ${promise}. Check again.`];
     case "not endless":
       return [`Renumbering of ${names} was not tried: it needs a short run that can repeat for ever, and found none.`];
     case "too large":

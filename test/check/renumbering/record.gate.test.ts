@@ -78,7 +78,7 @@ describe("a search that is cut off records that renumbering", () => {
   });
 
   it.each([
-    ["reachable Far: drawn == 900000", "`reachable` needs the true values"],
+    ["reachable Far: drawn == 900000", "`reachable` depends on the numbers themselves"],
     ["var n: 0..9 = 0  action Up { when n < 9  n += 1 }  constraint Low: n < 2", "this bound cuts off states"],
   ])("is refused after an attempt: %s", async (more, reason) => {
     const { renumberingAttempt } = await checkOneAttempt(SHOP + more);

@@ -119,6 +119,6 @@ constraint Few: ${constraint} < 100`);
       .map(({ text }) => text)
       .join();
   };
-  expect(await advice("both")).not.toContain("grows");
-  expect(await advice("x")).toMatch(/^y grows so far/);
+  expect(await advice("both")).not.toContain("growing");
+  expect(await advice("x")).toMatch(/^y keeps growing/);
 });

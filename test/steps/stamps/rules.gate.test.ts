@@ -68,13 +68,13 @@ describe("refusals", () => {
   const chain = Array.from({ length: 20 }, (_, at) => `def F${at + 1}(x) = if b > 0 then F${at}(x) else F${at}(x)`);
 
   test.each([
-    ["action A { when a mod 7 == 0 }", "`mod` needs the true value"],
+    ["action A { when a mod 7 == 0 }", "`mod` uses the number itself"],
     ["action A { let gap = a - b  when gap > 1 }", "subtracts a number"],
     ["action A { a := a + b }", "adds two"],
     ["action A { a += 33 }", "more than 32"],
     ["action A { when a == 1001 }", "above 1,000"],
-    ["action A { pick n in 0..a { skip } }", "a range needs the true values"],
-    ["var f: int -> bool? = []\naction A { f[a] := true }", "true value"],
+    ["action A { pick n in 0..a { skip } }", "a range depends on how far apart"],
+    ["var f: int -> bool? = []\naction A { f[a] := true }", "the number itself"],
     ["action A(n in {a}) { skip }\ndone when not enabled A(40)", "enabled"],
     ["init { a := 2147000000 }", "overflow"],
     [`def F0(x) = x\n${chain.join("\n")}\naction A { a := F20(a) }`, "too complex"],

@@ -1,0 +1,67 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { check } from "../../src/check/check.js";
+import type { Outline } from "../../src/engine/outline.js";
+import { listAdvice } from "../../src/report/advice/after-check.js";
+import { applyRepair } from "../../src/report/advice/suggestion.js";
+import { compileTla } from "../../src/tla/compile.js";
+import { modelOf } from "../support/spec.js";
+
+const CONFIG = "INIT Init NEXT Next INVARIANT Natural";
+const moduleWith = (next: string): string =>
+  `---- MODULE M ----\nEXTENDS Integers\nVARIABLE n\nInit == n = 0\nNext == ${next}\nNatural == n >= 0\n====\n`;
+const tla = (text: string, config = CONFIG): Outline =>
+  present(compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: config } }).model);
+
+const SIZED = "spec S  const N = 6  var c: 1..N -> 0..9 = [_: 0]  action A(i in 1..N) { c[i] := (c[i] + 1) mod 10 }";
+const JUMPS = "spec S  var n: int = 0  action A { when n != 9 and n mod 2 == 0  n += 2 }";
+const LOCALS = `spec S  var x: 0..9 = 0
+process P(i in 1..3) { var t: 0..9 = 0  while true { a: t := x  b: x := (t + 1) mod 10  c: skip } }`;
+const FULL = `spec S  channel c of bool max 1  var n: 0..9 = 0  invariant Low: n < 9
+action Send { when n == 0  send true to c }  action Up { when c == [] and n < 9  n += 1 }`;
+
+async function adviceOn(model: Outline, maxStates = 200) {
+  return listAdvice(await check(model, { engine: "reference", maxStates }), model);
+}
+
+async function repairOf(model: Outline, label: string) {
+  return present((await adviceOn(model)).find(({ repair }) => repair?.label === label)?.repair);
+}
+
+describe("the advice of the page", () => {
+  it.each([
+    ["a large model", () => modelOf(SIZED)],
+    ["an endless model", () => modelOf(JUMPS)],
+    ["old locals", () => modelOf(LOCALS)],
+    ["a full mailbox", () => modelOf(FULL)],
+    ["an endless module", () => tla(moduleWith("n' = n + 1"))],
+    ["a deadlock of a module", () => tla(moduleWith("n < 2 /\\ n' = n + 1"))],
+  ])("has a button and no command for %s", async (_, compile) => {
+    const advice = await adviceOn(compile());
+    expect(advice.map(({ text }) => text).join("\n")).not.toMatch(/everystep |--\w/);
+    expect(advice.some(({ repair, followUp }) => repair ?? followUp)).toBe(true);
+  });
+
+  it("gives the smaller constants as data", async () => {
+    const followUps = (await adviceOn(modelOf(SIZED))).map(({ followUp }) => followUp);
+    expect(followUps).toContainEqual({ kind: "constants", constants: { N: "3" } });
+  });
+
+  it("adds an invariant that shows how a number jumps over its bound", async () => {
+    const repaired = applyRepair(JUMPS, await repairOf(modelOf(JUMPS), "Add this invariant"));
+    expect((await check(modelOf(repaired))).claims).toContainEqual(
+      expect.objectContaining({ name: "NotPast", status: "fails" }),
+    );
+  });
+
+  it("adds a constraint to a module and its configuration", async () => {
+    const text = moduleWith("n' = n + 1");
+    const repair = await repairOf(tla(text), "Add this constraint");
+    expect((await check(tla(applyRepair(text, repair), `${CONFIG}\n${repair.entry}`))).status).toBe("holds");
+  });
+
+  it.each(["", "\nmodel own { }"])("reduces the model of a spec that ends in %j", async (end) => {
+    const repaired = applyRepair(LOCALS + end, await repairOf(modelOf(LOCALS + end), "Add this word"));
+    expect(modelOf(repaired).chosen?.isReduced).toBe(true);
+  });
+});
