@@ -1,10 +1,12 @@
-import { useSignal } from "@preact/signals";
+import { signal } from "@preact/signals";
 import type { StepperState } from "everystep";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Story } from "../../src/pictures/space-time/layout.js";
+import { isSameDatum } from "../../src/report/plain-data.js";
 import { isAtExample } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
-import type { SpecInput, Walk } from "../types.js";
+import type { SpecInput } from "../types.js";
+import type { ExampleWalk } from "../worker/example-walk.js";
 import { SpaceTime } from "./space-time.jsx";
 import { withoutGreyLabels } from "./space-time-fit.js";
 import { useStory } from "./space-time-walk.jsx";
@@ -22,19 +24,37 @@ export function ExampleRun({ session, spec, start }: ExampleProps & { readonly s
   return <Example session={session} spec={spec} walk={walk} />;
 }
 
-/** Returns an example run from a state, if the model holds. */
-export function useExample(session: Session, spec: SpecInput, start: StepperState | undefined): Walk | undefined {
+/** The latest example, and the state for which it was chosen. It may begin in another. The tabs share it. */
+const latest = signal<{ spec: SpecInput; asked: StepperState; walk: ExampleWalk | undefined } | undefined>(undefined);
+
+/** Returns a random run, if the model holds and declares no run. The page moves to the state in which it begins. */
+export function useExample(
+  session: Session,
+  spec: SpecInput,
+  start: StepperState | undefined,
+): ExampleWalk | undefined {
   const run = session.run.value;
   const holds = run.kind === "done" && run.report.errors === undefined && run.report.status === "holds";
-  const isWanted = start !== undefined && holds && session.verdict.value !== "hidden";
-  const example = useSignal<{ readonly spec: SpecInput; readonly walk: Walk | undefined } | undefined>(undefined);
+  const isWanted =
+    start !== undefined && holds && session.verdict.value !== "hidden" && !session.settings.value.runs?.length;
+  const example = latest.value?.spec === spec ? latest.value : undefined;
+  const isKnown = start === example?.asked || start === example?.walk?.start;
   useEffect(() => {
-    if (!isWanted) return;
-    session.workers.stepper.call("exampleWalk", { spec, start }).then((walk) => {
-      example.value = { spec, walk };
+    if (!isWanted || isKnown) return;
+    session.workers.stepper.call("exampleWalk", { spec, start, keepsStart: example !== undefined }).then((walk) => {
+      latest.value = { spec, asked: start, walk };
+      if (walk === undefined || isSameDatum(walk.start.values, start.values)) return;
+      session.enqueue((now) => {
+        const isUntouched = now.walk.start === start && now.walk.steps.length === 0 && !session.isPlaying.peek();
+        return isUntouched && session.show({ start: walk.start, steps: [] });
+      });
     }, session.reportError);
-  }, [session, spec, start, isWanted, example]);
-  return isWanted && example.value?.spec === spec ? example.value.walk : undefined;
+  }, [session, spec, start, isWanted, isKnown]);
+  return isWanted ? example?.walk : undefined;
+}
+
+export function describeExample({ isCutShort }: ExampleWalk): string {
+  return isCutShort ? "One random run, cut short" : "One random run, to its end";
 }
 
 /** The races of a model that holds are harmless, and would crowd its picture. */
@@ -43,7 +63,7 @@ function withoutRaces({ causality, ...story }: Story): Story {
   return { ...story, causality: { ...causality, arrows } };
 }
 
-function Example({ session, spec, walk }: ExampleProps & { readonly walk: Walk }) {
+function Example({ session, spec, walk }: ExampleProps & { readonly walk: ExampleWalk }) {
   const whole = useStory(session, { spec, walk, order: undefined }, 0);
   const story = useMemo(() => whole && withoutGreyLabels(withoutRaces(whole)), [whole]);
   useEffect(() => {
@@ -53,7 +73,7 @@ function Example({ session, spec, walk }: ExampleProps & { readonly walk: Walk }
   const go = (position: number): void => session.enqueue(() => session.show(walk, position));
   return (
     <>
-      <p class="muted example">One run, as an example</p>
+      <p class="muted example">{describeExample(walk)}</p>
       {story && <SpaceTime story={story} position={undefined} go={go} fillsHeight />}
     </>
   );

@@ -11,7 +11,7 @@ import type { Session, Shown } from "../page/session/session.js";
 import { Loading } from "../page/widgets/loading.jsx";
 import { useReply } from "../page/widgets/use-reply.js";
 import "./diagram.css";
-import { useExample } from "./example-run.jsx";
+import { describeExample, useExample } from "./example-run.jsx";
 import "./scene.css";
 import { inPage } from "./scene-in-page.js";
 import { ScenePicture } from "./scene-picture.jsx";
@@ -76,7 +76,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
         }
       />
       <div class="tools">
-        {example && <p class="muted">The end of one run, as an example</p>}
+        {example && <p class="muted">{describeExample(example)}</p>}
         {example && (
           <button type="button" onClick={() => session.enqueue(() => session.show(example, 0))}>
             Go to its start

@@ -11,6 +11,7 @@ import { NextSteps } from "./next-steps/next-steps.jsx";
 import { isProofVisible, isSourceVisible, isStateBelowSource, isVisible, sizeOf } from "./panels.js";
 import { ReplayOffer } from "./result/replay-offer.jsx";
 import { Result } from "./result/result.jsx";
+import { RunCaption } from "./result/run-caption.jsx";
 import type { Session } from "./session/session.js";
 import { isOfOneState, StateView } from "./state/state-view.jsx";
 import { Why } from "./state/why.jsx";
@@ -110,6 +111,7 @@ function ViewPane({ session }: Props) {
     <div class="view-pane">
       {hasResult && !isGame && <Result session={session} />}
       {!isGame && <ReplayOffer session={session} />}
+      {hasRun && !isGame && <RunCaption session={session} />}
       {(tab === "Space-time" || tab === "Steps") && <CallsPanel session={session} />}
       {(tab === "Proof" || (hasRun && tab !== "Steps")) && <TabPanel session={session} tab={tab} />}
       {hasRun && (

@@ -1,7 +1,7 @@
 import { computed, effect } from "@preact/signals";
 import { editableFiles } from "../spec-texts.js";
 import type { SpecError } from "../worker/check.js";
-import { activeTab, isAtAdvice, isAtFailure, openTab } from "./layout.js";
+import { activeTab, isAtAdvice, isAtFailure, isAtRun, openTab } from "./layout.js";
 import { isProofVisible, isVisible } from "./panels.js";
 import { labOf } from "./session/lab.js";
 import type { Session } from "./session/session.js";
@@ -31,6 +31,7 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
       scrollTo(latest.report.fault);
   });
   effect(() => {
+    isAtRun.value = shown.value?.run !== undefined;
     const report = run.value.kind === "done" ? run.value.report : undefined;
     const isOpen = report !== undefined && report.errors === undefined && report.status === "incomplete";
     isAtAdvice.value = isOpen && shown.value?.walk.steps.length === 0;

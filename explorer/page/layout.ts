@@ -37,6 +37,8 @@ export const isAtFailure = signal(false);
 export const isAtExample = signal(false);
 /** True while the scene shows a game. */
 export const isAtGame = signal(false);
+/** True while the page shows a run that the spec declares. */
+export const isAtRun = signal(false);
 /** True while a check without a verdict has advice, and no step is taken. */
 export const isAtAdvice = signal(false);
 

@@ -6,6 +6,7 @@ import {
   isAtExample,
   isAtFailure,
   isAtGame,
+  isAtRun,
   isCramped,
   isLow,
   isNarrow,
@@ -34,7 +35,8 @@ export function isVisible(panel: Panel): boolean {
   const tab = activeTab.value;
   const choice = choices.value[panel];
   if (panel === "Next steps") {
-    const isDiagramFull = isAtFailure.value || ((isAtExample.value || isAtAdvice.value) && isLow.value);
+    const isDiagramFull =
+      isAtFailure.value || ((isAtExample.value || isAtRun.value || isAtAdvice.value) && isLow.value);
     const isSceneFull = isAtFailure.value || isAtGame.value || isLow.value;
     const isPictureFull = tab === "Scene" ? isSceneFull : tab === "State graph" && isLow.value;
     const isRoomNeeded = tab === "Space-time" ? isDiagramFull : isPictureFull;

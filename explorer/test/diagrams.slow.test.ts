@@ -42,7 +42,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
 
   it("show an example run of a model that holds, until one is taken", async () => {
     const page = await open("#specs/clocks.steps", "Space-time");
-    await expectText(page, ".causal .example").toMatch(/^One run/);
+    await expectText(page, ".causal .example").toMatch(/^One random run/);
     await poll(() => page.locator(".space-time .row").count()).toBe(7);
     expect(await page.locator(".arrow text").count()).toBeGreaterThan(1);
     await expectState(page).toBe("State 0");

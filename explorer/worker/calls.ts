@@ -1,5 +1,5 @@
 import type { Progress } from "everystep";
-import { listErrors, readSettings } from "./compile.js";
+import { listErrors, modelOfRun, readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
 import { exampleWalk } from "./example-walk.js";
 import { narrationSpans } from "./narration-spans.js";
@@ -35,6 +35,7 @@ export const calls = {
   findHint: lazy(async () => (await import("./proof.js")).findHint),
   proveSpec: lazy(async () => (await import("./proof.js")).proveSpec),
   readSettings,
+  modelOfRun,
   listErrors,
   diagnose: lazy(async () => (await import("./language-service.js")).diagnose),
   diagnoseTla: lazy(async () => (await import("./tla.js")).diagnoseTla),
@@ -49,6 +50,7 @@ export const calls = {
   narrationSpans,
   firstState,
   exampleWalk,
+  followRun: lazy(async () => (await import("./named-run.js")).followRun),
   listInitialStates,
   replayTrace,
   replayLink,

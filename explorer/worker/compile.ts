@@ -7,6 +7,7 @@ import { languageOfFile } from "../../src/engine/language.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Stepper } from "../../src/explore/stepper.js";
 import { formatDatum, useLanguage } from "../../src/report/values.js";
+import { declaredRuns } from "../../src/steps/runs/heads.js";
 import { isTla, mayPropose, withProposal } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { describeDiagnostic, placeIn, type SpecError } from "./spec-error.js";
@@ -100,16 +101,24 @@ export interface Settings {
   readonly constants: readonly { readonly name: string; readonly value: string }[];
   /** Errors in the constants that were typed in. */
   readonly errors: readonly string[];
+  /** The names of the runs of the model. */
+  readonly runs?: readonly string[];
   readonly comparison?: DeclaredComparison | undefined;
+}
+
+/** Returns the model that a run belongs to. If there is no such run, that of the spec stays. */
+export function modelOfRun({ spec, name }: { readonly spec: SpecInput; readonly name: string }): string | undefined {
+  return (declaredRuns(spec.text).find((run) => run.name === name) ?? spec).model;
 }
 
 export async function readSettings(spec: SpecInput): Promise<Settings> {
   const { models, model, diagnostics, source } = await compileSpec(spec);
   if (model !== undefined) {
-    const { constants } = (await stepperOf(spec)).about;
+    const { about, runs } = await stepperOf(spec);
     return {
       models,
-      constants: constants.map(({ name, value }) => ({ name, value: formatDatum(value) })),
+      runs: runs.map(({ name }) => name),
+      constants: about.constants.map(({ name, value }) => ({ name, value: formatDatum(value) })),
       errors: [],
       comparison: model.chosen?.comparison,
     };

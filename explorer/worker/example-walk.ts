@@ -1,6 +1,7 @@
 import type { Stepper, StepperState, StepperStep } from "everystep";
 import { present } from "../../src/base/present.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { isSameDatum } from "../../src/report/plain-data.js";
 import { uniform } from "../../src/search/walk/policies.js";
 import { Random } from "../../src/search/walk/random-walk.js";
 import { walkFrom } from "../../src/search/walk/take-steps.js";
@@ -17,16 +18,30 @@ const MAX_BRANCHES = 3000;
 interface ExampleRequest {
   readonly spec: SpecInput;
   readonly start: StepperState;
+  /** True if the user has chosen that state, even if it is the first. */
+  readonly keepsStart?: boolean;
+}
+
+export interface ExampleWalk extends Walk {
+  /** True if a step could still change its last state. */
+  readonly isCutShort: boolean;
 }
 
 /** Returns the same run for the same request. It has no error, violates no invariant, and repeats no state. */
-export async function exampleWalk({ spec, start }: ExampleRequest): Promise<Walk | undefined> {
-  const stepper = await stepperOf(spec);
+export async function exampleWalk(request: ExampleRequest): Promise<ExampleWalk | undefined> {
+  const stepper = await stepperOf(request.spec);
+  const walk = chooseExample(stepper, request);
+  if (walk === undefined) return undefined;
+  const last = walk.steps.at(-1)?.state ?? walk.start;
+  return { ...walk, isCutShort: stepper.steps(last).some(({ state }) => !isSameDatum(state?.values, last.values)) };
+}
+
+function chooseExample(stepper: Stepper<Outline>, { spec, start, keepsStart }: ExampleRequest): Walk | undefined {
   const own = chooseRun(stepper, [start], ({ steps }) => steps.length > 0);
   if (!/\bmarks\b/.test(spec.text) || (own && hasMark(own))) return own;
   const starts = stepper.initialStates(MAX_STARTS);
   const isChosen = JSON.stringify(start.values) !== JSON.stringify(starts[0]?.values);
-  if (isChosen || starts.length < 2) return own;
+  if (keepsStart || isChosen || starts.length < 2) return own;
   // The first initial state is often the one without faults, such as an empty set of traitors.
   return chooseRun(stepper, starts.slice(1), hasMark) ?? own;
 }

@@ -2,6 +2,7 @@ import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { picturesOf } from "../../scripts/manual/blocks.mjs";
 import { declaredModels } from "../../src/steps/compile.js";
+import { declaredRuns } from "../../src/steps/runs/heads.js";
 import { placeOf, readContents } from "../../website/manual/contents.js";
 import { projectFiles } from "../support/files.js";
 import { linksOf, read, readProse } from "./pages.js";
@@ -25,11 +26,16 @@ describe("the manual", () => {
     expect(links.filter(({ path, anchor = "" }) => !anchorsOf(path).includes(anchor))).toEqual([]);
   });
 
-  it("links only to models that exist", () => {
+  it("links only to models and runs that exist", () => {
     const links = pages.flatMap(linksOf).filter(({ path, anchor }) => path.endsWith(".steps") && anchor !== undefined);
     expect(links.length).toBeGreaterThan(20);
     const anchors = (path: string): string[] =>
-      declaredModels(read(path)).flatMap((name) => [`model=${name}`, `model=${name}&scene`]);
+      [
+        ...declaredModels(read(path)).map((name) => `model=${name}`),
+        ...declaredRuns(read(path)).map(({ name }) => `run=${name}`),
+      ]
+        .flatMap((anchor) => [anchor, `${anchor}&scene`])
+        .concat("scene", "graph");
     // test/specs/lessons.slow.test.ts follows the links to proofs.
     const toModels = links.filter(({ anchor = "" }) => !/^proof(&|$)/.test(anchor));
     expect(toModels.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor))).toEqual([]);

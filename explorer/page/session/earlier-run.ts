@@ -54,6 +54,8 @@ export function followRuns(session: Session): () => void {
     }
     // A walk from an arbitrary state is no run.
     if (weaknessOf(session) !== undefined) origin = undefined;
+    // A run of the spec belongs to its model, so it is not replayed. It replaces the user's own walk.
+    else if (shown.run !== undefined) origin = origin?.trace && origin;
     else if (shown.walk.steps.length > 0 && shown.walk !== earlierRun.peek()?.second?.walk)
       origin = { ...runOf(shown), position: shown.position, hasFailure: hasFailure(session) };
   });
@@ -95,7 +97,8 @@ async function replayOn(session: Session, shown: Shown, from: NonNullable<typeof
   earlierRun.value = compared;
   if (first.spec.file !== spec.file) return;
   // A new counterexample stays, unless the user had left one for a walk that the change does not affect.
-  const isFree = shown.walk.steps.length === 0 || (comparison.isIdentical && isByHand(compared) && hadFailure);
+  const mayYield = hadFailure || shown.run !== undefined;
+  const isFree = shown.walk.steps.length === 0 || (comparison.isIdentical && isByHand(compared) && mayYield);
   // A counterexample, or the place where a replay stops, would give away a hidden verdict.
   const isReplaced = isFree && ((comparison.isIdentical && isByHand(compared)) || session.verdict.peek() !== "hidden");
   const isKept =

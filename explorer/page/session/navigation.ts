@@ -9,6 +9,7 @@ import { activeTab, openTab, restoreTab, type Tab } from "../layout.js";
 import { isSourceVisible } from "../panels.js";
 import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
+import { forgetEarlierRun } from "./earlier-run.js";
 import { mergeFile } from "./edits.js";
 import { firstExerciseLine, withHandout } from "./lab.js";
 import { optional, parsePath, parseSnapshot, readLink, type Snapshot, usableLinkTo } from "./link.js";
@@ -104,6 +105,7 @@ export function takeSnapshot(session: Session): Snapshot {
   return {
     spec: spec.value,
     walk: linkedWalk.value,
+    run: linkedWalk.value && session.shown.value?.run?.name,
     tab: activeTab.value,
     expressions: expressions.value,
     groupBy: groupBy.value,
@@ -140,7 +142,7 @@ async function openEntry(session: Session): Promise<void> {
   if (isFileEntry()) return openGivenFile(session);
   const { hash } = location;
   try {
-    const read = await readEntry();
+    const read = await readEntry(session);
     // An entry with an origin is the page's own. Marks in its text were typed into the editor.
     const entry = read.origin === undefined ? await withHandout(read, session.workers) : read;
     if (request !== lastRequest) return;
@@ -193,7 +195,7 @@ function showFile(session: Session, file: GivenFile, entry: Entry | undefined, i
 
 function show(
   session: Session,
-  { spec, walk, tab, expressions = [], groupBy, comparison, verdict, proof, isPlaying, origin }: Entry,
+  { spec, walk, run, tab, expressions = [], groupBy, comparison, verdict, proof, isPlaying, origin }: Entry,
 ): void {
   restoreTab(tab ?? (spec.lab === undefined ? undefined : "Spec"));
   if (spec.text === newSpec().text && walk === undefined) openTab("Spec");
@@ -203,7 +205,8 @@ function show(
   proofChoices.value = proof;
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
-  const opening = session.open(spec, { walk, verdict, result: savedResultOf(spec) });
+  if (run !== undefined) forgetEarlierRun();
+  const opening = session.open(spec, { walk, run, verdict, result: savedResultOf(spec) });
   session.isPlaying.value = isPlaying === true;
   opening.then(() => renewAddress(session, spec)).catch(session.reportError);
   const line = spec.lab === undefined || !isSourceVisible.peek() ? undefined : firstExerciseLine(spec.text);
@@ -227,7 +230,7 @@ async function renewAddress(session: Session, opened: SpecInput): Promise<void> 
   if (hash === location.hash) showInAddress(link);
 }
 
-async function readEntry(): Promise<Entry> {
+async function readEntry({ workers }: Session): Promise<Entry> {
   if (history.state !== null) return parseEntry(history.state);
   if (location.hash === "#draft")
     throw new Error("This address does not contain the spec. To share one, use Copy link.");
@@ -237,7 +240,9 @@ async function readEntry(): Promise<Entry> {
   const { file, model, ...view } = parsePath(linked);
   const text = await bundledText(file);
   if (text === undefined) throw new Error(`There is no spec ${file}.`);
-  return { spec: { file: isTla({ file }) ? nameOf(file) : file, text, model, constants: {} }, ...view };
+  const spec = { file: isTla({ file }) ? nameOf(file) : file, text, model, constants: {} };
+  if (view.run === undefined) return { spec, ...view };
+  return { spec: { ...spec, model: await workers.stepper.call("modelOfRun", { spec, name: view.run }) }, ...view };
 }
 
 function parseEntry(data: { readonly origin?: unknown }): Entry {

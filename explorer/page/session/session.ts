@@ -11,6 +11,7 @@ import type { CheckProgress, CheckReport, Outcome } from "../../worker/check.js"
 import type { Settings } from "../../worker/compile.js";
 import type { View } from "../../worker/describe-state.js";
 import type { LabReport } from "../../worker/lab.js";
+import type { NamedRun } from "../../worker/named-run.js";
 import type { Workers } from "../../worker/workers.js";
 import { type VerdictMode, withoutSpoilers } from "../result/hidden-verdict.js";
 import { Edits } from "./edits.js";
@@ -33,6 +34,8 @@ export interface Shown {
   readonly view: View;
   /** The outcome whose trace this is, until another step is taken. */
   readonly outcome: Outcome | undefined;
+  /** The run of the spec that this is, until another step is taken. */
+  readonly run?: NamedRun | undefined;
 }
 
 /** The time limit of a check that starts by itself, in seconds. */
@@ -43,6 +46,8 @@ const LONG_CHECK_MS = 1500;
 interface OpenOptions {
   /** The walk to show instead of the first failure. */
   readonly walk?: LinkedWalk | Trace | undefined;
+  /** The name of the run to show. It takes the place of the walk, except for its position. */
+  readonly run?: string | undefined;
   /** True to show an initial state without a check. */
   readonly isUnchecked?: boolean;
   /** A saved result, which replaces the check. */
@@ -115,6 +120,9 @@ export class Session {
   #specCalls = new AbortController();
   /** False after the user has chosen a model or a constant. The page then shows that model instead of a hint. */
   #isHintWanted = true;
+  #settingsRead: Promise<void> = Promise.resolve();
+  /** The name of the latest run of the open spec. Its author returns to it after an edit. */
+  #lastRun: string | undefined;
   #lastViewId = 0;
   #moves: Promise<unknown> = Promise.resolve();
 
@@ -125,7 +133,7 @@ export class Session {
   };
 
   /** Opens a spec, checks it, and shows its first failure. */
-  async open(spec: SpecInput, { walk, result, isUnchecked, verdict }: OpenOptions = {}): Promise<void> {
+  async open(spec: SpecInput, { walk, run, result, isUnchecked, verdict }: OpenOptions = {}): Promise<void> {
     useLanguage(languageOfFile(spec.file));
     batch(() => {
       this.#switchTo(spec);
@@ -135,10 +143,13 @@ export class Session {
       this.notice.value = undefined;
     });
     this.#isHintWanted = true;
+    this.#lastRun = undefined;
     if (isUnchecked) {
       this.run.value = { kind: "none" };
       return this.#showStart(spec);
     }
+    if (run !== undefined && this.verdict.peek() !== "hidden")
+      return this.#openRun(spec, run, walk && "position" in walk ? walk.position : undefined, result);
     if (walk === undefined) return this.check(AUTOMATIC_CHECK_SECONDS, result);
     // If the spec has errors, the replay throws, and the check reports them.
     const [outcomes, early] = await Promise.all([
@@ -152,6 +163,18 @@ export class Session {
     if (replayed !== undefined) return this.#attachOutcome(spec, outcomes, isAsLinked ? walk : undefined);
     this.notice.value = "The link starts in a state that was not found among the initial states of this spec.";
     await this.#showResult(spec, "states" in walk ? outcomes : [...outcomesNamedBy(walk, outcomes), ...outcomes]);
+  }
+
+  /** A run needs no search, so it appears while the check goes on. */
+  async #openRun(spec: SpecInput, name: string, position?: number, result?: CheckResult): Promise<void> {
+    // If the spec has errors, following the run throws, and the check reports them.
+    const [outcomes, isShown] = await Promise.all([
+      this.#runCheck(spec, AUTOMATIC_CHECK_SECONDS, result),
+      this.showRun(spec, [name], position).catch(() => false),
+    ]);
+    if (outcomes === undefined || isShown) return;
+    this.notice.value = `This spec has no run ${name}.`;
+    await this.#showResult(spec, outcomes);
   }
 
   focusEditor(): void {
@@ -201,7 +224,7 @@ export class Session {
     if (shown === undefined || wasHidden === (mode === "hidden")) return;
     const { spec, walk, position, outcome } = shown;
     if (mode === "hidden") {
-      if (outcome === undefined) return this.#show(spec, walk, position);
+      if (outcome === undefined && shown.run === undefined) return this.#show(spec, walk, position);
       this.shown.value = undefined;
       return this.#showStart(this.#checkedSpec ?? spec);
     }
@@ -233,12 +256,20 @@ export class Session {
     await this.#show(spec, walk, outcome.weakness ? 0 : walk.steps.length, outcome);
   }
 
+  /** Shows the first of these runs that the model has, by default at its end. Returns false if it has none. */
+  async showRun(spec: SpecInput, names: readonly string[], position = Infinity): Promise<boolean> {
+    const found = await this.workers.stepper.call("followRun", { spec, names }, this.#specCalls);
+    if (found === undefined) return false;
+    await this.#show(spec, found.walk, Math.min(position, found.walk.steps.length), undefined, found.run);
+    return true;
+  }
+
   /** Shows another state of the walk. */
   async go(to: number): Promise<void> {
     const shown = this.shown.peek();
     const position = to === this.path.peek().length ? (shown?.walk.back?.to ?? to) : to;
     if (shown === undefined || position < 0 || position >= this.path.peek().length) return;
-    await this.#show(shown.spec, shown.walk, position, shown.outcome);
+    await this.#show(shown.spec, shown.walk, position, shown.outcome, shown.run);
   }
 
   /** Takes a step out of the state that is shown. A new branch replaces the rest of the walk. */
@@ -286,7 +317,7 @@ export class Session {
     };
     this.run.value = { kind: "running", progress: undefined, cancel };
     // If compiling throws, the check reports it.
-    this.#readSettings(spec).catch(() => {});
+    this.#settingsRead = this.#readSettings(spec).catch(() => {});
     try {
       const lab = await grade(spec, this.workers, controller.signal);
       if (!isCurrent()) return undefined;
@@ -341,7 +372,19 @@ export class Session {
     const hint = this.#hintRun.peek();
     if (hint !== undefined && !isHidden && (this.#isHintWanted || failure === hint.outcome))
       return this.showOutcome(hint.spec, hint.outcome);
-    await (failure === undefined || isHidden ? this.#showStart(spec) : this.showOutcome(spec, failure));
+    if (failure !== undefined && !isHidden) return this.showOutcome(spec, failure);
+    if (isHidden || !(await this.#showFirstRun(spec))) await this.#showStart(spec);
+  }
+
+  /** If the model holds, shows the run that was shown before, or else its first. Steps of the user stay. */
+  async #showFirstRun(spec: SpecInput): Promise<boolean> {
+    const check = this.run.peek();
+    if (check.kind !== "done" || check.report.errors !== undefined || check.report.status !== "holds") return false;
+    await this.#settingsRead;
+    const [{ runs = [] }, shown] = [this.settings.peek(), this.shown.peek()];
+    const isWalking = shown?.spec === spec && (shown.walk.steps.length > 0 || this.isPlaying.peek());
+    if (runs.length === 0 || isWalking || spec !== this.#checkedSpec) return false;
+    return this.showRun(spec, [...(this.#lastRun ? [this.#lastRun] : []), ...runs]);
   }
 
   /** Shows an initial state, unless the page already shows a state of this spec. */
@@ -409,7 +452,7 @@ export class Session {
       this.notice.value ??= `The link has a trace for ${link.outcome}, but this check found none.`;
   }
 
-  async #show(spec: SpecInput, walk: Walk, position: number, outcome?: Outcome): Promise<void> {
+  async #show(spec: SpecInput, walk: Walk, position: number, outcome?: Outcome, run?: NamedRun): Promise<void> {
     const isCurrent = (): boolean => spec === this.#checkedSpec || spec === this.#hintRun.peek()?.spec;
     if (!isCurrent()) return;
     const viewId = ++this.#lastViewId;
@@ -423,7 +466,8 @@ export class Session {
         this.#specCalls,
       );
       if (viewId !== this.#lastViewId || !isCurrent()) return;
-      const shown = { spec, walk, position, view, outcome };
+      const shown = { spec, walk, position, view, outcome, run };
+      this.#lastRun = run?.name ?? this.#lastRun;
       if (outcome !== undefined) this.isPlaying.value = false;
       this.shown.value = this.verdict.peek() === "hidden" ? withoutSpoilers(shown) : shown;
     } catch (error) {

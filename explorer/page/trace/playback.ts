@@ -18,13 +18,13 @@ export function togglePlay(session: Session): void {
 }
 
 /**
- * Plays the rest of the walk, or a finished trace of the check from its start. At the end of the user's own walk, takes
+ * Plays the rest of the walk, or a finished trace or run from its start. At the end of the user's own walk, takes
  * random steps until one breaks a claim or none is enabled. Any other move pauses.
  */
 function play(session: Session): void {
   const first = session.shown.peek();
   if (first === undefined) return;
-  const isRandom = isAtEnd(first) && first.outcome === undefined;
+  const isRandom = isAtEnd(first) && first.outcome === undefined && first.run === undefined;
   let latest: Shown | undefined;
   const move = async (shown: Shown): Promise<void> => {
     if (playing.peek() !== timer) return;

@@ -70,9 +70,10 @@ function plainText(html: string): string {
 
 /** Returns the name of the failure that the explorer shows first; undefined if it shows none. */
 async function firstFailureOf(target: string): Promise<string | undefined> {
-  const { file, model, proof } = parsePath(target);
+  const { file, model, run, proof } = parsePath(target);
   // test/specs/lessons.slow.test.ts follows the links to proofs.
-  if (proof !== undefined || isExpectedToHold(file, model)) return undefined;
+  // A link to a run shows that run, and no failure.
+  if (proof !== undefined || run !== undefined || isExpectedToHold(file, model)) return undefined;
   const text = textOf(file);
   const others = otherFiles({ name: file, text }, { read: readerFor(file) });
   const files = Object.fromEntries(others.map((other) => [other.name, other.text ?? ""]));
