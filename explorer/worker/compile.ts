@@ -11,7 +11,7 @@ import { declaredRuns } from "../../src/steps/runs/heads.js";
 import { isTla, mayPropose, withProposal } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { describeDiagnostic, placeIn, type SpecError } from "./spec-error.js";
-import { readerFor } from "./spec-files.js";
+import { otherTexts, readerFor } from "./spec-files.js";
 
 export type Compilation = Omit<StepsCompilation, "model"> & {
   readonly model: Outline | undefined;
@@ -107,8 +107,10 @@ export interface Settings {
 }
 
 /** Returns the model that a run belongs to. If there is no such run, that of the spec stays. */
-export function modelOfRun({ spec, name }: { readonly spec: SpecInput; readonly name: string }): string | undefined {
-  return (declaredRuns(spec.text).find((run) => run.name === name) ?? spec).model;
+export async function modelOfRun({ spec, name }: { readonly spec: SpecInput; readonly name: string }) {
+  const texts = [spec.text, ...Object.values(await otherTexts(spec))];
+  const runs = texts.flatMap(declaredRuns);
+  return (runs.find((run) => run.name === name) ?? spec).model;
 }
 
 export async function readSettings(spec: SpecInput): Promise<Settings> {
