@@ -1,4 +1,5 @@
 import { hasDetails, isAtFailure } from "../layout.js";
+import { isOffered } from "../session/earlier-run.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 import "./run-caption.css";
@@ -9,8 +10,9 @@ export function RunCaption({ session }: { readonly session: Session }) {
   const { runs = [] } = session.settings.value;
   const shown = session.shown.value;
   if (shown === undefined || runs.length === 0 || session.verdict.value === "hidden") return null;
-  // A counterexample and a game need the room.
-  if ((isAtFailure.value || session.isPlaying.value) && !hasDetails.value) return null;
+  // A counterexample, a replay and a game need the room.
+  const isCrowded = isAtFailure.value || isOffered.value || session.isPlaying.value;
+  if (shown.run === undefined && isCrowded && !hasDetails.value) return null;
   const { name = "", doc, errors = [], details = [] } = shown.run ?? {};
   const choose = (chosen: string): void => session.enqueue(({ spec }) => session.showRun(spec, [chosen]));
   return (

@@ -51,11 +51,11 @@ export function followRuns(session: Session): () => void {
     } else if (shown.outcome !== undefined && shown.outcome !== before?.outcome && isByHand(earlierRun.peek())) {
       // A long check has ended, and its trace has replaced the replay.
       isOffered.value = shown.spec.file === earlierRun.peek()?.first.spec.file;
-    }
+    } else if (shown.run !== undefined) isOffered.value = false;
     // A walk from an arbitrary state is no run.
     if (weaknessOf(session) !== undefined) origin = undefined;
-    // A run of the spec belongs to its model, so it is not replayed. It replaces the user's own walk.
-    else if (shown.run !== undefined) origin = origin?.trace && origin;
+    // A run of the spec belongs to its model, so it is not replayed. A user who chooses one leaves the earlier walk.
+    else if (shown.run !== undefined) origin = before?.spec === shown.spec ? undefined : origin;
     else if (shown.walk.steps.length > 0 && shown.walk !== earlierRun.peek()?.second?.walk)
       origin = { ...runOf(shown), position: shown.position, hasFailure: hasFailure(session) };
   });
@@ -97,8 +97,8 @@ async function replayOn(session: Session, shown: Shown, from: NonNullable<typeof
   earlierRun.value = compared;
   if (first.spec.file !== spec.file) return;
   // A new counterexample stays, unless the user had left one for a walk that the change does not affect.
-  const mayYield = hadFailure || shown.run !== undefined;
-  const isFree = shown.walk.steps.length === 0 || (comparison.isIdentical && isByHand(compared) && mayYield);
+  const isStandIn = shown.walk.steps.length === 0 || shown.run !== undefined;
+  const isFree = isStandIn || (comparison.isIdentical && isByHand(compared) && hadFailure);
   // A counterexample, or the place where a replay stops, would give away a hidden verdict.
   const isReplaced = isFree && ((comparison.isIdentical && isByHand(compared)) || session.verdict.peek() !== "hidden");
   const isKept =

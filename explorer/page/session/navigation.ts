@@ -205,7 +205,8 @@ function show(
   proofChoices.value = proof;
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
-  if (run !== undefined) forgetEarlierRun();
+  // A link to another model of this spec shows what it announces, and no replay.
+  if (run !== undefined || (origin === undefined && spec.file === session.spec.peek().file)) forgetEarlierRun();
   const opening = session.open(spec, { walk, run, verdict, result: savedResultOf(spec) });
   session.isPlaying.value = isPlaying === true;
   opening.then(() => renewAddress(session, spec)).catch(session.reportError);

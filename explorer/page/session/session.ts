@@ -173,7 +173,7 @@ export class Session {
       this.showRun(spec, [name], position).catch(() => false),
     ]);
     if (outcomes === undefined || isShown) return;
-    this.notice.value = `This spec has no run ${name}.`;
+    if (this.verdict.peek() !== "hidden") this.notice.value = `This spec has no run ${name}.`;
     await this.#showResult(spec, outcomes);
   }
 
@@ -259,7 +259,7 @@ export class Session {
   /** Shows the first of these runs that the model has, by default at its end. Returns false if it has none. */
   async showRun(spec: SpecInput, names: readonly string[], position = Infinity): Promise<boolean> {
     const found = await this.workers.stepper.call("followRun", { spec, names }, this.#specCalls);
-    if (found === undefined) return false;
+    if (found === undefined || this.verdict.peek() === "hidden") return false;
     await this.#show(spec, found.walk, Math.min(position, found.walk.steps.length), undefined, found.run);
     return true;
   }

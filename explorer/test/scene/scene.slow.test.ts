@@ -73,9 +73,10 @@ describe.skipIf(chromium === undefined)("the scene", () => {
     expect(starts.some((start) => start !== "0px 0px")).toBe(moves);
   });
 
-  it("shows an example run, and then the user's own steps, in the dark theme", async () => {
+  it("shows a run of the spec, and then the user's own steps, in the dark theme", async () => {
     const page = await opened.open("#examples/clocks.steps?scene", { viewport, colorScheme: "dark" });
-    await page.getByRole("button", { name: "Go to its start" }).click();
+    await expectWords(page).toMatch(/^State 4/);
+    await page.keyboard.press("Home");
     await expectWords(page).toMatch(/^State 0/);
     await page.keyboard.press("ArrowRight");
     await expectWords(page).toMatch(/^State 1/);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { textOf } from "../../../test/support/models.js";
 import {
   axeViolations,
   chromium,
@@ -34,10 +35,19 @@ describe.skipIf(chromium === undefined)("the page of a right algorithm", () => {
     await expectVerdict(page).toMatch(/^Proved for every N/);
   });
 
-  it("follows a failure with an example run from the initial state that is shown", async () => {
+  it("follows a failure with the run of the repair", async () => {
     const page = await opened.open("#examples/byzantine.steps?model=three", { viewport });
     await page.locator(".space-time .row.failure").waitFor();
     await page.locator("a.correct").click();
+    await expectText(page, ".run-caption .caption").toContain("Michael lies to Zoe");
+    await expectText(page, ".space-time .columns").toMatch(/Michael\s*traitor/);
+  });
+
+  it("shows a random run from the initial state that is chosen", async () => {
+    const text = textOf("examples/byzantine.steps")
+      .replace(/^run .*/ms, "")
+      .replace(/(\n\/\/\/.*)+\n$/, "");
+    const page = await opened.open(linkTo(text), { viewport });
     await page.locator(".example").waitFor();
     await expectText(page, ".space-time .columns").toMatch(/Romanos\s*traitor/);
     await page.getByRole("combobox", { name: "Initial state" }).selectOption({ index: 7 });
