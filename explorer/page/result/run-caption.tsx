@@ -10,8 +10,8 @@ export function RunCaption({ session }: { readonly session: Session }) {
   const { runs = [] } = session.settings.value;
   const shown = session.shown.value;
   if (shown === undefined || runs.length === 0 || session.verdict.value === "hidden") return null;
-  // A counterexample, a replay and a game need the room.
-  const isCrowded = isAtFailure.value || isOffered.value || session.isPlaying.value;
+  // A counterexample and a replay need the room.
+  const isCrowded = isAtFailure.value || isOffered.value;
   if (shown.run === undefined && isCrowded && !hasDetails.value) return null;
   const { name = "", doc, errors = [], details = [] } = shown.run ?? {};
   const choose = (chosen: string): void => session.enqueue(({ spec }) => session.showRun(spec, [chosen]));
