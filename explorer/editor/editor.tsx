@@ -10,7 +10,7 @@ import { createEditorState, isFromSession } from "./editor-state.js";
 import { offsetOf } from "./positions.js";
 import { markSpan, markState } from "./walk-markers.js";
 
-/** Matches the bundled specs that begin with their sources. Those of the tutorial are numbered, and read from the top. */
+/** Matches the bundled specs that begin with their sources. The numbered ones of the tutorial do not. */
 const CITING = /^(specs\/|examples\/\D)/;
 
 /** The source of the spec. The editor has a shadow root of its own, so that its styles need no inline style sheet. */
