@@ -51,6 +51,12 @@ describe("one party has one card", () => {
     expect(scene.letters.map(({ label }) => label)).toEqual(["there: true", "back: true"]);
   });
 
+  it("and its unread mailbox has none", async () => {
+    const scene = await sceneOfSteps(ping("").replace("not answered", "back == []"));
+    expect(namesOf(scene)).toEqual(["Ask", "Answer"]);
+    expect(namesOf(await sceneOfFile("specs/alternating_bit.steps", "no_bit"))).toEqual(["sender", "receiver"]);
+  });
+
   it("in TLA+, under the common word of its actions", async () => {
     const scene = await sceneOfTla(`VARIABLES state, phase, msgs
 Init == state = [n \\in {"a"} |-> 0] /\\ phase = 0 /\\ msgs = {}
