@@ -7,7 +7,7 @@ import { languageOfFile } from "../../src/engine/language.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Stepper } from "../../src/explore/stepper.js";
 import { formatDatum, useLanguage } from "../../src/report/values.js";
-import { declaredRuns } from "../../src/steps/runs/heads.js";
+import { declaredRuns } from "../../src/steps/syntax/declared-runs.js";
 import { isTla, mayPropose, withProposal } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { describeDiagnostic, placeIn, type SpecError } from "./spec-error.js";
