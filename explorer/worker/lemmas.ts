@@ -36,10 +36,12 @@ export interface Invariants {
 export async function readInvariants(spec: SpecInput): Promise<Invariants> {
   if (isTla(spec)) return (await import("./lemmas-tla.js")).readInvariants(spec);
   const { model, diagnostics, source } = await compileSpec(spec);
-  const tree = treeOf(spec.text);
+  const own = treeOf(spec.text);
+  // Only the compiled spec has the declarations of its parts.
+  const tree = model && hasParts(own) ? model.tree.spec : own;
   const errors = model === undefined ? diagnostics.map((each) => specError(each, source, spec)) : [];
   if (tree === undefined) return { errors, written: [], examples: [], words: [] };
-  const quote = ({ start, end }: Span): string => spec.text.slice(start, end);
+  const quote = (span: Span): string => source.slice(span);
   const named = [
     ...(["var", "def", "const", "type", "channel"] as const).flatMap((kind) => declarationsOf(tree.declarations, kind)),
     ...declarationsOf(tree.declarations, "process").flatMap((each) => [each, ...each.locals, ...labelsIn(each.body)]),
@@ -51,7 +53,7 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
     errors,
     written: invariantsOf(tree).map(({ name: { text: name }, predicate, span, doc }) => {
       const isAnswer = hasAnswerMark(spec.text.slice(0, span.start));
-      const isLemma = isAnswer || !given.includes(name) || isLemmaAt(spec.text, span.start, name);
+      const isLemma = isAnswer || !given.includes(name) || isLemmaAt(source.allText, span.start, name);
       return { name, formula: quote(predicate.span), doc, isAnswer, isLemma };
     }),
     plainText: spec.text.replace(/\binductive(?=\s+invariant\b)/g, (word) => " ".repeat(word.length)),
@@ -78,6 +80,8 @@ export async function editLemma({ spec, typed, replaces }: LemmaEdit): Promise<E
   const tree = treeOf(spec.text);
   if (tree === undefined) return { error: "Correct the errors in the spec first." };
   const old = invariantsOf(tree).find(({ name }) => name.text === replaces);
+  if (replaces !== undefined && old === undefined && hasParts(tree))
+    return { error: `\`${replaces}\` is in a part of the spec. Change it in the editor.` };
   const [head = "", given] = HEAD.exec(typed ?? "") ?? [];
   const name = given ?? replaces ?? freshName(spec.text);
   const formula = typed?.slice(head.length).trim();
@@ -91,7 +95,8 @@ export async function editLemma({ spec, typed, replaces }: LemmaEdit): Promise<E
     const at = placeOfLemma(tree, text);
     text = `${text.slice(0, at)}\ninvariant ${body}${text.slice(at)}`;
     // Without a `progress` block, the first invariant of a spec is what there is to prove.
-    const hasGoal = invariantsOf(tree).length > 0 || tree.declarations.some(({ kind }) => kind === "progress");
+    const hasGoal =
+      invariantsOf(tree).length > 0 || hasParts(tree) || tree.declarations.some(({ kind }) => kind === "progress");
     if (hasGoal) text = withLemmaMark(text, at + 1, name, "//");
   }
   const { model, diagnostics } = await compileSpec({ ...spec, text });
@@ -117,6 +122,10 @@ export function withBlock({ text, property, block }: BlockEdit): string {
 
 function treeOf(text: string): Spec | undefined {
   return parse(new Source("", text)).spec;
+}
+
+function hasParts(tree: Spec | undefined): boolean {
+  return tree?.declarations.some(({ kind }) => kind === "include") ?? false;
 }
 
 function invariantsOf(tree: Spec): readonly ClaimDeclaration[] {
