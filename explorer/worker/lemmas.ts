@@ -2,6 +2,7 @@
 
 import { Source, type Span } from "../../src/base/source.js";
 import type { WholeModel } from "../../src/base/whole-steps.js";
+import { isStepsModel } from "../../src/languages.js";
 import type { ClaimDeclaration, Spec, VarDeclaration } from "../../src/steps/syntax/ast.js";
 import { findWholeModel } from "../../src/steps/syntax/memory.js";
 import { parse } from "../../src/steps/syntax/parse.js";
@@ -38,7 +39,7 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
   const { model, diagnostics, source } = await compileSpec(spec);
   const own = treeOf(spec.text);
   // Only the compiled spec has the declarations of its parts.
-  const tree = model && hasParts(own) ? model.tree.spec : own;
+  const tree = model && isStepsModel(model) && hasParts(own) ? model.tree.spec : own;
   const errors = model === undefined ? diagnostics.map((each) => specError(each, source, spec)) : [];
   if (tree === undefined) return { errors, written: [], examples: [], words: [] };
   const quote = (span: Span): string => source.slice(span);
@@ -57,7 +58,7 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
       return { name, formula: quote(predicate.span), doc, isAnswer, isLemma };
     }),
     plainText: spec.text.replace(/\binductive(?=\s+invariant\b)/g, (word) => " ".repeat(word.length)),
-    whole: model && findWholeModel(model.tree.spec, source, spec.model),
+    whole: model && findWholeModel(tree, source, spec.model),
     examples: examplesOf(tree, quote),
     words: [...new Set([...named.map(({ name }) => name.text), "forall", "exists"])],
   };

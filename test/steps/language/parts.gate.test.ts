@@ -247,6 +247,16 @@ describe("an editor with an open part", () => {
     expect("changes" in renamed ? Object.values(renamed.changes).flat().length : renamed).toBe(4);
   });
 
+  test("knows the runs of all parts", () => {
+    const changes = appended("models.steps", "run once in model broken { Send  expect sent == 1 }");
+    const { service, uri, at } = open("sender.steps", changes);
+    expect(service.diagnostics(uri)).toEqual([]);
+    for (const word of ["Send", "sent"])
+      expect(service.rename(uri, at(word), "fresh")).toHaveProperty(["changes", uriOf("models.steps"), "length"], 1);
+    const wrong = open("models.steps", appended("models.steps", "run once in model broken { Sennd }"));
+    expect(wrong.service.diagnostics(wrong.uri)).toMatchObject([{ range: { start: wrong.at("Sennd") } }]);
+  });
+
   test("refuses a name that another part has", () => {
     const { service, uri, at } = open("sender.steps");
     expect(service.rename(uri, at("sent"), "Behind")).toHaveProperty("refused");
