@@ -39,7 +39,8 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   const files = await withoutUnreadVariables(filesOf(compilation));
   const save = (file: string, visits: readonly Visit[]) =>
     saveRun(file, { result: walkResult(visits, stepper), source: model.source, ...files });
-  const walk = new Walk(stepper, { style, start: loaded?.visits, save });
+  const hasOtherConstants = Object.keys(command.constants ?? {}).length > 0;
+  const walk = new Walk(stepper, { style, start: loaded?.visits, hasOtherConstants, save });
   const heading = formatHeadingLines(stepper.about, style, model.source);
   writeOut(`${heading.join("\n")}\n${loaded?.report ?? ""}${walk.show()}`);
   if (process.stdin.isTTY) writeOut(style.faint("\nType the number of a step. `help` lists the other commands.\n"));

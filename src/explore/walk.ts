@@ -42,6 +42,8 @@ export interface WalkOptions {
   readonly style: Style;
   /** The states and steps to begin after. Default: the initial state, or a choice of one. */
   readonly start?: readonly Visit[] | undefined;
+  /** True if constants differ from those that the model declares. */
+  readonly hasOtherConstants?: boolean | undefined;
   /** Stores the states so far. Throws an `Error` with the reason if that fails. */
   readonly save?: ((path: string, visits: readonly Visit[]) => void) | undefined;
 }
@@ -296,7 +298,8 @@ export class Walk {
     const { state: start } = this.#visits.slice(0, this.#at)[0] ?? this.#present;
     const steps = this.#visits.slice(1, this.#at).flatMap(({ step }) => step ?? []);
     const run = formatRun(this.#stepper, { name: name || "walk", start, steps, checks: this.#checks });
-    return ["", ...run.trimEnd().split("\n")];
+    const note = this.#options.hasOtherConstants ? ["// It needs a model with the values of `--const`."] : [];
+    return ["", ...note, ...run.trimEnd().split("\n")];
   }
 
   /** Returns the numbers and names of the steps on a line; undefined if it does not begin with one. */

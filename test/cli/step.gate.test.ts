@@ -35,6 +35,12 @@ describe("everystep step", () => {
     expect(everystep(["step", spec], { cwd, input: "save no/folder.run\n" })).toMatchObject({ status: 2 });
   });
 
+  it("prints the steps as a run, and says if it needs other constants", () => {
+    const cwd = folderWith({ "a.steps": "spec A\nconst N = 1\nvar x: 0..9 = 0\naction Set(n in 1..N) { x := n }\n" });
+    const { stdout } = everystep(["step", "a.steps", "--const", "N=2"], { cwd, input: "Set(_)\nuntil x == 2\nrun\n" });
+    expect(stdout).toContain("// It needs a model with the values of `--const`.\nrun walk {\n  Set(2)\n}\n");
+  });
+
   it("saves the first violation of each claim, and the whole walk", () => {
     const cwd = folderWith({
       "a.steps": `spec Count
