@@ -208,7 +208,7 @@ describe("everystep lsp", () => {
     expect(await snippetsAfter("spec S\ntype Proc")).toEqual([]);
     const statements = await snippetsAfter("spec S\naction A { ");
     const expressions = await snippetsAfter("spec S\ndef d = ");
-    expect([declarations.length, statements.length, expressions.length]).toEqual([19, 6, 2]);
+    expect([declarations.length, statements.length, expressions.length]).toEqual([20, 6, 2]);
     const all = [
       ...declarations,
       ...statements.map((each) => `init { ${each} }`),
