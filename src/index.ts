@@ -61,6 +61,7 @@ export {
   type FindOptions,
   type Followed,
   type Found,
+  type RunOptions,
   type StepperState,
   type StepperStep,
 } from "./explore/stepper.js";

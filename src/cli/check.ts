@@ -139,13 +139,13 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   return status[command.strict ? strictStatusOfCheck(result, warnings) : result.status];
 }
 
-function printReport(report: string | undefined): void {
+export function printReport(report: string | undefined): void {
   if (report === undefined) writeError("There is no trace to show.\n");
   else writeOut(report);
 }
 
 /** Refuses a file for the run that cannot be written, or that the check needs. */
-function refuseOutput(out: string, spec: string, { resume, checkpoint = resume }: CheckCommand): void {
+export function refuseOutput(out: string, spec: string, { resume, checkpoint = resume }: CheckCommand): void {
   refuseUnwritable(out);
   if (isSameFile(out, spec)) throw cannotWrite(out, "it is the spec");
   if (checkpoint !== undefined && isSameFile(out, checkpoint)) throw cannotWrite(out, "it is the checkpoint");

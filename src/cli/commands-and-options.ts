@@ -150,6 +150,11 @@ function check(): Command {
         .argParser(parseBounds)
         .conflicts(["checkpoint", "resume", "cluster", "store"]),
     )
+    .addOption(
+      new Option("--run <name>", "follow this `run` of the spec in place of a search")
+        .argParser(normalizeName)
+        .conflicts(["claim", "maxDepth", "bounded", "why", "profile", "checkpoint", "resume", "cluster", "store"]),
+    )
     .option("--why", "show where the failure became unavoidable")
     .addOption(formatOption())
     .option("-o, --out <file>", "save the run; `everystep trace` shows it again")
@@ -182,13 +187,14 @@ function check(): Command {
     )
     .action((file: string | undefined, flags) => {
       if (file === undefined && flags.resume === undefined) command.error("error: missing required argument 'file'");
+      if (flags.run !== undefined) return run(async () => (await import("./runs/check-run.js")).checkRun)(file, flags);
       return run(async () => (await import("./check.js")).runCheck)(file, { ...flags, claims: flags.claim });
     });
 }
 
 function test(): Command {
   const command = new Command("test")
-    .description("Check every model of every spec, and compare the result with what the model expects.")
+    .description("Check that every model of every spec has the result that it expects, and that every run fits.")
     .argument("[paths...]", "specs, TLA+ modules or configurations, and folders", ["specs"]);
   for (const option of addTlaOptions(new Command()).options)
     if (["library", "allow-read", "env"].includes(option.name())) command.addOption(option);
@@ -196,6 +202,7 @@ function test(): Command {
     .option("--time <duration>", "limit the check of each model: 30s, 5m", parseDuration)
     .option("--shard <part/parts>", "check one part of the models: 2/4 is the second of four", parseShard)
     .option("--strict", "fail on doubts, unless the model has `// @accept CODE`")
+    .addOption(new Option("-f, --format <format>", "write this format").choices(["text", "json"]).default("text"))
     .option("--junit <file>", "write a JUnit report to this file")
     .option("--root <folder>", "read other specs from this folder (default: each spec's)")
     .option("--no-symmetry", "visit every state; skip expected counts that assume symmetry")
@@ -209,8 +216,8 @@ function test(): Command {
         "everystep test specs --shard 2/4 --time 5m",
       ) +
         formatStatuses({
-          0: "every model has the expected result",
-          1: "a model does not",
+          0: "every model has the expected result, and every run fits",
+          1: "a model or a run does not",
           3: "interrupted, or --strict has an open question",
         }),
     )

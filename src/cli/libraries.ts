@@ -8,13 +8,13 @@ interface FoundSpec {
   readonly path: string;
   /** An error if the file cannot be read. */
   readonly text: string | Error;
-  /** The names of its models. */
-  readonly declared: readonly string[];
+  /** Its models and runs. */
+  readonly declared: readonly unknown[];
 }
 
 /**
- * Leaves out the files without models that a spec with models imports, and the parts that a spec includes, directly or
- * not. That spec tests them.
+ * Leaves out the files without models or runs that a spec with some imports, and the parts that a spec includes,
+ * directly or not. That spec tests them.
  */
 export function withoutLibraries<T extends FoundSpec>(specs: readonly T[]): readonly T[] {
   if (specs.every(({ declared }) => declared.length > 0)) return specs;

@@ -11,6 +11,7 @@ import { formatDiagnostics } from "../report/diagnostics.js";
 import { isDoubt } from "../report/strict.js";
 import { plain } from "../report/style.js";
 import { type Compilation, declaredModels } from "../steps/compile.js";
+import { declaredRuns } from "../steps/runs/heads.js";
 import { importOf } from "../steps/service/imports.js";
 import { includesIn, specOfPart } from "../steps/syntax/references.js";
 import { textsWithParts } from "../steps/syntax/spec-graph.js";
@@ -18,10 +19,11 @@ import { withoutLibraries } from "./libraries.js";
 import type { Shard } from "./option-values.js";
 import { readSpec } from "./read-spec.js";
 
-/** One model to check. Without a model, the errors of the spec. */
+/** One model to check, or one of its runs. Without a model, the errors of the spec. */
 export interface TestCase {
   readonly file: string;
   readonly model: string | undefined;
+  readonly run?: string | undefined;
   readonly line: number | undefined;
   /** True for a TLA+ configuration. `model` is then the name of its module. */
   readonly isConfig?: boolean;
@@ -32,6 +34,8 @@ export interface TestCase {
   readonly error: string | undefined;
 }
 
+type TestName = Pick<TestCase, "model" | "run">;
+
 export type TestSuite = Pick<TestFile, "file" | "names" | "cases">;
 
 /** A file with those of its models that belong to this shard. It is compiled once, when its cases are needed. */
@@ -40,12 +44,12 @@ export class TestFile {
   private constructor(
     readonly file: string,
     private readonly text: string | CallError,
-    private readonly models: readonly (string | undefined)[],
+    private readonly tests: readonly TestName[],
     private readonly isInShard: (at: number) => boolean,
     private readonly read: typeof readSpec,
   ) {}
 
-  /** Reads the files, and leaves out libraries. Their models, in order, are distributed among the shards in turn. */
+  /** Reads the files, and leaves out libraries. Their models and runs, in order, are distributed among the shards in turn. */
   static all(
     paths: readonly string[],
     configs: readonly string[],
@@ -57,20 +61,20 @@ export class TestFile {
     const found = paths.map((path) => {
       const read = readWithin(memory, readSpec);
       const text = orCallError(() => read(path));
-      return { path, text, read, declared: typeof text === "string" ? modelsIn(path, text, root, read) : [] };
+      return { path, text, read, declared: typeof text === "string" ? testsIn(path, text, root, read) : [] };
     });
     const specs = withoutLibraries(found).map(({ path, text, read, declared }) => {
-      const models = declared.length === 0 ? [undefined] : declared;
+      const tests = declared.length === 0 ? [{ model: undefined }] : declared;
       const first = before;
-      before += models.length;
-      return new TestFile(path, text, models, (at) => (first + at) % parts === part - 1, read);
+      before += tests.length;
+      return new TestFile(path, text, tests, (at) => (first + at) % parts === part - 1, read);
     });
     return [...specs, ...configs.filter((_, at) => (before + at) % parts === part - 1).map(configSuite)];
   }
 
-  /** The models, found without compiling the text. */
-  get names(): readonly Pick<TestCase, "file" | "model">[] {
-    return this.models.filter((_, at) => this.isInShard(at)).map((model) => ({ file: this.file, model }));
+  /** The models and runs, found without compiling the text. */
+  get names(): readonly Pick<TestCase, "file" | "model" | "run">[] {
+    return this.tests.filter((_, at) => this.isInShard(at)).map((test) => ({ file: this.file, ...test }));
   }
 
   cases(root: string | undefined): readonly TestCase[] {
@@ -91,20 +95,33 @@ export class TestFile {
     // An error that occurs with every model is reported once.
     if (errors !== undefined && first.models.slice(1).every(hasSameErrors))
       return [errorCase(file, errors, lineOf(first))];
-    if (first.models.length === 0) throw noModels(file);
     const all = first.models.map((model) => () => compile({ model }).model);
-    return first.models.map((model, at) => {
-      const others = all.toSpliced(at, 1);
-      return { file, model, line: undefined, compilation: () => compile({ model }), others, error: undefined };
+    const compiled = first.model ?? all.map((each) => each()).find((model) => model !== undefined);
+    const runs = compiled?.tree.spec.runs ?? [];
+    if (first.models.length + runs.length === 0) throw noModels(file);
+    const caseOf = (model: string | undefined): TestCase => ({
+      file,
+      model,
+      line: undefined,
+      compilation: () => compile({ model }),
+      error: undefined,
     });
+    return [
+      ...first.models.map((model, at) => ({ ...caseOf(model), others: all.toSpliced(at, 1) })),
+      ...runs.map(({ name, model }) => ({ ...caseOf(model?.text ?? first.models[0]), run: name.text })),
+    ];
   }
 }
 
-/** Returns the names of the models of a spec and its parts, without compiling it. A part by itself has none. */
-function modelsIn(path: string, text: string, root: string | undefined, read: typeof readSpec): readonly string[] {
+/** Returns the models and runs of a spec and its parts, without compiling it. A part by itself has none. */
+export function testsIn(path: string, text: string, root: string | undefined, read = readSpec): readonly TestName[] {
   if (specOfPart(text) !== undefined) return [];
-  if (includesIn(text).length === 0) return declaredModels(text);
-  return textsWithParts({ name: path, text }, { read: createFileReader(path, root, read) }).flatMap(declaredModels);
+  const hasParts = includesIn(text).length > 0;
+  const texts = hasParts ? textsWithParts({ name: path, text }, { read: createFileReader(path, root, read) }) : [text];
+  return [
+    ...texts.flatMap(declaredModels).map((model) => ({ model })),
+    ...texts.flatMap(declaredRuns).map(({ name, model }) => ({ model, run: name })),
+  ];
 }
 
 function configSuite(file: string): TestSuite {
@@ -121,7 +138,7 @@ export function errorText({ diagnostic }: CallError): string {
   return formatDiagnostics([diagnostic], undefined, plain).trimEnd();
 }
 
-export function errorsIn({ diagnostics, source }: FileCompilation<Outline>): string | undefined {
+export function errorsIn({ diagnostics, source }: Pick<Compilation, "diagnostics" | "source">): string | undefined {
   const errors = diagnostics.filter(isError);
   return errors.length === 0 ? undefined : formatDiagnostics(errors, source, plain).trimEnd();
 }

@@ -10,9 +10,9 @@ import { type OtherModel, withoutTakenElsewhere } from "../check/vacuity/taken-e
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
-import { isStepsModel } from "../languages.js";
+import { isStepsModel, languageOf } from "../languages.js";
 import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
-import { CallError } from "../node/errors.js";
+import { CallError, cannotWrite } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, writeOutput } from "../node/files.js";
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
@@ -23,10 +23,12 @@ import { sanitize } from "../report/printable-text.js";
 import { applyStrict, joinTestRemarks, listTestRemarks, listUnaccepted } from "../report/remarks/of-tests.js";
 import { shownCountsOf } from "../report/remarks/renumbering.js";
 import { formatMemoryBoundLines } from "../report/steps/memory-bound.js";
+import { formatMisfit } from "../report/steps/run-verdict.js";
 import {
   formatJunit,
   formatOutcome,
   formatSummary,
+  formatTestJson,
   formatUnexpectedHistories,
   measureNames,
   type SkippedTest,
@@ -36,6 +38,7 @@ import { type ExitStatus, status } from "./exit-status.js";
 import type { EngineName, Shard } from "./option-values.js";
 import { showPhase } from "./progress.js";
 import { readSpec } from "./read-spec.js";
+import { followRun } from "./runs/follow-run.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { continueAfterReport, send, termination } from "./supervisor/supervisor-messages.js";
@@ -43,6 +46,7 @@ import { styleFor, writeError, writeOut } from "./terminal.js";
 import { doubtsIn, errorsIn, errorText, lineOf, type TestCase, TestFile, type TestSuite } from "./test-cases.js";
 
 export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "allowRead" | "env"> {
+  readonly format: "text" | "json";
   readonly junit: string | undefined;
   /** Seconds for each model. */
   readonly time: number | undefined;
@@ -56,6 +60,8 @@ export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "a
 export async function runTest(paths: readonly string[], command: TestCommand): Promise<ExitStatus> {
   if (command.root !== undefined) refuseEmptyPath(command.root, "--root");
   if (command.junit !== undefined) refuseUnwritable(command.junit);
+  if (command.junit !== undefined && command.format === "json" && isStandardOutput(command.junit))
+    throw cannotWrite(command.junit, "the JSON goes there");
   checkResources(command.engine, command);
   const { specs, configs, skipped } = findTests(paths);
   const files = TestFile.all(specs, configs, command.shard, command.memory, command.root);
@@ -73,10 +79,10 @@ async function testFiles(
   command: TestCommand,
   signal: AbortSignal,
 ): Promise<ExitStatus> {
-  // If the JUnit report goes to standard output, nothing else is printed there.
-  const isJunitPrinted = command.junit !== undefined && isStandardOutput(command.junit);
-  const print = isJunitPrinted ? writeError : writeOut;
-  const style = styleFor(isJunitPrinted ? process.stderr : process.stdout);
+  // If a document goes to standard output, nothing else is printed there.
+  const hasDocument = command.format === "json" || (command.junit !== undefined && isStandardOutput(command.junit));
+  const print = hasDocument ? writeError : writeOut;
+  const style = styleFor(hasDocument ? process.stderr : process.stdout);
   const column = measureNames(files.flatMap(({ names }) => names));
   const outcomes: TestOutcome[] = [];
   /** The claims that no model checks, by file. */
@@ -91,7 +97,7 @@ async function testFiles(
   const isOver = (): boolean => isTerminated || signal.aborted;
   /** The results of a terminated thread. */
   const before = (termination()?.tested ?? []) as readonly CaseResult[];
-  const remaining: Pick<TestCase, "file" | "model">[] = [];
+  const remaining: Pick<TestCase, "file" | "model" | "run">[] = [];
   for (const file of files) {
     if (isOver()) {
       remaining.push(...file.names);
@@ -112,7 +118,11 @@ async function testFiles(
       hasUndecided ||= isUndecided;
       if (unnamed.length > 0) unchecked.set(each.file, unnamed);
       if (tested.doubts !== undefined) warnings.add(tested.doubts);
-      if (outcome.counts && outcome.proved === undefined && outcome.failures.length > 0)
+      if (
+        (outcome.counts ?? outcome.steps) !== undefined &&
+        outcome.proved === undefined &&
+        outcome.failures.length > 0
+      )
         checkOfFailure ??= formatCommand("check", each.file, flags);
       outcomes.push(outcome);
       if (previous !== undefined) continue;
@@ -129,18 +139,23 @@ async function testFiles(
   for (const text of warnings) print(`\n${text}\n`);
   print(`\n${formatSummary(outcomes, style)}${remaining.length === 0 ? "" : `, ${remaining.length} not run`}\n`);
   if (checkOfFailure !== undefined) print(`See: ${sanitize(checkOfFailure)}\n`);
-  if (command.junit !== undefined) {
-    // The reports of all shards together list each skipped file once.
-    const ownSkipped = (command.shard?.part ?? 1) === 1 ? skipped : [];
-    const untested: SkippedTest[] = [
-      ...[...unchecked].flatMap(([file, names]) =>
-        names.map((name) => ({ file, model: `claim ${name}`, reason: `no model checks ${name}` })),
-      ),
-      ...remaining.map(({ file, model }) => ({ file, model, reason: "not run, because the tests were stopped" })),
-      ...ownSkipped.map((each) => ({ ...each, model: basename(each.file) })),
-    ];
+  // The reports of all shards together list each skipped file once.
+  const ownSkipped = (command.shard?.part ?? 1) === 1 ? skipped : [];
+  const untested: SkippedTest[] = [
+    ...[...unchecked].flatMap(([file, names]) =>
+      names.map((name) => ({ file, model: `claim ${name}`, reason: `no model checks ${name}` })),
+    ),
+    ...remaining.map(({ file, model, run }) => ({
+      file,
+      model,
+      run,
+      reason: "not run, because the tests were stopped",
+    })),
+    ...ownSkipped.map((each) => ({ ...each, model: basename(each.file) })),
+  ];
+  if (command.format === "json") writeOut(formatTestJson(outcomes, untested));
+  if (command.junit !== undefined)
     writeOutput(command.junit, formatJunit(outcomes.map(inCheckout), untested.map(inCheckout)));
-  }
   if (hasInvalidSpec) return status.wrong;
   if (hasFailure) return status.fails;
   return isOver() || hasUndecided ? status.incomplete : status.holds;
@@ -175,9 +190,9 @@ async function tryCase(each: TestCase, command: TestCommand, signal: AbortSignal
   }
 }
 
-function notRun({ file, model, line }: Omit<TestCase, "compilation" | "error">, failure: string): CaseResult {
+function notRun({ file, model, run, line }: Omit<TestCase, "compilation" | "error">, failure: string): CaseResult {
   return {
-    outcome: { file, model, line, failures: [failure], counts: undefined, seconds: 0 },
+    outcome: { file, model, run, line, failures: [failure], counts: undefined, seconds: 0 },
     hasRun: false,
     isUndecided: false,
   };
@@ -187,8 +202,9 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   if (each.compilation === undefined) return notRun(each, each.error ?? "");
   const compilation = each.compilation();
   const { model, diagnostics } = compilation;
-  const place = { file: each.file, model: each.model, line: lineOf(compilation) };
+  const place = { file: each.file, model: each.model, run: each.run, line: lineOf(compilation) };
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
+  if (each.run !== undefined) return testRun(each, each.run, model, command, signal);
   const searched = expectsOnlyProofs(model.chosen)
     ? withoutSearch(model, model.chosen)
     : (await runSearch(model, model.chosen, diagnostics, command, signal, each.others)).searched;
@@ -198,6 +214,38 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   const flags = { "--model": [each.model], "--continue": true };
   const doubts = doubtsIn(compilation);
   return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed, flags, doubts };
+}
+
+async function testRun(
+  { file }: TestCase,
+  run: string,
+  model: Outline,
+  command: TestCommand,
+  signal: AbortSignal,
+): Promise<CaseResult> {
+  const { source } = model;
+  const declared = present(
+    languageOf(model)
+      .runs?.declared(model)
+      .find(({ name }) => name === run),
+  );
+  const place = { file, model: model.chosen?.name, run, line: source.position(declared.span.start).line };
+  const end = reasonForEnd(undefined, signal);
+  if (end !== undefined) return { ...notRun(place, end), hasRun: true, isUndecided: true };
+  const result = await followRun(run, model, { time: command.time }, signal);
+  if ("diagnostics" in result) return notRun(place, errorsIn({ ...result, source }) ?? "");
+  const { misfit } = present(result.run);
+  const { counts, seconds } = result;
+  const failures = misfit === undefined ? [] : [formatMisfit(misfit, result)];
+  const outcome = {
+    ...place,
+    line: misfit?.line ?? place.line,
+    failures,
+    counts: undefined,
+    steps: counts.steps,
+    seconds,
+  };
+  return { outcome, hasRun: true, isUndecided: misfit !== undefined && signal.aborted, flags: { "--run": [run] } };
 }
 
 async function runConfig(

@@ -8,7 +8,7 @@ const DROPPED = [
   // Limits: the advice leads beyond them.
   ...["--max-states", "--max-depth", "--time", "--bounded"],
   // The form of the report, and files that would be overwritten.
-  ...["--format", "--column", "--why", "--progress", "--profile", "--out", "--smt", "--junit"],
+  ...["--format", "--column", "--why", "--progress", "--profile", "--out", "--smt", "--junit", "--run"],
   // A checkpoint or a store belongs to one search.
   ...["--checkpoint", "--resume", "--anew", "--cluster", "--store", "--machines", "--partitions"],
 ];

@@ -25,7 +25,7 @@ export async function findNearest<S>(
   from: readonly S[],
   condition: Query<S>,
   maxStates: number,
-  signal: Pick<Signal, "aborted"> | undefined,
+  signal: Signal | undefined,
   wantsAll = false,
 ): Promise<Nearest<S>> {
   let fault: Fault | undefined;

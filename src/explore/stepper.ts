@@ -18,7 +18,7 @@ import type {
   TraceVariable,
   Wait,
 } from "../engine/result.js";
-import type { DeclaredRun, RunLine } from "../engine/runs/run.js";
+import type { DeclaredRun, MisfitReason, RunLine } from "../engine/runs/run.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
@@ -43,7 +43,6 @@ import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
 import { followLines } from "./runs/follow.js";
-import type { MisfitReason } from "./runs/misfits.js";
 import type { Path } from "./runs/ways.js";
 import { sameStepsAs } from "./step-effects.js";
 
@@ -122,13 +121,19 @@ export type Followed =
       /** The last one may end in an error. */
       readonly steps: readonly StepperStep[];
       readonly line: { readonly text: string; readonly span: Span };
-      /** The kind of the line that does not fit, or a broken claim, an error of the spec, or a limit of work. */
       readonly reason: MisfitReason;
       readonly message: string;
       /** The false guards or the values that decide, one line each. */
       readonly details: readonly string[];
     }
   | Extract<Evaluation, { kind: "invalid" }>;
+
+export interface RunOptions {
+  /** The most states that may fit one line, or that one `until` may visit. Default 200,000. */
+  readonly maxStates?: number | undefined;
+  /** It is read before each step. */
+  readonly signal?: { readonly aborted: boolean } | undefined;
+}
 
 export interface FindOptions {
   /** Number of states after which the search gives up. Default 200,000. */
@@ -156,7 +161,7 @@ export interface Stepper<M extends Outline = Outline> {
    */
   follow(
     run: string | { readonly lines: string; readonly from?: StepperState | undefined },
-    options?: FindOptions,
+    options?: RunOptions,
   ): Promise<Followed>;
   /** The initial states in their fixed order, at most `limit` of them. */
   initialStates(limit?: number): readonly StepperState[];
@@ -214,7 +219,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     return languageOf(this.model).runs?.declared(this.model) ?? [];
   }
 
-  async follow(run: Parameters<Stepper["follow"]>[0], options: FindOptions = {}): Promise<Followed> {
+  async follow(run: Parameters<Stepper["follow"]>[0], options: RunOptions = {}): Promise<Followed> {
     const wanted = typeof run === "string" ? this.runs.find(({ name }) => name === run) : run;
     if (wanted === undefined) throw new RangeError(`this model of ${this.model.name} has no run named ${run}`);
     const compiled = languageOf(this.model).runs?.compile(this.model, wanted);

@@ -2,7 +2,7 @@ import { present } from "../base/present.js";
 import { grantHolds } from "../check/outcome/grant-holds.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { LAST_STATE } from "../report/claims.js";
-import type { Stepper } from "./stepper.js";
+import type { Followed, Stepper } from "./stepper.js";
 import type { Visit } from "./walk-text.js";
 
 /**
@@ -37,14 +37,46 @@ export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckRes
   const reached: ClaimResult = { ...base, kind: "reachable", name: LAST_STATE, ...granted, why: undefined };
   const isWhole = broken.length > 0 && broken.every((claim) => claim.trace === trace);
   return {
-    ...stepper.about,
+    ...withoutStates(stepper),
     status: broken.length > 0 ? "fails" : "incomplete",
-    exact: false,
     counts: { states: visits.length, initial: 1, steps: others.length, depth: visits.length, outside: 0 },
     cut: broken.length > 0 ? undefined : { kind: "interrupted" },
+    claims: isWhole ? broken : [...broken, reached],
+  };
+}
+
+/** Returns a followed run as a walk with its verdict. */
+export function runResult(
+  name: string,
+  followed: Exclude<Followed, { kind: "invalid" }>,
+  stepper: Stepper,
+): CheckResult {
+  const { start, steps } = followed;
+  const visits = steps.flatMap((step) => (step.state === undefined ? [] : { step, state: step.state }));
+  const walk = start ? walkResult([{ state: start, step: undefined }, ...visits], stepper) : withoutStates(stepper);
+  const run = { name, doc: stepper.runs.find((each) => each.name === name)?.doc };
+  if (followed.kind === "fits") return { ...walk, run };
+  const { reason, line, message, details } = followed;
+  const misfit = {
+    reason,
+    line: stepper.model.source.position(line.span.start).line,
+    text: line.text,
+    message,
+    details,
+  };
+  return { ...walk, status: "fails", cut: undefined, run: { ...run, misfit } };
+}
+
+function withoutStates(stepper: Stepper): CheckResult {
+  return {
+    ...stepper.about,
+    status: "incomplete",
+    exact: false,
+    counts: { states: 0, initial: 0, steps: 0, depth: 0, outside: 0 },
+    cut: undefined,
     unexplored: 1,
     seconds: 0,
-    claims: isWhole ? broken : [...broken, reached],
+    claims: [],
     faults: [],
     findings: [],
     constraints: [],

@@ -11,12 +11,15 @@ import type { TestRemark } from "./remarks/of-tests.js";
 import { levelOfWarning } from "./remarks/of-warnings.js";
 import { plain, type Style } from "./style.js";
 
-/** The result of one model of one spec in `everystep test`. */
+/** The result of one model or one run of a spec in `everystep test`. */
 export interface TestOutcome {
   readonly file: string;
   /** Undefined if the spec has errors. */
   readonly model: string | undefined;
-  /** The line of the model in the file, or of the first error. */
+  readonly run?: string | undefined;
+  /** The steps of the run, as far as it goes. */
+  readonly steps?: number | undefined;
+  /** The line of the model or the run in the file, or of the first error. */
   readonly line?: number | undefined;
   /** Unmet expectations, one sentence each. Empty if the model passed. */
   readonly failures: readonly string[];
@@ -37,7 +40,7 @@ export interface TestOutcome {
 }
 
 /** A file, a model or a claim that was not tested. */
-export interface SkippedTest extends Pick<TestOutcome, "file" | "model" | "line"> {
+export interface SkippedTest extends Pick<TestOutcome, "file" | "model" | "run" | "line"> {
   readonly reason: string;
 }
 
@@ -49,6 +52,7 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
   const name = padToWidth(formatName(outcome), column);
   const work = [
     ...(outcome.counts === undefined ? [] : [pluralize(outcome.counts.states, "state")]),
+    ...(outcome.steps === undefined ? [] : [pluralize(outcome.steps, "step")]),
     ...(outcome.proved === undefined ? [] : [`${pluralize(outcome.proved, "claim")} proved`]),
     ...(outcome.failures.length === 0 ? (outcome.ranges ?? []) : []),
   ];
@@ -88,21 +92,41 @@ export function formatSummary(outcomes: readonly TestOutcome[], style: Style): s
 }
 
 /** Returns the width of the longest name, for `formatOutcome`. */
-export function measureNames(names: readonly Pick<TestOutcome, "file" | "model">[]): number {
+export function measureNames(names: readonly Pick<TestOutcome, "file" | "model" | "run">[]): number {
   return Math.max(0, ...names.map((outcome) => widthOf(formatName(outcome))));
 }
 
-function formatName({ file, model }: Pick<TestOutcome, "file" | "model">): string {
-  return sanitize(file) + (model === undefined ? "" : ` ${sanitize(model)}`);
+function formatName(test: Pick<TestOutcome, "file" | "model" | "run">): string {
+  const name = nameOf(test);
+  return sanitize(test.file) + (name === undefined ? "" : ` ${sanitize(name)}`);
+}
+
+function nameOf({ model, run }: Pick<TestOutcome, "model" | "run">): string | undefined {
+  return run === undefined ? model : `run ${run}`;
 }
 
 function indent(text: string): string {
   return text.replace(/^(?=.)/gm, "    ");
 }
 
+/** Returns the document of `test --format json`, which docs/cli.md describes. It has the cases of the JUnit file. */
+export function formatTestJson(outcomes: readonly TestOutcome[], skipped: readonly SkippedTest[]): string {
+  const tests = outcomes.map(({ file, model, run, line, failures, counts, steps, seconds }) => {
+    const status = failures.length === 0 ? "passed" : "failed";
+    return { file, model, run, line, status, failures, counts, steps, seconds };
+  });
+  const document = {
+    format: "everystep-test",
+    version: 1,
+    tests,
+    skipped: [...outcomes.flatMap(listUndecided), ...skipped],
+  };
+  return `${JSON.stringify(document, undefined, 2)}\n`;
+}
+
 /**
- * Returns a JUnit file with a suite for each spec and a case for each model. Each undecided part of a model is a
- * skipped case of its own.
+ * Returns a JUnit file with a suite for each spec and a case for each model or run. Each undecided part of a model is
+ * a skipped case of its own.
  *
  * Tools that read it show one failure for each case and split class names at dots. They find the source position by
  * `file` and `line` of the case or the suite, or by a line of the failure that looks like one of a stack trace.
@@ -137,8 +161,9 @@ function formatTotals(outcomes: readonly JunitCase[]): string {
   return `tests="${outcomes.length}" failures="${failures}" errors="0"${skipped} time="${seconds.toFixed(3)}"`;
 }
 
-function formatCaseLines({ file, line = 1, model, failures, seconds, reason, remarks = [] }: JunitCase): string[] {
-  const name = model ?? "spec";
+function formatCaseLines(test: JunitCase): string[] {
+  const { file, line = 1, failures, seconds, reason, remarks = [] } = test;
+  const name = nameOf(test) ?? "spec";
   const place = `classname="${escapeXml(toClassName(file))}" file="${escapeXml(file)}" line="${line}"`;
   const open = `    <testcase name="${escapeXml(name)}" ${place} time="${seconds.toFixed(3)}"`;
   if (reason !== undefined) return [`${open}>`, `      <skipped message="${escapeXml(reason)}"/>`, "    </testcase>"];

@@ -3,6 +3,7 @@ import type { Source } from "../base/source.js";
 import { WIDE_STEP } from "../engine/note.js";
 import type { Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Explanation, NamedValue, Trace } from "../engine/result.js";
+import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { type Caveat, caveatsOf, describeUndecided } from "./advice/crashes.js";
 import { advice } from "./advice.js";
@@ -35,7 +36,7 @@ import { formatFaultLines } from "./runtime-errors.js";
 import { formatMemoryBoundLines } from "./steps/memory-bound.js";
 import { formatStrictLines } from "./strict.js";
 import type { Style } from "./style.js";
-import { groupByTrace } from "./titled-traces.js";
+import { firstTraceOf, groupByTrace } from "./titled-traces.js";
 import { formatTraceLines, type SourceDisplay, type TraceOptions } from "./trace.js";
 import { listShownNotes } from "./unchecked-claims.js";
 import { formatBrief, inLanguage } from "./values.js";
@@ -57,6 +58,7 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<Advic
 /** Formats the report of `check`. Traces come first and the verdict last, because a terminal shows the end. */
 export function formatCheck(result: CheckResult, options: ReportOptions): string {
   return inLanguage(result.language, () => {
+    if (result.run !== undefined) return formatRun(result.run, result, options);
     const { style, chosen, full, strict, warnings = [] } = options;
     const isExpected = failsAsExpected(result, chosen);
     const { rejection } = result;
@@ -107,6 +109,18 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     ];
     return joinBlocks(blocks);
   });
+}
+
+function formatRun({ name, doc, misfit }: RunVerdict, result: CheckResult, options: ReportOptions): string {
+  const { style } = options;
+  const trace = firstTraceOf(result)?.trace;
+  const title = style.strong(`The run ${sanitize(name)}${misfit === undefined ? "" : ", as far as it goes"}`);
+  return joinBlocks([
+    formatHeadingLines(result, style, options.source),
+    [title, ...(doc?.split("\n").map(sanitize) ?? [])],
+    trace === undefined ? [] : formatTraceLines(trace, options),
+    formatVerdictLines(result, style),
+  ]);
 }
 
 /** A larger bound keeps every counterexample. It can decide a claim, or reach a state that seems unreachable. */

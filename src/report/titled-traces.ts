@@ -58,7 +58,7 @@ function listEvidence({ evidence, repair }: Remark): TitledTrace[] {
 
 /** Returns a line that names the trace of `figureOf`. It is empty if the verdict names that trace and no other. */
 export function describeFigure(result: CheckResult): string {
-  const first = firstTraceOf(result);
+  const first = result.run === undefined ? firstTraceOf(result) : undefined;
   const failures = result.faults.length + result.claims.filter(({ status }) => status === "fails").length;
   if (first === undefined || (failures === 1 && !first.variant && (first.violated ?? first.error) !== undefined))
     return "";
@@ -70,7 +70,7 @@ export function describeFigure(result: CheckResult): string {
  * Returns the traces of a result, the most important first: errors, failures, witnesses, states outside a constraint.
  */
 export function listTraces(
-  result: Pick<CheckResult, "faults" | "claims" | "constraints" | "countsAfterDeadlock">,
+  result: Pick<CheckResult, "faults" | "claims" | "constraints" | "countsAfterDeadlock" | "run">,
 ): TitledTrace[] {
   return [
     ...result.faults.map((fault) => ({
@@ -80,7 +80,9 @@ export function listTraces(
       error: formatFaultTitle(fault),
     })),
     // The counterexamples of a walk are only parts of it.
-    ...listClaimTraces(result.claims.filter(isWalk), "holds", "is reached"),
+    ...listClaimTraces(result.claims.filter(isWalk), "holds", "is reached").map((each) =>
+      result.run ? { ...each, title: `The run ${sanitize(result.run.name)}` } : each,
+    ),
     ...listClaimTraces(inOrderOfTraces(result), "fails", "fails"),
     ...listClaimTraces(
       result.claims.filter((claim) => !isWalk(claim)),

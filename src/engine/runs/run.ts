@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { WantedCall } from "../calls.js";
+import type { Count } from "../datum.js";
 import type { Query } from "../engine.js";
 import type { Explanation, TraceStep } from "../result.js";
 import type { Fault } from "../transition-system.js";
@@ -40,4 +41,25 @@ export interface WantedStep {
   /** True if a step that an error has ended might have fitted. */
   mayFit(step: TraceStep): boolean;
   fits(step: TraceStep): boolean;
+}
+
+/** The kind of the line that does not fit, or a broken claim, an error of the spec, or a limit of work. */
+export type MisfitReason = "step" | "until" | "expect" | "refused" | "fails" | "claim" | "error" | "limit";
+
+/** What `check --run` has found. */
+export interface RunVerdict {
+  readonly name: string;
+  readonly doc?: string | undefined;
+  /** Missing if the run fits. */
+  readonly misfit?:
+    | {
+        readonly reason: MisfitReason;
+        readonly line: Count;
+        /** The line as written. */
+        readonly text: string;
+        readonly message: string;
+        /** The false guards or the values that decide, one line each. */
+        readonly details: readonly string[];
+      }
+    | undefined;
 }

@@ -12,7 +12,7 @@ import { languageOf } from "../../languages.js";
 import { PossibleStates, TooManyStates } from "../../search/possible-states.js";
 import { findNearest } from "../find-nearest.js";
 import * as misfits from "./misfits.js";
-import { type Path, pathOf, TooManySteps, type Way, Ways } from "./ways.js";
+import { Interrupted, type Path, pathOf, TooManySteps, type Way, Ways } from "./ways.js";
 
 /* Follows the lines of a run with the set of all states that fit them. See docs/internals/runs.md. */
 
@@ -20,7 +20,7 @@ export interface FollowOptions<S> {
   /** The state in which the lines begin. With it, they may break any claim. Default: the initial states. */
   readonly from?: S | undefined;
   readonly maxStates?: number | undefined;
-  readonly signal?: Signal | undefined;
+  readonly signal?: Pick<Signal, "aborted"> | undefined;
 }
 
 export type Outcome<S> =
@@ -47,7 +47,7 @@ export async function followLines<S>(
   const isExpected = (claim: number): boolean => expected.has(present(model.claims[claim]).name);
   const selected = options.from === undefined ? selectClaims(model, undefined) : [];
   const claims = new Set([...selected, ...[...model.claims.keys()].filter(isExpected)]);
-  const follower = new Follower(new Ways(engine, claims, limits.runSteps.value), options);
+  const follower = new Follower(new Ways(engine, claims, limits.runSteps.value, options.signal), options);
   const misfit = await follower.follow(lines);
   if (misfit !== undefined) return { misfit, line: lines[follower.ways.line] };
   const { set } = follower;
@@ -77,12 +77,13 @@ class Follower<S> {
       let misfit = this.#start();
       for (let at = 0; misfit === undefined && at < lines.length; at++) {
         this.ways.line = at;
-        misfit = this.options.signal?.aborted ? misfits.interrupted(this.set) : await this.#advance(present(lines[at]));
+        misfit = await this.#advance(present(lines[at]));
       }
       return misfit;
     } catch (error) {
       if (error instanceof TooManyStates) return misfits.tooManyStates(this.set, this.#maxStates);
       if (error instanceof TooManySteps) return misfits.tooManySteps(this.set);
+      if (error instanceof Interrupted) return misfits.interrupted(this.set);
       throw error;
     }
   }
@@ -143,12 +144,10 @@ class Follower<S> {
   }
 
   async #until({ condition }: LineOf<S, "condition">): Promise<misfits.Misfit<S> | undefined> {
-    const { signal } = this.options;
     const query = { valueIn: ({ state }: Way<S>) => condition.valueIn(state) };
-    const found = await findNearest(this.ways, this.set, query, this.#maxStates, signal, true);
+    const found = await findNearest(this.ways, this.set, query, this.#maxStates, undefined, true);
     if (found.kind === "nowhere") return misfits.nowhere(this.set, found);
-    if (found.kind === "unknown")
-      return signal?.aborted ? misfits.interrupted(this.set) : misfits.tooFar(this.set, this.#maxStates);
+    if (found.kind === "unknown") return misfits.tooFar(this.set, this.#maxStates);
     this.set = found.nearest;
     return undefined;
   }

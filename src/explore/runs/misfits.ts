@@ -2,7 +2,7 @@ import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Explanation, TraceStep } from "../../engine/result.js";
-import type { WantedStep } from "../../engine/runs/run.js";
+import type { MisfitReason, WantedStep } from "../../engine/runs/run.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatOneLine, listShownParts } from "../../report/explain-violation.js";
@@ -15,8 +15,6 @@ import type { Nearest } from "../find-nearest.js";
 import { type Broken, type Path, pathOf, type Way } from "./ways.js";
 
 /* Why a run does not fit. The sentences are about its line, which a report shows before them. */
-
-export type MisfitReason = "step" | "until" | "expect" | "refused" | "fails" | "claim" | "error" | "limit";
 
 export interface Misfit<S> {
   readonly reason: MisfitReason;

@@ -1,5 +1,6 @@
 import type { Branch, Engine } from "../../engine/engine.js";
 import type { TraceStep } from "../../engine/result.js";
+import type { Signal } from "../../engine/time-slices.js";
 import type { Fault, StepVisitor } from "../../engine/transition-system.js";
 
 /** A state, with one way to it. Ways to one state count as the same only if they have broken the same claims. */
@@ -24,6 +25,8 @@ export interface Broken<S> {
 /** Thrown if a run has tried all steps that it may. */
 export class TooManySteps extends Error {}
 
+export class Interrupted extends Error {}
+
 /** The ways of a model as a transition system. It evaluates the claims on each step, and counts the steps. */
 export class Ways<S> {
   /** The index of the line that is being followed. */
@@ -35,12 +38,14 @@ export class Ways<S> {
     readonly engine: Engine<S>,
     private readonly claims: ReadonlySet<number>,
     private stepsLeft: number,
+    private readonly signal: Pick<Signal, "aborted"> | undefined,
   ) {
     this.constraints = engine.system.constraints;
   }
 
   countStep(): void {
     if (this.stepsLeft-- <= 0) throw new TooManySteps();
+    if (this.signal?.aborted) throw new Interrupted();
   }
 
   to(state: S, last?: Way<S>["last"]): Way<S> {

@@ -74,3 +74,13 @@ export function notASafetyClaim({ text, span }: Name, isDeclared: boolean, claim
     hint: `write \`fails ${text}\` in a model, or say with \`expect\` what goes wrong`,
   });
 }
+
+export function unknownRun(name: string, runs: readonly string[]): Diagnostic {
+  const hint = choiceHint(name, runs, "declare it in a .steps spec: `run NAME { … }`");
+  return { code: "E0664", severity: "error", message: `there is no run \`${name}\``, notes: [], hint };
+}
+
+export function runOfOtherModel(name: string, model: string): Diagnostic {
+  const message = `the run \`${name}\` does not belong to the model \`${model}\``;
+  return { code: "E0664", severity: "error", message, notes: [], hint: "leave out --model: a run chooses its model" };
+}

@@ -23,7 +23,7 @@ import { globalContext, NameResolver, type Scope } from "./scope.js";
 import { StateUses } from "./state-uses.js";
 import { resolveStepParts } from "./step-parts.js";
 import type { Resolution, ResolvedSpec } from "./symbols.js";
-import { findUnusedNames } from "./unused-names.js";
+import { findUnusedNames, markReadByRuns } from "./unused-names.js";
 
 /**
  * Resolves every name of a spec, and checks that it is allowed there. The resolved spec also has the declarations that
@@ -65,6 +65,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const levels = order === undefined ? [] : checkLevels(spec, new StateUses(r.symbolOf, recursion));
   findDoubtfulNames(r, parts);
   r.diagnostics.push(...findLabelsBeforeCalls(r));
+  markReadByRuns(r, spec.runs ?? [], globals);
   const unused = eachPart.flatMap(({ module, declarations, scope }) => {
     // This also collects the misspelt variants, which are errors in imported files too.
     const warnings = findUnusedNames(r, declarations, scope);

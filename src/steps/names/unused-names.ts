@@ -2,7 +2,8 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { suggest } from "../../base/suggest.js";
 import { nameNeverUsed, neverRead, neverReceived } from "../errors/warnings.js";
 import type * as ast from "../syntax/ast.js";
-import { declarationStatements, expressionsIn, namesIn, patternsOf } from "../syntax/visit.js";
+import { runExpressions } from "../syntax/runs.js";
+import { allExpressions, declarationStatements, expressionsIn, namesIn, patternsOf } from "../syntax/visit.js";
 import type { NameResolver, Scope } from "./scope.js";
 import type { AnySymbol } from "./symbols.js";
 
@@ -24,6 +25,16 @@ export function findUnusedNames(
     ...declarations.flatMap((d) => unreadVars(r, d)),
     ...declarations.flatMap((d) => unusedNames(r, d, variants)),
   ];
+}
+
+/** The names of a run are only resolved when it is followed. Here it is enough that they are spelt like a variable. */
+export function markReadByRuns(r: NameResolver, runs: readonly ast.RunDeclaration[], globals: Scope): void {
+  const locals = [...r.processes.values()].flatMap((process) => process.locals);
+  for (const e of allExpressions(runs.flatMap(runExpressions))) {
+    const symbol = e.kind === "name" ? globals.find(e.text) : undefined;
+    if (symbol !== undefined) r.read.add(symbol);
+    if (e.kind === "field") for (const local of locals) if (local.name === e.name.text) r.read.add(local);
+  }
 }
 
 function unreadState(r: NameResolver, d: ast.Declaration): readonly Diagnostic[] {

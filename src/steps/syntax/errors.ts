@@ -458,5 +458,5 @@ export function missingBody(span: Span, owner: string): Diagnostic {
 }
 
 export function closedRun(span: Span): Diagnostic {
-  return error("E0660", span, "this `}` closes nothing", { hint: "give only the lines of the run" });
+  return error("E0112", span, "this `}` closes nothing", { hint: "give only the lines of the run" });
 }

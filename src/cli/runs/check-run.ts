@@ -1,0 +1,61 @@
+import { languageOfFile } from "../../engine/language.js";
+import { filesOf } from "../../node/compile-file.js";
+import { CallError, onlyForSteps } from "../../node/errors.js";
+import { saveRun } from "../../node/saved-run.js";
+import { formatResult, selectionOf } from "../../report/formats/format-result.js";
+import { isFigureFormat, isOfKind } from "../../report/formats/formats.js";
+import { sanitize } from "../../report/printable-text.js";
+import { firstTraceOf } from "../../report/titled-traces.js";
+import { formatVerdictLines } from "../../report/verdict.js";
+import { runOfOtherModel, unknownRun } from "../../steps/errors/runs.js";
+import { type CheckCommand, printReport, refuseOutput } from "../check.js";
+import { loadFile, printDiagnostics } from "../compile-file.js";
+import { type ExitStatus, status } from "../exit-status.js";
+import { acceptColumns, printFigure } from "../figures.js";
+import { formatHtml } from "../format-html.js";
+import { readSpec } from "../read-spec.js";
+import { Interrupt } from "../supervisor/interrupt.js";
+import { termination } from "../supervisor/supervisor-messages.js";
+import { styleFor, writeError, writeOut } from "../terminal.js";
+import { testsIn } from "../test-cases.js";
+import { followRun } from "./follow-run.js";
+
+/** Runs `everystep check FILE --run NAME`: follows one run, and shows it in any format. */
+export async function checkRun(file: string, given: CheckCommand & { readonly run: string }): Promise<ExitStatus> {
+  const { run: name, format, out } = given;
+  if (languageOfFile(file) === "tla") throw onlyForSteps("--run", file, "`everystep step` walks through a TLA+ module");
+  if (termination() !== undefined) return stopped(name);
+  if (out !== undefined) refuseOutput(out, file, given);
+  const tests = testsIn(file, readSpec(file), given.root);
+  const declared = tests.find(({ run }) => run === name);
+  const command = { ...given, model: given.model ?? declared?.model };
+  const compilation = await loadFile(file, command, format);
+  const { model, source, diagnostics: warnings } = compilation;
+  if (model === undefined || !acceptColumns(model, command)) return status.wrong;
+  const runs = tests.flatMap(({ run }) => run ?? []);
+  if (declared === undefined) throw new CallError(unknownRun(name, runs));
+  if (command.model !== undefined && command.model !== (declared.model ?? compilation.models[0]))
+    throw new CallError(runOfOtherModel(name, command.model));
+  const interrupt = new Interrupt();
+  const result = await followRun(name, model, command, interrupt.signal).finally(() => interrupt.release());
+  if ("diagnostics" in result) {
+    printDiagnostics({ diagnostics: result.diagnostics, source }, format);
+    return status.wrong;
+  }
+  if (!isOfKind(format, "result")) writeError(`${formatVerdictLines(result, styleFor(process.stderr)).join("\n")}\n`);
+  const options = { ...command, style: styleFor(process.stdout), source, warnings, ...selectionOf(model, undefined) };
+  let hasRightColumns = true;
+  if (isFigureFormat(format)) hasRightColumns = printFigure(firstTraceOf(result), format, command, () => model);
+  else if (format === "html") writeOut(await formatHtml(file, compilation, command, result));
+  else printReport(formatResult(result, source, format, options));
+  if (out !== undefined) saveRun(out, { result, source, ...filesOf(compilation) });
+  if (!hasRightColumns) return status.wrong;
+  if (result.run?.misfit === undefined) return status.holds;
+  return interrupt.signal.aborted ? status.incomplete : status.fails;
+}
+
+function stopped(name: string): ExitStatus {
+  const reason = termination()?.cut === "memory" ? "memory ran out" : "it was interrupted";
+  writeError(`The run ${sanitize(name)} is not decided: ${reason}.\n`);
+  return status.incomplete;
+}

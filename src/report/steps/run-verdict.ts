@@ -1,0 +1,40 @@
+import type { CheckResult } from "../../engine/result.js";
+import type { RunVerdict } from "../../engine/runs/run.js";
+import { formatClaimName } from "../claims.js";
+import { formatOneLine } from "../explain-violation.js";
+import { joinWords, pluralize } from "../phrases.js";
+import { sanitize } from "../printable-text.js";
+import { formatChoices, formatStep } from "../step.js";
+import type { Style } from "../style.js";
+import { firstTraceOf } from "../titled-traces.js";
+
+/** Returns the last lines of the report of a `run`. */
+export function formatRunVerdictLines({ name, misfit }: RunVerdict, result: CheckResult, style: Style): string[] {
+  if (misfit !== undefined)
+    return [`${style.bad("Fails:")} the run ${sanitize(name)} does not fit.`, ...formatMisfitLines(misfit)];
+  const failed = result.claims.filter(({ status }) => status === "fails");
+  const broken = failed.filter(({ kind }) => kind !== "deadlock").map(formatClaimName);
+  return [
+    `${style.good("Fits:")} the run ${sanitize(name)}, with ${pluralize(result.counts.steps, "step")}.`,
+    ...(broken.length === 0 ? [] : [`It breaks ${joinWords(broken)}.`]),
+    ...(broken.length === failed.length ? [] : ["It ends in a deadlock."]),
+  ];
+}
+
+/** The most steps that `test` lists. */
+const MAX_STEPS = 12;
+
+/** Formats why a run does not fit, and the last steps of the run so far. */
+export function formatMisfit(misfit: NonNullable<RunVerdict["misfit"]>, result: CheckResult): string {
+  const steps = firstTraceOf(result)?.trace.states.flatMap(({ step }) => step ?? []) ?? [];
+  const rows = steps.map((step, at) => `  ${at + 1}  ${formatStep(step)}${formatChoices(step)}`).slice(-MAX_STEPS);
+  return [...formatMisfitLines(misfit), ...(rows.length === 0 ? [] : ["the run so far:", ...rows])].join("\n");
+}
+
+/** `line 12, Take(1): this step is not enabled`, with the details below it. */
+function formatMisfitLines({ line, text, message, details }: NonNullable<RunVerdict["misfit"]>): string[] {
+  return [
+    `line ${line}, \`${formatOneLine(text)}\`: ${sanitize(message)}`,
+    ...details.map((each) => `  ${sanitize(each)}`),
+  ];
+}
