@@ -1,5 +1,6 @@
 import { parse } from "node:path";
 import { isError } from "../base/diagnostic.js";
+import type { Source, Span } from "../base/source.js";
 import type { OtherModel } from "../check/vacuity/taken-elsewhere.js";
 import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
@@ -152,7 +153,11 @@ export function doubtsIn({ diagnostics, source }: FileCompilation<Outline>): str
 /** Returns the line of the chosen model, or of the first error. That of a model in a part is the line of `include`. */
 export function lineOf({ model, diagnostics, source }: Compilation): number | undefined {
   const error = diagnostics.find((each) => each.severity === "error" && each.source === undefined);
-  const span = model?.chosen?.span ?? error?.span;
+  return lineInSpec(model?.chosen?.span ?? error?.span, source);
+}
+
+/** Returns the line of a span, or of the declaration that names its file. */
+export function lineInSpec(span: Span | undefined, source: Source): number | undefined {
   const { path } = source.fileAt(span?.start ?? 0);
   const own = path === undefined ? span : importOf(path, source);
   return own && source.position(own.start).line;

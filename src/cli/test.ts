@@ -43,7 +43,16 @@ import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { continueAfterReport, send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
-import { doubtsIn, errorsIn, errorText, lineOf, type TestCase, TestFile, type TestSuite } from "./test-cases.js";
+import {
+  doubtsIn,
+  errorsIn,
+  errorText,
+  lineInSpec,
+  lineOf,
+  type TestCase,
+  TestFile,
+  type TestSuite,
+} from "./test-cases.js";
 
 export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "allowRead" | "env"> {
   readonly format: "text" | "json";
@@ -229,7 +238,7 @@ async function testRun(
       .runs?.declared(model)
       .find(({ name }) => name === run),
   );
-  const place = { file, model: model.chosen?.name, run, line: source.position(declared.span.start).line };
+  const place = { file, model: model.chosen?.name, run, line: lineInSpec(declared.span, source) };
   const end = reasonForEnd(undefined, signal);
   if (end !== undefined) return { ...notRun(place, end), hasRun: true, isUndecided: true };
   const result = await followRun(run, model, { time: command.time }, signal);
@@ -239,7 +248,7 @@ async function testRun(
   const failures = misfit === undefined ? [] : [formatMisfit(misfit, result)];
   const outcome = {
     ...place,
-    line: misfit?.line ?? place.line,
+    line: misfit === undefined || misfit.file ? place.line : misfit.line,
     failures,
     counts: undefined,
     steps: counts.steps,

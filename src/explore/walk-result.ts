@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { lineAt } from "../base/sources/locate.js";
 import { grantHolds } from "../check/outcome/grant-holds.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { LAST_STATE } from "../report/claims.js";
@@ -59,7 +60,7 @@ export function runResult(
   const { reason, line, message, details } = followed;
   const misfit = {
     reason,
-    line: stepper.model.source.position(line.span.start).line,
+    ...lineAt(stepper.model.source, line.span.start),
     text: line.text,
     message,
     details,

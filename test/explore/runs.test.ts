@@ -203,6 +203,24 @@ describe("a run", () => {
     );
   });
 
+  it("counts as a reader of a variable", () => {
+    const spec = "spec S\nvar n: 0..1 = 0\nprocess P { var k: 0..1 = 0  a: n := 1  k := 1 }";
+    expect(compile(spec).diagnostics).toHaveLength(2);
+    expect(compile(`${spec}\nrun r { P  expect n == P.k }`).diagnostics).toEqual([]);
+  });
+
+  it.each([
+    ["run r {\n  P(Node#1): ask → wait\n  P.wait\n}", "this is not a line of a run"],
+    ["run r in model m {\n  expct boss == Node#1\n}", "did you mean `expect`?"],
+    ["run r {\n  until\n}", "this is not a line of a run"],
+    ["run r in m {\n  P\n}", "this is not the head of a run"],
+    ["run r {\n  expect boss = Node#1\n}", "compare values with `==`"],
+    ["invariant I: boss == Node#1", "is only a name in traces"],
+  ])("has one syntax error in %j", (text, expected) => {
+    const found = compile(`${NET}\nmodel m { }\n${text}`).diagnostics.map(({ message, hint }) => `${message} ${hint}`);
+    expect(found).toEqual([expect.stringContaining(expected)]);
+  });
+
   it("is formatted where it stands, with its comments", () => {
     const text = `spec S
 

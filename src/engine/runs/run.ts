@@ -55,6 +55,8 @@ export interface RunVerdict {
     | {
         readonly reason: MisfitReason;
         readonly line: Count;
+        /** Present if the line is in a part of the spec. */
+        readonly file?: string | undefined;
         /** The line as written. */
         readonly text: string;
         readonly message: string;

@@ -4,6 +4,7 @@ import { formatClaimName } from "../claims.js";
 import { formatOneLine } from "../explain-violation.js";
 import { joinWords, pluralize } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
+import { formatLine } from "../source-excerpt.js";
 import { formatChoices, formatStep } from "../step.js";
 import type { Style } from "../style.js";
 import { firstTraceOf } from "../titled-traces.js";
@@ -32,9 +33,9 @@ export function formatMisfit(misfit: NonNullable<RunVerdict["misfit"]>, result: 
 }
 
 /** `line 12, Take(1): this step is not enabled`, with the details below it. */
-function formatMisfitLines({ line, text, message, details }: NonNullable<RunVerdict["misfit"]>): string[] {
+function formatMisfitLines({ text, message, details, ...place }: NonNullable<RunVerdict["misfit"]>): string[] {
   return [
-    `line ${line}, \`${formatOneLine(text)}\`: ${sanitize(message)}`,
+    `${formatLine(place)}, \`${formatOneLine(text)}\`: ${sanitize(message)}`,
     ...details.map((each) => `  ${sanitize(each)}`),
   ];
 }

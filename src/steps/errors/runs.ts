@@ -6,6 +6,8 @@ import type { Name } from "../syntax/ast.js";
 
 /* E066x: runs. */
 
+const WORDS = ["expect", "refused", "fails", "lose"];
+
 /** A hint lists no more names than this. */
 const MAX_LISTED = 12;
 
@@ -33,10 +35,10 @@ export function runTooLong(span: Span): Diagnostic {
 }
 
 export function unknownStepOfRun({ text, span }: Name, steps: readonly string[]): Diagnostic {
-  const isWord = ["expect", "refused", "fails", "lose"].includes(text);
+  const isWord = WORDS.includes(text);
   const hint = isWord
     ? `write a blank after \`${text}\`, and go on in the same line`
-    : choiceHint(text, steps, "declare it");
+    : (suggestionHint(text, [...steps, "until", ...WORDS]) ?? choiceHint(text, steps, "declare it"));
   return error("E0661", span, `there is no step \`${text}\``, { hint });
 }
 

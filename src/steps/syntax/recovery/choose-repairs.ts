@@ -26,6 +26,7 @@ import {
   varsWithoutValue,
 } from "./mistakes/procedures.js";
 import { progressLines } from "./mistakes/progress.js";
+import { runLines } from "./mistakes/runs.js";
 import {
   bodiesWithoutBraces,
   calledSteps,
@@ -226,6 +227,7 @@ function lineAt(failure: ParseFailure, index: number): readonly Token[] {
 
 /** Tables of phrases, and code for what no pattern of tokens describes. Where two get equally far, the first wins. */
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
+  runLines,
   lineNumbers,
   OPTIONAL_TYPES,
   reservedWordsDeclared,

@@ -102,10 +102,12 @@ export class ParseFailure {
 
   /** The keyword of the declaration with the failing token, after modifiers. */
   get head(): Token | undefined {
-    return this.tokens.findLast(
+    const head = this.tokens.findLastIndex(
       ({ kind, text }, index) =>
         index < this.index && kind === "word" && DECLARATION_WORDS.has(text) && this.depthAt(index - this.index) === 0,
     );
+    // `run r in model m`
+    return this.tokens[this.tokens[head - 3]?.text === "run" && this.tokens[head - 1]?.text === "in" ? head - 3 : head];
   }
 
   /** Returns the index of the last of these words before the token at a distance, or -1. */

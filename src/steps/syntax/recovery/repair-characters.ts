@@ -32,6 +32,7 @@ import { isAfterBranch, isPlainNegation, repairSpread } from "./exact-rewrites.j
 import { hintOnCharacter, nativeSign } from "./foreign-signs.js";
 import { lacksOperand, repairJunction } from "./junction-lists.js";
 import { regroupsItems } from "./list-items.js";
+import { tokensInRuns } from "./mistakes/runs.js";
 import type { RepairedToken } from "./parse-failure.js";
 import { applyEdits, type Edit, type TracedText, tracedText } from "./repaired-text.js";
 
@@ -84,8 +85,12 @@ function repairTokens(text: string, isInString = false): readonly RepairedToken[
   const code: Token[] = [];
   let from = 0;
   const { tokens } = scan(text);
+  const inRuns = tokensInRuns(tokens);
   for (const [index, token] of tokens.entries()) {
-    if (token.span.start < from) continue;
+    // A run names steps and values as traces print them.
+    const isOfTrace =
+      inRuns.has(token) && (token.text === "→" || (token.text === "#" && symmetricValueAt(text, token.span.start)));
+    if (token.span.start < from || isOfTrace) continue;
     if (token.kind === "string" && ["says", "marks", "by", "else"].includes(tokens[index - 1]?.text ?? ""))
       found.push(...repairTemplate(token.text, token.span.start));
     const repaired = repairJunction(text, tokens, index) ?? repairToken(text, token, isInString);

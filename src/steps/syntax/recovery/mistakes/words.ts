@@ -53,7 +53,7 @@ export function misspeltKeywords(failure: ParseFailure): readonly Repair[] {
     const declaration = isFormula
       ? "property"
       : isTopLevel && isNew
-        ? suggest(text, [...DECLARATION_WORDS, "progress", "linearizable"])
+        ? suggest(text, [...DECLARATION_WORDS, "progress", "linearizable", "run"])
         : undefined;
     const repairs: (readonly [string | undefined, (word: string) => Repair["diagnostic"]])[] = [
       [isNew && errors.isReserved(lower) ? lower : undefined, (word) => errors.foreignSymbol(span, text, word)],
