@@ -1,5 +1,6 @@
 import { Source } from "../../base/source.js";
 import { parse } from "./parse.js";
+import { scan, type Token } from "./tokens.js";
 
 export interface DeclaredRun {
   readonly name: string;
@@ -9,6 +10,10 @@ export interface DeclaredRun {
 
 /** Returns the runs in a text without compiling it. A text with syntax errors has none. */
 export function declaredRuns(text: string): readonly DeclaredRun[] {
-  const { spec } = /\brun\s/.test(text) ? parse(new Source("", text)) : {};
+  // Most specs have no run, and a scan takes far less time than a parse.
+  const { tokens } = scan(text);
+  const mayBeHead = ({ text: word }: Token, at: number): boolean =>
+    word === "run" && tokens[at + 1]?.kind === "word" && ["{", "in"].includes(tokens[at + 2]?.text ?? "");
+  const { spec } = tokens.some(mayBeHead) ? parse(new Source("", text)) : {};
   return (spec?.runs ?? []).map(({ name, model }) => ({ name: name.text, model: model?.text }));
 }
