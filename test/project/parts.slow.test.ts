@@ -31,7 +31,7 @@ test("`test` takes the models of a part, and fails for a part that no spec inclu
 
 test("`test` takes a run of a part", () => {
   const { run } = project({ "models.steps": `${FILES["models.steps"]}run far in model short { Up  Up }\n` });
-  expect(run("test", ".")).toMatchObject({ status: 1, stdout: expect.stringContaining("models.steps:5") });
+  expect(run("test", ".")).toMatchObject({ status: 1, stdout: expect.stringContaining("line 5 of models.steps") });
 });
 
 test("a saved run has all parts", () => {
