@@ -94,11 +94,12 @@ describe.each(TRACED_SPECS)("%s", (file) => {
       const dots = lines.map((line) => line.search(/[●╳]/)).filter((at) => at >= 0);
       const steps = taken.map(({ state }) => present(trace.states[state]?.step));
       inLanguage(trace.language, () => {
-        const { participants } = drawSpaceTime(trace);
+        const { participants, aliases } = drawSpaceTime(trace);
         expect(dots.map((at) => participants[lanes.indexOf(at)])).toEqual(expected);
         // The explorer colours its lists of steps by this function.
         expect(steps.map(laneFinder(trace))).toEqual(expected);
-        expect(steps.map(laneOf)).toEqual(expected);
+        // Only the trace shows which actions are one party.
+        expect(steps.map(laneOf).map((lane) => aliases.get(lane) ?? lane)).toEqual(expected);
       });
     }
   });
