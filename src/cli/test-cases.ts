@@ -50,7 +50,7 @@ export class TestFile {
     private readonly read: typeof readSpec,
   ) {}
 
-  /** Reads the files, and leaves out libraries. Their models and runs, in order, are distributed among the shards in turn. */
+  /** Reads the files, and leaves out libraries. Their models and runs are dealt to the shards in turn. */
   static all(
     paths: readonly string[],
     configs: readonly string[],
