@@ -40,11 +40,9 @@ export interface AliasSymbol {
 }
 
 /** A model or a run. Each kind has a namespace of its own. */
-export interface SectionSymbol {
-  readonly kind: "model" | "run";
-  readonly name: string;
-  readonly declaration: ast.ModelDeclaration | ast.RunDeclaration;
-}
+export type SectionSymbol =
+  | { readonly kind: "model"; readonly name: string; readonly declaration: ast.ModelDeclaration }
+  | { readonly kind: "run"; readonly name: string; readonly declaration: ast.RunDeclaration };
 
 export type Named = AnySymbol | LabelSymbol | BranchSymbol | FieldSymbol | AliasSymbol | SectionSymbol;
 

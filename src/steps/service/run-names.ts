@@ -34,9 +34,10 @@ export function branchesOfRuns(steps: readonly StepOfRun[]) {
 /** Returns the names of models and runs, and the uses of models. */
 export function sectionsIn({ spec }: ResolvedSpec, runs: readonly ast.RunDeclaration[]): readonly Occurrence[] {
   const models = declarationsOf(spec.declarations, "model");
-  const symbols = [...models, ...runs].map(
-    (declaration): SectionSymbol => ({ kind: declaration.kind, name: declaration.name.text, declaration }),
-  );
+  const symbols = [
+    ...models.map((declaration): SectionSymbol => ({ kind: "model", name: declaration.name.text, declaration })),
+    ...runs.map((declaration): SectionSymbol => ({ kind: "run", name: declaration.name.text, declaration })),
+  ];
   const uses = [
     ...models.flatMap(({ base, comparison }) => [base, comparison?.model]),
     ...runs.map((run) => run.model),

@@ -38,7 +38,10 @@ export function errorsInRuns(whole: ast.Spec, compile: Compiler, source: Source)
     const compiled = model && declared && compileRun(model, declared);
     return compiled !== undefined && "diagnostics" in compiled ? compiled.diagnostics : [];
   });
-  return found.map(({ source: file, ...rest }) => (file?.name === source.name ? rest : { ...rest, source: file }));
+  return found.map((each): Diagnostic => {
+    const { source: file, ...rest } = each;
+    return file?.name === source.name ? rest : each;
+  });
 }
 
 /**
