@@ -187,7 +187,8 @@ function check(): Command {
     )
     .action((file: string | undefined, flags) => {
       if (file === undefined && flags.resume === undefined) command.error("error: missing required argument 'file'");
-      if (flags.run !== undefined) return run(async () => (await import("./runs/check-run.js")).checkRun)(file, flags);
+      if (file !== undefined && flags.run !== undefined)
+        return run(async () => (await import("./runs/check-run.js")).checkRun)(file, flags);
       return run(async () => (await import("./check.js")).runCheck)(file, { ...flags, claims: flags.claim });
     });
 }

@@ -55,7 +55,7 @@ import {
 } from "./test-cases.js";
 
 export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "allowRead" | "env"> {
-  readonly format: "text" | "json";
+  readonly format?: "text" | "json";
   readonly junit: string | undefined;
   /** Seconds for each model. */
   readonly time: number | undefined;
