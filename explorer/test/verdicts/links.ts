@@ -43,7 +43,7 @@ export async function expectStatedFailures(folder: "examples" | "specs"): Promis
   expect([...shown].sort(), "the rows of links.tsv").toEqual(stated.sort());
 }
 
-function allLinks(): Link[] {
+export function allLinks(): Link[] {
   const pages = projectFiles().filter((path) => /^(README|specs\/README|docs\/.*)\.md$/.test(path));
   const linking = pages.filter((page) => /(specs|examples)\//.test(textOf(page)));
   const cards = ALGORITHMS.map(({ title, spec, failing }) => ({

@@ -1,0 +1,41 @@
+import { describe, expect, it } from "vitest";
+import { textOf } from "../../../test/support/models.js";
+import { chromium, expectText, expectVerdict, openBrowser } from "../open-browser.js";
+import { allLinks } from "./links.js";
+
+const PAGE = "docs/algorithms/arc.md";
+
+/** For each link to a right model: words of its caption, and the sentence of its last step. */
+const STORIES: Record<string, readonly [caption: string, last: string]> = {
+  "examples/byzantine.steps?run=outvoted&scene": ["Michael lies to Zoe", "John hears from Michael"],
+  "examples/seven_generals.steps?run=two_traitors&scene": ["both lie", "the reports on general 6"],
+  "examples/faulty_bus.steps": ["all four use high", "computer 4 tells the others"],
+  "examples/cap.steps": ["The road is open", "returns the new value"],
+  "examples/partial_cut.steps": ["East never stands", "East hears of West’s election"],
+  "examples/dijkstra.steps": ["only P(2) enters", "finds the flag of P(1) down"],
+  "examples/bakery.steps": ["P(1) wins the tie", "P(2) thinks that P(1) is away"],
+  "examples/clocks.steps": ["P(2) is behind", "receives at time 11"],
+  "examples/ties.steps": ["Their names decide", "By name, Anna is first"],
+  "examples/announcements.steps": ["everybody keeps it", "Zoe hears that John is on duty"],
+  "examples/rumour.steps": ["all five hear it", "Harald hears it for the first time"],
+};
+
+describe.skipIf(chromium === undefined)("a link of the course", () => {
+  const opened = openBrowser("/");
+  const targets = new Set(allLinks().flatMap(({ page, target }) => (page === PAGE ? [target] : [])));
+  const rows = textOf("explorer/test/verdicts/links.tsv").split(/\r?\n/);
+  const failures = new Map(rows.map((row) => row.split("\t")).map(([, , target, claim]) => [target, claim]));
+
+  it("exists for each story", () => {
+    expect(Object.keys(STORIES).filter((target) => !targets.has(target))).toEqual([]);
+  });
+
+  it.each([...targets])("shows its failure or its story: %s", async (target) => {
+    const page = await opened.open(`#${target}`, { viewport: { width: 960, height: 540 } });
+    const story = STORIES[target];
+    await expectVerdict(page).toMatch(story ? /^Holds/ : new RegExp(`^Fails: ${failures.get(target)}`));
+    if (story === undefined) return;
+    await expectText(page, ".run-caption .caption").toContain(story[0]);
+    await expectText(page, ".tab-panel").toContain(story[1]);
+  });
+});
