@@ -7,7 +7,7 @@ import type * as ast from "../syntax/ast.js";
 
 /* Symbols: the meaning of names. Each thing that the spec declares or binds is one object, compared by identity. */
 
-interface Declared<Kind, Declaration> {
+export interface Declared<Kind, Declaration> {
   readonly kind: Kind;
   readonly name: string;
   readonly declaration: Declaration;
