@@ -55,6 +55,28 @@ process P(p in Node) {
   wait: receive m from road[p]
 }`;
 
+describe("a loss", () => {
+  const LINKS = `spec Links
+type Message = Ask(n: 1..2) | Reply(n: 1..2)
+channel link: (1..2, 1..2) of Message max 3, lossy
+action Send { send Ask(1) to link[2, 1]  send Ask(2) to link[2, 1]  send Reply(1) to link[2, 2] }`;
+
+  it.each([
+    ["lose link: Ask", "fits 2"],
+    ["lose link[2, _]", "fits 3"],
+    ["lose link[_, 2]", "fits 1"],
+    ["lose link[_]: Reply", "fits 1"],
+    ["lose link[(2, 1)]: Ask(2)", "fits 1"],
+    ["refused lose link[1, _]\nrefused lose link[_, 1]: Reply", "fits 1"],
+    ["lose link[1, _]", "step at"],
+    ["lose link[2, 2]: Ask", "step at"],
+    ["refused lose link[2, _]: Reply", "refused at"],
+    ["refused lose link[3, _]", "E0662"],
+  ])("may leave out parts of the key, and the fields: %s", async (lines, start) => {
+    expect((await follow(LINKS, `Send\n${lines}`)).slice(0, start.length)).toBe(start);
+  });
+});
+
 describe("a run", () => {
   it.each([
     [LOCK, "", "fits 1: "],

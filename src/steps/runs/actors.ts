@@ -56,10 +56,13 @@ export function readsState(expr: Expr, { definitions }: Model): boolean {
 export function findImpossible(actor: Actor, given: Given, program: Program): string | undefined {
   const { name, binders, key, message, signatures } = actor;
   const elementOf = ({ type }: Expr): Type => (type.kind === "set" ? type.of : type);
-  const types = key ? [key] : binders.flatMap(({ patterns, set }) => patterns.map(() => elementOf(set)));
+  const keys = key?.kind === "tuple" && given.arguments.length > 1 ? key.items : [key];
+  const types = key ? keys : binders.flatMap(({ patterns, set }) => patterns.map(() => elementOf(set)));
   const choices = signatures.flatMap((each) => each.choices);
+  const argumentName = (at: number): string =>
+    key === undefined ? `argument ${at + 1}` : keys.length > 1 ? `part ${at + 1} of the key` : "the key";
   const typed = [
-    ...given.arguments.map((value, at) => ({ what: key ? "the key" : `argument ${at + 1}`, value, of: [types[at]] })),
+    ...given.arguments.map((value, at) => ({ what: argumentName(at), value, of: [types[at]] })),
     { what: "the message", value: given.lost, of: [message] },
     ...given.choices.map(({ name, value }) => {
       const of = choices.filter((each) => each.name === name).map(({ type }) => type);

@@ -20,7 +20,7 @@ import type * as ast from "../syntax/ast.js";
 import { parseRunLines } from "../syntax/parse.js";
 import { runExpressions } from "../syntax/runs.js";
 import { declarationsOf } from "../syntax/visit.js";
-import { compileStep, type RunContext } from "./compile-step.js";
+import { compileStep, lostVariantOf, type RunContext } from "./compile-step.js";
 
 type CompiledRun = ReturnType<Runs<Model, State>["compile"]>;
 
@@ -51,7 +51,10 @@ function refuse(diagnostics: readonly Diagnostic[], source: Source): CompiledRun
 function compileLines(lines: readonly ast.RunLine[], model: Model, source: Source): CompiledRun {
   const excess = lines[limits.runLines.value];
   if (excess !== undefined) return refuse([runTooLong(excess.span)], source);
-  const written = runExpressions({ lines });
+  const variants = lines.flatMap((line) =>
+    "step" in line && lostVariantOf(line.step, model) ? line.step.message : [],
+  );
+  const written = runExpressions({ lines }).filter((expr) => !variants.includes(expr));
   const { model: copy, expressions, diagnostics } = compileExpressions(model, written, source, evaluateConstants, true);
   if (copy === undefined) return { diagnostics };
   const compiled = new Map(written.map((expr, at) => [expr, present(expressions[at])]));

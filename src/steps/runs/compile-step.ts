@@ -7,7 +7,7 @@ import type { WantedStep } from "../../engine/runs/run.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { BRANCH_CHOICE } from "../../typed/interpreter/branch-choice.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
-import type { Expr } from "../../typed/ir/ir.js";
+import type { Expr, Model } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
 import { impossibleStep, unknownPartOfStep, unknownStepOfRun, wrongCountOfArguments } from "../errors/runs.js";
 import { queryOf } from "../queries.js";
@@ -81,6 +81,22 @@ function errorsIn(step: ast.RunStep, { name, binders, key, labels, signatures }:
   ];
 }
 
+/** Returns `Ask` for `lose road: Ask`, if that leaves out the fields. It is then no expression. */
+export function lostVariantOf({ name, message }: ast.RunStep, { channels }: Model): string | undefined {
+  const declared = channels.find((each) => `lose ${each.name}` === name.text)?.message;
+  const type = declared?.kind === "option" ? declared.of : declared;
+  if (message?.kind !== "name" || type?.kind !== "variants") return undefined;
+  return type.variants.find((each) => each.name === message.text && each.fields.length > 0)?.name;
+}
+
+function variantOf(datum: Datum | undefined): string | undefined {
+  return typeof datum === "object" && datum !== null && "variant" in datum ? datum.variant : undefined;
+}
+
+function itemsOf(datum: Datum): readonly Datum[] {
+  return typeof datum === "object" && datum !== null && "tuple" in datum ? datum.tuple : [datum];
+}
+
 function isCrash({ branches }: ast.RunStep): boolean {
   return branches.some(({ text }) => text === CRASH);
 }
@@ -96,12 +112,9 @@ function evaluateStep(step: ast.RunStep, state: State | undefined, { program, ex
     fault ??= result.fault;
     return undefined;
   };
-  const values = step.arguments.map(evaluate);
-  const parts = values.filter((each) => each !== undefined);
-  const isTuple = isLoss(step) && values.length > 1;
   const given = {
-    arguments: isTuple ? [parts.length === values.length ? { tuple: parts } : undefined] : values,
-    lost: evaluate(step.message),
+    arguments: step.arguments.map(evaluate),
+    lost: lostVariantOf(step, program.model) === undefined ? evaluate(step.message) : undefined,
     choices: step.choices.map(({ name, value }) => ({ name: name.text, value: evaluate(value) })),
   };
   return fault ?? given;
@@ -110,9 +123,11 @@ function evaluateStep(step: ast.RunStep, state: State | undefined, { program, ex
 function wantedStep(line: ast.RunStep, actor: Actor, given: Given, program: Program): WantedStep {
   const isAt = (label: ast.Name | undefined, ...names: readonly (string | undefined)[]) =>
     label === undefined || names.includes(label.text);
+  const argumentsOf = (step: TraceStep): readonly Datum[] =>
+    isLoss(line) && given.arguments.length > 1 ? step.arguments.flatMap(itemsOf) : step.arguments;
   const hasArguments = (step: TraceStep): boolean =>
     (step.kind === "lose" ? `lose ${step.name}` : step.name) === actor.name &&
-    given.arguments.every((value, at) => value === undefined || isSame(value, step.arguments[at]));
+    given.arguments.every((value, at) => value === undefined || isSame(value, argumentsOf(step)[at]));
   const mayCrash = actor.signatures.some(({ name }) => name === `${actor.name}.${CRASH}`);
   const begins = (step: TraceStep): boolean =>
     hasArguments(step) &&
@@ -122,11 +137,13 @@ function wantedStep(line: ast.RunStep, actor: Actor, given: Given, program: Prog
     line.branches.every(({ text }) => (step.isCrash && text === CRASH) || step.branches?.includes(text));
   const hasChoice = ({ bindings }: TraceStep, { name, value }: Given["choices"][number]): boolean =>
     bindings.some((each) => each.name === name && isSame(each.value, value));
+  const variant = lostVariantOf(line, program.model);
   const fits = (step: TraceStep): boolean =>
     begins(step) &&
     // Under `memory`, a part that does not finish its step has not gone to any label.
     (step.isUnfinished ? line.to === undefined : !line.isUnfinished && isAt(line.to, step.to, step.written?.to)) &&
     hasBranches(step) &&
+    (variant === undefined || variant === variantOf(step.messages[0]?.message)) &&
     (given.lost === undefined || isSame(given.lost, step.messages[0]?.message)) &&
     given.choices.every((choice) => hasChoice(step, choice));
   const mayFit = (step: TraceStep): boolean =>

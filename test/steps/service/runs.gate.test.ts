@@ -110,3 +110,11 @@ test.each([
   const items = opened(marked.replace("‸", "")).completion(uri, positionOf(marked, "‸"));
   expect(items.map(({ label }) => label)).toEqual(labels);
 });
+
+test("a loss may leave out the fields of its message", () => {
+  const spec = "spec Loss\ntype M = Ask(n: 1..2)\nchannel c: bool of M, lossy\naction A { send Ask(1) to c[true] }\n";
+  const content = `${spec}run r { A  lose c[_]: Ask }\n`;
+  const service = opened(content);
+  expect(service.diagnostics(uri).filter(({ severity }) => severity === 1)).toEqual([]);
+  expect(service.references(uri, positionOf(content, "Ask"))).toHaveLength(3);
+});

@@ -35,7 +35,7 @@ function stepOf(form: Node): RunStep {
   if (form.ctorName === "RunStep_lose") {
     return {
       name: { text: `lose ${nameText(form.child(1))}`, span: cover(spanOf(form.child(0)), spanOf(form.child(1))) },
-      arguments: optional(form.child(2), (key) => listOf(key.child(1)).map(exprOf)) ?? [],
+      arguments: optional(form.child(2), (key) => listOf(key.child(1)).map(stepArgumentOf)) ?? [],
       message: optional(form.child(3), (message) => stepArgumentOf(message.child(1))),
       branches: [],
       choices: [],

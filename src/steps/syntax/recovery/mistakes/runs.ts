@@ -41,7 +41,7 @@ export function runLines(failure: ParseFailure): readonly Repair[] {
   const span = { start: first.span.start, end: Math.max(first.span.end, failure.phraseEnd(first.span.start)) };
   const hint =
     wrong.text === "_"
-      ? "`_` stands for a whole argument or message"
+      ? "`_` stands for a whole argument or message; for any `Ask`, write `lose road: Ask`"
       : meant === undefined || meant === first.text
         ? LINES
         : `did you mean \`${meant}\`?`;
