@@ -19,8 +19,11 @@ export function handoutOf(lab: Lab): string {
   const { text } = source;
   const narration = solutionNarration(lab);
   const omitted = spec.declarations.filter((d) => hidden.includes(d) || narration.includes(d.span));
-  const removed = omitted.map((d) => {
-    const before = spec.declarations[spec.declarations.indexOf(d) - 1] ?? spec.name;
+  // A run describes the solution.
+  const { runs = [] } = spec;
+  const inOrder = [...spec.declarations, ...runs].sort((one, other) => one.span.start - other.span.start);
+  const removed = [...omitted, ...runs].map((d) => {
+    const before = inOrder[inOrder.indexOf(d) - 1] ?? spec.name;
     return withComments(source, d.span, afterComments(text, before.span));
   });
   const marks = marksIn(text)

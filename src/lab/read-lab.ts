@@ -84,7 +84,9 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
   const all = marksIn(source.text).filter(({ word }) => word !== "accept");
   const marks = all.flatMap((mark) => {
     const { start } = mark.span;
-    const below = start < spec.name.span.start ? undefined : spec.declarations.find(({ span }) => span.end > start);
+    const next = start < spec.name.span.start ? undefined : spec.declarations.find(({ span }) => span.end > start);
+    const isOfRun = spec.runs?.some(({ span }) => span.end > start && next && span.start < next.span.start);
+    const below = isOfRun ? undefined : next;
     const problem = problemOf(mark, below, spec, source);
     if (problem !== undefined) report(problem);
     return problem === undefined ? [{ ...mark, below }] : [];
