@@ -55,6 +55,12 @@ process P(p in Node) {
   wait: receive m from road[p]
 }`;
 
+it.each(["crash P(Node#1)", "P(Node#1).crash"])("the hint for `%s` shows how to write a crash", (line) => {
+  const { model, diagnostics } = compile(`${NET}\nrun r {\n  ${line}\n}`);
+  const [first] = model === undefined ? diagnostics : runErrors(model);
+  expect(first?.hint).toContain("`P(1) (crash)`");
+});
+
 describe("a loss", () => {
   const LINKS = `spec Links
 type Message = Ask(n: 1..2) | Reply(n: 1..2)

@@ -35,11 +35,14 @@ export function runTooLong(span: Span): Diagnostic {
 }
 
 export function unknownStepOfRun({ text, span }: Name, steps: readonly string[]): Diagnostic {
+  const message = `there is no step \`${text}\``;
+  if (text === "crash")
+    return error("E0661", span, message, { hint: "write the crash of a process as `P(1) (crash)`" });
   const isWord = WORDS.includes(text);
   const hint = isWord
     ? `write a blank after \`${text}\`, and go on in the same line`
     : (suggestionHint(text, [...steps, "until", ...WORDS]) ?? choiceHint(text, steps, "declare it"));
-  return error("E0661", span, `there is no step \`${text}\``, { hint });
+  return error("E0661", span, message, { hint });
 }
 
 export function unknownPartOfStep(

@@ -8,7 +8,7 @@ import { isRunHead } from "../split-declarations.js";
 const WORDS = ["until", "expect", "refused", "fails"];
 
 const LINES =
-  "a line is a step such as `Take(1, _)`, `P(1): ask -> give` or `lose road`, " +
+  "a line is a step such as `Take(1, _)`, `P(1): ask -> give`, `P(1) (crash)` or `lose road`, " +
   "or `until p`, `expect p`, `refused STEP` or `fails Claim`";
 
 /** Returns the tokens between the braces of runs. */
