@@ -62,7 +62,7 @@ describe.skipIf(chromium === undefined)("a run of the spec", () => {
 
   it("has its first state beside it, if it is random", async () => {
     const text = `spec Relay
-      var isFaulty in bool
+      var isFaulty: bool in {false, true}
       var sent: bool = false
       done when sent
       action Send { when not sent  sent := true }
