@@ -48,6 +48,7 @@ import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { compileSpec, specError } from "./compile.js";
 import type { Counterexample, FirstState } from "./induction.js";
+import { inPageWords } from "./page-words.js";
 import { placeIn, type SpecError } from "./spec-error.js";
 import { isAsBundled } from "./spec-files.js";
 
@@ -342,7 +343,9 @@ function outcomeOf(
   return {
     name: formatClaimName(claim),
     status,
-    text: isAllowedDeadlock(claim) ? "not checked: turned off" : formatOutcome(claim, name, selection) + busyWait,
+    text: isAllowedDeadlock(claim)
+      ? "not checked: turned off"
+      : inPageWords(formatOutcome(claim, name, selection)) + busyWait,
     isQualified: status !== "fails" && busyWait !== "",
     trace,
     failure: status === "fails" ? { violated: claim.name, why: claim.why, history: claim.history } : undefined,
@@ -369,7 +372,7 @@ function describeWeakness({ name, trace, why, induction }: ClaimResult, all: rea
 }
 
 function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): readonly string[] {
-  const given = [reason, induction?.error?.message].filter((each) => each !== undefined);
+  const given = [reason && inPageWords(reason), induction?.error?.message].filter((each) => each !== undefined);
   if (trace === undefined) return given;
   const { loop, arbitrary, states } = trace;
   const witnesses = why?.bindings.length ? ` for ${formatBindings(why.bindings)}` : "";

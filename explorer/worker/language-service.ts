@@ -10,6 +10,7 @@ import {
   type TextPosition,
 } from "everystep";
 import type { SpecInput } from "../types.js";
+import { inPageWords } from "./page-words.js";
 import { MAX_FIXES } from "./spec-error.js";
 import { filesOf } from "./spec-files.js";
 
@@ -47,7 +48,7 @@ export async function diagnose(spec: SpecInput): Promise<Diagnosed> {
   await open(spec);
   const key = JSON.stringify([workspace, spec.text, spec.model]);
   if (latest?.key === key) return latest.diagnosed;
-  const diagnostics = service.diagnostics(spec.file);
+  const diagnostics = service.diagnostics(spec.file).map((each) => ({ ...each, message: inPageWords(each.message) }));
   const end = diagnostics[MAX_FIXES - 1]?.range.start ?? { line: spec.text.split("\n").length, character: 0 };
   const fixes = service.codeActions(spec.file, { start: { line: 0, character: 0 }, end });
   latest = { key, diagnosed: { diagnostics, fixes } };

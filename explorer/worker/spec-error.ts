@@ -1,6 +1,7 @@
 import type { Diagnostic, TextRange } from "everystep";
 import { rangeOf } from "../../src/base/editor/positions.js";
 import type { Source, Span } from "../../src/base/source.js";
+import { inPageWords } from "./page-words.js";
 
 /** An error, a finding or a note, as the page lists it. */
 export interface SpecError {
@@ -35,5 +36,5 @@ export function describeDiagnostic(
   placeOf: (span: Span | undefined, source: Source | undefined) => Place,
 ): SpecError {
   const related = notes.map((note) => ({ message: note.message, ...placeOf(note.span, note.source ?? source) }));
-  return { message, code, hint, notes: related, ...placeOf(span, source) };
+  return { message, code, hint: hint && inPageWords(hint), notes: related, ...placeOf(span, source) };
 }
