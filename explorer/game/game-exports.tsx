@@ -23,7 +23,8 @@ export function GameExports({ session, spec, walk }: ExportProps) {
     const opening = session.open(session.spec.peek(), { walk: linked });
     session.isPlaying.value = true;
     showSource();
-    session.line.value = { line: before.split("\n").length, isQuiet: true };
+    // Without the focus, the editor would follow the game back to its last step.
+    session.line.value = { line: before.split("\n").length };
     await opening;
   };
   return (

@@ -42,6 +42,9 @@ export const isAtRun = signal(false);
 /** True while a check without a verdict has advice, and no step is taken. */
 export const isAtAdvice = signal(false);
 
+/** True if the page has opened the spec to show a place in it. The next link gives the scene its width back. */
+export const isSourceNeeded = signal(false);
+
 const isUnfolded = signal(false);
 /** True if the page shows counts, all claims, and the tools for a state. A phone has them in the tab of the steps. */
 export const hasDetails = computed(() => (isNarrow.value ? activeTab.value === "Steps" : isUnfolded.value));
@@ -61,6 +64,7 @@ export function openTab(tab: Tab): void {
 export function restoreTab(name: string | undefined): void {
   view.value = "Space-time";
   hasScene.value = undefined;
+  isSourceNeeded.value = false;
   openTab(TABS.find((tab) => tab === name) ?? "Space-time");
 }
 

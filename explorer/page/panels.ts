@@ -10,6 +10,7 @@ import {
   isCramped,
   isLow,
   isNarrow,
+  isSourceNeeded,
   isWide,
   openTab,
 } from "./layout.js";
@@ -43,7 +44,8 @@ export function isVisible(panel: Panel): boolean {
     return (choice ?? (!isRoomNeeded || hasDetails.value)) === true;
   }
   // The scene shows the state itself, and needs the width of a projector.
-  const givesWay = tab === "Scene" && (panel === "State" ? !hasDetails.value : panel === "Spec" && isCramped.value);
+  const isSpecInTheWay = panel === "Spec" && isCramped.value && !isSourceNeeded.value;
+  const givesWay = tab === "Scene" && (panel === "State" ? !hasDetails.value : isSpecInTheWay);
   if (!isNarrow.value) return PANELS.includes(panel) && (choice ?? !givesWay) !== false;
   if (panel === "Result") return ["Spec", "Space-time", "Scene", "Steps"].includes(tab);
   return tab === (panel === "Spec" ? "Spec" : "Steps");
@@ -55,6 +57,7 @@ export function togglePanel(panel: Panel): void {
 
 export function showSource(): void {
   openTab("Spec");
+  if (!isSourceVisible.peek()) isSourceNeeded.value = true;
   if (!isSourceVisible.peek()) togglePanel("Spec");
 }
 

@@ -39,6 +39,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, "Write as run").click();
     await expectText(page, ".cm-content").toMatch(/run game1 in model three \{.*Hear\(Michael\).*fails Obedience/);
     await expectText(page, ".game-bar > p").toContain("You broke Obedience");
+    await poll(() => page.locator(".cm-focused").count()).toBe(1);
   });
 
   it("fails to break the four, and becomes a link", async () => {
