@@ -49,7 +49,11 @@ export function Offer({ name, choices, isDirect, startsOpen = false, note, badge
     // Escape returns the focus to where it was when the list opened.
     button.current.focus();
     list.current.showPopover();
-    placeBeside(list.current, button.current.getBoundingClientRect());
+    const place = () =>
+      list.current && button.current && placeBeside(list.current, button.current.getBoundingClientRect());
+    place();
+    // As a game starts, the verdict above the button goes away.
+    requestAnimationFrame(place);
     list.current.querySelector<HTMLElement>("button:enabled")?.focus();
   }, [isOpen.value]);
   return (
