@@ -9,15 +9,15 @@ const PAGE = "docs/algorithms/arc.md";
 const STORIES: Record<string, readonly [caption: string, last: string]> = {
   "examples/byzantine.steps?run=outvoted&scene": ["Michael lies to Zoe", "John hears from Michael"],
   "examples/seven_generals.steps?run=two_traitors&scene": ["both lie", "the reports on general 6"],
-  "examples/faulty_bus.steps": ["all four use high", "computer 4 tells the others"],
+  "examples/faulty_bus.steps?run=outvoted&scene": ["all four use high", "computer 4 tells the others"],
   "examples/cap.steps": ["The road is open", "returns the new value"],
   "examples/partial_cut.steps": ["East never stands", "East hears of West’s election"],
   "examples/dijkstra.steps": ["only P(2) enters", "finds the flag of P(1) down"],
   "examples/bakery.steps": ["P(1) wins the tie", "P(2) thinks that P(1) is away"],
   "examples/clocks.steps": ["P(2) is behind", "receives at time 11"],
   "examples/ties.steps": ["Their names decide", "By name, Anna is first"],
-  "examples/announcements.steps": ["everybody keeps it", "Zoe hears that John is on duty"],
-  "examples/rumour.steps": ["all five hear it", "Harald hears it for the first time"],
+  "examples/announcements.steps?run=john_takes_over&scene": ["everybody keeps it", "Zoe hears that John is on duty"],
+  "examples/rumour.steps?run=everybody_hears&scene": ["all five hear it", "Harald hears it for the first time"],
 };
 
 describe.skipIf(chromium === undefined)("a link of the course", () => {
