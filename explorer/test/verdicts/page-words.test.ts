@@ -9,5 +9,5 @@ it.each([
 ])("gives no command of the terminal as the hint for %j", async (text, hint) => {
   const spec = { file: "a.steps", text, model: undefined, constants: {} };
   expect((await listErrors(spec)).map((each) => each.hint)).toContain(hint);
-  expect(JSON.stringify(await diagnose(spec))).not.toContain("`everystep ");
+  expect(JSON.stringify((await diagnose(spec)).diagnostics)).not.toContain("`everystep ");
 });
