@@ -12,7 +12,7 @@ import type { MenuGroup, MenuItem } from "./menu.js";
  */
 
 const groups = [
-  { title: "Tutorial", folder: "examples" },
+  { title: "The guide", folder: "examples" },
   { title: "TLA+ and PlusCal", folder: "examples/tla", ending: ".tla" },
   { title: "Exercises", folder: "docs/teaching/labs" },
   { title: "More algorithms", folder: "specs" },

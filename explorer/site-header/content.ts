@@ -2,7 +2,7 @@
 
 /** Addresses start at the root of the site. A narrow screen has only the main links. */
 export const SITE_LINKS = [
-  { title: "Tutorial", address: "manual/tutorial/index.html", rank: "minor" },
+  { title: "Guide", address: "manual/tutorial/index.html", rank: "minor" },
   { title: "Manual", address: "manual/index.html", rank: "main" },
   { title: "Install", address: "manual/install.html", rank: "minor" },
   { title: "Explorer", address: "explorer.html", rank: "main" },

@@ -277,7 +277,8 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     const page = await open(linkTo(hostile));
     await expectVerdict(page).toBe("Fails: Same.");
     await poll(() => page.locator(".trace li").last().textContent()).toContain("<img src=x");
-    expect(await page.locator("img, body script").count()).toBe(0);
+    // The editor puts empty images around a folded sentence.
+    expect(await page.locator("img:not(.cm-widgetBuffer), body script").count()).toBe(0);
     expect(await page.evaluate("window.hurt")).toBeUndefined();
   });
 

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readdirSync, realpathSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { languageOfFile } from "../engine/language.js";
 import { attempt } from "../node/attempt.js";
@@ -12,7 +12,7 @@ import { withShortPaths } from "../report/sharing/short-paths.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { type ExplorerSpec, FollowedModule, FollowedSpec } from "./explorer-spec.js";
 import { linkBaseOfEnvironment, ONE_FILE_PAGE } from "./format-html.js";
-import { type PageServer, servePage } from "./page-server.js";
+import { filesIn, type PageServer, servePage } from "./page-server.js";
 import { writeError, writeOut } from "./terminal.js";
 
 export interface ExploreCommand extends SpecOptions {
@@ -26,7 +26,9 @@ export interface ExploreCommand extends SpecOptions {
 
 /** The built explorer. */
 const SITE = new URL("../site/", import.meta.url);
-const PICTURES = new URL("../../docs/pictures/", import.meta.url);
+const PACKAGE = new URL("../../", import.meta.url);
+/** The package has these folders once, outside the site. Each comes with its address. */
+const SHARED_FOLDERS = { "docs/pictures/": "/manual/pictures", "specs/": "/specs", "examples/": "/examples" };
 /** Milliseconds between two reads of the files. Polling detects a save in every editor and file system. */
 const INTERVAL = 250;
 /** The default ports. Systems hand out higher ones to other programs, and browsers refuse some lower ones. */
@@ -91,9 +93,10 @@ async function showUntilStopped(address: string, command: ExploreCommand, note: 
  */
 async function serve(given: number | undefined, usual: number, owner = "this file"): Promise<PageServer> {
   const others = new Map([["/one-file.html", fileURLToPath(ONE_FILE_PAGE)]]);
-  // The package has each screenshot once.
-  for (const name of attempt(() => readdirSync(PICTURES)) ?? [])
-    others.set(`/manual/pictures/${name}`, fileURLToPath(new URL(name, PICTURES)));
+  for (const [folder, address] of Object.entries(SHARED_FOLDERS)) {
+    const files = attempt(() => filesIn(fileURLToPath(new URL(folder, PACKAGE)))) ?? [];
+    for (const [path, file] of files) others.set(address + path, file);
+  }
   const listen = (port: number): Promise<PageServer> => servePage(fileURLToPath(SITE), port, others);
   try {
     return await listen(given ?? usual);

@@ -105,7 +105,7 @@ function refuse(response: ServerResponse<IncomingMessage>, status: number, reaso
 }
 
 /** Maps the path of each file in the address to its path on the disk. */
-function filesIn(folder: string): ReadonlyMap<string, string> {
+export function filesIn(folder: string): ReadonlyMap<string, string> {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" });
   return new Map(names.map((name) => [`/${name.replaceAll(sep, "/")}`, join(folder, name)]));
 }

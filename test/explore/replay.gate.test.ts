@@ -279,7 +279,7 @@ describe("several names of steps on a line", () => {
     const before = walk.show();
     expect(await walk.answer("P(1) P(7)")).toMatchObject({
       isError: true,
-      text: expect.stringContaining("no step P(7) after P(1)"),
+      text: expect.stringContaining("argument 1 of `P` is always of the type `0..1`"),
     });
     expect((await walk.answer("P(1) P(1) P(1)")).text).toContain("it is blocked: P(1) at wait");
     expect(walk.show()).toBe(before);

@@ -12,7 +12,8 @@ it("CI runs each file of tests once, in the stage that its ending names", () => 
     return [...(stdout.match(/\S+\.test\.ts$/gm) ?? [])].sort();
   };
   const commands = `${JSON.parse(textOf("package.json")).scripts.test}\n${textOf(".ci/run")}`;
-  const tests = projectFiles().filter((path) => path.endsWith(".test.ts"));
+  // job-queue.slow.test.ts runs the test of the example.
+  const tests = projectFiles().filter((path) => path.endsWith(".test.ts") && !path.startsWith("examples/"));
   const endingIn = (stage?: string) => tests.filter((path) => /\.(gate|slow)\.test\.ts$/.exec(path)?.[1] === stage);
   const expected = [undefined, "gate", "slow"].map((stage) => endingIn(stage).sort());
   expect(commands.match(/(?<=vitest run ).*/g)?.map(list)).toEqual(expected);

@@ -55,10 +55,10 @@ describe("the manual", () => {
 
   it("lists each page in its contents, and begins each that teaches with a picture", () => {
     const chapters = linksOf("docs/tutorial/README.md").filter(({ path }) => path.startsWith("docs/tutorial/"));
-    const listed = [...chapters, ...linksOf("docs/README.md")]
+    const listed = [...chapters, ...linksOf("docs/contents.md")]
       .map(({ path }) => path)
       .filter((path) => path.endsWith(".md"));
-    const own = pages.filter((page) => /^docs\/(?!errors\/|internals\/|teaching\/labs\/|README)/.test(page));
+    const own = pages.filter((page) => /^docs\/(?!errors\/|internals\/|teaching\/labs\/|README|contents)/.test(page));
     expect(own.filter((page) => !listed.includes(page))).toEqual([]);
     // Readers of these two came for a command.
     const settingUp = ["docs/install.md", "docs/editors.md"];
@@ -75,8 +75,14 @@ describe("the manual", () => {
     expect(next).toEqual([...addresses, "algorithms/dijkstra.html"]);
   });
 
+  it("has at most 75,000 words, and 25 links on its front page", () => {
+    const counted = pages.filter((page) => /^docs\/(?!errors\/|internals\/)/.test(page));
+    expect(counted.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(75_000);
+    expect(linksOf("docs/README.md").length).toBeLessThanOrEqual(25);
+  });
+
   it("says in its contents what each page is for", () => {
-    const entries = read("docs/README.md").match(/^ *- .*/gm) ?? [];
+    const entries = read("docs/contents.md").match(/^ *- .*/gm) ?? [];
     expect(entries.length).toBeGreaterThan(30);
     expect(entries.filter((entry) => !/\.md\): \S+ \S/.test(entry))).toEqual([]);
   });

@@ -150,6 +150,8 @@ export function describePackage(clone: string, releases: readonly string[]): voi
       const screenshot = await fetch(new URL("manual/pictures/explorer.webp", address));
       const original = readFileSync(join(clone, "docs/pictures/explorer.webp"));
       expect(original.equals(Buffer.from(await screenshot.arrayBuffer()))).toBe(true);
+      for (const name of ["specs/broken/bakery_no_choosing.steps", "examples/bakery.steps"])
+        expect(await (await fetch(new URL(name, address))).text()).toBe(readFileSync(join(clone, name), "utf8"));
       for (const [name, text] of siteOf(clone)) {
         const served = await (await fetch(new URL(name, address))).text();
         expect(served.replace(/\s+/g, " ") === text, name).toBe(true);

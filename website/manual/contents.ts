@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { addressOf, CONTENTS } from "./addresses.js";
+import { addressOf, CONTENTS, FRONT_PAGE } from "./addresses.js";
 import { read } from "./repository.js";
 
 const TUTORIAL = "docs/tutorial/README.md";
@@ -44,5 +44,5 @@ export function placeOf(address: string, parts: readonly Part[]) {
   );
   const at = order.findIndex((entry) => entry.address === address);
   if (at >= 0) return { part: order[at]?.part, previous: order[at - 1], next: order[at + 1] };
-  return address === addressOf(CONTENTS) ? { next: order[0] } : {};
+  return address === addressOf(FRONT_PAGE) ? { next: order[0] } : {};
 }
