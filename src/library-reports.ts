@@ -72,7 +72,7 @@ function formatAsFigure(
 ): string {
   if (figure === undefined) throw new RangeError("the result has no trace");
   return formatFigure(figure, format, columns, () => {
-    if (figure.variant) throw new RangeError("the result has no trace of this model, but only one of a variant");
+    if (figure.variant) throw new RangeError("the result has no trace of this model, only of an edited copy");
     if (model !== undefined) return model;
     const what = isOfKind(format, "picture") ? `the format ${format}` : "a column that is an expression";
     throw new RangeError(`${what} needs the option \`model\``);

@@ -116,7 +116,7 @@ export class SearchProgress<S> {
   };
 
   #pauseOf({ early, isLowering }: Leader<S>): string | undefined {
-    if (isLowering) return "trying lowered code";
+    if (isLowering) return "trying compiled code";
     return early?.isExamining ? temporalActivityOf(this.#check.model, this.#check.toRefute) : undefined;
   }
 }

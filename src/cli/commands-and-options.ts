@@ -18,7 +18,7 @@ import {
 } from "./command-parts.js";
 import { conform, paths, types } from "./conformance-commands.js";
 import { addExploreOptions } from "./explore-options.js";
-import { formatCommands, formatExamples, formatStatuses, groupItems, groupOptions, TUTORIAL } from "./help-text.js";
+import { formatCommands, formatExamples, formatStatuses, GUIDE, groupItems, groupOptions } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import {
   collect,
@@ -121,7 +121,7 @@ export function createProgram(first?: string): Command {
     .commandsGroup("Tools:")
     .helpCommand("help [command]", "show the help of a command")
     .configureHelp({ subcommandTerm: (command) => command.name(), formatHelp: formatCommands })
-    .addHelpText("after", options + examples + TUTORIAL + checkStatuses);
+    .addHelpText("after", options + examples + GUIDE + checkStatuses);
 }
 
 /** Adds the likely command to commander's message about `everystep bakery.steps`. */
@@ -142,7 +142,7 @@ function check(): Command {
     .option("--max-states <n>", "stop after n states", parseCount)
     .option("--max-depth <n>", "stop at depth n; an initial state has depth 1", parseCount)
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
-    .option("--strict", "fail on findings and doubts; `holds within` is incomplete")
+    .option("--strict", "fail on findings and some warnings; `holds within` exits 3")
     .option("--no-symmetry", "visit every state, without symmetry reduction")
     .option("--reduce", "visit fewer states, with the same verdicts")
     .addOption(
@@ -182,7 +182,7 @@ function check(): Command {
         "everystep check examples/dijkstra.steps --model hasty --why",
         "everystep check examples/clocks.steps --model lazy --format mermaid",
       ) +
-        TUTORIAL +
+        GUIDE +
         checkStatuses,
     )
     .action((file: string | undefined, flags) => {
@@ -202,7 +202,7 @@ function test(): Command {
   return addResourceOptions(command)
     .option("--time <duration>", "limit the check of each model: 30s, 5m", parseDuration)
     .option("--shard <part/parts>", "check one part of the models: 2/4 is the second of four", parseShard)
-    .option("--strict", "fail on doubts, unless the model has `// @accept CODE`")
+    .option("--strict", "fail on findings, unless the model has `// @accept CODE`")
     .addOption(new Option("-f, --format <format>", "write this format").choices(["text", "json"]).default("text"))
     .option("--junit <file>", "write a JUnit report to this file")
     .option("--root <folder>", "read other specs from this folder (default: each spec's)")
@@ -219,7 +219,7 @@ function test(): Command {
         formatStatuses({
           0: "every model has the expected result, and every run fits",
           1: "a model or a run does not",
-          3: "interrupted, or --strict has an open question",
+          3: "interrupted, or --strict has an undecided finding",
         }),
     )
     .action(run(async () => (await import("./test.js")).runTest));

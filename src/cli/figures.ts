@@ -41,7 +41,7 @@ export async function figureOfRun(run: Run, format: FigureFormat, { column = [] 
     }).compilation;
     if (model !== undefined) return { figure, variant: model };
   }
-  writeError("Only a variant of the spec has a trace. Use --format mermaid, or a table without --column.\n");
+  writeError("Only an edited copy of the spec has a trace. Use --format mermaid, or a table without --column.\n");
   return { figure: undefined };
 }
 

@@ -38,7 +38,7 @@ export function formatCommands(command: Command, help: Help): string {
   return new Help().formatHelp(command, Object.assign(help, { visibleOptions: () => [] }));
 }
 
-export const TUTORIAL = "\nTutorial: docs/tutorial/README.md in the package. For TLA+, see docs/tla.md.\n";
+export const GUIDE = "\nThe guide: docs/tutorial/README.md in the package. For TLA+, see docs/tla.md.\n";
 
 /** Formats the exit statuses of a command for its help. Statuses 2 and 4 mean the same for all commands. */
 export function formatStatuses(meanings: { readonly 0: string; readonly 1?: string; readonly 3?: string }): string {

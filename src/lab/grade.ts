@@ -147,7 +147,7 @@ class Grading {
   /** Runs after all that decides the mark, so that it takes no time from that. */
   async #noteRemarks(): Promise<void> {
     for (const [name, { model, values, result }] of this.#checked) {
-      this.options.onStage?.({ model: name, isTest: false, isDecided: true, text: "in the search for remarks" });
+      this.options.onStage?.({ model: name, isTest: false, isDecided: true, text: "in the search for findings" });
       const remarks = await findFurtherRemarks(model, result, this.#remaining());
       if (remarks?.length === 0) continue;
       const known = remarks && (await this.#remarksOfSolution(name, values));

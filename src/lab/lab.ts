@@ -93,4 +93,4 @@ export interface Hint {
 }
 
 /** The note of a right answer whose search for remarks has reached a limit. */
-export const REMARKS_SKIPPED = "too costly for the search for doubts";
+export const REMARKS_SKIPPED = "too costly for the search for findings";

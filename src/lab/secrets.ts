@@ -86,7 +86,7 @@ export class Secrets {
   remark({ code, claims, message }: Remark): string {
     if (this.#hidden.every(({ kind }) => kind === "model")) return message;
     const visible = claims.filter((name) => !this.#hasName(name, "claim", "refines", "linearizable"));
-    return `a check has the remark "${code}"${visible.length === 0 ? "" : ` on ${joinWords(visible)}`}`;
+    return `a check reports "${code}"${visible.length === 0 ? "" : ` on ${joinWords(visible)}`}`;
   }
 
   /** True if the lines of an argument, and their flaws, quote nothing that is hidden. */

@@ -113,7 +113,7 @@ export function formatFinding(finding: Finding): string {
     case "symmetry broken":
       return `the spec breaks the symmetry ${sanitize(finding.name)}, so TLC may miss states: remove \`SYMMETRY\``;
     case "view assumed":
-      return `only one state with each value of the view ${sanitize(finding.name)} was checked and expanded`;
+      return `only one state with each value of the \`VIEW\` ${sanitize(finding.name)} was checked and expanded`;
     case "class not used":
       return `${sanitize(finding.name)} was not used, but TLC would replace definitions of its module with it`;
     case "cut off by a constraint":

@@ -30,7 +30,7 @@ export function formatStrictLines(result: CheckResult, warnings: readonly Warnin
   if (failures.length > 0) return [`${style.bad("Strict")}: ${joinWords(failures)} ${verb} as a failure.`];
   const isOpen = strictStatusOf(remarks) === "incomplete";
   if (!isOpen && result.counts.outside === 0) return [];
-  const cause = isOpen ? "an open question" : "a pass within a constraint";
+  const cause = isOpen ? "an undecided finding" : "a pass within a constraint";
   return [`${style.caution("Strict")}: ${cause} counts as incomplete.`];
 }
 

@@ -214,7 +214,7 @@ describe("a definition that is not checked", () => {
 it("the verdict names a view, which stays a finding", async () => {
   const result = await check(moduleOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2", "VIEW V"));
   expect(result.findings).toMatchObject([{ kind: "view assumed" }]);
-  expect(formatCheck(result, REPORT)).toContain("was visited, up to the view V.");
+  expect(formatCheck(result, REPORT)).toContain("was visited, up to the `VIEW` V.");
   expect(formatCheck(result, REPORT)).not.toContain("Findings");
   expect(formatCheck(result, { ...REPORT, strict: true })).toContain("Findings");
 });

@@ -66,7 +66,7 @@ test("invented remarks are notes by their level, and show nothing that is hidden
   const shown = ["doubt", "open", "caveat", "omen"].map((level) => inventRemark(level, []));
   expect(await notesOn(labWith("done"), client("mine", "done"))).toEqual(shown.map(({ message }) => message));
   expect(await notesOn(labWith("done", "// @hidden"), client("mine", "done"))).toEqual(
-    shown.map(({ code }) => `a check has the remark "${code}" on Ends`),
+    shown.map(({ code }) => `a check reports "${code}" on Ends`),
   );
 });
 

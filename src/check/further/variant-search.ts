@@ -86,7 +86,7 @@ function withStopped(result: CheckResult, { leaveOpen, doubt }: Question): Check
 }
 
 function variantChecker(result: CheckResult, options: InternalOptions, check: Check, clock: Clock): Check {
-  const activity = "checking a variant of the spec";
+  const activity = "checking a copy of the spec";
   // An earlier slice of a resumed check may have reported a failure that it found in this time.
   const hasGrace = !result.exact || options.from !== undefined;
   const grace = hasGrace ? Math.min(GRACE.seconds, GRACE.share * (options.seconds ?? 0)) : 0;

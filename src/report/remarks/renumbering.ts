@@ -51,7 +51,7 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
   const { outcome, variables, channels, variants = [], obstacle, option, states = 0, claims = [], seconds } = attempt;
   const names = formatNames(variables);
   const promise = `may decide the claims ${formatGrowth({ growing: variables, channels })}`;
-  const tried = variants.length > 1 ? ` Variants tried: ${variants.join(", ")}.` : "";
+  const tried = variants.length > 1 ? ` Methods tried: ${variants.join(", ")}.` : "";
   const line = `line ${obstacle?.line}${obstacle?.file === undefined ? "" : ` of ${obstacle.file}`}`;
   const cause = sanitize(`because of ${line}: ${obstacle?.reason}`);
   switch (outcome) {

@@ -164,7 +164,7 @@ function compileLeaf({ evaluator, heap }: Machine, { name, span }: Named, term: 
   return () => {
     const value = code();
     if (isStorable(heap, value)) return value;
-    const message = `the view \`${name}\` has an infinite value, so it cannot identify a state`;
+    const message = `the \`VIEW\` ${name} has an infinite value, so it cannot identify a state`;
     throw new EvaluationFault({ kind: "limit", span, message, parts: [] });
   };
 }

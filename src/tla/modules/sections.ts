@@ -26,7 +26,7 @@ const REFUSED: Readonly<Record<string, readonly (string | undefined)[]>> = {
   CONSTRAINT: [undefined, undefined, "list it under `ACTION_CONSTRAINT`", "to check it, list it under `PROPERTY`"],
   ACTION_CONSTRAINT: [undefined, undefined, undefined, "to check it, list it under `PROPERTY`"],
   _POSSIBLE: [undefined, undefined, undefined, "it takes conditions on one state or step"],
-  VIEW: [undefined, undefined, "a view is a value of one state", "a view is a value of one state"],
+  VIEW: [undefined, undefined, "a `VIEW` is a value of one state", "a `VIEW` is a value of one state"],
 };
 
 /** Finds the definitions that the sections of a configuration name. `claims` are those of `--claim`. */
