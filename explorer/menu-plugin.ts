@@ -20,6 +20,7 @@ const groups = [
   { title: "Algorithms without bounds", folder: "specs/proofs" },
   { title: "Algorithms with one fault", folder: "specs/broken" },
   { title: "Bugs of real systems", folder: "specs/bugs" },
+  { title: "Recipes", folder: "specs/recipes" },
   { title: "Algorithms that TLC checks too", folder: "specs/conformance" },
 ];
 

@@ -8,7 +8,14 @@ import { useSmallBatches } from "../support/small-batches.js";
 useSmallBatches();
 
 const page = textOf("docs/recipes.md");
-const recipes = new Map(filesOf(page).map(({ name, text }) => [name.replace(".steps", ""), text]));
+
+/** Returns the specs that a text shows whole, and those of which it quotes a part. */
+function specsOf(text: string): { name: string; text: string }[] {
+  const quoted = text.match(/(?<=^```steps specs\/recipes\/)\S+/gm) ?? [];
+  return [...filesOf(text), ...quoted.map((name) => ({ name, text: textOf(`specs/recipes/${name}`) }))];
+}
+
+const recipes = new Map(specsOf(page).map(({ name, text }) => [name.replace(".steps", ""), text]));
 
 /** Matches a spec that expects a claim to fail, or has a `reachable`. Other tests run the models. */
 const CAN_FAIL = /^reachable |^model .*\{[^}]*\bfails /m;
@@ -58,7 +65,7 @@ const BUGS: [recipe: string, model: string, claim: string, right: string, wrong:
 describe("the recipes", () => {
   it("each have a spec with a `reachable` or a broken model, and a planted bug", () => {
     for (const section of page.split(/^## /m).slice(1, -1)) {
-      const specs = filesOf(section);
+      const specs = specsOf(section);
       expect(specs, section).not.toEqual([]);
       for (const { text } of specs) expect(text).toMatch(CAN_FAIL);
     }

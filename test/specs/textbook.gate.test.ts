@@ -1,12 +1,27 @@
 import { expect, it } from "vitest";
 import { filesOf } from "../../scripts/manual/blocks.mjs";
-import { check } from "../../src/index.js";
+import { check, remarksOf } from "../../src/index.js";
 import { textOf } from "../support/models.js";
 import { modelOf } from "../support/spec.js";
 
 const files = filesOf(textOf("docs/textbook.md"));
 
-/** The edits that the page describes in words. Its console blocks cover the specs as they stand. */
+/** The verdicts that the page states in words, without a console block. */
+const VERDICTS: [file: string, verdict: string, remark?: string][] = [
+  ["lock.steps", "fails"],
+  ["counter.steps", "holds", "change never visible"],
+  ["broadcast.steps", "holds", "no crash within broadcast"],
+  ["vectors.steps", "fails"],
+  ["semaphore.steps", "holds"],
+];
+
+it.each(VERDICTS)("%s %s", async (file, verdict, remark?: string) => {
+  const result = await check(modelOf(files.find(({ name }) => name === file)?.text ?? ""));
+  expect(result.status).toBe(verdict);
+  if (remark !== undefined) expect(remarksOf(result).map(({ code }) => code)).toContain(remark);
+});
+
+/** The edits that the page describes in words. */
 const EDITS: [file: string, before: string, after: string, verdict: string][] = [
   ["lock.steps", "raise:", "", "holds"],
   ["counter.steps", "inside -= 1", "leave: inside -= 1", "fails"],
