@@ -10,11 +10,12 @@ import { type Exchange, isNotRun, readDocument, shows, withOutputs } from "../su
 export const documents = [
   "README.md",
   "specs/README.md",
+  "skills/everystep/SKILL.md",
   ...readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).map((name) => `docs/${name}`),
 ].filter((name) => name.endsWith(".md"));
 
 /** The pages that a newcomer reads first. The gate runs their commands. */
-export const FIRST_PAGES = /^(README|docs\/(install|verdicts|tutorial\/0[1-7]-.*))\.md$/;
+export const FIRST_PAGES = /^(README|skills\/.*|docs\/(install|verdicts|tutorial\/0[1-7]-.*))\.md$/;
 
 /**
  * `npx everystep` is the built command; anything else that npx could run is not for a document. A proof gets a longer

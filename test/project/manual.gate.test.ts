@@ -81,6 +81,12 @@ describe("the manual", () => {
     expect(linksOf("docs/README.md").length).toBeLessThanOrEqual(25);
   });
 
+  it("has a skill of at most 1,200 words, whose name is that of its folder", () => {
+    const skill = read("skills/everystep/SKILL.md");
+    expect(skill).toMatch(/^---\nname: everystep\ndescription: [^:#\n]{1,1024}\n---\n/);
+    expect(skill.match(/\S+/g)?.length).toBeLessThanOrEqual(1200);
+  });
+
   it("says in its contents what each page is for", () => {
     const entries = read("docs/contents.md").match(/^ *- .*/gm) ?? [];
     expect(entries.length).toBeGreaterThan(30);

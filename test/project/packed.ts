@@ -77,9 +77,9 @@ export function describePackage(clone: string, releases: readonly string[]): voi
       );
       paths = packed[0].files.map((file) => file.path);
       const tops = new Set(paths.map((path) => path.split("/")[0]));
-      expect([...tops].sort()).toEqual(
-        ["CHANGELOG.md", "LICENSE", "README.md", "dist", "docs", "examples", "grammar", "package.json", "specs"].sort(),
-      );
+      const folders = ["dist", "docs", "examples", "grammar", "skills", "specs"];
+      expect([...tops].sort()).toEqual(["CHANGELOG.md", "LICENSE", "README.md", "package.json", ...folders].sort());
+      expect(paths).toContain("skills/everystep/SKILL.md");
       expect(paths).toContain("dist/steps/syntax/generated/everystep.ohm-bundle.js");
       expect(paths.filter((path) => path.includes(".cache"))).toEqual([]);
       expect.soft(packed[0].unpackedSize, "unpacked bytes").toBeLessThan(25_000_000);
