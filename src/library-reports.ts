@@ -107,11 +107,10 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
     }
     const format = formatOf(options, reportFormats);
     if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
-    const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims) });
+    const advice = model && isOfKind(format, "result") ? adviseOnSize(result, model) : [];
+    const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims), advice });
     if (report === undefined) throw new RangeError("the result has no trace");
-    if (format !== "text" || model === undefined) return report;
-    const notes = adviseOnSize(result, model);
-    return report + notes.map((note) => `${note}\n`).join("");
+    return format === "text" ? report + advice.map((line) => `${line}\n`).join("") : report;
   });
 }
 

@@ -115,18 +115,22 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   if (!isOfKind(format, "result")) printVerdict(result, timed, failsAsExpected(result, options.chosen), warnings);
   const drawn = isFigureFormat(format) ? await figureOfRun(run, format, command) : undefined;
   if (drawn?.figure || isOfKind(format, "trace")) writeError(describeFigure(result));
+  // Advice takes time, so only the report that contains it waits for it.
+  const hasAdvice = format === "json" && result.status === "incomplete";
+  const advice = hasAdvice ? await check.explainCut(result, model) : undefined;
   let hasRightColumns = true;
   if (isFigureFormat(format))
     hasRightColumns = printFigure(drawn?.figure, format, command, () => drawn?.variant ?? model);
   else if (format === "html") writeOut(await formatHtml(check.file, compilation, command, result));
-  else printReport(formatResult(result, source, format, options, timed));
+  else printReport(formatResult(result, source, format, { ...options, advice }, timed));
   // The expectations of a model are about its own constants.
   const isOfModel = Object.keys(command.constants ?? {}).length === 0 && command.format !== "json";
   const style = styleFor(command.format === "text" ? process.stdout : process.stderr);
   // It is not known how far the checkpoint of a terminated thread got.
   const stall = termination()?.isSaved ? "" : (check.saved?.explainStall(result, command.time) ?? "");
   const surprises = isOfModel ? formatSurprises(result, model, style) : "";
-  const notes = (await check.explainCut(result, model)) + stall + surprises;
+  const lines = advice ?? (await check.explainCut(result, model));
+  const notes = lines.map((line) => `${line}\n`).join("") + stall + surprises;
   if (notes !== "") (command.format === "text" ? writeOut : writeError)(notes);
   if (check.saved !== undefined && isUnfinished(result)) printResumeHint(check.saved, check, result);
   // The report is already printed, so a run that cannot be saved still has its verdict.

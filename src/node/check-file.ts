@@ -205,7 +205,8 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     const [model, source] = [present(compilation.model), compilation.source];
     const display = { style: plain, source, why: options.why, ...selectionOf(model, check.settings.claims) };
     const warnings = withoutAccepted(compiled.diagnostics, check.settings.pluscal);
-    const notes = (await check.explainCut(result, model)) + (check.saved?.explainStall(result, seconds) ?? "");
+    const advice = await check.explainCut(result, model);
+    const notes = advice.map((line) => `${line}\n`).join("") + (check.saved?.explainStall(result, seconds) ?? "");
     const report = formatCheck(result, { ...display, warnings }) + notes;
     const writer = check.saved?.writer;
     const isUnsaved = writer && !writer.hasSaved && !writer.hasFailed && check.saved?.from?.path !== writer.path;

@@ -211,7 +211,20 @@ Fails, as expected: Both.
       const { stdout, stderr } = check(spec, "--format", "json", "--continue");
       expect(stderr).toBe("");
       expect(violations("check", JSON.parse(stdout))).toEqual([]);
+      expect(JSON.parse(stdout)).not.toHaveProperty("advice");
     }
+  });
+
+  it.each([
+    ["a.steps", long],
+    ["A.tla", "---- MODULE A ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nNext == n' = n + 1\n===="],
+  ])("puts the advice on an incomplete check of %s into its JSON", (name, spec) => {
+    const cwd = folderWith({ [name]: spec, "A.cfg": "INIT Init NEXT Next" });
+    const { status, stdout, stderr } = everystep(["check", name, "--max-states", "200", "--format", "json"], { cwd });
+    const document = JSON.parse(stdout);
+    expect([status, violations("check", document)]).toEqual([3, []]);
+    expect(document.advice).toContainEqual(expect.stringMatching(/^1\. /));
+    expect(stderr).toContain(document.advice.join("\n"));
   });
 
   it("shows with --profile where the time went", () => {

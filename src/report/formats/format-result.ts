@@ -15,13 +15,13 @@ import { formatMermaid } from "./mermaid.js";
 
 /**
  * Formats a result. Undefined if the format contains only a trace and the result has none. Such formats have no
- * profile.
+ * profile. Only JSON contains `advice`: the caller prints it after a text.
  */
 export function formatResult(
   result: CheckResult,
   source: Source | undefined,
   format: FormatOfKind<"result" | "trace">,
-  options: ReportOptions,
+  options: ReportOptions & { readonly advice?: readonly string[] | undefined },
   timed?: TimedProfile,
 ): string | undefined {
   if (isOfKind(format, "trace")) {
@@ -32,7 +32,7 @@ export function formatResult(
     case "text":
       return formatCheck(result, options) + (timed ? formatProfile(timed, options.style) : "");
     case "json":
-      return formatJson(result, source, timed, options.warnings);
+      return formatJson(result, source, timed, options.warnings, options.advice);
   }
 }
 

@@ -58,6 +58,8 @@ export interface CheckDocument
   readonly callCaveat?: Omit<CrashCaveatJson, "kind"> | undefined;
   /** All that qualifies the verdicts, also what the other members have. Omitted if there is nothing. */
   readonly remarks?: readonly RemarkJson[] | undefined;
+  /** For an incomplete check: the lines that say how to reach a verdict, as in the text. Their words may change. */
+  readonly advice?: readonly string[] | undefined;
   readonly constraints: readonly {
     readonly name: string;
     readonly outside: Count;
@@ -153,6 +155,7 @@ export function formatJson(
   source: Source | undefined,
   profile?: Profile & StartupTimes,
   warnings: readonly Warning[] = [],
+  advice: readonly string[] = [],
 ): string {
   const { ownRemarks: _, ...fields } = result;
   const { engine, symmetry } = result;
@@ -166,6 +169,7 @@ export function formatJson(
     crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
     callCaveat: result.callCaveat && toCrashCaveatJson(result.callCaveat, source),
     remarks: toRemarksJson(remarksOf(result, warnings), source),
+    advice: result.status === "incomplete" && advice.length > 0 ? advice : undefined,
     constraints: result.constraints.map(({ example, ...constraint }) => ({
       ...constraint,
       example: example && toTraceJson(example),
