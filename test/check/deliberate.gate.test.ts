@@ -235,13 +235,13 @@ describe("a brief report of TLA+", () => {
 
   it("mentions a view that hides the state which must be possible", async () => {
     const text = "VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2 Ends == x = 3";
-    expect((await reportsOf(text, "VIEW V _POSSIBLE Ends"))[0]).toContain("view V");
+    expect((await reportsOf(text, "VIEW V _POSSIBLE Ends"))[0]).toContain("`VIEW` V");
   });
 
   it("does not mention a view if no verdict rests on it", async () => {
     const [brief, full] = await reportsOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x", "VIEW V");
-    expect(brief).not.toContain("view V");
-    expect(full).toContain("view V");
+    expect(brief).not.toContain("`VIEW` V");
+    expect(full).toContain("`VIEW` V");
   });
 
   it("has one line for all variables that grow", async () => {
