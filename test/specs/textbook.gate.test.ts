@@ -4,7 +4,42 @@ import { check, remarksOf } from "../../src/index.js";
 import { textOf } from "../support/models.js";
 import { modelOf } from "../support/spec.js";
 
-const files = filesOf(textOf("docs/textbook.md"));
+/** Whole specs around the lines of the page's table of traps. */
+const TRAPS = [
+  {
+    name: "counter.steps",
+    text: `spec Counter
+      var inside: int = 0
+      process P(i in 0..1) {
+        cs: inside += 1  assert inside == 1  inside -= 1
+      }`,
+  },
+  {
+    name: "flags.steps",
+    text: `spec Flags
+      var up: 0..1 -> bool = [_: false]
+      fair process P(i in 0..1) {
+        ncs:   either { skip } or { goto done }
+        raise: up[i] := true
+               when not up[1 - i]
+        cs:    up[i] := false  goto ncs
+      }
+      invariant Mutex: not (P(0) at cs and P(1) at cs)`,
+  },
+  {
+    name: "broadcast.steps",
+    text: `spec Broadcast
+      channel inbox: 1..2 of bool
+      process Sender {
+        start: for j in 1..2 { send true to inbox[j] }
+        end:   skip
+        on crash { goto done }
+      }
+      invariant AllOrNone: Sender at done => inbox[1] == inbox[2]`,
+  },
+];
+
+const files = [...filesOf(textOf("docs/textbook.md")), ...TRAPS];
 
 /** The verdicts that the page states in words, without a console block. */
 const VERDICTS: [file: string, verdict: string, remark?: string][] = [
