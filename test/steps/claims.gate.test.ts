@@ -12,6 +12,7 @@ const cases: readonly (readonly [string, readonly string[]])[] = [
   ["model m with M = 4 { holds Inv }", ["E0603 M"]],
   ["model m with N = 4, N = 5 { holds Inv }", ["E0605 N"]],
   ["model m { holds Ivn }", ["E0601 Ivn"]],
+  ["model m { fails deadlock }", ["E0601 deadlock"]],
   ["model m { holds Small }", ["E0601 Small"]],
   ["model m { holds Inv within Inv }", ["E0602 Inv"]],
   ["model m { holds double }", ["E0601 double"]],

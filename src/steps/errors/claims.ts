@@ -19,6 +19,8 @@ export function unknownInModel(
   const message = symbol ? `\`${text}\` is ${describeKind(symbol)}, not a ${kind}` : `there is no ${kind} \`${text}\``;
   const hint = suggestionHint(text, known);
   if (kind === "constraint") return error("E0602", span, message, { hint });
+  if (text === "deadlock" && !symbol)
+    return error("E0601", span, message, { hint: "a model expects a deadlock with the word alone, without `fails`" });
   return error("E0601", span, message, {
     notes: declarationNote(symbol),
     hint: symbol?.kind === "definition" ? `declare \`${claimUse(symbol)}\`, and write \`Name\` here` : hint,
