@@ -4,9 +4,13 @@ import { parseAst } from "vite";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { compareExpectations } from "../../../src/check/expectations.js";
+import { runErrors } from "../../../src/explore/runs/follow.js";
+import { createStepper } from "../../../src/explore/stepper.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { compile } from "../../../src/steps/compile.js";
+import { unknownRun } from "../../../src/steps/errors/runs.js";
 import { steps } from "../../../src/steps/language.js";
+import type { Model } from "../../../src/steps/model.js";
 import { parseMistake } from "../../../src/steps/syntax/recovery/mistake-patterns.js";
 import { CRASHES } from "../../../src/steps/syntax/recovery/mistake-tables/crashes.js";
 import { BODIES, DECLARATIONS, NO_VALUES } from "../../../src/steps/syntax/recovery/mistake-tables/declarations.js";
@@ -31,8 +35,11 @@ import { projectFiles } from "../../support/files.js";
  *
  * - A row that begins with `1 ` has exactly one error.
  * - A spec that begins with `spec S` has no prelude. The comment `// --warn atomicity` turns that warning on.
+ * - The comment `// --run NAME` asks for that run.
+ * - The spec is `main.steps`. A line `// file NAME` begins another file.
  *
- * The result must compile, lose the message, meet its claims and assertions, and have no error in a step.
+ * The result must compile, lose the message, meet its claims and assertions, and have no error in a step. Its runs
+ * must fit.
  */
 
 const PRELUDE = `spec Advice
@@ -68,15 +75,31 @@ function specOf(row: string): string {
   return `${row.startsWith("spec S ") ? "" : PRELUDE}${text.replaceAll("↵", "\n")}\n`;
 }
 
+/** Returns the mistakes in the runs, or else the reasons why they do not fit. */
+async function failuresOfRuns(model: Model, asked: string | undefined): Promise<string[]> {
+  const names = steps.runs?.declared(model).map(({ name }) => name) ?? [];
+  const errors = asked === undefined || names.includes(asked) ? runErrors(model) : [unknownRun(asked, names)];
+  if (errors.length > 0) return errors.map(({ message, hint }) => `${message}\n${hint ?? ""}`);
+  const followed = await Promise.all(names.map((name) => createStepper(model).follow(name)));
+  return followed.flatMap((each) => (each.kind === "fits" ? [] : "message" in each ? each.message : each.kind));
+}
+
 /** Returns all that the user reads about a spec, and the part of it that says that something is wrong. */
-async function messagesAbout(text: string): Promise<{ all: string[]; failures: string[] }> {
+async function messagesAbout(files: string): Promise<{ all: string[]; failures: string[] }> {
+  const [text = "", ...others] = files.split("\n// file ");
+  const read = (path: string): string => {
+    const found = others.find((each) => each.startsWith(`${path}\n`))?.slice(path.length) ?? FILES[path];
+    if (found === undefined) throw new Error("there is no such file");
+    return found;
+  };
   const chosen = text.includes("model one") ? { model: "one" } : {};
   const atomicity = text.includes("// --warn atomicity");
-  const { model, diagnostics } = compile(text, { read: (path) => FILES[path] ?? "", atomicity, ...chosen });
+  const { model, diagnostics } = compile(text, { name: "main.steps", read, atomicity, ...chosen });
   const said = diagnostics.map(({ message, hint }) => `${message}\n${hint ?? ""}`);
   if (model === undefined) return { all: said, failures: said };
   const result = await check(model, { engine: "reference", continue: true });
   const failures = [
+    ...(await failuresOfRuns(model, /\/\/ --run (\w+)/.exec(text)?.[1])),
     ...result.faults.map(({ fault }) => `${fault.message}\n${fault.hint ?? ""}`),
     ...result.claims.flatMap(({ kind, name, status }) =>
       kind === "deadlock" || /^(holds|not selected)/.test(status) ? [] : [`${name} ${status}`],
@@ -144,6 +167,7 @@ const TESTED_ELSEWHERE =
 const WITHOUT_ROW: readonly string[] = [
   // They suggest a command, or no form.
   "`everystep ",
+  "run the command on `",
   "save `MODULE Name`",
   "no reachable `goto",
   "`and` binds tighter",
@@ -155,6 +179,7 @@ const WITHOUT_ROW: readonly string[] = [
   "use `fold` over a set or a range",
   "to run statements for each element",
   "copies the code up to the next label",
+  "a stretch of steps by `until`",
   // The tests of these forms follow them.
   "` before the first label",
   "with a label that no step reads",
@@ -177,6 +202,7 @@ const WITHOUT_ROW: readonly string[] = [
   "sent: when c[i]",
   "before each `send`",
   "for names, declare",
+  "add an `include` of this file there",
 ];
 
 /** Returns the fixed parts of each string with code that is a hint by its place, or that says what to write. */

@@ -278,5 +278,9 @@ describe("an editor with an open part", () => {
   test.each(["main.steps", "gone.steps", "sender.steps"])("reports that %s does not include it", (spec) => {
     const { service, uri } = open("new.steps", { "new.steps": `part of "${spec}"\ninvariant I: got >= 0` });
     expect(service.diagnostics(uri).map(({ code }) => code)).toEqual(["E0242"]);
+    // This is what the hint says.
+    service.open(uri, 'part of "main.steps"\ninvariant I: got >= 0');
+    service.open(uriOf("main.steps"), `${FILES["main.steps"]}\ninclude "new.steps"`);
+    expect(service.diagnostics(uri)).toEqual([]);
   });
 });
