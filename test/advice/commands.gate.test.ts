@@ -17,7 +17,9 @@ function shellWith(files: Readonly<Record<string, string>>) {
   return (line: string) => {
     const script = `everystep() { "$NODE" "$MAIN" "$@"; }; ${line}`;
     const { status, stdout, stderr } = run("sh", ["-c", script], { cwd, env });
-    const text = stdout + stderr;
+    // JSON has the advice too, with escapes.
+    const report = stdout.startsWith("{") ? (JSON.parse(stdout).advice ?? []).join("\n") : stdout;
+    const text = report + stderr;
     const advised = [...text.matchAll(/`(everystep \w+ [^`]+)`|(?:See|search): (everystep .+)|mean (everystep .+)\?/g)];
     return { status, stdout, text, commands: advised.map(([, ...groups]) => groups.join("")) };
   };

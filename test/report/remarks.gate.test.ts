@@ -138,7 +138,7 @@ describe("evidence", () => {
     const result = withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]);
     expect(formatReport(result)).toContain("At full moon, this would happen.\nLow fails");
     expect(formatReport(result, { format: "mermaid" })).toContain("at full moon, Low fails");
-    expect(() => formatReport(result, { model, format: "svg" })).toThrow("variant");
+    expect(() => formatReport(result, { model, format: "svg" })).toThrow("only of an edited copy");
     expect((await traceInProcess(save({ result, source }), ["--format", "svg"])).status).toBe(2);
   });
 
