@@ -58,7 +58,7 @@ export function compileQueries(
   evaluate: EvaluateConstants,
   isInterpreted = false,
 ): Queries {
-  const { values, source, errors } = parseQueries(model, texts);
+  const { values, source, errors } = parseQueries(model, texts, isInterpreted);
   if (errors.length > 0) return { model: undefined, expressions: [], diagnostics: errors };
   return compileExpressions(model, values, source, evaluate, isInterpreted);
 }
@@ -148,7 +148,10 @@ function resolveWithShows(
 }
 
 /** Parses the expressions, each at its offsets in the file table. */
-function parseQueries(model: Model, texts: readonly string[]) {
+function parseQueries(model: Model, texts: readonly string[], isInterpreted: boolean) {
+  const { spec } = model.tree;
+  const types = isInterpreted ? declarationsOf(spec.declarations, "type") : [];
+  const symmetric = types.filter(({ definition }) => definition.kind === "symmetricType").map(({ name }) => name.text);
   const values: ast.Expr[] = [];
   const errors: Diagnostic[] = [];
   let { source } = model;
@@ -158,7 +161,7 @@ function parseQueries(model: Model, texts: readonly string[]) {
     const show = model.tree.spec.declarations.find((each) => each.kind === "show" && each.name.text === query.trim());
     const shown = show?.kind === "show" && !isDeclared(query.trim(), model.tree.spec) ? shownValue(show) : undefined;
     const parsed =
-      shown === undefined ? parseExpression(new Source("", " ".repeat(start) + query), model.tree.spec) : undefined;
+      shown === undefined ? parseExpression(new Source("", " ".repeat(start) + query), spec, symmetric) : undefined;
     const value = shown ?? parsed?.expr;
     if (value !== undefined) values.push(value);
     errors.push(...(parsed?.diagnostics ?? []).map((each) => inQuery(each, source)));

@@ -101,7 +101,11 @@ intercept(
   ({ inputStream: { source, pos } }, match) => !(isInRun() && source.startsWith("until", pos)) && match(),
 );
 intercept("Taken", (_, match) => !isInRun() && match());
-intercept("symmetricValue", (_, match) => (isInRun() || !isInDeclaration()) && match());
+// Outside a run, only a query can name `Node#1`. The set of macros then has `Node#`.
+intercept("symmetricValue", ({ inputStream: { source, pos } }, match) => {
+  if (isInDeclaration() && !isInRun()) return false;
+  return match() && (isInRun() || declared?.has(source.slice(pos, source.indexOf("#", pos) + 1).normalize()) === true);
+});
 intercept("afterBlank", ({ inputStream: { source, pos } }, match) => /\s/.test(source.charAt(pos - 1)) && match());
 
 /*

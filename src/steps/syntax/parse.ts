@@ -80,9 +80,14 @@ function repairedSpec(
   return { spec, text: { ...text, broken: [...(text.broken ?? []), ...spans] } };
 }
 
-/** Parses one expression, as in `--const N=4`, with the aliases of the imports of `spec`. Never throws. */
-export function parseExpression(source: Source, spec?: Spec): ParsedExpression {
-  const { tree, diagnostics } = parseRule(source, "Expr", buildExpr, undefined, aliasesOf(spec));
+/**
+ * Parses one expression, as in `--const N=4`, with the aliases of the imports of `spec`. Never throws.
+ *
+ * @param symmetric the types whose values it may name, as in `Node#1`
+ */
+export function parseExpression(source: Source, spec?: Spec, symmetric: readonly string[] = []): ParsedExpression {
+  const known = new Set([...aliasesOf(spec), ...symmetric.map((type) => `${type}#`)]);
+  const { tree, diagnostics } = parseRule(source, "Expr", buildExpr, undefined, known);
   return { expr: diagnostics.length > 0 ? undefined : tree, diagnostics };
 }
 

@@ -47,6 +47,8 @@ test.each([
   ["f(n#1)", "E0107"],
 ])("the query %s has %s", (text, code) => {
   expect(parseExpression(new Source("query", text)).diagnostics).toMatchObject([{ code }]);
+  const withValues = parseExpression(new Source("query", text), undefined, ["Worker"]);
+  expect(withValues.diagnostics).toMatchObject(code === "E0151" ? [] : [{ code }]);
 });
 
 test.each([
