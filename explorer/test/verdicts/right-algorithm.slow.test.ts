@@ -22,7 +22,7 @@ describe.skipIf(chromium === undefined)("the page of a right algorithm", () => {
     await poll(() => page.locator(".wide-form .arrow").count()).toBe(9);
     await poll(async () => (await page.locator(".space-time").boundingBox())?.height).toBeGreaterThan(380);
     expect((await page.locator(".result").textContent())?.match(/InDoubt/g)).toHaveLength(1);
-    expect(await page.locator(".result button").count()).toBe(0);
+    expect(await page.locator(".result button").allTextContents()).toEqual(["Try to break it"]);
     await page.locator(".space-time .row").nth(1).click();
     await page.locator(".next .step").first().waitFor();
   });
