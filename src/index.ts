@@ -23,8 +23,12 @@ export { Unsupported } from "./engine/abi/unsupported.js";
 export type { Datum } from "./engine/datum.js";
 export type { History, HistoryCall, Linearizable } from "./engine/history.js";
 export type { Remark, RemarkEvidence } from "./engine/remark.js";
+export type {
+  ReleasedCheck as CheckResult,
+  ReleasedFinding as Finding,
+  ReleasedSimulation as SimulationResult,
+} from "./engine/remarks/released-fields.js";
 export type * from "./engine/result.js";
-export type { SimulationResult } from "./engine/simulation-result.js";
 export type { StateLayout, VariableLayout } from "./engine/state-layout.js";
 export type { Fault, FaultKind } from "./engine/transition-system.js";
 export { causalFuture, causalPast, concurrentWith } from "./explore/causality/causal-order.js";
@@ -73,12 +77,13 @@ export {
   formatDiagnostics,
   formatReport,
   formatTrace,
+  type RemarkedResult,
+  remarksOf,
 } from "./library-reports.js";
 export { type GraphLayout, graphSvg, type LayoutEngine, layoutGraph } from "./pictures/graph-svg.js";
 export { graphDot, graphMermaid } from "./pictures/graph-text.js";
 export { formatSpaceTimeSvg, type SpaceTimeSvgOptions } from "./pictures/space-time/space-time-svg.js";
 export type { ReportFormat } from "./report/formats/formats.js";
-export { type RemarkedResult, remarksOf } from "./report/remarks/remarks.js";
 export { formatValue } from "./report/values.js";
 export type {
   Checkpoint,

@@ -2,6 +2,13 @@ import type { Diagnostic } from "./base/diagnostic.js";
 import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./base/option-warnings.js";
 import type { Source } from "./base/source.js";
 import type { Outline } from "./engine/outline.js";
+import type { Remark } from "./engine/remark.js";
+import {
+  fromReleased,
+  type ReleasedCheck,
+  type ReleasedFields,
+  type ReleasedSimulation,
+} from "./engine/remarks/released-fields.js";
 import type { CheckResult, Trace } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { formatFigure } from "./pictures/figures.js";
@@ -19,6 +26,7 @@ import {
   traceFormats,
 } from "./report/formats/formats.js";
 import type { Warning } from "./report/remarks/of-warnings.js";
+import { remarksOf as describeRemarks, type RemarkedResult as Remarked } from "./report/remarks/remarks.js";
 import { coloured, plain } from "./report/style.js";
 import { type Figure, figureOf } from "./report/titled-traces.js";
 import { formatTraceLines } from "./report/trace.js";
@@ -95,7 +103,8 @@ function formatOf<Format extends string>({ format }: FormatOptions<string>, all:
  *
  * @throws RangeError for another format, for a wrong column, or if there is no such trace
  */
-export function formatReport(result: CheckResult | SimulationResult, options: FormatReportOptions = {}): string {
+export function formatReport(given: ReleasedCheck | ReleasedSimulation, options: FormatReportOptions = {}): string {
+  const result = fromReleased(given) as CheckResult | SimulationResult;
   return inLanguage(result.language, () => {
     const { model, source = model?.source, claims, why, warnings } = options;
     warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why", "warnings"]);
@@ -138,4 +147,19 @@ export function formatDiagnostics(
   warnAboutUnknown(options, ["format", "color"]);
   if (formatOf(options, ["text", "json"]) === "json") return formatDiagnosticsJson(diagnostics, source);
   return formatAsText(diagnostics, source, displayOf(options).style);
+}
+
+/** The result of a check, a simulation or a proof. */
+export interface RemarkedResult extends Omit<Remarked, "remarks" | "smallSearch">, Partial<ReleasedFields> {
+  readonly smallSearch?: Partial<ReleasedFields & Pick<CheckResult, "constants" | "pluscal">> | undefined;
+}
+
+/**
+ * Returns all that qualifies the verdicts of a result. Messages are safe to print.
+ *
+ * @param warnings the diagnostics of the spec. Those that bear on a verdict become remarks, with their codes
+ */
+export function remarksOf(result: RemarkedResult, warnings: readonly Warning[] = []): Remark[] {
+  const smallSearch = result.smallSearch && fromReleased(result.smallSearch);
+  return describeRemarks({ ...fromReleased(result), smallSearch }, warnings);
 }

@@ -2,8 +2,12 @@ import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./base/opti
 import { type CheckOptions, check as checkModel } from "./check/check.js";
 import { type SimulateOptions, simulate as simulateModel } from "./check/simulate.js";
 import type { Outline } from "./engine/outline.js";
-import type { CheckResult } from "./engine/result.js";
-import type { SimulationResult } from "./engine/simulation-result.js";
+import {
+  type ReleasedCheck,
+  type ReleasedSimulation,
+  toReleasedCheck,
+  toReleasedSimulation,
+} from "./engine/remarks/released-fields.js";
 import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
 import { type Compilation, type CompileOptions, compile as compileText } from "./steps/compile.js";
 
@@ -73,15 +77,15 @@ export function compile(text: string, options: CompileOptions & WarningOptions =
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<CheckResult> {
+export function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<ReleasedCheck> {
   warnAbout(options, CHECK);
-  return checkModel(model, options);
+  return checkModel(model, options).then(toReleasedCheck);
 }
 
 /** Takes random steps, and checks invariants, step invariants and deadlock on the way. */
-export function simulate(model: Outline, options: SimulateOptions & WarningOptions = {}): Promise<SimulationResult> {
+export function simulate(model: Outline, options: SimulateOptions & WarningOptions = {}): Promise<ReleasedSimulation> {
   warnAbout(options, SIMULATE);
-  return simulateModel(model, options);
+  return simulateModel(model, options).then(toReleasedSimulation);
 }
 
 /** Returns the reachable states of a model and the steps between them, or their projection by some expressions. */

@@ -40,9 +40,9 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   const wrong = falseRowOf(table, isLemma);
   if (wrong !== undefined) return falseHeadline(table, wrong, isLemma);
   if (table.status === "working") return undefined;
-  const { smallSearch, crashCaveats, boundedChannels } = table;
+  const { smallSearch, boundedChannels } = table;
   const remarks = inLanguage(table.basis && "tla", () =>
-    remarksOf({ claims: provedClaimsOf(table), smallSearch, crashCaveats, boundedChannels }),
+    remarksOf({ claims: provedClaimsOf(table), smallSearch, remarks: table.remarks, boundedChannels }),
   );
   const caveats = remarks.flatMap((each) => [formatRemarkSentence(each), each.repair?.advice ?? []].flat());
   const isQualified = remarks.some((each) => LEVELS[levelOf(each)].qualifies);

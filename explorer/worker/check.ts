@@ -1,20 +1,21 @@
-import type { CheckResult, ClaimResult, Explanation, Trace } from "everystep";
+import type { ClaimResult, Explanation, Trace } from "everystep";
 import { present } from "../../src/base/present.js";
 import type { Source, Span } from "../../src/base/source.js";
 import { checkBothVersions } from "../../src/check/both-versions.js";
 import type { Progress } from "../../src/check/check.js";
 import { checkThenWalk } from "../../src/check/check.js";
 import { selectClaims } from "../../src/check/select-claims.js";
-import type { CheckNote } from "../../src/engine/note.js";
+import { type CheckNote, isGrowth } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { isStateInvariant } from "../../src/engine/outline.js";
-import type { Remark, RemarkLevel } from "../../src/engine/remark.js";
-import type { Bounded } from "../../src/engine/result.js";
+import { listRemarks, type Remark, type RemarkLevel, replaceRemarks } from "../../src/engine/remark.js";
+import { fromReleased, type ReleasedCheck, toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
+import type { Bounded, CheckResult } from "../../src/engine/result.js";
 import type { Failure } from "../../src/explore/failure.js";
 import { languageOf } from "../../src/languages.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
 import { formatAssumedLines } from "../../src/report/advice/assumed.js";
-import { caveatsOf, isSerious } from "../../src/report/advice/crashes.js";
+import { isSerious } from "../../src/report/advice/crashes.js";
 import { describeInterim } from "../../src/report/advice/large-search.js";
 import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
@@ -86,7 +87,7 @@ export type CheckReport =
       /** The evidence of the remarks, as text. */
       readonly crashTraces: readonly string[];
       /** The result, if its traces need the opposite `SpecInput.isRenewed`. The outcomes then have none. */
-      readonly ofOtherVersion?: CheckResult;
+      readonly ofOtherVersion?: ReleasedCheck;
       /** The first error in evaluating the spec, or failed assertion. */
       readonly fault: SpecError | undefined;
       readonly advice: readonly Suggestion[];
@@ -149,7 +150,7 @@ interface CheckRequest {
   readonly seconds?: number | undefined;
   readonly isBounded?: boolean | undefined;
   /** A saved result, which replaces the search. */
-  readonly result?: CheckResult | undefined;
+  readonly result?: ReleasedCheck | undefined;
 }
 
 export interface CheckProgress extends Progress {
@@ -181,7 +182,7 @@ export async function checkSpec(
   const listeners = { onProgress, onInterim, onRung };
   const options = { ...all, signal, memory: MEMORY, bounded: isBounded || undefined, ...listeners };
   const { result, compilation } = saved
-    ? { result: saved, compilation: compiled }
+    ? { result: fromReleased(saved), compilation: compiled }
     : await checkBothVersions(compiled, {
         seconds: limit,
         check: (each, rest) => checkThenWalk(present(each.model), { ...options, seconds: rest }),
@@ -205,9 +206,10 @@ export async function checkSpec(
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
   // The advice names the variables that grow, but a lab shows no advice.
-  const notes = listShownNotes(result).filter(({ kind }) => kind !== "variable grows" || spec.lab !== undefined);
-  // The headline has the other levels, and `assumes` has a shorter form.
-  const remarks = remarksOf({ ...result, notes, assumes: undefined }).filter(({ code }) => code !== ONLY_FOR_COMMANDS);
+  const notes = listShownNotes(result).filter((note) => !isGrowth(note) || spec.lab !== undefined);
+  // The headline has the other levels, and the assumptions have a shorter form.
+  const listed = replaceRemarks("note", replaceRemarks("assumption", result, []), notes);
+  const remarks = remarksOf(listed).filter(({ code }) => code !== ONLY_FOR_COMMANDS);
   const withLevel = (level: RemarkLevel): Remark[] => remarks.filter((each) => levelOf(each) === level);
   // As in the terminal, the cuts of constraints stand among the findings, which are folded.
   const cuts = remarks.filter(({ code }) => code === "cut off by a constraint");
@@ -224,9 +226,9 @@ export async function checkSpec(
     ...verdict,
     comment: result.walks && result.status === "fails" ? undefined : model.chosen?.doc,
     basis: [formatBasis(result), ...formatWalkLines(result)].join(" "),
-    assumed: [...formatAssumedLines(result.assumes), ...withLevel("assumption").map(formatRemarkSentence)],
+    assumed: [...formatAssumedLines(result), ...withLevel("assumption").map(formatRemarkSentence)],
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
-    ...(isOfOther && { ofOtherVersion: result }),
+    ...(isOfOther && { ofOtherVersion: toReleasedCheck(result) }),
     fault: fault && placeNote({ message: formatFaultMessage(fault, source), span: fault.span }, source),
     advice: result.rejection ? [] : listAdvice(result, model),
     modelAdvice: verdict.surprises === undefined ? [] : adviseOnModel(result, model),
@@ -247,8 +249,8 @@ export async function checkSpec(
 /** The repairs are among the advice. One that adds a model has a button that shows its trace. */
 function formatEvidence(result: CheckResult, source: Source): string[] {
   const display = { style: plain, source, full: false, lanes: false };
-  const caveats = caveatsOf(result).filter(isSerious);
-  const remarks = (result.ownRemarks ?? []).filter(({ evidence }) => evidence?.model === undefined);
+  const caveats = listRemarks("caveat", result).filter(isSerious);
+  const remarks = listRemarks("worded", result).filter(({ evidence }) => evidence?.model === undefined);
   return [
     ...caveats.flatMap((each) => formatCrashTraces(each, display)),
     ...remarks.flatMap((each) => formatEvidenceBlocks({ ...each, repair: undefined }, display)),
@@ -333,12 +335,12 @@ function expectedFailures({ chosen }: Outline): ReadonlySet<string> {
 
 function outcomeOf(
   claim: ClaimResult,
-  { model: name, claims, rejection, ownRemarks }: CheckResult,
+  { model: name, claims, rejection, remarks }: CheckResult,
   expectedToFail: ReadonlySet<string>,
 ): Outcome {
   const selection = { expectedToFail, isSelectedByName: false };
   const { trace, status } = claim;
-  const busyWait = formatBusyWait(claim.kind === "deadlock", ownRemarks);
+  const busyWait = formatBusyWait(claim.kind === "deadlock", remarks);
   const isExplained = rejection?.claims.includes(claims.indexOf(claim));
   return {
     name: formatClaimName(claim),

@@ -36,7 +36,7 @@ export interface Renewed<Compilation> {
 
 /** A `CheckNote` on a use of a definition, behind an assignment to a variable that it reads. */
 export interface OldValueNote {
-  readonly kind: "definition reads old value";
+  readonly code: "definition reads old value";
   readonly name: string;
   readonly message: string;
   readonly span: Span;

@@ -1,7 +1,6 @@
 import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import { FEW_ORDERS } from "../engine/history.js";
-import { withNotes } from "../engine/note.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
@@ -65,7 +64,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
       }),
       ...context.temporal.faults,
     ],
-    findings: findingsOf(engine, search, context.temporal, context.hasNamedClaims),
+    remarks: findingsOf(engine, search, context.temporal, context.hasNamedClaims),
     constraints: engine.model.constraints.flatMap(({ name, bound }, index) => {
       const { outside: count = 0, example } = verdicts.constraints[index] ?? {};
       if (count === 0) return [];
@@ -76,6 +75,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     engine: context.engine,
     spilled: search.spilled ?? 0,
     symmetry: context.symmetry,
+    standstill: search.counters.standstill,
   };
   const { arms = [] } = search.evaluations ?? engine.counters;
   const judged = withAssumed(engine.withEmptyClaims?.(result, arms, sampleOf(engine.system)) ?? result, engine, arms);
@@ -87,7 +87,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   );
   const omitted = judged.claims.filter(({ status }) => status === "fails" || status === "not selected");
   const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, omitted), ...late, ...assumed, ...caveats]);
-  return withNotes(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
+  return withRemarks(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 
 function isCutAmongInitial<S>({ counters: { end, states, hasAllInitialStates } }: SearchResult<S>): boolean {

@@ -1,7 +1,6 @@
 import { isStackOverflow } from "../base/limits.js";
-import { withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import { RACE_SEARCH, withRemarks } from "../engine/remark.js";
+import { hasRemark, isOfForm, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { listLocalQuestions } from "./atomicity/joined-locals.js";
 import { listAtomicityQuestions } from "./atomicity/question.js";
@@ -91,23 +90,23 @@ function listCallQuestions(first: CheckResult, model: Outline): Question[] {
   if (question === undefined) return [];
   const add =
     (answer: CallAnswer): Amendment =>
-    (result) => {
-      const { findings, notes = [], ownRemarks = [], ...caveat } = first.exact ? answer : withOnlyFailures(answer);
-      const amended: CheckResult = { ...result, ...caveat, findings: [...result.findings, ...findings] };
-      return withRemarks(withNotes(amended, notes), ownRemarks);
-    };
+    (result) =>
+      withRemarks(result, first.exact ? answer : withOnlyFailures(answer));
   return [
     {
       name: "labels",
-      doubt: { search: RACE_SEARCH, claims: question.claims },
+      doubt: {
+        search: "the search for races at calls",
+        claims: question.claims,
+        details: { caveat: "label at a call" },
+      },
       leaveOpen: (reason) => add(unanswered(question, reason)),
       answer: async (check) => add(await findCallCaveat(question, check)),
     },
   ];
 }
 
-function withOnlyFailures({ callCaveat, ...rest }: CallAnswer): CallAnswer {
-  return callCaveat && rest.findings.length > 0
-    ? { ...rest, callCaveat: { ...callCaveat, undecided: undefined } }
-    : rest;
+function withOnlyFailures(remarks: CallAnswer): CallAnswer {
+  if (!hasRemark({ remarks }, "hidden race")) return remarks.filter((each) => !isOfForm("caveat", each));
+  return remarks.map((each) => (isOfForm("caveat", each) ? { ...each, undecided: undefined } : each));
 }

@@ -94,7 +94,8 @@ export async function checkClaims(
       for (const name of listUnrefuted(found)) open.add(name);
   }
   // An earlier slice of the check may have reported nearly all states of the first search.
-  if (isResumable(result) && result.counts.states < first.counts.states) result = { ...result, counts: first.counts };
+  if (isResumable(result) && result.counts.states < first.counts.states)
+    result = { ...result, counts: first.counts, standstill: first.standstill };
   return withUnfinished(finished(), LATER_SEARCH, [...open]);
 }
 

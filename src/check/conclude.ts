@@ -1,10 +1,9 @@
-import { withNotes } from "../engine/note.js";
+import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, Cut } from "../engine/result.js";
 import { type End, EXIT_REQUESTED, type SearchCounters } from "../engine/search-counters.js";
 import { languageOf } from "../languages.js";
 import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED, VALUES_UNSPILLED } from "../search/packed/search.js";
 import { buildResult } from "./build-result.js";
-import { standstills } from "./busy-waits/standstills.js";
 import { examineFairness } from "./examine-fairness.js";
 import { growingVariables } from "./growth.js";
 import { checkInductiveSteps } from "./induction.js";
@@ -70,7 +69,6 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     choices,
     seconds: clock.totalSeconds(),
   });
-  standstills.set(result.counts, search.counters.standstill);
   const phases = { prepared: check.prepared, searched: check.searched, claimsDecided, concluded: clock.elapsed() };
   const { notLowered } = check;
   options.onProfile?.({
@@ -78,7 +76,8 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     ...(notLowered !== undefined && { notLowered }),
   });
   const states = searchResult.insideStates?.bind(searchResult);
-  const concluded = grantAcceptance(engine.conclude?.(result, { states, stop }) ?? result);
+  const isSymmetryBroken = check.plan.reduction.isBroken === true;
+  const concluded = grantAcceptance(engine.conclude?.(result, { states, stop, isSymmetryBroken }) ?? result);
   const original = model.reduction?.original ?? model;
   const mayOmit = concluded.status !== "fails" && !options.isVariant;
   const omissions = mayOmit ? (languageOf(model).omissions?.(original) ?? []) : [];
@@ -86,7 +85,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
   const mayShowGrowth = !options.isVariant && (hasAdvanced || result.cut?.kind === "max-states");
   const growth = mayShowGrowth ? growingVariables(engine, searchResult, concluded) : [];
-  return withNotes(check.withForcedBranches(concluded), [...omissions, ...growth, ...check.slowdowns.notes]);
+  return withRemarks(check.withForcedBranches(concluded), [...omissions, ...growth, ...check.slowdowns.notes]);
 }
 
 function cutOf(

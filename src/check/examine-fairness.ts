@@ -42,5 +42,5 @@ export async function examineFairness<S>(check: ExploredCheck<S>): Promise<(resu
       return remarkOn(code, { claims: [name], span, message });
     });
   const findings = languageOf(model).forcedBranches?.(model, forced.failed) ?? [];
-  return (result) => withRemarks({ ...result, findings: [...result.findings, ...findings] }, remarks);
+  return (result) => withRemarks(result, [...findings, ...remarks]);
 }

@@ -1,6 +1,6 @@
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
-import type { CheckResult, ClaimResult } from "../engine/result.js";
+import type { CheckVerdicts, ClaimResult } from "../engine/result.js";
 import type { CheckOptions } from "./options.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { isFromLasso, lengthOf } from "./outcome/trace.js";
@@ -25,9 +25,9 @@ export interface ExpectationOutcome {
  *   it, a reduced check of claims about steps or behaviours passes if only that check could show a mismatch
  */
 export function compareExpectations(
-  given: CheckResult,
+  given: CheckVerdicts,
   model: ChosenModel,
-  unreduced?: CheckResult,
+  unreduced?: CheckVerdicts,
 ): readonly ExpectationOutcome[] {
   const result = model.bounds ? asSeenFromRung(given) : given;
   const hasStepClaims = result.claims.some((claim) => isAboutSteps(claim) && claim.status !== "not selected");
@@ -45,7 +45,7 @@ export function compareExpectations(
 }
 
 /** In a model with bounds, `holds` expects that its rung covers the claim. */
-function asSeenFromRung(result: CheckResult): CheckResult {
+function asSeenFromRung(result: CheckVerdicts): CheckVerdicts {
   const rung = result.bounded?.rung ?? result.bounded?.renumbered;
   if (rung === undefined) return result;
   const covered = [...rung.claims, ...rung.loops];
@@ -58,19 +58,19 @@ function asSeenFromRung(result: CheckResult): CheckResult {
 }
 
 /** Returns a sentence for each expectation that the result does not meet. */
-export function listUnmet(result: CheckResult, model: ChosenModel, unreduced?: CheckResult): string[] {
+export function listUnmet(result: CheckVerdicts, model: ChosenModel, unreduced?: CheckVerdicts): string[] {
   return compareExpectations(result, model, unreduced)
     .filter(({ passed }) => !passed)
     .map(({ text, message }) => `expected \`${text}\`, but ${message}`);
 }
 
 /** Returns the expected counts that a search without symmetry reduction leaves open. */
-export function listSkippedCounts({ symmetry }: CheckResult, { expectations }: ChosenModel): string[] {
+export function listSkippedCounts({ symmetry }: CheckVerdicts, { expectations }: ChosenModel): string[] {
   return symmetry?.unreduced === DISABLED ? expectations.filter((each) => "count" in each).map(textOf) : [];
 }
 
 /** True for counts and lengths of lassos, if only one of the model and the check is `reduced`. */
-function isOfOtherReduction(expected: Expectation, result: CheckResult, { isReduced }: ChosenModel): boolean {
+function isOfOtherReduction(expected: Expectation, result: CheckVerdicts, { isReduced }: ChosenModel): boolean {
   const { reduction } = result;
   const isOther = reduction === undefined ? isReduced : !isReduced && reduction.unreduced === undefined;
   if (!isOther) return false;
@@ -84,7 +84,7 @@ export function expectsOnlyProofs(model: ChosenModel | undefined): boolean {
 }
 
 /** A search can refute the expectation `proved`, but never confirm it. */
-function listRefutedProofs(result: CheckResult, { proofs = [] }: ChosenModel): ExpectationOutcome[] {
+function listRefutedProofs(result: CheckVerdicts, { proofs = [] }: ChosenModel): ExpectationOutcome[] {
   return proofs.flatMap(({ claim: name, span }) => {
     const claim = claimNamed(name, result);
     const isRefuted = claim?.status === "fails" && !claim.trace?.arbitrary;
@@ -93,7 +93,7 @@ function listRefutedProofs(result: CheckResult, { proofs = [] }: ChosenModel): E
 }
 
 /** Returns the options of the check without symmetry that some expectations need; undefined if none does. */
-export function unreducedOptions(result: CheckResult, { expectations }: ChosenModel): CheckOptions | undefined {
+export function unreducedOptions(result: CheckVerdicts, { expectations }: ChosenModel): CheckOptions | undefined {
   const open = expectations.filter((expected) => mayBeUnreduced(expected, result));
   if (open.length === 0) return undefined;
   const claims = open.flatMap((expected) => (expected.kind === "fails" ? [expected.claim] : []));
@@ -104,7 +104,7 @@ export function unreducedOptions(result: CheckResult, { expectations }: ChosenMo
 }
 
 /** True if the expectation differs from a result with symmetry reduction as that of a search of all states may. */
-function mayBeUnreduced(expected: Expectation, result: CheckResult): boolean {
+function mayBeUnreduced(expected: Expectation, result: CheckVerdicts): boolean {
   const { symmetry, exact, counts } = result;
   if (symmetry === undefined || symmetry.unreduced !== undefined || !exact) return false;
   if (expected.kind === "fails")
@@ -114,7 +114,7 @@ function mayBeUnreduced(expected: Expectation, result: CheckResult): boolean {
 }
 
 /** Returns the expectations of a model that writes none: every claim holds, if need be within constraints. */
-function expectEveryClaim({ claims }: CheckResult): readonly ExpectationOutcome[] {
+function expectEveryClaim({ claims }: CheckVerdicts): readonly ExpectationOutcome[] {
   return claims.flatMap((claim) => {
     if (claim.kind === "deadlock") return [];
     return [outcome(`holds ${claim.name}`, undefined, isGranted(claim) ? undefined : describeOutcome(claim))];
@@ -141,7 +141,7 @@ function textOf(expected: Expectation): string {
 }
 
 /** Returns the mismatch of an expectation; undefined if it passed. */
-function findMismatch(expected: Expectation, result: CheckResult): string | undefined {
+function findMismatch(expected: Expectation, result: CheckVerdicts): string | undefined {
   switch (expected.kind) {
     case "holds":
       return checkHolds(expected.within, claimNamed(expected.claim, result));
@@ -157,14 +157,14 @@ function findMismatch(expected: Expectation, result: CheckResult): string | unde
 }
 
 /** Finds a claim of the spec. Its name may be `deadlock`. Of the parts of one formula, it returns the worst. */
-function claimNamed(name: string, { claims }: CheckResult): ClaimResult | undefined {
+function claimNamed(name: string, { claims }: CheckVerdicts): ClaimResult | undefined {
   const parts = claims.filter((claim) => claim.kind !== "deadlock" && claim.name === name);
   const stepsOf = ({ trace }: ClaimResult): number => (trace === undefined ? 0 : (trace.lassoSteps ?? lengthOf(trace)));
   const [failed] = parts.filter(({ status }) => status === "fails").sort((a, b) => stepsOf(a) - stepsOf(b));
   return failed ?? parts.find((part) => !isGranted(part)) ?? parts.find(({ status }) => status !== "holds") ?? parts[0];
 }
 
-function deadlockIn({ claims }: CheckResult): ClaimResult | undefined {
+function deadlockIn({ claims }: CheckVerdicts): ClaimResult | undefined {
   return claims.find((claim) => claim.kind === "deadlock");
 }
 
@@ -186,7 +186,7 @@ function checkFails(steps: number | undefined, claim: ClaimResult | undefined): 
 function checkCount(
   what: "states" | "steps" | "depth",
   count: number,
-  { counts, exact, symmetry }: CheckResult,
+  { counts, exact, symmetry }: CheckVerdicts,
 ): string | undefined {
   // A model's counts are those of a search with symmetry reduction, if that is possible.
   if (symmetry?.unreduced === DISABLED) return undefined;
@@ -222,7 +222,7 @@ function stepsText(count: number): string {
 }
 
 /** Every model expects no failed assertion, no error of the spec and, unless it says so, no deadlock. */
-function implicitExpectations(result: CheckResult, model: ChosenModel): ExpectationOutcome[] {
+function implicitExpectations(result: CheckVerdicts, model: ChosenModel): ExpectationOutcome[] {
   const errors = result.faults.map(({ fault, during }) =>
     outcome(
       fault.kind === "assert" ? "every assertion holds" : "no error of the spec",

@@ -34,7 +34,7 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
 /** Reports the loss of workers that the user has asked for. */
 export function reportDismissal({ wantedWorkers = 1, onSlowdown }: InternalOptions, model: Outline): void {
   const message = "the states need the memory of the threads, so one worker goes on alone";
-  if (wantedWorkers > 1) onSlowdown?.({ kind: "search slowed", name: "workers", message, span: NO_PLACE }, model);
+  if (wantedWorkers > 1) onSlowdown?.({ code: "search slowed", name: "workers", message, span: NO_PLACE }, model);
 }
 
 /** Describes a wide step. `activity` is defined while its branches are being taken. */

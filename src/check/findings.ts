@@ -2,7 +2,7 @@ import { isRefinement } from "../base/claims.js";
 import { joinCode } from "../base/diagnostic.js";
 import { notesOnArms } from "../engine/arms.js";
 import type { Engine } from "../engine/engine.js";
-import { type CheckNote, noteOnClaim } from "../engine/note.js";
+import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import { writtenTransitions } from "../engine/transition-system.js";
@@ -49,17 +49,17 @@ export function findUntakenBranches<S>(engine: Engine<S>, search: SearchResult<S
 }
 
 /** Notes the claims that hold, have no finding, and read only variables that keep their initial values. */
-export function findFrozenClaims(model: Outline, { claims: [, ...claims], findings }: CheckResult): CheckNote[] {
+export function findFrozenClaims(model: Outline, { claims: [, ...claims], remarks }: CheckResult): CheckNote[] {
   const isPassed = (index: number): boolean => ["holds", "holds within"].includes(claims[index]?.status ?? "");
   if (![...claims.keys()].some(isPassed)) return [];
   const reads = languageOf(model).frozenReads?.(model.reduction?.original ?? model) ?? [];
-  const reported = new Set(findings.flatMap((finding) => ("claim" in finding ? finding.claim : [])));
+  const reported = new Set(remarks.flatMap((finding) => ("claim" in finding ? finding.claim : [])));
   return model.claims.flatMap(({ kind, name, span }, index) => {
     const variables = reads[index] ?? [];
     if (variables.length === 0 || kind === "reachable" || !isPassed(index) || reported.has(name)) return [];
     reported.add(name);
     const message = `${name} reads only ${joinCode(variables)}, to which no step assigns another value`;
-    return noteOnClaim("unchanged variables", name, message, span);
+    return { code: "unchanged variables", name, message, span };
   });
 }
 
@@ -73,9 +73,9 @@ function findUncheckedClaims({ chosen, claims }: Outline): Finding[] {
     expected.length > 0 &&
     expected.every(({ kind }) => counts.includes(kind))
   ) {
-    return claims.length === 0 ? [] : [{ kind: "model checks no claim", name: chosen.name, span: chosen.span }];
+    return claims.length === 0 ? [] : [{ code: "model checks no claim", name: chosen.name, span: chosen.span }];
   }
-  return claims.flatMap(({ name, span, unnamed }) => (unnamed ? [{ kind: "no model checks", name, span }] : []));
+  return claims.flatMap(({ name, span, unnamed }) => (unnamed ? [{ code: "no model checks", name, span }] : []));
 }
 
 /**
@@ -90,9 +90,9 @@ function findIdleSteps<S>({ system, counters: own }: Engine<S>, search: SearchRe
     if (copies.every((index) => taken[index] === 0)) {
       const isTried = copies.some((index) => (evaluations.tried[index] ?? 0) > 0);
       const isReached = kind !== "label" || isTried || search.counters.outside > 0;
-      return [{ kind: isReached ? "step never taken" : "label never reached", name, span }];
+      return [{ code: isReached ? "step never taken" : "label never reached", name, span }];
     }
-    return copies.every((index) => changed[index] === 0) ? [{ kind: "step changes nothing", name, span }] : [];
+    return copies.every((index) => changed[index] === 0) ? [{ code: "step changes nothing", name, span }] : [];
   });
 }
 
@@ -116,11 +116,11 @@ function findVacuous<S>(engine: Engine<S>, search: SearchResult<S>): Finding[] {
     if (search.orderDependentSites?.has(index) === true) return [];
     if (!isIdle || !undecided.has(claim) || engine.isMetElsewhere?.(index, sample)) return [];
     const about = { claim: model.claims[claim]?.name ?? "", text: model.source.slice(span), span };
-    return [{ kind: kind === "implies" ? "left side never true" : "always over an empty set", ...about }];
+    return [{ code: kind === "implies" ? "left side never true" : "always over an empty set", ...about }];
   });
 }
 
-type Tautology = Extract<Finding, { kind: "true of every behaviour" }>;
+type Tautology = Extract<Finding, { code: "true of every behaviour" }>;
 
 /** Finds tautologies among claims about states and steps. checkProperty finds those among properties. */
 function findTautologies<S>(
@@ -140,13 +140,13 @@ function findTautologies<S>(
   const semantics = engine.temporal();
   return passed.flatMap(({ claim, name, span }): Tautology[] => {
     const text = model.source.slice(span);
-    return isTautologyClaim(claim, semantics) ? [{ kind: "true of every behaviour", claim: name, text, span }] : [];
+    return isTautologyClaim(claim, semantics) ? [{ code: "true of every behaviour", claim: name, text, span }] : [];
   });
 }
 
 function findCuts<S>({ model }: Engine<S>, search: SearchResult<S>): Finding[] {
   return model.constraints.flatMap(({ name, span }, index): Finding[] => {
     const outside = search.verdicts.constraints[index]?.outside ?? 0;
-    return outside === 0 ? [] : [{ kind: "cut off by a constraint", name, outside, span }];
+    return outside === 0 ? [] : [{ code: "cut off by a constraint", name, outside, span }];
   });
 }

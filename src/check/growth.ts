@@ -2,8 +2,9 @@ import { isStackOverflow } from "../base/limits.js";
 import { present } from "../base/present.js";
 import { type Datum, partsOf } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
-import { type CheckNote, withNotes } from "../engine/note.js";
+import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
+import { withoutRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import { extentOf, isWithinGuard, listParts, type VariablePart, valuesOfPart } from "./cut-off/parts.js";
@@ -42,7 +43,7 @@ const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
 /** With fewer records, a note is early. Guards often allow three of a kind, and a sum includes bounded fields. */
 const EVIDENT_RECORDS: Size = { elements: 5, number: 5, sum: 25, characters: 5 };
 const MEASURES = ["elements", "number", "sum", "characters"] as const;
-const UNITS = { elements: "nested values", number: "size", sum: "sum", characters: "characters" };
+const UNITS = { members: "elements", elements: "nested values", number: "size", sum: "sum", characters: "characters" };
 /** The elements that are measured in all. */
 const MAX_WORK = 500_000;
 /** Measuring also ends if a value has grown by this factor. It may double with each step. */
@@ -70,7 +71,7 @@ export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): C
       if (isGuarded(part, sizes, measure, engine.model)) return [];
       const members = measure === "elements" ? growingMembers(sizes) : undefined;
       const isEarly = !isGrowing(series, EVIDENT_RECORDS[measure]);
-      return [noteOnGrowth(part, members ?? series, members ? "elements" : UNITS[measure], isEarly)];
+      return [noteOnGrowth(part, members ?? series, members ? "members" : measure, isEarly)];
     });
     return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);
   });
@@ -82,13 +83,19 @@ function isGuarded(part: VariablePart, sizes: readonly Measured[], measure: keyo
   return isOfExtent && isWithinGuard(part, Math.max(...sizes.map(({ extent }) => extent)), model);
 }
 
-export function noteOnGrowth(part: VariablePart, series: readonly number[], unit: string, isEarly = false): CheckNote {
+export function noteOnGrowth(
+  part: VariablePart,
+  series: readonly number[],
+  unit: keyof typeof UNITS,
+  isEarly = false,
+): CheckNote {
   const { name, span, label } = part;
   const most = Math.max(...series);
-  const amount = unit === UNITS.number || unit === UNITS.sum ? `a ${unit} of ${most}` : `${most} ${unit}`;
+  const amount = unit === "number" || unit === "sum" ? `a ${UNITS[unit]} of ${most}` : `${most} ${UNITS[unit]}`;
   const growth = `${label} keeps growing, and has reached ${amount}`;
   const message = isEarly ? `${growth}, as it may in a finite model` : `${growth}. That may be a bug`;
-  const note = { kind: "variable grows", name, span, message } as const;
+  const details = { gainsElements: unit === "members" || unit === "elements" };
+  const note = { code: "variable grows", name, span, message, details } as const;
   return { ...note, ...(label !== name && { part: label }), ...(isEarly && { isEarly }) };
 }
 
@@ -133,24 +140,19 @@ export function growthInRun<S>(engine: Engine<S>, sample: Sample): MeasuredRun {
     gains.push({ name: part.label, first: gainIn(0, sizes.length >> 1), second: gainIn(sizes.length >> 1) });
     if (lastRise < sizes.length / 2) settled.push(part.label);
     else if (isGrowing(numbers, EVIDENT_RECORDS.number) && !isGuarded(part, sizes, "number", engine.model))
-      rising.push(noteOnGrowth(part, numbers, UNITS.number));
+      rising.push(noteOnGrowth(part, numbers, "number"));
   }
   return { rising, settled, gains, isComplete };
 }
 
 /** Removes the notes of `growingVariables`. */
-export function withoutGrowth({ notes = [], ...result }: CheckResult, model: Outline): CheckResult {
-  const names =
-    languageOf(model)
-      .unbounded?.(model)
-      .map(({ name }) => name) ?? [];
-  const kept = notes.filter(({ kind, name }) => kind !== "variable grows" || !names.includes(name));
-  return withNotes<CheckResult>(result, kept);
+export function withoutGrowth(result: CheckResult): CheckResult {
+  return withoutRemarks(result, ({ code }) => code === "variable grows");
 }
 
 /** False if only the numbers or strings in the variable of a note grow. */
-export function gainsElements({ message }: CheckNote): boolean {
-  return message.includes(" elements") || message.includes(UNITS.elements);
+export function gainsElements({ details }: CheckNote): boolean {
+  return details?.gainsElements === true;
 }
 
 /** Returns the sizes of the outermost collections that grow: the messages, and neither mailboxes nor fields. */

@@ -205,7 +205,7 @@ export async function simulateWith<S>(
   const described = await finish(describeWalks(engine, simulation, settings, options.described, options.signal));
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
-  const notes = hasFailed ? [] : (languageOf(model).omissions?.(model) ?? []);
+  const remarks = hasFailed ? [] : (languageOf(model).omissions?.(model) ?? []);
   return {
     ...headOf(engine),
     ...(model.pluscal && { pluscal: model.pluscal }),
@@ -217,7 +217,7 @@ export async function simulateWith<S>(
     status: hasFailed ? "fails" : "no violation found",
     ...(stopped && { stopped }),
     ...listClaims(model, selected, selected.filter(isChecked)),
-    ...(notes.length > 0 && { notes }),
+    remarks,
     ...described,
     claims: [...described.claims, ...(liveness?.claims ?? [])],
     faults: [...described.faults, ...(liveness?.faults ?? [])],

@@ -42,5 +42,5 @@ export class Slowdowns {
 }
 
 function noteOf({ name, message, span = NO_PLACE }: Slowdown): CheckNote {
-  return { kind: "search slowed", name, message, span };
+  return { code: "search slowed", name, message, span };
 }

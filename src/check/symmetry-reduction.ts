@@ -1,7 +1,6 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
-import { BROKEN_SYMMETRY } from "../engine/finding.js";
 import type { ClaimOutline } from "../engine/outline.js";
 import { excerptOf } from "../engine/outline.js";
 import { Permutations, USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
@@ -42,6 +41,8 @@ export interface Reduction<S> {
   readonly symmetryNote: SymmetryNote;
   /** True if the checkpoint has wrong representatives, so that the search has to start again. */
   readonly isRestarted?: boolean;
+  /** True if an earlier search has shown that the spec is not symmetric. */
+  readonly isBroken?: boolean;
   /** Returns how to search again; undefined if the results count. `inconclusive`: see `TemporalOutcomes`. */
   retryAfter(search: SearchResult<S>, inconclusive?: number): Reduction<S> | undefined;
   /** Tests the symmetry on states of a search that has ended. Returns how to search again if the test fails. */
@@ -101,12 +102,13 @@ export function reductionOf<S>(
   };
   const { asymmetryOf } = symmetry;
   if (asymmetryOf === undefined) return reduction;
+  const brokenBy = (cause: string) => ({ ...all(`because ${cause}, which breaks the symmetry`), isBroken: true });
   return {
     ...reduction,
     isDecidedByLevel: false,
     retryAfter: ({ verdicts: { faults } }) => {
       const [broken] = faults.flatMap(({ fault }) => asymmetryOf(fault) ?? []);
-      if (broken !== undefined) return all(`because ${broken}${BROKEN_SYMMETRY}`);
+      if (broken !== undefined) return brokenBy(broken);
       const found = faults.find(({ during }) => during.kind === "step invariant");
       return found && afterError(excerptOf(found.fault.span, engine.model));
     },
@@ -118,7 +120,7 @@ export function reductionOf<S>(
         return undefined;
       } catch (error) {
         if (!(error instanceof OrbitMismatch)) throw error;
-        return all(`because a trace up to symmetry is no trace of the spec${BROKEN_SYMMETRY}`);
+        return brokenBy("a trace up to symmetry is no trace of the spec");
       }
     },
   };

@@ -37,7 +37,7 @@ export function undecidedResult(
       }),
     ],
     faults: [],
-    findings: [],
+    remarks: [],
     constraints: [],
     engine: { name: "generated", refused: undefined },
     spilled: 0,

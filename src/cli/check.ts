@@ -6,7 +6,9 @@ import { expectsOnlyProofs } from "../check/expectations.js";
 import { isUnfinished } from "../check/further/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
-import type { CheckResult, Profile, Progress } from "../index.js";
+import { toReleasedCheck } from "../engine/remarks/released-fields.js";
+import type { CheckResult } from "../engine/result.js";
+import type { Profile, Progress } from "../index.js";
 import { type FileCompilation, filesOf } from "../node/compile-file.js";
 import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
@@ -100,8 +102,8 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   if (expectsOnlyProofs(compiled.model.chosen)) host.onNotice(sanitize(describeProofs(compiled.model)));
   const { result: found, compilation, profile } = await search(check, compiled, command);
   const [model, source] = [present(compilation.model), compilation.source];
-  const run = await withoutUnreadVariables({ result: found, source, ...filesOf(compilation) });
-  const { result } = run;
+  const { result, ...files } = await withoutUnreadVariables({ result: found, source, ...filesOf(compilation) });
+  const run = { ...files, result: toReleasedCheck(result) };
   const warnings = withoutAccepted(compiled.diagnostics, command.pluscal);
   const options = {
     ...command,

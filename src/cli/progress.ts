@@ -1,7 +1,7 @@
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import type { Bounded } from "../engine/result.js";
-import type { CheckResult, InductionProgress, Progress } from "../index.js";
+import type { Bounded, CheckResult } from "../engine/result.js";
+import type { InductionProgress, Progress } from "../index.js";
 import { commandFlagsOf, type FileCheckSettings } from "../node/file-check.js";
 import { describeInterim } from "../report/advice/large-search.js";
 import { formatSlowdown } from "../report/findings.js";

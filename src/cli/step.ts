@@ -1,4 +1,5 @@
 import { createInterface } from "node:readline";
+import { toReleasedCheck } from "../engine/remarks/released-fields.js";
 import { firstRunOf } from "../explore/first-run.js";
 import { replay } from "../explore/replay.js";
 import { createStepper, type Stepper } from "../explore/stepper.js";
@@ -38,7 +39,7 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   const loaded = command.from === undefined ? undefined : await loadWalk(command.from, stepper, style, command.root);
   const files = await withoutUnreadVariables(filesOf(compilation));
   const save = (file: string, visits: readonly Visit[]) =>
-    saveRun(file, { result: walkResult(visits, stepper), source: model.source, ...files });
+    saveRun(file, { result: toReleasedCheck(walkResult(visits, stepper)), source: model.source, ...files });
   const hasOtherConstants = Object.keys(command.constants ?? {}).length > 0;
   const walk = new Walk(stepper, { style, start: loaded?.visits, hasOtherConstants, save });
   const heading = formatHeadingLines(stepper.about, style, model.source);

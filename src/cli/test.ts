@@ -9,7 +9,7 @@ import { expectsOnlyProofs, listSkippedCounts, listUnmet, unreducedOptions } fro
 import { type OtherModel, withoutTakenElsewhere } from "../check/vacuity/taken-elsewhere.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../index.js";
+import type { CheckResult } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
 import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { CallError, cannotWrite } from "../node/errors.js";

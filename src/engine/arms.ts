@@ -52,8 +52,9 @@ export function notesOnArms(arms: readonly UntakenArm[], isCut: boolean): CheckN
   return arms
     .toSorted((one, other) => one.span.start - other.span.start)
     .map(({ name, phrase, span }) => {
-      const message = `${name} never takes ${phrase}${isCut ? " within the constraints" : ""}`;
-      return { kind: "branch never taken", name, message, span };
+      const unscoped = `${name} never takes ${phrase}`;
+      const note = { code: "branch never taken", name, message: unscoped, span } as const;
+      return isCut ? { ...note, message: `${unscoped} within the constraints`, details: { unscoped } } : note;
     });
 }
 

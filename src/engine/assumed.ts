@@ -1,4 +1,5 @@
 import type { Count } from "./datum.js";
+import { type HasRemarks, listRemarks } from "./remark.js";
 
 /** What the real system has to guarantee for the verdicts to apply to it. It changes no status. */
 export interface Assumed {
@@ -10,6 +11,10 @@ export interface Assumed {
   readonly mailboxes?: readonly FullMailbox[] | undefined;
 }
 
+export type Assumption =
+  | (Pick<Assumed, "fairness" | "fairLoss"> & { readonly code: "fairness assumed" })
+  | (Pick<Assumed, "mailboxes"> & { readonly code: "senders wait" });
+
 export interface AssumedFairness {
   /** Omitted for a temporal conjunct of a TLA+ specification that is neither `WF` nor `SF`. */
   readonly strength?: "weak" | "strong" | undefined;
@@ -20,4 +25,17 @@ export interface AssumedFairness {
 export interface FullMailbox {
   readonly channel: string;
   readonly max: Count;
+}
+
+export function remarksOnAssumed({ fairness, fairLoss, mailboxes }: Assumed): Assumption[] {
+  const ofLiveness = { ...(fairness?.length && { fairness }), ...(fairLoss && { fairLoss }) };
+  return [
+    ...(fairness?.length || fairLoss ? [{ code: "fairness assumed", ...ofLiveness } as const] : []),
+    ...(mailboxes?.length ? [{ code: "senders wait", mailboxes } as const] : []),
+  ];
+}
+
+export function assumedBy(result: HasRemarks): Assumed | undefined {
+  const parts = listRemarks("assumption", result).map(({ code, ...part }) => part);
+  return parts.length === 0 ? undefined : Object.assign({}, ...parts);
 }

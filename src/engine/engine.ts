@@ -116,6 +116,8 @@ export interface StateSample<S> {
 export interface EndedSearch<S> {
   /** Returns the states found inside the constraints. Undefined if the search has kept them in another form. */
   readonly states: (() => readonly S[]) | undefined;
+  /** True if an earlier search has shown that the spec is not symmetric. */
+  readonly isSymmetryBroken: boolean;
   /** True ends any further work. */
   stop(): boolean;
 }

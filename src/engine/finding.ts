@@ -1,10 +1,30 @@
 import type { Span } from "../base/source.js";
 import type { Count } from "./datum.js";
 
-/** Ends `SymmetryUsed.unreduced` if a search has shown that the spec is not symmetric. */
-export const BROKEN_SYMMETRY = ", which breaks the symmetry";
+/** A remark that is stored as facts. A report finds its words, and the claims that it is about. */
+export type Finding = (Coded<UnplacedFinding> | WordedFinding) & {
+  readonly span: Span;
+  /** The code that a later release has given it. */
+  readonly laterCode?: string | undefined;
+};
 
-export type Finding = UnplacedFinding & { readonly span: Span };
+type Coded<F> = F extends UnplacedFinding
+  ? Omit<F, "kind" | "code" | "hiddenFrom"> & { readonly code: F["kind"] }
+  : never;
+
+type WordedFinding = { readonly message: string } & (
+  | { readonly code: "procedure never called"; readonly name: string }
+  /** An assignment to `name` has no step of its own. Such a step would break the claims of `hiddenFrom`. */
+  | { readonly code: "hidden race"; readonly name: string; readonly hiddenFrom: readonly string[] }
+  | {
+      readonly code: "calls never overlap" | "arm never used" | "result never checked" | "object never read";
+      readonly claim: string;
+      readonly text: string;
+    }
+);
+
+/** The findings about a step that does nothing. */
+export const IDLE_STEPS: readonly string[] = ["step never taken", "label never reached", "step changes nothing"];
 
 export type UnplacedFinding =
   /** `step changes nothing`: no step of the action or label changed the state. */

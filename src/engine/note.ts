@@ -1,7 +1,14 @@
 import type { Span } from "../base/source.js";
+import type { CodeOf, RemarkDetails } from "./remark.js";
 
 /** A remark on a check. Unlike a finding, it changes no exit status, even with `--strict`. */
-export type CheckNote = UnplacedNote & { readonly span: Span };
+export interface CheckNote extends Omit<UnplacedNote, "kind" | "weakness" | "code"> {
+  readonly code: CodeOf<"note">;
+  readonly span: Span;
+  readonly details?: RemarkDetails | undefined;
+  /** The code that a later release has given it. */
+  readonly laterCode?: string | undefined;
+}
 
 /** The span of a note about the whole spec. */
 export const NO_PLACE: Span = { start: 0, end: 0 };
@@ -29,10 +36,6 @@ export interface UnplacedNote {
   readonly code?: string | undefined;
 }
 
-export function noteOnClaim(weakness: UnplacedNote["weakness"], name: string, message: string, span: Span): CheckNote {
-  return { kind: "branch never taken", weakness, name, message, span };
-}
-
 /** Something that costs a search its speed, its workers or its disk. `span` is the expression that causes it. */
 export interface Slowdown extends Pick<UnplacedNote, "name" | "message"> {
   readonly span?: Span | undefined;
@@ -43,14 +46,7 @@ export interface Slowdown extends Pick<UnplacedNote, "name" | "message"> {
 /** The name of the slowdown for a `WideStep`. */
 export const WIDE_STEP = "branches";
 
-/** True if a remark says the same, and has the evidence too. */
-export function isRepeatedBy(remarks: readonly { readonly message: string }[], note: CheckNote): boolean {
-  return remarks.some(({ message }) => message === note.message);
-}
-
-export function withNotes<R extends { readonly notes?: readonly CheckNote[] | undefined }>(
-  result: R,
-  notes: readonly CheckNote[],
-): R {
-  return notes.length === 0 ? result : { ...result, notes: [...(result.notes ?? []), ...notes] };
+/** True for a note on a variable or a monitor that keeps a search from ending. */
+export function isGrowth({ code }: { readonly code: string }): boolean {
+  return code === "variable grows" || code === "orders of calls grow";
 }

@@ -1,10 +1,9 @@
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Count } from "./datum.js";
-import type { CheckNote } from "./note.js";
-import type { Remark } from "./remark.js";
+import type { HasRemarks } from "./remark.js";
 import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
 
-export interface SimulationResult {
+export interface SimulationResult extends HasRemarks {
   /** Missing for a `.steps` spec. */
   readonly language?: LanguageName;
   readonly spec: string;
@@ -39,11 +38,8 @@ export interface SimulationResult {
   /** The selected claims that were checked besides deadlock, and those that a simulation cannot check. */
   readonly checked: readonly ClaimName[];
   readonly unchecked: readonly ClaimName[];
-  /** The claims that neither the model nor the caller names. Omitted if there are none, as `notes` is. */
+  /** The claims that neither the model nor the caller names. Omitted if there are none. */
   readonly notSelected?: readonly ClaimName[] | undefined;
-  readonly notes?: readonly CheckNote[] | undefined;
-  /** The remarks that have no other field. `remarksOf` returns all. Omitted if there are none. */
-  readonly ownRemarks?: readonly Remark[] | undefined;
   /** The violated claims and errors, each with the trace of the first run that found it. */
   readonly claims: readonly ClaimResult[];
   readonly faults: readonly FaultResult[];

@@ -152,5 +152,5 @@ export class Switches {
 
 /** True for the finding that the fairness of this step has no effect. */
 export function isFairTo(finding: Finding, step: string): boolean {
-  return finding.kind === "fair to nothing" && finding.name.split(/[^\w!.]+/).includes(step);
+  return finding.code === "fair to nothing" && finding.name.split(/[^\w!.]+/).includes(step);
 }

@@ -1,10 +1,10 @@
-import type { CheckResult } from "../engine/result.js";
+import type { CheckVerdicts } from "../engine/result.js";
 import { isWalk } from "../report/claims.js";
 import { listTraces } from "../report/titled-traces.js";
 import type { FirstRun } from "./two-runs.js";
 
 /** Returns the most important trace of a result, or that of a claim; undefined if there is none. */
-export function firstRunOf(result: CheckResult, name?: string): FirstRun | undefined {
+export function firstRunOf(result: CheckVerdicts, name?: string): FirstRun | undefined {
   const trace =
     name === undefined ? listTraces(result)[0]?.trace : result.claims.find((each) => each.name === name)?.trace;
   if (trace === undefined || trace.states.length === 0) return undefined;

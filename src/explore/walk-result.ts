@@ -79,7 +79,7 @@ function withoutStates(stepper: Stepper): CheckResult {
     seconds: 0,
     claims: [],
     faults: [],
-    findings: [],
+    remarks: [],
     constraints: [],
     engine: { name: "reference", refused: undefined },
     spilled: 0,

@@ -4,7 +4,7 @@ import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
 import { type CheckOptions, checkClaims } from "../check/check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
-import type { Remark } from "../engine/remark.js";
+import { listRemarks, type Remark } from "../engine/remark.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import type { Solver } from "../prove/solver/session.js";
 import { joinWords } from "../report/phrases.js";
@@ -226,7 +226,7 @@ class Grading {
     if (solution) {
       const own = await checkQuickly(this.given, solution, () => ({ ...this.#remaining(), continue: true }));
       if (own.cut !== undefined) return limit(own);
-      known.set(values, own.findings);
+      known.set(values, listRemarks("finding", own));
     }
     const findings = withoutKnown(suspect, known.get(values) ?? []);
     if (lab.hasSolution) for (const finding of findings) this.#notes.add(secrets.finding(finding));

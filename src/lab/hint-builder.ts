@@ -1,6 +1,7 @@
 import { present } from "../base/present.js";
 import type { CheckOptions } from "../check/check.js";
 import { grantHolds } from "../check/outcome/grant-holds.js";
+import { isOfForm, withoutRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace, TraceState, TraceStep, Wait } from "../engine/result.js";
 import { StepMatcher } from "../explore/match-step.js";
 import { isSameActor } from "../explore/step-choices.js";
@@ -123,8 +124,8 @@ export class HintBuilder {
 
   #resultOf(shown: Shown): CheckResult {
     // A remark can quote hidden text.
-    const { ownRemarks: _, ...result } = this.#input.result;
-    const empty = { ...result, claims: [], faults: [], findings: [], constraints: [], noStart: undefined };
+    const result = withoutRemarks(this.#input.result, (each) => isOfForm("worded", each) || isOfForm("finding", each));
+    const empty = { ...result, claims: [], faults: [], constraints: [], noStart: undefined };
     if ("fault" in shown) return { ...empty, faults: [this.#secrets.fault(shown.fault)] };
     if ("claim" in shown) return { ...empty, claims: [this.#secrets.claim(shown.claim)] };
     const trace = this.#secrets.trace(shown.trace);

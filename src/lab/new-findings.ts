@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import { writtenName } from "../engine/outline.js";
+import { listRemarks } from "../engine/remark.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import { formatFinding } from "../report/findings.js";
 import type { Model } from "../steps/model.js";
@@ -7,8 +8,10 @@ import type { CallSite, Expr, Label } from "../typed/ir/ir.js";
 import { hasPart } from "../typed/ir/visit.js";
 
 /** Returns the findings of an answer that can mean that it passes a model vacuously. */
-export function suspectFindings({ findings }: CheckResult): readonly Finding[] {
-  return findings.filter(({ kind }) => kind !== "cut off by a constraint" && kind !== "no model checks");
+export function suspectFindings(result: CheckResult): readonly Finding[] {
+  return listRemarks("finding", result).filter(
+    ({ code }) => code !== "cut off by a constraint" && code !== "no model checks",
+  );
 }
 
 /** Returns those of the findings that the solution does not have. */
@@ -20,9 +23,9 @@ export function withoutKnown(findings: readonly Finding[], known: readonly Findi
 /** Returns a label that is never reached, with a checked claim that names it. */
 export function findDeadLabel(findings: readonly Finding[], { processes, ...model }: Model, { claims }: CheckResult) {
   const checked = claims.filter(({ status }) => status !== "not selected").map(({ name }) => name);
-  const dead = findings.flatMap((finding) => (finding.kind === "label never reached" ? [finding.name] : []));
+  const dead = findings.flatMap((finding) => (finding.code === "label never reached" ? [finding.name] : []));
   for (const finding of findings) {
-    if (finding.kind !== "label never reached") continue;
+    if (finding.code !== "label never reached") continue;
     const isLabel = (expr: Expr): boolean => {
       if (expr.kind !== "at") return false;
       const process = present(processes[expr.process]);

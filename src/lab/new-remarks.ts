@@ -1,8 +1,9 @@
 /* Finds the remarks of a right answer that the solution does not have. They change no mark. */
+
 import { checkWithCaveats } from "../check/caveats.js";
 import { type CheckOptions, checkClaims } from "../check/check.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
-import type { Remark } from "../engine/remark.js";
+import { listRemarks, type Remark } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { LEVELS, levelOf } from "../report/remarks/levels.js";
 import { remarksOf } from "../report/remarks/remarks.js";
@@ -18,13 +19,13 @@ export async function findFurtherRemarks(
   known: CheckResult,
   options: CheckOptions,
 ): Promise<readonly Remark[] | undefined> {
-  const { claims, findings, engine } = known;
+  const { claims, engine } = known;
   const hasLiveness = claims.some((claim) => ["property", "refines"].includes(claim.kind) && isGranted(claim));
   const checkFirst = async (first: CheckOptions) =>
     hasLiveness ? checkClaims(model, { ...first, engine: engine.name }) : known;
   const whole = await checkWithCaveats(model, { ...options, continue: true }, checkFirst, checkClaims);
   if (whole.cut !== undefined) return undefined;
-  const noted = remarksOf({ claims, findings }).map(({ message }) => message);
+  const noted = remarksOf({ claims, remarks: listRemarks("finding", known) }).map(({ message }) => message);
   return remarksOf(whole).filter((remark) => LEVELS[levelOf(remark)].qualifies && !noted.includes(remark.message));
 }
 

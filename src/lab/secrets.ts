@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import { lineAt } from "../base/sources/locate.js";
 import type { Remark } from "../engine/remark.js";
+import { withKind } from "../engine/remarks/released-fields.js";
 import type { ClaimResult, FaultResult, Finding, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";
 import { formatFinding } from "../report/findings.js";
@@ -79,7 +80,7 @@ export class Secrets {
   /** Returns the sentence of a finding. */
   finding(finding: Finding): string {
     if (!this.#covers(finding)) return formatFinding(finding);
-    return `${"claim" in finding ? finding.claim : "a hidden part of the lab"} has the finding "${finding.kind}"`;
+    return `${"claim" in finding ? finding.claim : "a hidden part of the lab"} has the finding "${withKind(finding).kind}"`;
   }
 
   /** Returns the sentence of a remark. Its message can quote any declaration but a model, wherever its span is. */

@@ -22,8 +22,8 @@ export function baselineOf(result: CheckResult): Baseline {
   return { model: result.model, states, steps, depth, claims, empty: emptyClaimsOf(result) };
 }
 
-function emptyClaimsOf({ findings }: CheckResult): readonly string[] {
-  return [...new Set(findings.flatMap((finding) => ("claim" in finding ? finding.claim : [])))];
+function emptyClaimsOf({ remarks }: CheckResult): readonly string[] {
+  return [...new Set(remarks.flatMap((finding) => ("claim" in finding ? finding.claim : [])))];
 }
 
 /** Checks a mutant, and compares its verdicts with those of the original. */

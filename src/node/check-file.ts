@@ -5,6 +5,7 @@ import { suggest } from "../base/suggest.js";
 import { isUnfinished } from "../check/further/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
+import { toReleasedCheck } from "../engine/remarks/released-fields.js";
 import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { selectionOf } from "../report/formats/format-result.js";
@@ -214,7 +215,7 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     check.saved?.finish(result);
     const { files = [], input } = filesOf(compilation);
     const run = await withoutUnreadVariables({ result, source, files, ...(input && { input }) });
-    return { ...run, report, model, warnings: compiled.diagnostics };
+    return { ...run, result: toReleasedCheck(run.result), report, model, warnings: compiled.diagnostics };
   } finally {
     heap.release();
     check.close();

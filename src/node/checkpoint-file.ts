@@ -1,6 +1,7 @@
 import { closeSync, existsSync, fsyncSync, openSync, readSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { Packr } from "msgpackr";
+import { fromReleased } from "../engine/remarks/released-fields.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
 import { replaceFile } from "./atomic-write.js";
@@ -217,7 +218,7 @@ function validResult(result: unknown): CheckResult {
   if (!isRun(run)) throw new DamagedFile(describeError(isRun));
   const wrong = findInconsistentTrace(run.result);
   if (wrong !== undefined) throw new DamagedFile(`\`result.${wrong}\` is invalid`);
-  return run.result;
+  return fromReleased(run.result);
 }
 
 function openForReading(path: string): number {

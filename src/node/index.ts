@@ -7,7 +7,7 @@
  * const { result, report } = await checkFile("bakery.steps", { workers: 2 });
  */
 
-export type { ClaimProof, ProofProgress, ProofResult, ProofVerdict } from "../prove/result.js";
+export type { ClaimProof, ProofVerdict, ReleasedProof as ProofResult } from "../prove/result.js";
 export {
   type CheckedFile,
   type CheckFileOptions,
@@ -17,7 +17,12 @@ export {
   SpecError,
 } from "./check-file.js";
 export { CallError } from "./errors.js";
-export { type ProvedFile, type ProveFileOptions, proveFile } from "./prove-file.js";
+export {
+  type ProvedFile,
+  type ProveFileOptions,
+  proveFile,
+  type ReleasedProgress as ProofProgress,
+} from "./prove-file.js";
 export { loadRun, type Run, saveRun } from "./saved-run.js";
 export { NodeThreads } from "./search-threads.js";
 export { SpillFiles } from "./spill-files.js";

@@ -1,17 +1,23 @@
+import { toReleasedProof } from "../engine/remarks/released-fields.js";
 import type { Diagnostic, Source } from "../index.js";
-import type { ProofResult } from "../prove/result.js";
+import type { ProofProgress, ReleasedProof } from "../prove/result.js";
 import { plain } from "../report/style.js";
 import { CHECK_RULES, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "./check-file.js";
 import { compileAnyFile, type SpecOptions } from "./compile-file.js";
 import type { ThreadProofOptions } from "./prove-in-thread.js";
 
-export interface ProveFileOptions extends ThreadProofOptions, Pick<SpecOptions, keyof typeof SPEC_RULES> {
+export type ReleasedProgress = ProofProgress<ReleasedProof>;
+
+export interface ProveFileOptions
+  extends Omit<ThreadProofOptions, "onProgress">,
+    Pick<SpecOptions, keyof typeof SPEC_RULES> {
+  readonly onProgress?: ((progress: ReleasedProgress) => void) | undefined;
   /** Adds to the report the counterexamples to induction that the found lemmas exclude. */
   readonly why?: boolean | undefined;
 }
 
 export interface ProvedFile {
-  readonly result: ProofResult;
+  readonly result: ReleasedProof;
   /** The text that `everystep prove` prints, without colours. */
   readonly report: string;
   readonly source: Source;
@@ -46,7 +52,8 @@ export async function proveFile(path: string, options: ProveFileOptions = {}): P
   if (model === undefined) throw new SpecError(diagnostics, compilation.source);
   const { proveVersions } = await import("./prove-versions.js");
   const { formatProof } = await import("../prove/report/text.js");
-  const { result, source } = await proveVersions(compilation, options);
+  const onProgress = (now: ProofProgress) => options.onProgress?.({ ...now, result: toReleasedProof(now.result) });
+  const { result, source } = await proveVersions(compilation, { ...options, onProgress });
   const report = formatProof(result, { style: plain, source, outline: model, why: options.why });
-  return { result, report, source, warnings: diagnostics };
+  return { result: toReleasedProof(result), report, source, warnings: diagnostics };
 }

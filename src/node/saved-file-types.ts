@@ -3,7 +3,7 @@ import type { PlusCalChoice } from "../base/pluscal.js";
 import type { Origin, Span } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import type { Count } from "../engine/datum.js";
-import type { CheckResult } from "../engine/result.js";
+import type { ReleasedCheck } from "../engine/remarks/released-fields.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
 import type { SpecInput } from "../tla/core.js";
 
@@ -14,7 +14,7 @@ import type { SpecInput } from "../tla/core.js";
 
 /** A saved run. Later releases may add members. */
 export interface SavedRun {
-  readonly result: CheckResult;
+  readonly result: ReleasedCheck;
   readonly source: { readonly name: string; readonly text: string };
   /** The other texts of the file table, in order. Before format 3, values of `--const` are at the end of `source`. */
   readonly others?: readonly { readonly name: string; readonly text: string; readonly path?: string | undefined }[];

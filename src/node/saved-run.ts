@@ -3,7 +3,8 @@ import { Packr } from "msgpackr";
 import { limits } from "../base/limits.js";
 import { Source, type SourceFile } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
-import type { CheckResult, Trace } from "../engine/result.js";
+import type { ReleasedCheck } from "../engine/remarks/released-fields.js";
+import type { Trace } from "../engine/result.js";
 import { remarksOnWarnings, type Warning } from "../report/remarks/of-warnings.js";
 import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
@@ -27,7 +28,7 @@ const FORMAT_OF_ONE_TEXT = 2;
 const MAX_BYTES = limits.runSize.value;
 
 export interface Run {
-  readonly result: CheckResult;
+  readonly result: ReleasedCheck;
   readonly source: Source;
   /** A file keeps only those that bear on the verdict. */
   readonly warnings?: readonly Warning[] | undefined;
@@ -94,7 +95,7 @@ function unpack(path: string, bytes: Uint8Array): unknown {
 }
 
 /** Finds a trace with a state that lacks values, or a loop that begins nowhere. */
-export function findInconsistentTrace(result: CheckResult): string | undefined {
+export function findInconsistentTrace(result: ReleasedCheck): string | undefined {
   const { claims, faults, constraints, crashCaveats = [], callCaveat, ownRemarks = [] } = result;
   const ofCalls = [...(callCaveat?.claims ?? []), ...(callCaveat?.faults ?? [])];
   const traces: readonly (readonly [string, Trace | undefined])[] = [

@@ -3,7 +3,8 @@ import type { Source, Span } from "../base/source.js";
 import { stepsOf } from "../check/further/crash-caveats.js";
 import { type CrashEdit, editFiles, spanBefore } from "../engine/crash-caveat.js";
 import { expressionText } from "../engine/datum-text.js";
-import type { ClaimResult, CrashCaveat, FaultResult } from "../engine/result.js";
+import type { Caveat } from "../engine/remark.js";
+import type { ClaimResult, FaultResult } from "../engine/result.js";
 import { findSharingRefinements } from "../steps/crashes/crash-at-done.js";
 import { findEndingProcesses } from "../steps/crashes/exits.js";
 import { lastLabelOf, lastLabelRepair } from "../steps/crashes/repairs.js";
@@ -31,16 +32,16 @@ export function mayHaveCrashCaveat(model: Model): boolean {
   return findEndingProcesses(model).length > 0;
 }
 
-export function undecidedCaveat({ model, claims }: ProvedClaims, reason: string): CrashCaveat {
+export function undecidedCaveat({ model, claims }: ProvedClaims, reason: string): Caveat {
   const repair = lastLabelRepair(findEndingProcesses(model), model);
-  return { kind: "crash at done", claims: [], faults: [], undecided: { claims, reason }, repair };
+  return { code: "crash at done", claims: [], faults: [], undecided: { claims, reason }, repair };
 }
 
 /** Returns undefined if the claims are also proved with that crash. */
 export async function findCrashCaveat(
   proved: ProvedClaims,
   prove: (input: ProofInput) => Promise<ProofResult>,
-): Promise<CrashCaveat | undefined> {
+): Promise<Caveat | undefined> {
   const { input, model } = proved.problem;
   const { edits } = lastLabelRepair(findEndingProcesses(model), model);
   const edited = editFiles(edits, model.source, input.files ?? []);
@@ -53,7 +54,7 @@ export async function findCrashCaveat(
   }
 }
 
-function caveatOf(result: ProofResult, proved: ProvedClaims, restore: (span: Span) => Span): CrashCaveat | undefined {
+function caveatOf(result: ProofResult, proved: ProvedClaims, restore: (span: Span) => Span): Caveat | undefined {
   const { model, problem } = proved;
   const lost = result.claims.filter(({ name, status }) => proved.claims.includes(name) && status !== "proved");
   if (lost.length === 0 && result.errors.status === "proved") return undefined;

@@ -4,7 +4,7 @@ import { callQuestionOf, unanswered } from "../check/further/call-caveat.js";
 import { listUnrefuted } from "../check/further/unfinished.js";
 import { listUndoneChanges } from "../check/vacuity/unseen-changes.js";
 import { listLateWaits, remarksOnUndecidedWaits } from "../check/waits/late-waits.js";
-import { withRemarks } from "../engine/remark.js";
+import { hasRemark, isOfForm, listRemarks, withoutRemarks, withRemarks } from "../engine/remark.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
 import { remarksOnSends } from "../steps/findings/sends/sends.js";
 import type { Model } from "../steps/model.js";
@@ -129,13 +129,13 @@ async function checkSmall(given: Model, claims: readonly string[], budget: Budge
     result = await checkUntil(deadline, { ...model, constraints }, options, checkRealStates);
 
   // These limits are not the user's, and a caveat says what they leave open.
-  const hasCaveat =
-    result.callCaveat?.undecided || result.ownRemarks?.some(({ code }) => code === "wait after write undecided");
-  const ownRemarks = result.ownRemarks?.filter(({ level }) => level !== "open" || !hasCaveat);
+  const call = listRemarks("caveat", result).find(({ code }) => code === "label at a call");
+  if (call?.undecided || hasRemark(result, "wait after write undecided"))
+    result = withoutRemarks(result, (each) => isOfForm("worded", each) && each.level === "open");
   const unrefuted = listUnrefuted(result).filter((name) => claims.includes(name));
-  const question = result.exact ? undefined : callQuestionOf(model, unrefuted);
-  const callCaveat = result.callCaveat ?? (question && unanswered(question, "that search was cut off").callCaveat);
-  const isAnswered = result.exact || ownRemarks?.some(({ code }) => code === "wait after write");
+  const question = result.exact || call ? undefined : callQuestionOf(model, unrefuted);
+  const ofCall = question ? unanswered(question, "that search was cut off") : [];
+  const isAnswered = result.exact || hasRemark(result, "wait after write");
   const open = isAnswered ? [] : remarksOnUndecidedWaits(listLateWaits(model), unrefuted, "that search was cut off");
-  return withRemarks<CheckResult>({ ...result, ownRemarks, ...(callCaveat && { callCaveat }) }, open);
+  return withRemarks(result, [...ofCall, ...open]);
 }

@@ -105,6 +105,7 @@ export class Verdicts {
     return {
       spec: model.name,
       file: model.source.name,
+      remarks: [],
       model: model.chosen?.name || undefined,
       ...scopeOf(model, sizes),
       status: statusOf([...claims, errors]),

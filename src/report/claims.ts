@@ -1,5 +1,5 @@
 import { isGranted } from "../check/outcome/grant-holds.js";
-import type { Remark } from "../engine/remark.js";
+import type { AnyRemark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { fillLines, REPORT_WIDTH } from "./fill-lines.js";
@@ -36,7 +36,7 @@ export function formatClaimLines(result: CheckResult, selection: ClaimSelection,
   const column = Math.max(0, ...single.map((claim) => widthOf(formatClaimName(claim))));
   const lines = single.map((claim) => {
     const outcome = formatOutcome(claim, result.model, selection);
-    const but = formatBusyWait(claim.kind === "deadlock", result.ownRemarks);
+    const but = formatBusyWait(claim.kind === "deadlock", result.remarks);
     const mark = but === "" ? formatMark(claim, style) : style.caution("!");
     return `  ${mark} ${padToWidth(formatClaimName(claim), column)}   ${outcome}${but}`;
   });
@@ -59,7 +59,7 @@ function isLeftAtViolation({ status, reason = "" }: ClaimResult): boolean {
 }
 
 /** Returns the words that follow the outcome of "no deadlock" if busy waits or finished processes hide one. */
-export function formatBusyWait(isDeadlock: boolean, remarks: readonly Remark[] = []): string {
+export function formatBusyWait(isDeadlock: boolean, remarks: readonly AnyRemark[]): string {
   const has = (wanted: string): boolean => isDeadlock && remarks.some(({ code }) => code === wanted);
   if (has("busy wait")) return ", but a busy wait never ends";
   if (has("loop may hang")) return ", but a loop may hang";

@@ -2,6 +2,7 @@ import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Source } from "../base/source.js";
 import { compareExpectations } from "../check/expectations.js";
 import type { Outline } from "../engine/outline.js";
+import { listRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { adviseOnModel } from "./advice/after-check.js";
 import { joinWords } from "./phrases.js";
@@ -66,12 +67,12 @@ export function formatHoldingModel(chosen: ChosenModel | undefined): string[] {
 
 /** Returns the constraints that cut states off, and that the model names after `within` or `CONSTRAINT`. */
 export function listExpectedBounds(result: CheckResult, chosen: ChosenModel | undefined): string[] {
-  const { findings, language, constraints } = result;
+  const { language, constraints } = result;
   // The configuration asks for them, and each verdict that they limit names them.
   if (language === "tla") return constraints.map(({ name }) => name);
   const named = chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.within : [])) ?? [];
-  return findings.flatMap((each) =>
-    each.kind === "cut off by a constraint" && named.includes(each.name) ? [each.name] : [],
+  return listRemarks("finding", result).flatMap((each) =>
+    each.code === "cut off by a constraint" && named.includes(each.name) ? [each.name] : [],
   );
 }
 

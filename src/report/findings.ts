@@ -1,5 +1,6 @@
 import type { Source, Span } from "../base/source.js";
-import type { CheckNote } from "../engine/note.js";
+import { type CheckNote, isGrowth } from "../engine/note.js";
+import { listRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Finding } from "../engine/result.js";
 import { quote } from "./explain-violation.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
@@ -10,24 +11,24 @@ import type { Style } from "./style.js";
 
 /** Formats the findings of a run. A finding about a constraint includes one state outside it. */
 export function formatFindingLines(
-  result: Pick<CheckResult, "findings" | "constraints"> & Partial<Pick<CheckResult, "claims">>,
+  result: Pick<CheckResult, "remarks" | "constraints"> & Partial<Pick<CheckResult, "claims">>,
   source: Source | undefined,
   style: Style,
 ): string[] {
-  return result.findings.flatMap((finding) => {
+  return listRemarks("finding", result).flatMap((finding) => {
     const text = formatFindingOf(result, finding);
     const line = `  ${style.caution("!")} ${text}${formatPlace(finding.span, source, style)}`;
-    return finding.kind === "cut off by a constraint" ? [line, ...formatExampleLines(result, finding.name)] : [line];
+    return finding.code === "cut off by a constraint" ? [line, ...formatExampleLines(result, finding.name)] : [line];
   });
 }
 
 /** Variables grow together, and one dead branch leaves many labels untaken. So the first remark names the others. */
 export function foldRepeats<R extends Finding | CheckNote>(
   remarks: readonly R[],
-  kind: R["kind"],
+  isRepeat: (remark: R) => boolean,
   phrase: string,
 ): readonly R[] {
-  const [first, ...others] = remarks.filter((each) => each.kind === kind && "message" in each && each.message);
+  const [first, ...others] = remarks.filter((each) => isRepeat(each) && "message" in each && each.message);
   if (first === undefined || !("message" in first) || others.length === 0) return remarks;
   const names = others.flatMap((each) => ("part" in each && each.part) || ("name" in each ? each.name : []));
   const folded = { ...first, message: `${first.message}. Also ${phrase}: ${joinWords(names)}` };
@@ -37,14 +38,14 @@ export function foldRepeats<R extends Finding | CheckNote>(
 const MAX_BRANCHES = 5;
 
 export function formatNoteLines(
-  { notes = [] }: Pick<CheckResult, "notes">,
+  notes: readonly CheckNote[],
   source: Source | undefined,
   style: Style,
   isFull = false,
 ): string[] {
-  const branches = notes.filter(({ kind, weakness }) => kind === "branch never taken" && weakness === undefined);
+  const branches = notes.filter(({ code }) => code === "branch never taken");
   const hidden = new Set(isFull || branches.length <= MAX_BRANCHES + 1 ? [] : branches.slice(MAX_BRANCHES));
-  const lines = (isFull ? notes : foldRepeats(notes, "variable grows", "growing"))
+  const lines = (isFull ? notes : foldRepeats(notes, isGrowth, "growing"))
     .filter((note) => !hidden.has(note))
     .map(({ message, span }) => `  - ${sanitize(message)}${formatPlace(span, source, style)}`);
   return hidden.size === 0 ? lines : [...lines, `  - ${hidden.size} more branches are never taken; --full lists them`];
@@ -66,7 +67,7 @@ export function formatFindingOf(
   { claims = [] }: { readonly claims?: readonly Partial<Pick<ClaimResult, "span" | "linearizable">>[] },
   finding: Finding,
 ): string {
-  if (finding.kind !== "cut off by a constraint") return formatFinding(finding);
+  if (finding.code !== "cut off by a constraint") return formatFinding(finding);
   const max = claims.find(({ span }) => span?.start === finding.span.start)?.linearizable?.maxPending;
   if (max === undefined) return formatFinding(finding);
   const cut = `the bound of ${pluralize(max, "abandoned call")} cut off ${pluralize(finding.outside, "state")}`;
@@ -75,7 +76,7 @@ export function formatFindingOf(
 
 export function formatFinding(finding: Finding): string {
   if ("message" in finding && finding.message !== undefined) return sanitize(finding.message);
-  switch (finding.kind) {
+  switch (finding.code) {
     case "step never taken":
       return `${sanitize(finding.name)} is never taken`;
     case "label never reached":
@@ -108,8 +109,6 @@ export function formatFinding(finding: Finding): string {
       return `no model checks ${sanitize(finding.name)}: add \`holds ${sanitize(finding.name)}\` to a model`;
     case "model checks no claim":
       return `model ${sanitize(finding.name)} names no claims, so it checks none: add \`holds\` and their names`;
-    case "update outside domain":
-      return sanitize(finding.message);
     case "symmetry broken":
       return `the spec breaks the symmetry ${sanitize(finding.name)}, so TLC may miss states: remove \`SYMMETRY\``;
     case "view assumed":
@@ -118,6 +117,8 @@ export function formatFinding(finding: Finding): string {
       return `${sanitize(finding.name)} was not used, but TLC would replace definitions of its module with it`;
     case "cut off by a constraint":
       return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
+    default:
+      return sanitize(finding.message);
   }
 }
 

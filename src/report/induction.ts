@@ -1,3 +1,4 @@
+import { listRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, InductionResult } from "../engine/result.js";
 import { formatAssumedLines } from "./advice/assumed.js";
 import { formatClaimName, formatNotInductive } from "./claims.js";
@@ -21,7 +22,7 @@ export function formatTypeCorrect(count: number | undefined): string {
 /** Formats the report of `everystep induct`: base case, inductive step, conclusion. */
 export function formatInduction(result: CheckResult, claim: ClaimResult, options: SourceDisplay): string {
   const { style } = options;
-  const findings = remarksOf({ claims: result.claims, findings: result.findings })
+  const findings = remarksOf({ claims: result.claims, remarks: listRemarks("finding", result) })
     .filter(({ claims }) => claim.status !== "fails" && claims.includes(claim.name))
     .map((each) => `  ${formatRemarkLine(each, options.source, style)}`);
   const blocks = [
@@ -36,7 +37,7 @@ export function formatInduction(result: CheckResult, claim: ClaimResult, options
     [
       formatConclusion(result, claim, style),
       ...listHeadlineSentences(result).map((each) => style.caution(each)),
-      ...formatAssumedLines(result.assumes),
+      ...formatAssumedLines(result),
       ...listAssumptionLines(result),
     ],
   ];

@@ -38,7 +38,7 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
       blocks.push([title, "", ...formatTraceLines(result.sample, options)]);
     }
-    const notes = formatNoteLines({ notes: listShownNotes(result, options.full) }, options.source, style);
+    const notes = formatNoteLines(listShownNotes(result, options.full), options.source, style);
     blocks.push(...formatRemarkBlocks(result, options, { notes }));
     if (result.unchecked.length > 0) {
       const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);

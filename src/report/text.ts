@@ -1,11 +1,12 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { Source } from "../base/source.js";
+import type { Finding } from "../engine/finding.js";
 import { WIDE_STEP } from "../engine/note.js";
-import type { Remark } from "../engine/remark.js";
+import { type Caveat, listRemarks, type Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Explanation, NamedValue, Trace } from "../engine/result.js";
 import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
-import { type Caveat, caveatsOf, describeUndecided } from "./advice/crashes.js";
+import { describeUndecided } from "./advice/crashes.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
 import {
@@ -77,12 +78,13 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const mayRestOnView = result.exact || [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
     const isViewShown = full || strict || (mayRestOnView && !isViewInVerdict);
     const notes = listShownNotes(result, full).filter(
-      ({ kind, name }) => full || kind !== "search slowed" || name === WIDE_STEP,
+      ({ code, name }) => full || code !== "search slowed" || name === WIDE_STEP,
     );
     const isFolded = result.language === "tla" && !full && !strict;
-    const findings = (isFolded ? foldRepeats(result.findings, "step never taken", "never taken") : result.findings)
-      .filter(({ kind }) => kind !== "view assumed" || isViewShown)
-      .filter((each) => each.kind !== "cut off by a constraint" || (isCutOffShown && !bounds.includes(each.name)));
+    const isUntaken = ({ code }: Finding): boolean => isFolded && code === "step never taken";
+    const findings = foldRepeats(listRemarks("finding", result), isUntaken, "never taken")
+      .filter(({ code }) => code !== "view assumed" || isViewShown)
+      .filter((each) => each.code !== "cut off by a constraint" || (isCutOffShown && !bounds.includes(each.name)));
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const hasTable = !hasOnlyAssumptions(result) && (full || !isOnlyFailure(result));
@@ -92,10 +94,10 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       formatHeadingLines(result, style, options.source),
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...formatClaimBlocks(ordered, display, (claim) => (claim === commented ? chosen?.doc : undefined)),
-      ...caveatsOf(result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
+      ...listRemarks("caveat", result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
       ...formatRemarkBlocks(result, options, {
-        notes: formatNoteLines({ notes }, options.source, style, full),
-        findings: formatFindingLines({ ...result, findings }, options.source, style),
+        notes: formatNoteLines(notes, options.source, style, full),
+        findings: formatFindingLines({ ...result, remarks: findings }, options.source, style),
       }),
       formatSection("Claims", hasTable ? formatClaimLines({ ...result, claims }, options, style) : [], style),
       [
@@ -132,7 +134,7 @@ function mayRestOnBounds({ status, claims, exact }: CheckResult): boolean {
   return status !== "fails" || claims.some(isOpen);
 }
 
-/** Formats the evidence of `ownRemarks`, the notes and the findings. Each section begins with the given lines. */
+/** Formats the evidence of the worded remarks, the notes and the findings. Each section begins with the given lines. */
 export function formatRemarkBlocks(
   result: RemarkedResult,
   options: SourceDisplay,
@@ -140,7 +142,7 @@ export function formatRemarkBlocks(
 ): string[][] {
   const own = formatRemarkSections(result, options);
   return [
-    ...(result.ownRemarks ?? []).flatMap((remark) => formatEvidenceBlocks(remark, options)),
+    ...listRemarks("worded", result).flatMap((remark) => formatEvidenceBlocks(remark, options)),
     formatSection("Notes", [...notes, ...own.notes], options.style),
     formatSection("Findings", [...findings, ...own.findings], options.style),
   ];
@@ -313,10 +315,10 @@ export function formatCrashBlocks(caveat: Caveat, options: CrashDisplay): string
 }
 
 /** Formats the first counterexample of a caveat, or with `full` all of them. */
-export function formatCrashTraces({ kind, claims, faults }: Caveat, options: CrashDisplay): string[][] {
+export function formatCrashTraces({ code, claims, faults }: Caveat, options: CrashDisplay): string[][] {
   const { style, full } = options;
   const shown = (blocks: string[][]): string[][] => (full ? blocks : blocks.slice(0, 1));
-  if (kind !== "crash at done" && kind !== "call")
+  if (code !== "crash at done" && code !== "label at a call")
     return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
   // The usual advice would be about a spec that the user has not written.
   const format = (claim: ClaimResult): string[] => formatClaimBlock(claim, { ...options, outline: undefined });
@@ -327,7 +329,7 @@ export function formatCrashTraces({ kind, claims, faults }: Caveat, options: Cra
   ];
   const supposed = options.isRepaired ? "With the last label proposed below" : "If it could";
   const ofCall = "Only labels end steps: a call and its return do not. With the proposed label";
-  const rule = kind === "call" ? ofCall : `A process at \`done\` cannot crash. ${supposed}`;
+  const rule = code === "label at a call" ? ofCall : `A process at \`done\` cannot crash. ${supposed}`;
   const condition = style.caution(`${rule}, this would happen.`);
   return shown(blocks).map((block) => [condition, ...block]);
 }

@@ -1,8 +1,10 @@
-import { type CheckNote, isRepeatedBy } from "../engine/note.js";
+import type { CheckNote } from "../engine/note.js";
+import { listRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
+import { listUnrepeatedNotes } from "./remarks/remarks.js";
 
 const MAX_NAMES = 8;
 
@@ -14,17 +16,15 @@ function checksClaim(result: CheckResult | SimulationResult): boolean {
 
 /** A brief report omits the guesses that are mostly wrong: further claims beside the chosen ones, and early growth. */
 export function listShownNotes(result: CheckResult | SimulationResult, isFull = false): readonly CheckNote[] {
-  const isUnlikely = ({ kind, isEarly }: CheckNote): boolean =>
-    (kind === "predicate not checked" && checksClaim(result)) || (kind === "variable grows" && isEarly === true);
-  const { notes = [], ownRemarks = [] } = result;
-  return notes.filter((note) => !isRepeatedBy(ownRemarks, note) && (isFull || !isUnlikely(note)));
+  const isUnlikely = ({ code, isEarly }: CheckNote): boolean =>
+    (code === "predicate not checked" && checksClaim(result)) || (code === "variable grows" && isEarly === true);
+  return listUnrepeatedNotes(result).filter((note) => isFull || !isUnlikely(note));
 }
 
 /** Returns the claims that no model of a `.steps` spec checks, or the candidates for a TLA+ model without claims. */
 export function listForgotten(result: CheckResult | SimulationResult): string[] {
-  const findings = "findings" in result ? result.findings : [];
-  return [...findings, ...listShownNotes(result)].flatMap((each) =>
-    each.kind === "no model checks" || each.kind === "predicate not checked" ? each.name : [],
+  return [...listRemarks("finding", result), ...listShownNotes(result)].flatMap((each) =>
+    each.code === "no model checks" || each.code === "predicate not checked" ? each.name : [],
   );
 }
 

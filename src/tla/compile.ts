@@ -180,7 +180,7 @@ function javaClassesOf({ spec: { name, input, source } }: Machine, { findJavaCla
     (file): (Finding & { readonly name: string })[] => {
       const found = findJavaClass?.(file.module);
       const start = source.others.find((each) => each.source.name === file.name)?.start ?? 0;
-      return found === undefined ? [] : [{ kind: "class not used", name: found, span: { start, end: start } }];
+      return found === undefined ? [] : [{ code: "class not used", name: found, span: { start, end: start } }];
     },
   );
 }

@@ -3,7 +3,7 @@ import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import type { CoarseStep, MachineModel, SplitVariants } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
-import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
+import { type DetailedRemark, type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { Question } from "../further/variant-search.js";
@@ -100,14 +100,15 @@ async function proposeModel(
   { race, steps }: Cause,
   variants: SplitVariants,
   search: RaceSearch,
-): Promise<Pick<Remark, "evidence" | "repair">> {
+): Promise<Pick<DetailedRemark, "evidence" | "repair" | "details">> {
   let machine: MachineModel | undefined;
   let chosen = steps;
   /** `test` continues after the race, so a model that expects the race must also expect its deadlock. */
-  const offer = async (plain: MachineModel, flags: string): Promise<Remark["repair"]> => {
+  const offer = async (plain: MachineModel, flags: string) => {
     const isExpecting = plain.twin === undefined && Boolean(plain.model.chosen?.expectations.length);
     const stuck = isExpecting && (await search.hasDeadlock(plain)) ? variants.write(chosen, race.claim, true) : plain;
-    return repairOf(stuck ?? plain, flags, steps);
+    const { twin } = stuck ?? plain;
+    return { repair: repairOf(stuck ?? plain, flags, steps), ...(twin !== undefined && { details: { twin } }) };
   };
   for (const split of steps.length < variants.steps.length ? [variants.steps, steps] : [steps]) {
     chosen = split;
@@ -116,11 +117,10 @@ async function proposeModel(
     const shown = machine && (await search.findFirst(machine, claimsOf(race)));
     if (machine === undefined || shown === undefined || shown.claim !== race.claim) continue;
     const isSameCause = shown.steps.length >= race.steps.length && causeOf(shown, steps).steps.length > 0;
-    if (isSameCause || split === steps)
-      return { evidence: evidenceOf(shown, machine), repair: await offer(machine, "") };
+    if (isSameCause || split === steps) return { evidence: evidenceOf(shown, machine), ...(await offer(machine, "")) };
   }
   const evidence = { claims: race.claims, faults: race.faults, premise: PREMISE, model: machine?.name };
-  return { evidence, repair: machine && (await offer(machine, search.isWalking ? "" : " --continue")) };
+  return { evidence, ...(machine && (await offer(machine, search.isWalking ? "" : " --continue"))) };
 }
 
 function repairOf(

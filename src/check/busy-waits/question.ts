@@ -5,12 +5,11 @@ import type { Outline } from "../../engine/outline.js";
 import { remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, Counts, Cut } from "../../engine/result.js";
 import { engineFactoryOf, isStepsModel, languageOf } from "../../languages.js";
-import { isCutByCaller, STOPPED, withUnfinished } from "../further/unfinished.js";
+import { isCutByCaller, withUnfinished } from "../further/unfinished.js";
 import type { Amendment, CheckVariant, Question, VariantOptions } from "../further/variant-search.js";
 import type { InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { describeHang, describeOpenLoop } from "./describe.js";
-import { standstills } from "./standstills.js";
 import { walkToBusyWait } from "./walks.js";
 
 /*
@@ -35,7 +34,7 @@ export function listBusyWaitQuestions(
   options: InternalOptions,
   isEndless = false,
 ): Question[] {
-  const hasNoStandstill = first.exact && standstills.get(first.counts) === "none";
+  const hasNoStandstill = first.exact && first.standstill === "none";
   const variants = listVariants(first, model).filter(({ needsStandstill }) => !(needsStandstill && hasNoStandstill));
   if (variants.length === 0) return [];
   const alternative = isStepsModel(model) ? ", or claim that the goal is `always possible`" : "";
@@ -63,7 +62,7 @@ export function listBusyWaitQuestions(
     }
     return isOpen ? undecided : (result) => result;
   };
-  return [{ name: "busy waits", leaveOpen: (reason) => (reason === STOPPED ? unfinished : undecided), answer }];
+  return [{ name: "busy waits", leaveOpen: (_, isStopped) => (isStopped ? unfinished : undecided), answer }];
 }
 
 /** A loop needs no caveat if the check includes its property. */
@@ -114,7 +113,7 @@ async function decide(
   check: CheckVariant,
 ): Promise<Decision> {
   const maxStates = hasWaitLoop ? MAX_STATES : MAX_STATES_WITHOUT_WAIT_LOOP;
-  const standstill = standstills.get(first.counts);
+  const { standstill } = first;
   const isSuspect = purpose !== "exits" && (standstill === "seen" || standstill === "unknown");
   if (!first.exact || (first.counts.states > maxStates && !isSuspect)) return {};
   const options = { ...optionsFor(first, isSuspect ? undefined : maxStates), ...(purpose && { purpose }) };

@@ -1,6 +1,7 @@
 import { type Datum, partsOf } from "../../engine/datum.js";
-import { type CheckNote, withNotes } from "../../engine/note.js";
+import type { CheckNote } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
+import { listRemarks, withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { isExhaustion } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
@@ -88,7 +89,7 @@ export function watchSearch(
     walks: walked?.result.walks,
   });
   const withGrowth = ({ findGrowth }: PausedSearch): CheckResult =>
-    withSurvey(withNotes(pausedResult(), findGrowth()), walked?.survey, model);
+    withSurvey(withRemarks(pausedResult(), findGrowth()), walked?.survey);
 
   /** Returns the number of states from which the search is long. */
   const measure = ({ counts, engine, sample }: PausedSearch): number => {
@@ -105,7 +106,7 @@ export function watchSearch(
     if (isEndless()) return states >= EARLY.endless * long;
     // A constraint is usually there to end the growth.
     if (model.constraints.length === 0 && states >= Math.max(EARLY.growing * long, MEASURE_GROWTH * growth.states))
-      growth = { states, isEvident: withGrowth(search).notes?.some(isEvidentGrowth) === true };
+      growth = { states, isEvident: listRemarks("note", withGrowth(search)).some(isEvidentGrowth) };
     return growth.isEvident;
   };
 
@@ -166,8 +167,8 @@ export function watchSearch(
   };
 }
 
-function isEvidentGrowth({ kind, code, isEarly }: CheckNote): boolean {
-  return kind === "variable grows" && code === undefined && !isEarly;
+function isEvidentGrowth({ code, isEarly }: CheckNote): boolean {
+  return code === "variable grows" && !isEarly;
 }
 
 /** Returns the most elements that a state has gained on the first, up to a limit. Later states may be huge. */

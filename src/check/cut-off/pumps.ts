@@ -41,7 +41,7 @@ export function notePumps<S>(engine: Engine<S>, runs: readonly Run[]): readonly 
   return open
     .filter((part) => pumped.has(part))
     .map((part) => {
-      const unit = typeof part.initial === "number" ? "size" : "elements";
+      const unit = typeof part.initial === "number" ? "number" : "members";
       return noteOnGrowth(part, [extentOf(part.initial), ...peaksOf(part)], unit);
     });
 }

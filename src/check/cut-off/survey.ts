@@ -2,8 +2,8 @@ import type { CompiledModel } from "../../engine/abi/abi.js";
 import { noNodes } from "../../engine/abi/stored-layout.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
-import { type CheckNote, withNotes } from "../../engine/note.js";
-import type { Outline } from "../../engine/outline.js";
+import type { CheckNote } from "../../engine/note.js";
+import { listRemarks, replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
@@ -126,21 +126,21 @@ function listSteady(gains: readonly Gain[]): readonly string[] {
     .filter((name) => mostOf(name, "second") <= MAX_STEADY_GAIN * mostOf(name, "first"));
 }
 
-export function withSurvey(result: CheckResult, survey: Survey | undefined, model: Outline): CheckResult {
-  const { notes = [], ...rest } = result;
+export function withSurvey(result: CheckResult, survey: Survey | undefined): CheckResult {
+  const notes = listRemarks("note", result);
   const { walks, counts, status } = result;
   if (survey === undefined || status === "fails") return result;
   if ("endWithin" in survey)
     return counts.depth > survey.endWithin + 1
       ? result
-      : { ...withoutGrowth(result, model), ...(walks && { walks: { ...walks, ...survey } }) };
-  const evident = notes.filter(({ kind, isEarly }) => kind === "variable grows" && !isEarly);
+      : { ...withoutGrowth(result), ...(walks && { walks: { ...walks, ...survey } }) };
+  const evident = notes.filter(({ code, isEarly }) => code === "variable grows" && !isEarly);
   const added = survey.rising.filter((note) => !evident.map(labelOf).includes(labelOf(note)));
   const dropped = [...added.map(labelOf), ...(survey.depth >= MIN_LEAD * counts.depth ? survey.settled : [])];
-  const kept = notes.filter((note) => note.kind !== "variable grows" || !dropped.includes(labelOf(note)));
+  const kept = notes.filter((note) => note.code !== "variable grows" || !dropped.includes(labelOf(note)));
   const shown = [...kept.filter(({ isEarly }) => !isEarly), ...added];
   const early = kept.filter(({ isEarly }) => isEarly);
   // A slow counter beside a fast mailbox needs a bound too.
-  const hasGrowth = shown.some(({ kind, code }) => kind === "variable grows" && code === undefined);
-  return withNotes<CheckResult>(rest, [...shown, ...(hasGrowth ? early.map(({ isEarly, ...note }) => note) : early)]);
+  const hasGrowth = shown.some(({ code }) => code === "variable grows");
+  return replaceRemarks("note", result, [...shown, ...(hasGrowth ? early.map(({ isEarly, ...note }) => note) : early)]);
 }

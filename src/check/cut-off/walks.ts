@@ -2,7 +2,8 @@ import { cached } from "../../base/cached.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
+import { hasRemark, listRemarks, withRemarks } from "../../engine/remark.js";
+import { joinRemarks } from "../../engine/remarks/join.js";
 import type { CheckResult } from "../../engine/result.js";
 import { inTimeSlices } from "../../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
@@ -136,18 +137,18 @@ export async function walkAfterCut(result: CheckResult, model: Outline, long: Wa
   const left = Math.max(seconds - clock.elapsed(), Math.min(GRACE_SECONDS, SHARE * seconds));
   const walked = await walkAll(model, { ...result, walks: known.walks }, { ...options, known, walkers }, left);
   const last = known.status === "fails" ? withWalksOfPause(walked.result, long.walked(), model) : walked.result;
-  return { ...withSurvey(last, walked.survey ?? long.walked()?.survey, model), seconds: clock.totalSeconds() };
+  return { ...withSurvey(last, walked.survey ?? long.walked()?.survey), seconds: clock.totalSeconds() };
 }
 
 /** After a small or interrupted search, walks check no claim. They only correct its notes on growth. */
 async function withGrowthSurveyed(result: CheckResult, model: Outline, options: InternalOptions): Promise<CheckResult> {
-  if (!result.notes?.some(({ kind, code }) => kind === "variable grows" && code === undefined)) return result;
+  if (!hasRemark(result, "variable grows")) return result;
   if (result.status === "fails" || result.cut?.kind === "memory") return result;
   options.onProvisional?.(result);
   const seconds = result.cut?.kind === "max-states" ? MIN_GUARD_SECONDS : GRACE_SECONDS;
   const { engine, onProvisional } = options;
   const own = { claims: [], engine, seconds, onProvisional, known: result, isSurvey: true };
-  return withSurvey(result, (await walk(model, result, own)).survey, model);
+  return withSurvey(result, (await walk(model, result, own)).survey);
 }
 
 /** A search that has ended by itself keeps its result, and so does each failure that a search has found. */
@@ -159,12 +160,9 @@ function withWalksOfPause(result: CheckResult, walked: Walked | undefined, model
   const { faults } = result.faults.length > 0 ? result : walked.result;
   if (claims.length > 0 || faults.length > result.faults.length) {
     const failed = withFailures(result, { claims, faults }, model);
-    const remarks = walked.result.ownRemarks?.filter(
-      ({ code }) => !failed.ownRemarks?.some((each) => each.code === code),
-    );
-    return { ...withRemarks(failed, remarks ?? []), walks };
+    return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", walked.result)), walks };
   }
-  return result.status === "fails" ? result : withSurvey({ ...result, walks }, walked.survey, model);
+  return result.status === "fails" ? result : withSurvey({ ...result, walks }, walked.survey);
 }
 
 async function walkAll(model: Outline, result: CheckResult, options: WalkOptions, seconds: number): Promise<Walked> {
@@ -288,7 +286,7 @@ function settingsOf(
   const work = share * (batch?.work ?? (Math.min(searched, affordable) * SHARE) / (1 - SHARE));
   const baseLength = batch ? RUN_LENGTH : Math.max(RUN_LENGTH, 3 * result.counts.depth);
   // The evaluator of TLA+ counts no loops, so the depth stands for the size of a collection that grows.
-  const isGrowing = result.language === "tla" && result.notes?.some(gainsElements);
+  const isGrowing = result.language === "tla" && listRemarks("note", result).some(gainsElements);
   const count = Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
   return {
     seed: seed + ROUNDS.length * (batch?.key ?? 0),
@@ -310,10 +308,9 @@ function withFailures(result: CheckResult, { claims: violated, faults }: Failure
   const claims = result.claims.map(
     (claim) => violated.find(({ kind, name }) => kind === claim.kind && name === claim.name) ?? claim,
   );
-  const { ownRemarks = [], ...rest } = withoutGrowth(result, model);
-  const failed: CheckResult = { ...rest, status: "fails", claims, faults };
+  const failed: CheckResult = { ...withoutGrowth(result), status: "fails", claims, faults };
   // Beside a failure, the remarks on sends are about fewer claims, or none.
   const assumed = (of: CheckResult) => languageOf(model).assumptions?.(model, listStanding(of, model)) ?? [];
-  const kept = ownRemarks.filter(({ code }) => !assumed(result).some((each) => each.code === code));
-  return withRemarks(failed, [...kept, ...assumed(failed)]);
+  const former = assumed(result).map(({ code }) => code);
+  return { ...failed, remarks: [...failed.remarks.filter(({ code }) => !former.includes(code)), ...assumed(failed)] };
 }

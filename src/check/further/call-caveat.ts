@@ -4,7 +4,7 @@ import type { Span } from "../../base/source.js";
 import { spanBefore } from "../../engine/crash-caveat.js";
 import type { CheckNote } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
-import { type Remark, remarkOn } from "../../engine/remark.js";
+import { type AnyRemark, type Remark, remarkOn } from "../../engine/remark.js";
 import type { CallCaveat, CheckResult, ClaimResult, FaultResult, Finding } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { isGranted } from "../outcome/grant-holds.js";
@@ -24,7 +24,7 @@ export interface CallQuestion {
 }
 
 /** What a result gains. It is empty if the claims also hold with the labels. */
-export type CallAnswer = Pick<CheckResult, "callCaveat" | "findings" | "notes" | "ownRemarks">;
+export type CallAnswer = readonly AnyRemark[];
 
 /** The outcome of the claims with some labels. */
 export interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
@@ -65,8 +65,8 @@ export async function findCallCaveat(question: CallQuestion, check: CheckVariant
   };
   const needed = broken.length === 0 ? joined : await withoutNeedlessLabels(joined, Infinity, check, failsWith);
   const notes = first.outdated.map((name) => noteOnOutdated(name, question));
-  const ownRemarks = first.suspected.map((claim) => remarkOnSuspected(claim, question));
-  return { ...answerOf({ ...question, joined: needed }, trial), notes, ownRemarks };
+  const suspected = first.suspected.map((claim) => remarkOnSuspected(claim, question));
+  return [...answerOf({ ...question, joined: needed }, trial), ...notes, ...suspected];
 }
 
 function openTrial(claims: readonly string[], reason: string): Trial {
@@ -149,16 +149,16 @@ function namesOf(claims: readonly ClaimResult[]): string[] {
 }
 
 function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, undecided }: Trial): CallAnswer {
-  if (broken.length === 0 && undecided === undefined) return { findings: [] };
+  if (broken.length === 0 && undecided === undefined) return [];
   const changes = joined.map((each) => `${placeOf(each.place, model.source)}: ${each.advice}.`);
   const repair = { advice: `To check that, change the spec ${changes.join(" Also ")}`, edits: editsOf(joined) };
   const named = broken.filter((name) => name !== DEADLOCK).join(" and ");
   const harm = `which hides ${named === "" ? "a failure" : `a violation of ${named}`}`;
   const findings = joined.map(({ variable, span }): Finding => {
     const message = `this assignment to \`${variable}\` has no step of its own, ${harm}`;
-    return { kind: "step never taken", name: variable, message, hiddenFrom: broken, span };
+    return { code: "hidden race", name: variable, message, hiddenFrom: broken, span };
   });
-  return { callCaveat: { claims, faults, undecided, repair }, findings: broken.length === 0 ? [] : findings };
+  return [{ code: "label at a call", claims, faults, undecided, repair }, ...(broken.length === 0 ? [] : findings)];
 }
 
 function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNote {
@@ -169,7 +169,7 @@ function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNot
   const excuse = "perhaps only because an `at` or the fairness does not provide for that step";
   const message = `${subject} would fail with a label ${places.join(" and ")}, ${excuse}`;
   const { span } = model.claims.find((each) => each.name === name) ?? present(joined[0]);
-  return { kind: "branch never taken", code: "possible hidden race", name, message, span };
+  return { code: "possible hidden race", name, message, span };
 }
 
 function remarkOnSuspected(claim: ClaimResult, question: CallQuestion): Remark {

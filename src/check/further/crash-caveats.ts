@@ -1,7 +1,8 @@
 import type { CrashCaveatKind } from "../../engine/crash-caveat.js";
 import type { CrashVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
-import type { CheckResult, ClaimResult, CrashCaveat, FaultResult, TraceStep } from "../../engine/result.js";
+import { type Caveat, withRemarks } from "../../engine/remark.js";
+import type { CheckResult, ClaimResult, FaultResult, TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
 import { isGranted } from "../outcome/grant-holds.js";
@@ -26,17 +27,16 @@ export function listCrashQuestions(result: CheckResult, model: Outline): Questio
     const supported = claims.filter((name) => !variant.excluded?.claims.includes(name));
     return {
       name: question.kind,
-      leaveOpen: (reason) => add(undecidedCaveat(question, reason)),
+      leaveOpen: (reason, isStopped) => add({ ...undecidedCaveat(question, reason), isStopped }),
       answer: async (check) => add(caveatOf(question, await check(variant.model, supported))),
     };
   });
 }
 
-function add(caveat: CrashCaveat | undefined): Amendment {
+function add(caveat: Caveat | undefined): Amendment {
   return (result) => {
     if (caveat === undefined || (!result.exact && caveat.claims.length + caveat.faults.length === 0)) return result;
-    const added = result.exact ? caveat : { ...caveat, undecided: undefined };
-    return { ...result, crashCaveats: [...(result.crashCaveats ?? []), added] };
+    return withRemarks(result, [result.exact ? caveat : { ...caveat, undecided: undefined }]);
   };
 }
 
@@ -60,12 +60,12 @@ interface CrashQuestion {
   readonly faults: readonly FaultResult[];
 }
 
-function undecidedCaveat({ kind, variant, claims }: CrashQuestion, reason: string): CrashCaveat {
-  return { kind, claims: [], faults: [], undecided: { claims, reason }, repair: variant.repair?.([]) };
+function undecidedCaveat({ kind, variant, claims }: CrashQuestion, reason: string): Caveat {
+  return { code: kind, claims: [], faults: [], undecided: { claims, reason }, repair: variant.repair?.([]) };
 }
 
 /** Returns undefined if the claims also hold in the variant, and it has no new error. */
-function caveatOf(question: CrashQuestion, found: CheckResult): CrashCaveat | undefined {
+function caveatOf(question: CrashQuestion, found: CheckResult): Caveat | undefined {
   const { kind, variant } = question;
   const lost = found.claims.filter((claim) => question.claims.includes(claim.name) && !isGranted(claim));
   const claims = lost.filter(({ status }) => status === "fails").map((claim) => variant.restate?.(claim) ?? claim);
@@ -75,7 +75,7 @@ function caveatOf(question: CrashQuestion, found: CheckResult): CrashCaveat | un
   if (lost.length + faults.length === 0) return undefined;
   const open = lost.filter(({ status }) => status !== "fails");
   const undecided = undecidedIn(found, open, variant.excluded?.reason);
-  return { kind, claims, faults, undecided, repair: variant.repair?.([...claims, ...faults].flatMap(stepsOf)) };
+  return { code: kind, claims, faults, undecided, repair: variant.repair?.([...claims, ...faults].flatMap(stepsOf)) };
 }
 
 /** Includes the step that closes a loop, or that ends in an error. */

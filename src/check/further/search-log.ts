@@ -1,10 +1,10 @@
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
+import { fromReleased, type ReleasedCheck, toReleasedCheck } from "../../engine/remarks/released-fields.js";
 import type { CheckResult } from "../../engine/result.js";
 import { engineFactoryOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
-import { standstills } from "../busy-waits/standstills.js";
 import type { Check, InternalOptions } from "../options.js";
 import { type Clock, startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
@@ -16,7 +16,7 @@ import { isResumable } from "./unfinished.js";
  * resumed check requests the same searches again: it gets these results, and then continues that search.
  */
 
-interface Entry extends EarlierSearch {
+interface Entry extends Pick<EarlierSearch, "name" | "isFinal"> {
   readonly result: CheckResult;
 }
 
@@ -45,8 +45,8 @@ export class SearchLog {
     if (from?.head.log === undefined) return;
     const reason = "it is of another spec, or of other claims or limits";
     if (from.head.log.check !== this.#identify()) throw from.foreign?.(reason) ?? from.damaged(reason);
-    for (const each of from.head.log.earlier) this.#entries.set(each.name, each as Entry);
-    for (const { result, standstill = "unknown" } of this.#entries.values()) standstills.set(result.counts, standstill);
+    for (const { name, result, standstill = "unknown", isFinal } of from.head.log.earlier)
+      this.#entries.set(name, { name, result: { ...fromReleased(result as ReleasedCheck), standstill }, isFinal });
   }
 
   has(name: string): boolean {
@@ -70,8 +70,7 @@ export class SearchLog {
     if (!isFinal && !isPreview) this.#isSuspended = true;
     if (!isFinal && known && known.result.counts.states > result.counts.states)
       return { ...known.result, cut: result.cut };
-    const standstill = standstills.get(result.counts);
-    if (isFinal || isPreview) this.#entries.set(name, { name, result, standstill, isFinal });
+    if (isFinal || isPreview) this.#entries.set(name, { name, result, isFinal });
     return result;
   }
 
@@ -82,8 +81,7 @@ export class SearchLog {
       return { ...known.result, seconds: 0 };
     const result = await search();
     const isFinal = !isResumable(result);
-    if (isFinal || result.cut?.kind === "time")
-      this.#entries.set(name, { name, result, standstill: standstills.get(result.counts), isFinal });
+    if (isFinal || result.cut?.kind === "time") this.#entries.set(name, { name, result, isFinal });
     return result;
   }
 
@@ -109,7 +107,7 @@ export class SearchLog {
       due: () => hasUnsavedResults || keeper.due(),
       keep: (snapshot) => {
         hasUnsavedResults = false;
-        const earlier = [...this.#entries.values()];
+        const earlier = [...this.#entries.values()].map(toEarlierSearch);
         const log = earlier.length > 0 && { log: { check: this.#identify(), running, earlier } };
         keeper.keep({ ...snapshot, head: { ...snapshot.head, ...log } }, this.#clock.totalSeconds());
       },
@@ -128,6 +126,10 @@ export class SearchLog {
     ]);
     return this.#identity;
   }
+}
+
+function toEarlierSearch({ name, result, isFinal }: Entry): EarlierSearch {
+  return { name, result: toReleasedCheck(result), standstill: result.standstill, isFinal };
 }
 
 function withoutLog(from: Checkpoint): Checkpoint {

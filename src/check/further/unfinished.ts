@@ -1,12 +1,17 @@
 import { NO_PLACE } from "../../engine/note.js";
-import { remarkOn, remarkOnStack, withRemarks } from "../../engine/remark.js";
+import {
+  type Caveat,
+  hasRemark,
+  listRemarks,
+  type RemarkDetails,
+  remarkOn,
+  remarkOnStack,
+  withRemarks,
+} from "../../engine/remark.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
 import type { CheckOptions } from "../options.js";
 
 /* A limit can end a later search of a check, although the result has no `cut`. */
-
-/** The reason in a result that is reported because a later search never returned. */
-export const STOPPED = "that search was stopped";
 
 /** True if a checkpoint has to stay. */
 export function isUnfinished(result: CheckResult): boolean {
@@ -14,12 +19,12 @@ export function isUnfinished(result: CheckResult): boolean {
 }
 
 /** True if the same check may get further with more time or room. */
-export function isResumable({ cut, ownRemarks = [], crashCaveats = [] }: CheckResult): boolean {
-  if (cut !== undefined) return !isAtCount(cut);
-  return (
-    ownRemarks.some(({ code }) => code === "variant unfinished") ||
-    crashCaveats.some(({ undecided }) => (undecided?.cut ? !isAtCount(undecided.cut) : undecided?.reason === STOPPED))
-  );
+export function isResumable(result: CheckResult): boolean {
+  if (result.cut !== undefined) return !isAtCount(result.cut);
+  const isOpen = ({ undecided, isStopped }: Caveat) => (undecided?.cut ? !isAtCount(undecided.cut) : isStopped);
+  // The search for a label at a call has that remark if more time or room would help.
+  const crashes = listRemarks("caveat", result).filter(({ code }) => code !== "label at a call");
+  return hasRemark(result, "variant unfinished") || crashes.some(isOpen);
 }
 
 function isAtCount({ kind }: Cut): boolean {
@@ -40,12 +45,17 @@ export function listUnrefuted({ claims }: CheckResult): string[] {
 
 export function withSmallStack(result: CheckResult): CheckResult {
   const remark = remarkOnStack(listUnrefuted(result));
-  const isKnown = result.ownRemarks?.some(({ code }) => code === remark.code);
-  return withRemarks(result, isKnown || remark.claims.length === 0 ? [] : [remark]);
+  return withRemarks(result, hasRemark(result, "stack too small") || remark.claims.length === 0 ? [] : [remark]);
 }
 
 /** @param search a noun phrase */
-export function withUnfinished(result: CheckResult, search: string, claims: readonly string[]): CheckResult {
-  const remark = remarkOn("variant unfinished", { claims, span: NO_PLACE, message: `${search} did not finish` });
+export function withUnfinished(
+  result: CheckResult,
+  search: string,
+  claims: readonly string[],
+  details?: RemarkDetails,
+): CheckResult {
+  const message = `${search} did not finish`;
+  const remark = remarkOn("variant unfinished", { claims, span: NO_PLACE, message, ...(details && { details }) });
   return withRemarks(result, claims.length === 0 ? [] : [remark]);
 }

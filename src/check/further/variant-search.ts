@@ -1,12 +1,13 @@
 import { isStackOverflow } from "../../base/limits.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
+import type { RemarkDetails } from "../../engine/remark.js";
 import type { CheckResult, CrashCaveat } from "../../engine/result.js";
 import type { Check, InternalOptions, SearchSize } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { type Clock, startClock } from "../progress.js";
 import { searchBeside } from "./search-beside.js";
-import { isCutByCaller, STOPPED, withSmallStack, withUnfinished } from "./unfinished.js";
+import { isCutByCaller, withSmallStack, withUnfinished } from "./unfinished.js";
 
 /* Searches variants of a model after its check, each within a budget of work. */
 
@@ -32,10 +33,10 @@ export interface Question {
   /** Names its searches in checkpoints. */
   readonly name: string;
   /** Present if the answer can be a finding about these claims. `search` is a noun phrase. */
-  readonly doubt?: { readonly search: string; readonly claims: readonly string[] };
+  readonly doubt?: { readonly search: string; readonly claims: readonly string[]; readonly details?: RemarkDetails };
   answer(check: CheckVariant): Promise<Amendment>;
-  /** @param reason a clause */
-  leaveOpen(reason: string): Amendment;
+  /** `reason` is a clause. `isStopped`: a search never returned, so that a resumed check may get further. */
+  leaveOpen(reason: string, isStopped?: boolean): Amendment;
 }
 
 /** A variant may have this many times the states, steps and depth of its model, and the spare ones. */
@@ -75,14 +76,14 @@ export async function answerAll(
       return found;
     });
     amended = amend(amended);
-    if (question.doubt) amended = withUnfinished(amended, question.doubt.search, [...open]);
+    if (question.doubt) amended = withUnfinished(amended, question.doubt.search, [...open], question.doubt.details);
   }
   return { ...amended, seconds: clock.totalSeconds() };
 }
 
 function withStopped(result: CheckResult, { leaveOpen, doubt }: Question): CheckResult {
-  const open = leaveOpen(STOPPED)(result);
-  return doubt ? withUnfinished(open, doubt.search, doubt.claims) : open;
+  const open = leaveOpen("that search was stopped", true)(result);
+  return doubt ? withUnfinished(open, doubt.search, doubt.claims, doubt.details) : open;
 }
 
 function variantChecker(result: CheckResult, options: InternalOptions, check: Check, clock: Clock): Check {

@@ -2,6 +2,7 @@ import type { Bounds, Dimension } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import type { RungModel, Rungs, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
+import { listRemarks, needsAllStates } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, Rung } from "../../engine/result.js";
 import { checkClaims } from "../check-claims.js";
 import { searchBeside } from "../further/search-beside.js";
@@ -148,8 +149,10 @@ export class Climb {
       claims.filter(isSought).map(({ name }) => name);
     const tested = [...probes].flatMap(([name, probe]) => (hasFailed(probe) ? name : []));
     this.#tested = [...this.#tested, ...tested];
-    this.#watched = found.findings.flatMap((each) =>
-      each.kind === "step never taken" || each.kind === "label never reached" ? each.name : [],
+    this.#watched = listRemarks("finding", found).flatMap((each) =>
+      each.code === "step never taken" || each.code === "label never reached" || each.code === "procedure never called"
+        ? each.name
+        : [],
     );
     const isLive = ({ kind, name }: ClaimResult): boolean =>
       kind === "refines" || (kind === "property" && (probes.has(name) || this.#tested.includes(name)));
@@ -160,9 +163,9 @@ export class Climb {
       claims: namesOf((claim) => isGranted(claim) && claim.kind !== "reachable" && !isLive(claim)),
       loops: namesOf((claim) => isLive(claim) && isUnrefutedInside(claim) && this.#tested.includes(claim.name)),
       untaken: [...new Set(this.#watched)],
-      branches: (found.notes ?? []).flatMap(({ kind, message }) =>
-        kind === "branch never taken" ? message.replace(/ within the constraints$/, "") : [],
-      ),
+      branches: listRemarks("note", found)
+        .filter(needsAllStates)
+        .map(({ details, message }) => details?.unscoped ?? message),
       reached: namesOf(({ kind, trace }) => kind === "reachable" && trace !== undefined),
       unreached: namesOf(({ kind, status }) => kind === "reachable" && status === "fails"),
     };

@@ -1,7 +1,8 @@
 import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
 import { FEW_ORDERS } from "../../engine/history.js";
-import { type CheckNote, withNotes } from "../../engine/note.js";
+import type { CheckNote } from "../../engine/note.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { statusOfClaims } from "../outcome/grant-holds.js";
@@ -17,9 +18,8 @@ export function withoutLimitOnOrders(result: CheckResult): CheckResult {
     (claim): ClaimResult =>
       claim.within.includes(FEW_ORDERS) ? { ...claim, status: "undecided", within: [], reason } : claim,
   );
-  const { notes: _, ...rest } = withoutRemarksOnAllStates(result);
   const status = statusOfClaims(claims, result.faults.length > 0);
-  return { ...rest, status, exact: false, claims, findings: [], constraints };
+  return { ...withoutRemarksOnAllStates(result), status, exact: false, claims, constraints };
 }
 
 /** @param states those of a complete search without monitors */
@@ -30,7 +30,7 @@ export function withGrowthNotes(result: CheckResult, states: number): CheckResul
     const message =
       `the spec alone has ${states.toLocaleString("en-US")} states, but ${name} also keeps its object for each ` +
       "possible order of calls; fewer calls, clients or values end the search, but may miss a bug";
-    return { kind: "variable grows", code: "orders of calls grow", name, message, span: present(span) };
+    return { code: "orders of calls grow", name, message, span: present(span) };
   });
-  return withNotes(result, notes);
+  return withRemarks(result, notes);
 }

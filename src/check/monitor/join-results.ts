@@ -1,11 +1,12 @@
 import { present } from "../../base/present.js";
+import { IDLE_STEPS } from "../../engine/finding.js";
 import { PENDING } from "../../engine/history.js";
-import { type CheckNote, NO_PLACE, withNotes } from "../../engine/note.js";
+import { NO_PLACE } from "../../engine/note.js";
 import type { ClaimOutline } from "../../engine/outline.js";
-import type { Remark } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult, Finding } from "../../engine/result.js";
+import { type AnyRemark, isOfForm, listRemarks, needsAllStates, withRemarks } from "../../engine/remark.js";
+import { joinRemarks } from "../../engine/remarks/join.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { locationOf } from "../../search/verdicts.js";
-import { joinRemarks } from "../outcome/carry-remarks.js";
 import { statusOfClaims } from "../outcome/grant-holds.js";
 
 /** Marks the selected claims that a search has left out. */
@@ -19,43 +20,46 @@ export function withUndecided(result: CheckResult, selected: readonly ClaimOutli
   return { ...result, claims, status: result.status === "fails" ? "fails" : "incomplete" };
 }
 
-const ABOUT_STEPS: readonly Finding["kind"][] = ["step never taken", "label never reached", "step changes nothing"];
-
 /** Adds the verdicts of a search with fewer monitors. The counts stay, unless only that search was cut off. */
 export function joinResults(first: CheckResult, later: CheckResult): CheckResult {
   const checked = later.claims.filter(({ status }) => status !== "not selected");
   // Only a search without monitors has all steps.
   const isPlain = !checked.some(({ linearizable }) => linearizable);
   const claims = first.claims.map((claim, at) => chooseVerdict(claim, present(later.claims[at]), isPlain));
-  const faults = distinct([...first.faults, ...later.faults], ({ fault }) => locationOf(fault));
+  const known = first.faults.map(({ fault }) => locationOf(fault));
+  const faults = [...first.faults, ...later.faults.filter(({ fault }) => !known.includes(locationOf(fault)))];
   const isOpen = claims.some((claim) => claim.status === "undecided" && later.claims.includes(claim));
-  const isOfLater = (finding: Finding): boolean =>
-    "claim" in finding
-      ? checked.some(({ name }) => name === finding.claim)
-      : isPlain && ABOUT_STEPS.includes(finding.kind);
-  const findings = [
-    ...later.findings.filter((finding) => isPlain || isOfLater(finding)),
-    ...first.findings.filter((finding) => !(later.exact && isOfLater(finding))),
-  ];
-  const { notes = [], ...rest } = first;
-  const kept = notes.filter(({ kind }) => !(isPlain && later.exact && kind === "branch never taken"));
-  const added = isPlain && (later.exact || isOpen) ? (later.notes ?? []) : [];
+  const isChecked = (name: string): boolean => checked.some((each) => each.name === name);
+  /** True if the later search decides the remark, provided that it is complete. */
+  const isOfLater = (remark: AnyRemark): boolean => {
+    if ("claim" in remark) return isChecked(remark.claim);
+    if (isOfForm("worded", remark) && remark.claims.length > 0) return remark.claims.every(isChecked);
+    return isPlain && (!isOfForm("finding", remark) || IDLE_STEPS.includes(remark.code));
+  };
+  const added = later.remarks.filter((remark) => {
+    if (isOfForm("worded", remark)) return !needsAllStates(remark) || isOfLater(remark);
+    if (isOfForm("finding", remark)) return isPlain || isOfLater(remark);
+    return isPlain && (later.exact || (isOpen && isOfForm("note", remark)));
+  });
+  const hasAssumption = added.some((remark) => isOfForm("assumption", remark));
+  const kept = first.remarks.filter((remark) =>
+    isOfForm("assumption", remark) ? !hasAssumption : !(later.exact && needsAllStates(remark) && isOfLater(remark)),
+  );
+  // The findings of the later search come first.
+  const leading = listRemarks("finding", { remarks: added });
   // An error may lie beyond the bound, even if all claims are decided.
   const cut = first.cut === undefined && (isOpen || (isPlain && isCutBy(PENDING, first))) ? later.cut : undefined;
   const status = statusOfClaims(claims, faults.length > 0);
-  const joined: CheckResult = {
-    ...rest,
+  const { exact, counts, unexplored, standstill } = later;
+  return {
+    ...first,
     status: cut && status === "holds" ? "incomplete" : status,
     claims,
     faults,
-    findings: distinct(findings, keyOf),
+    remarks: joinRemarks(joinRemarks(leading, kept), added),
     constraints: [...first.constraints, ...later.constraints.filter(({ name }) => !isCutBy(name, first))],
-    ...(cut && { cut, exact: later.exact, counts: later.counts, unexplored: later.unexplored }),
-    ...(isPlain && later.exact && later.assumes && { assumes: later.assumes }),
+    ...(cut && { cut, exact, counts, unexplored, standstill }),
   };
-  const isRemarkOfLater = ({ claims: names }: Remark): boolean =>
-    names.length === 0 ? isPlain : names.every((name) => checked.some((each) => each.name === name));
-  return withNotes(joinRemarks(joined, later, isRemarkOfLater), distinct([...kept, ...added], keyOf));
 }
 
 function chooseVerdict(first: ClaimResult, later: ClaimResult, isPlain: boolean): ClaimResult {
@@ -70,20 +74,9 @@ export function withBoundNoted(result: CheckResult): CheckResult {
   if (!result.exact || !isCutBy(PENDING, result)) return result;
   const message =
     "the search for deadlocks and errors beyond `pending` did not finish: check only the claim `deadlock`";
-  return withNotes(result, [
-    { kind: "branch never taken", code: "beyond pending undecided", name: "deadlock", message, span: NO_PLACE },
-  ]);
+  return withRemarks(result, [{ code: "beyond pending undecided", name: "deadlock", message, span: NO_PLACE }]);
 }
 
 function isCutBy(constraint: string, { constraints }: CheckResult): boolean {
   return constraints.some(({ name }) => name === constraint);
-}
-
-function keyOf(about: Finding | CheckNote): string {
-  return `${about.kind} ${about.span.start} ${"name" in about ? about.name : about.claim}`;
-}
-
-function distinct<T>(items: readonly T[], keyOfItem: (item: T) => string): T[] {
-  const keys = items.map(keyOfItem);
-  return items.filter((item, at) => keys.indexOf(keyOfItem(item)) === at);
 }

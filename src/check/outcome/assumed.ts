@@ -1,12 +1,13 @@
 import type { ArmSet } from "../../engine/arms.js";
-import type { AssumedFairness } from "../../engine/assumed.js";
+import { type AssumedFairness, remarksOnAssumed } from "../../engine/assumed.js";
 import type { Engine } from "../../engine/engine.js";
 import { hasAbstractFairness, type Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { demandsProgress } from "../../liveness/vacuity.js";
 import { isGranted } from "./grant-holds.js";
 
-/** Adds `CheckResult.assumes`. `arms`: those of its search. */
+/** Adds the fairness and the mailboxes that a result assumes. `arms`: those of its search. */
 export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: ArmSet): CheckResult {
   const declared = result.claims.slice(1);
   const written = declared.filter((_, claim) => !engine.model.claims[claim]?.isProviso);
@@ -16,15 +17,7 @@ export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: Arm
   const hasLiveness = declared.some((each, claim) => isGranted(each) && mayNeedFairness(claim, engine));
   const fairness = hasLiveness ? withoutRepeats(engine.temporal().declaredFairness()) : [];
   const fairLoss = hasLiveness ? engine.temporal().fairness.loss?.channels : undefined;
-  if (fairness.length + mailboxes.length === 0 && fairLoss === undefined) return result;
-  return {
-    ...result,
-    assumes: {
-      ...(fairness.length > 0 && { fairness }),
-      ...(fairLoss && { fairLoss }),
-      ...(mailboxes.length > 0 && { mailboxes }),
-    },
-  };
+  return withRemarks(result, remarksOnAssumed({ fairness, fairLoss, mailboxes }));
 }
 
 /** Names the verdicts that further behaviours could change. Beside a failure, only the decided ones count. */

@@ -1,4 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
+import { replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
@@ -74,8 +75,7 @@ function withoutProviso(found: CheckResult): CheckResult | undefined {
   const proviso = found.claims.at(-1);
   if (proviso === undefined || proviso.status === "fails") return undefined;
   if (found.faults.some(({ during }) => during === `${proviso.kind} ${proviso.name}`)) return undefined;
-  const findings = found.findings.filter((each) => !("claim" in each && each.claim === proviso.name));
-  const result = { ...withoutRemarksOn(proviso.name, found), claims: found.claims.slice(0, -1), findings };
+  const result = { ...withoutRemarksOn(proviso.name, found), claims: found.claims.slice(0, -1) };
   if (isGranted(proviso) || !found.exact) return result;
   return found.cut?.kind === "time" || found.cut?.kind === "interrupted" ? withOnlyTraces(result) : undefined;
 }
@@ -92,11 +92,8 @@ function withOnlyTraces(result: CheckResult): CheckResult {
   );
   const hasFailed = result.faults.length > 0 || claims.some(({ status }) => status === "fails");
   return {
-    ...withoutRemarksOnAllStates(result),
+    ...replaceRemarks("assumption", withoutRemarksOnAllStates(result), []),
     claims,
-    findings: [],
-    notes: undefined,
-    assumes: undefined,
     exact: false,
     status: hasFailed ? "fails" : "incomplete",
   };

@@ -2,7 +2,15 @@ import { joinList } from "../../base/diagnostic.js";
 import type { StampVariant } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
-import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import {
+  hasRemark,
+  listRemarks,
+  needsAllStates,
+  type Remark,
+  remarkOn,
+  replaceRemarks,
+  withRemarks,
+} from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { splitVariantsOf } from "../atomicity/question.js";
 import { listBusyWaitQuestions, listVariants } from "../busy-waits/question.js";
@@ -41,8 +49,8 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
   };
   const found = hasSets ? withoutIdleSteps(renumbered.found, renumbered.variant) : renumbered.found;
   const carried = carriedFrom(channels.length > 0 ? withForcedInDoubt(found) : found, first);
-  // What a search has seen of standstills is stored by its counts. A variant with further moves may have seen none.
-  const base = addsMoves ? { ...carried, counts: { ...carried.counts } } : carried;
+  // A variant with further moves may have seen no standstill.
+  const base = addsMoves ? { ...carried, standstill: undefined } : carried;
   const ofReal = listQuestions(base, real, options, clock);
   const screened = addsMoves ? real : renumbered.variant.model;
   const [waits] = listWithinStack(() => listBusyWaitQuestions(base, screened, options, addsMoves));
@@ -80,7 +88,6 @@ function withoutConstraints(model: Outline, names: readonly string[]): Outline {
 
 /** Keeps what the variant says about the claims that hold. A search that has ended early adds its witnesses. */
 function carriedFrom(found: CheckResult, first: CheckResult): CheckResult {
-  const { ownRemarks = [], notes = [] } = found;
   const holding = found.claims.filter(isGranted).map(({ name }) => name);
   const isOfHolding = ({ claims }: Remark): boolean =>
     claims.length === 0 || claims.some((name) => holding.includes(name));
@@ -88,25 +95,30 @@ function carriedFrom(found: CheckResult, first: CheckResult): CheckResult {
     ...found,
     status: "holds",
     claims: found.claims.map((claim, at) => (claim.kind === "reachable" && !first.exact && first.claims[at]) || claim),
-    // Dropping a constraint can leave a variable or a constant without a reader.
-    findings: found.findings.filter(({ kind }) => kind !== "no claim depends on"),
-    notes: notes.filter(({ kind }) => kind === "branch never taken"),
-    ownRemarks: ownRemarks.filter(isOfHolding).map(({ evidence, ...remark }) => remark),
+    remarks: [
+      // Dropping a constraint can leave a variable or a constant without a reader.
+      ...listRemarks("finding", found).filter(({ code }) => code !== "no claim depends on"),
+      ...listRemarks("note", found).filter(needsAllStates),
+      ...listRemarks("assumption", found),
+      ...listRemarks("worded", found)
+        .filter(isOfHolding)
+        .map(({ evidence, ...remark }) => remark),
+    ],
   };
 }
 
 /** A step that only removes a message changes nothing in a set. */
 function withoutIdleSteps(found: CheckResult, { transfers = [] }: StampVariant): CheckResult {
-  const findings = found.findings.filter(
-    (each) => each.kind !== "step changes nothing" || !transfers.includes(each.name),
+  const findings = listRemarks("finding", found).filter(
+    (each) => each.code !== "step changes nothing" || !transfers.includes(each.name),
   );
-  return { ...found, findings };
+  return replaceRemarks("finding", found, findings);
 }
 
 /** The finding of a forced branch rests on a failure. That is often false if a mailbox need not drain. */
 function withForcedInDoubt(found: CheckResult): CheckResult {
-  const remarks = found.findings.flatMap((finding) => {
-    if (finding.kind !== "fair branch only stutters") return [];
+  const remarks = listRemarks("finding", found).map((finding) => {
+    if (finding.code !== "fair branch only stutters") return finding;
     const { name, claims = [], span } = finding;
     const message =
       `a branch of ${name} only stutters, so fairness forces another branch. ` +
@@ -114,8 +126,7 @@ function withForcedInDoubt(found: CheckResult): CheckResult {
       "check a model whose channels have a `max`";
     return remarkOn("forced branch undecided", { claims, span, message });
   });
-  const findings = found.findings.filter(({ kind }) => kind !== "fair branch only stutters");
-  return withRemarks({ ...found, findings }, remarks);
+  return replaceRemarks("finding", found, remarks);
 }
 
 /** Searches a model itself only if its renumbered variant leaves a claim open. */
@@ -146,13 +157,13 @@ function screenBusyWaits(ofVariant: Question, base: CheckResult, model: Outline,
     ...ofVariant,
     async answer(search) {
       const screened = await ofVariant.answer(search);
-      const stuck = screened(base).ownRemarks?.find(({ code }) => code === "busy wait");
+      const stuck = listRemarks("worded", screened(base)).find(({ code }) => code === "busy wait");
       if (!stuck && !hasRemark(screened(base), "busy wait undecided")) return screened;
       // The real spec uses up its budget however small the variant is, so the interpreter would be slow.
       const amend = await ofReal?.answer((model, claims, own) => search(model, claims, { ...own, engine: undefined }));
       if (amend && hasRemark(amend(base), "busy wait")) return amend;
       // It replaces the note of the real search.
-      const isKept = amend && !["busy wait undecided", "loop may hang"].some((code) => hasRemark(amend(base), code));
+      const isKept = amend && !hasRemark(amend(base), "busy wait undecided", "loop may hang");
       const remark = stuck ? remarkWithoutTrace(stuck) : remarkOnOpenWaits(base, model);
       return (result) => withRemarks(isKept ? amend(result) : result, [remark]);
     },
@@ -174,21 +185,19 @@ function remarkWithoutTrace(stuck: Remark): Remark {
   return remarkOn("possible busy wait", { ...about, message: `${loops}, but no real trace was found` });
 }
 
-function hasRemark({ ownRemarks = [] }: CheckResult, code: string): boolean {
-  return ownRemarks.some((each) => each.code === code);
-}
-
 /** The search for races never finishes in an endless spec. So an assumption replaces its note. */
 function withAssumptions(doubts: CheckResult, first: CheckResult, { real, variables }: StampVariant): CheckResult {
   const claims = doubts.claims.filter((each) => isGranted(each) && each.kind !== "reachable").map(({ name }) => name);
   const hasRace = [first, doubts].some((each) => hasRemark(each, "depends on atomicity"));
   const message = "assumes integers without a bound: overflow is not covered";
-  const ownRemarks = [
-    ...(doubts.ownRemarks ?? []).filter(({ code }) => code !== "atomicity undecided").map(withAdviceOnBounds),
+  const remarks = [
+    ...listRemarks("worded", doubts)
+      .filter(({ code }) => code !== "atomicity undecided")
+      .map(withAdviceOnBounds),
     ...(hasRace ? [] : assumeAtomicity(real, claims)),
     ...(variables.length === 0 ? [] : [remarkOn("no overflow assumed", { claims, span: NO_PLACE, message })]),
   ];
-  return { ...doubts, ownRemarks };
+  return replaceRemarks("worded", doubts, remarks);
 }
 
 /** The usual advice fails here: a smaller model is endless too, and no variant accepts `always possible`. */

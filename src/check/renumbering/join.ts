@@ -1,7 +1,6 @@
-/* Joins the result of the real search with what its renumbered variant has shown. */
-import { withNotes } from "../../engine/note.js";
-import { type Remark, withRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult, Finding, Renumbering } from "../../engine/result.js";
+import { type AnyRemark, isOfForm, listRemarks, type Remark } from "../../engine/remark.js";
+import { joinRemarks, listNew } from "../../engine/remarks/join.js";
+import type { CheckResult, ClaimResult, Renumbering } from "../../engine/result.js";
 import { grantHolds, statusOfClaims } from "../outcome/grant-holds.js";
 import type { Renumbered } from "./trial.js";
 
@@ -31,54 +30,33 @@ export function listGained(first: CheckResult, renumbered: Renumbered): ClaimRes
 export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: CheckResult): CheckResult {
   const claims = joinClaims(first, renumbered);
   const cutting = first.constraints.map(({ name }) => name);
-  const findings = listNew(doubts.findings, first.findings, keyOfFinding);
-  const remarks = listNew(doubts.ownRemarks, first.ownRemarks, keyOfRemark);
-  const crashes = listNew(doubts.crashCaveats, first.crashCaveats, ({ kind }) => kind);
-  const callCaveat = first.callCaveat ?? doubts.callCaveat;
+  const added = listNew(doubts.remarks, first.remarks).filter((each) => !(first.exact && isOfForm("note", each)));
   // If no status changes, neither does that of `--strict`. So the further claim gets a caveat, or is not made.
   const isSame = first.exact && claims.every(({ status }, at) => status === first.claims[at]?.status);
-  const isUnfinished = remarks.some(({ code }) => code === "variant unfinished");
-  if (isSame && (isUnfinished || findings.length + crashes.length > 0 || callCaveat !== first.callCaveat))
-    return { ...first, seconds: doubts.seconds };
+  const isObstacle = (each: AnyRemark): boolean =>
+    each.code === "variant unfinished" || isOfForm("finding", each) || isOfForm("caveat", each);
+  if (isSame && added.some(isObstacle)) return { ...first, seconds: doubts.seconds };
 
+  const restated = added.map((each) => {
+    if (!isOfForm("worded", each)) return each;
+    return restateWithout(cutting, isSame && each.level === "doubt" ? { ...each, level: "caveat" } : each);
+  });
+  // The assumptions of the variant cover more states.
+  const known = joinRemarks(listRemarks("assumption", doubts), first.remarks);
   const { isCutAmongInitial, ...kept } = first;
-  const joined: CheckResult = {
+  return {
     ...kept,
     status: statusOfClaims(claims, first.status === "fails"),
     cut: undefined,
     seconds: doubts.seconds,
     claims,
-    findings: [...first.findings, ...findings],
+    remarks: joinRemarks(known, restated),
     renumbering: recordOf(renumbered),
-    ...(doubts.assumes && { assumes: { ...first.assumes, ...doubts.assumes } }),
-    ...(crashes.length > 0 && { crashCaveats: [...(first.crashCaveats ?? []), ...crashes] }),
-    ...(callCaveat && { callCaveat }),
   };
-  const notes = first.exact ? [] : listNew(doubts.notes, first.notes, ({ message }) => message);
-  const restated = remarks
-    .map((each) => restateWithout(cutting, each))
-    .map((each) => (isSame && each.level === "doubt" ? { ...each, level: "caveat" } : each));
-  return withRemarks(withNotes(joined, notes), restated);
 }
 
 function recordOf({ name, growing, found, variant: { channels } }: Renumbered): Renumbering {
   return { growing, counts: found.counts, variant: name, ...(channels.length > 0 && { channels }) };
-}
-
-function listNew<T>(found: readonly T[] = [], known: readonly T[] = [], keyOf: (each: T) => string = String): T[] {
-  const keys = new Set(known.map(keyOf));
-  return found.filter((each) => !keys.has(keyOf(each)));
-}
-
-/** Under a constraint, a label that is never reached counts as a step that is never taken. */
-function keyOfFinding(finding: Finding): string {
-  const kind = finding.kind === "label never reached" ? "step never taken" : finding.kind;
-  return `${kind} ${finding.span.start} ${"claim" in finding ? finding.claim : finding.name}`;
-}
-
-/** A check reports only one race within steps. */
-function keyOfRemark({ code, level, claims }: Remark): string {
-  return level === "assumption" || code === "depends on atomicity" ? code : `${code} ${claims.join()}`;
 }
 
 /** A trace that leaves the constraints cannot be replayed on the spec, even with its repair. */

@@ -2,6 +2,7 @@ import { isStackOverflow } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { lineAt } from "../../base/sources/locate.js";
 import type { StampRefusal } from "../../engine/language.js";
+import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
 import type { InternalOptions } from "../options.js";
 import type { Attempts } from "./attempts.js";
@@ -57,8 +58,8 @@ function withPartialVerdict(result: CheckResult, attempts: Attempts): CheckResul
 
 function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): RenumberingAttempt | undefined {
   const { model, options } = attempts;
-  const noted = (result.notes ?? []).flatMap(({ kind, code, isEarly, name }) =>
-    kind === "variable grows" && code === undefined && !isEarly ? name : [],
+  const noted = listRemarks("note", result).flatMap(({ code, isEarly, name }) =>
+    code === "variable grows" && !isEarly ? name : [],
   );
   // A search that may yet end by itself does not pay for a proof.
   if (options.induct !== undefined || (isRunning && noted.length === 0 && !attempts.last)) return undefined;

@@ -63,12 +63,12 @@ export function* findFairnessProblems(graph: Graph, hasAllBehaviours: boolean, s
   const idle = new Map(spans.map((span) => [span.start, span]));
   for (const [group, { start }] of spans.entries()) if (behaviours.isEverEnabled(group)) idle.delete(start);
   const findings = [...idle.values()].map(
-    (span): Finding => ({ kind: "fair to nothing", name: source.slice(span), span }),
+    (span): Finding => ({ code: "fair to nothing", name: source.slice(span), span }),
   );
   const suspect = spans.find((_, group) => behaviours.isEverEnabled(group) && !behaviours.isEverTaken(group));
   try {
     if (hasAllBehaviours && !(yield* behaviours.exist()))
-      findings.push({ kind: "no fair behaviour", name: behaviours.assumptions.name, span: suspect ?? first.span });
+      findings.push({ code: "no fair behaviour", name: behaviours.assumptions.name, span: suspect ?? first.span });
   } catch (error) {
     // No verdict depends on this search.
     if (!(error instanceof FaultAt || error instanceof AutomatonTooLarge)) throw error;

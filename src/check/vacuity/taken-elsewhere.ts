@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import type { Outline } from "../../engine/outline.js";
+import { listRemarks, replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, Finding } from "../../engine/result.js";
 import { isFairTo } from "../../engine/switches.js";
 import { checkClaims } from "../check-claims.js";
@@ -20,7 +21,7 @@ export async function withoutTakenElsewhere(
   others: readonly OtherModel[],
   options: Pick<InternalOptions, "signal" | "seconds" | "engine" | "symmetry">,
 ): Promise<CheckResult> {
-  let { findings } = result;
+  let findings = listRemarks("finding", result);
   for (const other of others) {
     const idle = findings.flatMap((each) => untakenStepOf(each) ?? []);
     // A model that takes no step at all shows nothing.
@@ -31,12 +32,12 @@ export async function withoutTakenElsewhere(
       (each) => !accepted.some((name) => untakenStepOf(each) === name || isFairTo(each, name)),
     );
   }
-  return { ...result, findings };
+  return replaceRemarks("finding", result, findings);
 }
 
 function untakenStepOf(finding: Finding): string | undefined {
-  const isUntaken = finding.kind === "step never taken" || finding.kind === "label never reached";
-  return isUntaken && finding.hiddenFrom === undefined ? finding.name : undefined;
+  const isUntaken = finding.code === "step never taken" || finding.code === "label never reached";
+  return isUntaken ? finding.name : undefined;
 }
 
 async function listTakenSteps(model: Outline | undefined, options: InternalOptions): Promise<readonly string[]> {

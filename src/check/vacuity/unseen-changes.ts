@@ -4,7 +4,7 @@ import { excerptOf, type Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
-import { isCutByCaller, STOPPED, withUnfinished } from "../further/unfinished.js";
+import { isCutByCaller, withUnfinished } from "../further/unfinished.js";
 import type { Amendment, CheckVariant, Question } from "../further/variant-search.js";
 import type { InternalOptions } from "../options.js";
 
@@ -42,7 +42,7 @@ export function listChangeQuestions(first: CheckResult, model: Outline, options:
     const unfinished: Amendment = (result) => (first.exact ? withUnfinished(result, search, change.claims) : result);
     return {
       name: `changes of ${change.variable}`,
-      leaveOpen: (reason) => (reason === STOPPED ? unfinished : UNCHANGED),
+      leaveOpen: (_, isStopped) => (isStopped ? unfinished : UNCHANGED),
       async answer(check) {
         if (visible.has(change)) return UNCHANGED;
         const between = await check(change.betweenSteps(KEPT, model), [KEPT], { continue: false });

@@ -1,8 +1,12 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from "vscode-languageserver/node";
 import type { Span } from "../../base/source.js";
+import { assumedBy } from "../../engine/assumed.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
-import { type CheckResult, compareExpectations, type Trace, type TraceStep } from "../../index.js";
+import { replaceRemarks } from "../../engine/remark.js";
+import { toReleasedCheck } from "../../engine/remarks/released-fields.js";
+import type { CheckResult } from "../../engine/result.js";
+import { compareExpectations, type Trace, type TraceStep } from "../../index.js";
 import { describeAssumed } from "../../report/advice/assumed.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
@@ -59,7 +63,7 @@ export function reportOf(
     text: textOf(result, hasPassed, warnings),
     diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.remarks()],
     document: JSON.parse(formatJson(result, model.source, undefined, warnings)),
-    ...(!isCancelled && { result }),
+    ...(!isCancelled && { result: toReleasedCheck(result) }),
     trace: firstTrace(result, model),
     spec,
   };
@@ -79,7 +83,7 @@ function textOf(result: CheckResult, hasPassed: boolean, warnings: readonly Warn
   const expected = hasPassed && result.status === "fails" ? ", as expected" : "";
   const unexpected = !hasPassed && result.status === "holds" ? ", but not as the model expects" : "";
   const effort = `${pluralize(shownCountsOf(result).states, "state")} in ${formatDuration(result.seconds)}`;
-  const assumed = describeAssumed(result.assumes).map(([assumption]) => assumption.replace(/\.$/, ""));
+  const assumed = describeAssumed(assumedBy(result)).map(([assumption]) => assumption.replace(/\.$/, ""));
   return `${sign} ${[`${verdict}${expected}${unexpected}`, ...caveats, ...assumed].join(". ")} — ${effort}`;
 }
 
@@ -155,8 +159,8 @@ class Report {
 
   /** The line of text names the fairness, the mailboxes and the translation, which have no place. */
   remarks(): readonly Diagnostic[] {
-    const placed = { ...this.result, notes: listShownNotes(this.result), assumes: undefined, pluscal: undefined };
-    return remarksOf(placed).map((remark) => {
+    const placed = replaceRemarks("note", replaceRemarks("assumption", this.result, []), listShownNotes(this.result));
+    return remarksOf({ ...placed, pluscal: undefined }).map((remark) => {
       const { span, evidence, repair } = remark;
       const claims = evidence?.claims ?? [];
       const trace = (claims.find(({ kind }) => kind !== "deadlock") ?? claims[0] ?? evidence?.faults[0])?.trace;

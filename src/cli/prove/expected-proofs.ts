@@ -1,4 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
+import { type AnyRemark, withoutRemarks } from "../../engine/remark.js";
 import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation } from "../../node/compile-file.js";
 import type { SerialProofOptions } from "../../node/prove-in-thread.js";
@@ -95,6 +96,6 @@ function withoutSearched(result: ProofResult, model: Outline | undefined): Proof
   const { smallSearch } = result;
   if (smallSearch === undefined) return result;
   const searched = model?.chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.claim : [])) ?? [];
-  const findings = smallSearch.findings.filter((each) => !("claim" in each && searched.includes(each.claim)));
-  return { ...result, smallSearch: { ...smallSearch, findings } };
+  const isSearched = (each: AnyRemark): boolean => "claim" in each && searched.includes(each.claim);
+  return { ...result, smallSearch: withoutRemarks(smallSearch, isSearched) };
 }

@@ -1,4 +1,5 @@
 import { languageOfFile } from "../../engine/language.js";
+import { toReleasedCheck } from "../../engine/remarks/released-fields.js";
 import { filesOf } from "../../node/compile-file.js";
 import { CallError, onlyForSteps } from "../../node/errors.js";
 import { saveRun } from "../../node/saved-run.js";
@@ -48,7 +49,7 @@ export async function checkRun(file: string, given: CheckCommand & { readonly ru
   if (isFigureFormat(format)) hasRightColumns = printFigure(firstTraceOf(result), format, command, () => model);
   else if (format === "html") writeOut(await formatHtml(file, compilation, command, result));
   else printReport(formatResult(result, source, format, options));
-  if (out !== undefined) saveRun(out, { result, source, ...filesOf(compilation) });
+  if (out !== undefined) saveRun(out, { result: toReleasedCheck(result), source, ...filesOf(compilation) });
   if (!hasRightColumns) return status.wrong;
   if (result.run?.misfit === undefined) return status.holds;
   return interrupt.signal.aborted ? status.incomplete : status.fails;

@@ -1,5 +1,6 @@
 import { isMainThread, parentPort, workerData } from "node:worker_threads";
-import type { CheckResult, Progress } from "../../index.js";
+import type { CheckResult } from "../../engine/result.js";
+import type { Progress } from "../../index.js";
 import type { LargeSpec } from "../../node/text-memory.js";
 
 /*

@@ -1,4 +1,5 @@
 import type { Progress } from "../../check/check.js";
+import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { defaultMemory } from "../../node/free-memory.js";
 import { reclaimMemory } from "../../node/heap-watch.js";
@@ -51,10 +52,10 @@ export async function runSearch(job: Job): Promise<number | undefined> {
     const text = `for the complete state space with ${counts.states} total distinct states at (${formatNow()})`;
     out.note(codes.checkingTemporal, `Checking temporal properties ${text}`);
   }
-  for (const finding of result.findings) {
+  for (const finding of listRemarks("finding", result)) {
     const text = `${formatFinding(finding)}\n${formatLocation(model.source, finding.span)}`;
-    if (finding.kind === "update outside domain" || finding.kind === "no fair behaviour") out.warning(text);
-    if (finding.kind === "class not used") out.caution(text);
+    if (finding.code === "update outside domain" || finding.code === "no fair behaviour") out.warning(text);
+    if (finding.code === "class not used") out.caution(text);
   }
   if (result.engine.isUnmemoised) out.caution(UNMEMOISED);
   const last = printFailures(job, unlisted, listing?.lastTrace);
@@ -178,14 +179,15 @@ function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolea
 }
 
 /** Scripts read the last lines and the traces, so this comes before both. `-tool` has no code for it. */
-function printEngine({ out, model, flags }: Job, { engine, notes = [] }: CheckResult): void {
+function printEngine({ out, model, flags }: Job, { engine, remarks }: CheckResult): void {
   const name = engine.name === "reference" ? "the reference interpreter" : "the compiled engine";
   if (out.isFramed) return;
   if (flags.isNewestFirst) {
     out.line(`Searched depth first by ${name}, with one worker.`);
     return;
   }
-  for (const note of notes) if (note.kind === "search slowed") out.line(formatSlowdown(note, model.source, plain));
+  for (const note of listRemarks("note", { remarks }))
+    if (note.code === "search slowed") out.line(formatSlowdown(note, model.source, plain));
   out.line(`Searched by ${name}${engine.isLowered ? ", with the model lowered" : ""}.`);
 }
 

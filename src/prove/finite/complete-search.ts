@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { checkClaims, type InternalOptions } from "../../check/check.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
+import { isGrowth } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
@@ -134,8 +135,8 @@ function allHold(results: readonly CheckResult[]): boolean {
   return results.every(({ status }) => status === "holds");
 }
 
-export function seemsInfinite({ notes = [], cut }: CheckResult): boolean {
-  return cut?.kind === "max-depth" || notes.some(({ kind }) => kind === "variable grows");
+export function seemsInfinite({ remarks, cut }: CheckResult): boolean {
+  return cut?.kind === "max-depth" || remarks.some(isGrowth);
 }
 
 /** Searches again without each claim that fails, until none does or a step has an error. */

@@ -1,4 +1,5 @@
-import type { Source, Span } from "../../base/source.js";
+import type { Source } from "../../base/source.js";
+import { type ReleasedNote, toReleasedProof } from "../../engine/remarks/released-fields.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
 import { toCrashCaveatJson, toFaultJson, toRemarksJson, toTraceJson } from "../../report/formats/json.js";
 import type { Warning } from "../../report/remarks/of-warnings.js";
@@ -12,23 +13,27 @@ export function formatProofJson(
   source: Source,
   warnings: readonly Warning[] = [],
 ): string {
-  const placed = ({ span, ...remark }: { readonly span: Span }) => ({ ...remark, at: toSpanJson(span, source) });
+  const placed = ({ span, details, ...remark }: Pick<ReleasedNote, "span" | "details">) => ({
+    ...remark,
+    at: toSpanJson(span, source),
+  });
   const toClaimJson = ({ span, ...claim }: ClaimProof | LineProof) => ({
     ...toVerdictJson(claim, source),
     at: toSpanJson(span, source),
   });
+  const released = toReleasedProof(result);
   const document = {
     format: "everystep-prove",
     version: 1,
-    ...result,
+    ...released,
     claims: result.claims.map((claim) => ({ ...toClaimJson(claim), lines: claim.lines?.map(toClaimJson) })),
     openLemmas: result.openLemmas?.map(toClaimJson),
-    crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
-    smallSearch: result.smallSearch && {
-      ...result.smallSearch,
-      findings: result.smallSearch.findings.map(placed),
-      notes: result.smallSearch.notes.map(placed),
-      callCaveat: result.smallSearch.callCaveat && toCrashCaveatJson(result.smallSearch.callCaveat, source),
+    crashCaveats: released.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
+    smallSearch: released.smallSearch && {
+      ...released.smallSearch,
+      findings: released.smallSearch.findings.map(placed),
+      notes: released.smallSearch.notes.map(placed),
+      callCaveat: released.smallSearch.callCaveat && toCrashCaveatJson(released.smallSearch.callCaveat, source),
       ownRemarks: undefined,
     },
     ownRemarks: undefined,

@@ -1,4 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
+import { hasRemark } from "../../engine/remark.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
 import {
@@ -19,6 +20,7 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
   return {
     spec: model.name,
     file: model.source.name,
+    remarks: [],
     ...(model.language && { language: "tla" }),
     ...(model.pluscal && { pluscal: model.pluscal }),
     model: model.chosen?.name || undefined,
@@ -38,7 +40,7 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
 /** Returns the result of a proof that was ended from outside. If memory ran out, no answer of the solver counts. */
 export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   // The proof had ended, and only the one for the caveat was running.
-  if (known.crashCaveats !== undefined && known.cut === undefined) return known;
+  if (hasRemark(known, "crash at done") && known.cut === undefined) return known;
   const isTrusted = cut.kind !== "memory";
   const isSearched = [...known.claims, known.errors].every(({ method }) => method === "search");
   if (known.status === "proved" && isSearched) return known;

@@ -1,6 +1,12 @@
-import type { Remark, RemarkLevel } from "../../engine/remark.js";
+import {
+  type HasRemarks,
+  listRemarks,
+  type Remark,
+  type RemarkLevel,
+  replaceRemarks,
+  withRemarks,
+} from "../../engine/remark.js";
 import { describeMailboxes } from "../../report/advice/assumed.js";
-import { caveatsOf } from "../../report/advice/crashes.js";
 import { formatBusyWait } from "../../report/claims.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
@@ -32,9 +38,9 @@ function formatBlocks(result: ProofResult, display: ProofDisplay, warnings: read
   const { style } = display;
   const claims = formatClaimLines(result, style);
   const { noInitialState, mayBeEmpty } = result.errors;
-  const { smallSearch, crashCaveats, ownRemarks } = result;
+  const { smallSearch = { remarks: [] } } = result;
   // The assumptions of the proof itself, and the versions of an algorithm, have their own sentences.
-  const added = remarksOf({ claims: [], smallSearch, crashCaveats, ownRemarks });
+  const added = remarksOf({ claims: [], smallSearch, remarks: result.remarks });
   const remarks = [
     ...listFairness(result),
     ...listMailboxes(result),
@@ -43,21 +49,19 @@ function formatBlocks(result: ProofResult, display: ProofDisplay, warnings: read
     ...listUnconfirmed(result),
     ...listLimits(result),
   ];
-  const all = caveatsOf({ crashCaveats, callCaveat: smallSearch?.callCaveat });
+  const all = withRemarks(smallSearch, result.remarks);
   const shown = withLevel(added, "doubt").filter(({ evidence }) => evidence !== undefined);
   const sentences = [...shown, ...withLevel(added, "open"), ...withLevel(added, "caveat")].map(formatRemarkSentence);
   const caveats = [...sentences, ...listDoubted(result, warnings)].flatMap(wrap).map(style.caution);
   return joinBlocks([
     formatHeadingLines(result, style, display.source),
     ...formatEvidence(result, display),
-    ...all.flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
-    ...[...(smallSearch?.ownRemarks ?? []), ...(ownRemarks ?? [])].flatMap((each) =>
-      formatEvidenceBlocks(each, display),
-    ),
+    ...listRemarks("caveat", all).flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
+    ...listRemarks("worded", all).flatMap((each) => formatEvidenceBlocks(each, display)),
     formatLemmaLines(result),
     formatConjectureLines(result),
-    ...formatRemarkLists(smallSearch ?? {}, display),
-    ...formatRemarkLists({ ownRemarks }, display),
+    ...formatRemarkLists(smallSearch, display),
+    ...formatRemarkLists({ remarks: result.remarks }, display),
     ...formatArguments(result, display),
     ...formatDrafts(result),
     claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
@@ -102,9 +106,9 @@ function withLevel(remarks: readonly Remark[], level: RemarkLevel): Remark[] {
   return remarks.filter((remark) => levelOf(remark) === level);
 }
 
-function formatRemarkLists(search: Partial<SmallSearch>, { source, style }: ProofDisplay): string[][] {
+function formatRemarkLists(search: HasRemarks & Partial<SmallSearch>, { source, style }: ProofDisplay): string[][] {
   // Without its caveat, a hidden race has a line for each assignment.
-  const remarks = remarksOf({ ...search, claims: [], callCaveat: undefined });
+  const remarks = remarksOf({ ...replaceRemarks("caveat", search, []), claims: [] });
   const block = (title: string, level: RemarkLevel): string[] => {
     const lines = withLevel(remarks, level).map((remark) => `  ${formatRemarkLine(remark, source, style)}`);
     return lines.length === 0 ? [] : [style.strong(title + formatSearchedSize(search.constants)), ...lines];

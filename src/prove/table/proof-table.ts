@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
@@ -77,7 +78,7 @@ async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: 
   if (caveat === undefined) return table;
   // Rows that have no proof without that crash are not expected to have one with it.
   const isRefuted = caveat.claims.length + caveat.faults.length > 0;
-  return isWeak && !isRefuted ? table : { ...table, crashCaveats: [caveat] };
+  return isWeak && !isRefuted ? table : withRemarks(table, [caveat]);
 }
 
 function columnOf({ stepper, label, transition: { name, span } }: TransitionSource, model: Model): TableColumn {
@@ -225,6 +226,7 @@ class TableMaker {
     return {
       ...scopeOf(model, this.sizes),
       ...this.#outcome(isWorking),
+      remarks: [],
       activity,
       leftOut: leftOut.map(({ name }) => name),
       untried: this.#untried,

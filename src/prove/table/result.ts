@@ -21,7 +21,7 @@ export interface TableOptions extends Pick<ProofOptions, "every" | "seconds"> {
 }
 
 export interface ProofTable
-  extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal" | "crashCaveats">,
+  extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal" | "remarks">,
     Pick<ProofResult, "smallSearch" | "boundedChannels">,
     Pick<ProofVerdict, "noInitialState" | "mayBeEmpty"> {
   /** Only `proved` is a proof: all cells can be `kept` while the guard is still working. */

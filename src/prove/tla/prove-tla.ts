@@ -251,6 +251,7 @@ function restate(found: ProofResult, { proof, selected, printed, search }: Task)
   return {
     spec: model.name,
     file: model.source.name,
+    remarks: [],
     language: "tla",
     model: undefined,
     pluscal: model.pluscal,

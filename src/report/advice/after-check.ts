@@ -1,12 +1,12 @@
 import type { Source } from "../../base/source.js";
 import { nearestFirst, withoutUnfair } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
-import type { Remark } from "../../engine/remark.js";
+import { type DetailedRemark, listRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { countOthersIfAllHold, inOrderOfTraces } from "../claims.js";
 import { sanitize } from "../printable-text.js";
-import { adviseOnCrashes, caveatsOf, offerRepair } from "./crashes.js";
+import { adviseOnCrashes, offerRepair } from "./crashes.js";
 import { adviseOnLateWaits, adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import { adviseOnFairness } from "./fairness.js";
 import { describeGrowth, suggestOnSize } from "./large-search.js";
@@ -41,22 +41,21 @@ export function listAdvice(result: CheckResult, outline: Outline, isPage = true)
   const all = [
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...inOrderOfTraces(result).flatMap((claim) => adviseOnClaim(claim, options)),
-    ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
-    ...(result.ownRemarks ?? []).flatMap((remark) => adviseOnRemark(remark, outline.source)),
+    ...listRemarks("caveat", result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
+    ...listRemarks("worded", result).flatMap((remark) => adviseOnRemark(remark, outline.source)),
     ...describeGrowth(result).map((text) => ({ text })),
     ...suggestOnSize(result, outline, isPage ? "page" : {}),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];
 }
 
-function adviseOnRemark({ code, repair, evidence }: Remark, source: Source): readonly Suggestion[] {
+function adviseOnRemark({ code, repair, evidence, details }: DetailedRemark, source: Source): readonly Suggestion[] {
   if (repair === undefined) return [];
   const label = BUTTONS.get(code);
   const offers = label === undefined ? [] : offerRepair(repair, label, source);
   const offer: Suggestion = offers[0] ?? { text: sanitize(repair.advice) };
   if (evidence?.model === undefined || offer.repair === undefined) return [offer];
-  // If the spec has an equal model already, only the advice names it.
-  const model = /`--model ([^\s`]+)/.exec(repair.advice)?.[1] ?? evidence.model;
+  const model = details?.twin ?? evidence.model;
   const isNew = model === evidence.model;
   const remedy = isNew ? `add \`${repair.edits.at(-1)?.text.trim()}\`` : `choose the model \`${model}\``;
   const text = sanitize(`A machine takes one step for each read and write. To check that, ${remedy}.`);

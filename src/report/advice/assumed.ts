@@ -1,4 +1,5 @@
-import type { Assumed, AssumedFairness } from "../../engine/assumed.js";
+import { type Assumed, type AssumedFairness, assumedBy } from "../../engine/assumed.js";
+import type { HasRemarks } from "../../engine/remark.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 
@@ -10,8 +11,8 @@ const MAX_LENGTH = 80;
 const MAX_NAME_LENGTH = 48;
 
 /** Returns at most three lines. `isFull`: the fairness is not shortened. */
-export function formatAssumedLines(assumed: Assumed | undefined, isFull = false): string[] {
-  return describeAssumed(assumed, isFull).map((sentences) => sentences.join(" "));
+export function formatAssumedLines(result: HasRemarks, isFull = false): string[] {
+  return describeAssumed(assumedBy(result), isFull).map((sentences) => sentences.join(" "));
 }
 
 export function describeAssumed(assumed: Assumed = {}, isFull = false): Sentences[] {

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { cover, type Source } from "../../base/source.js";
 import { applyEdits, type CrashRepair } from "../../engine/crash-caveat.js";
-import type { CallCaveat, CheckResult, CrashCaveat } from "../../engine/result.js";
+import { type Caveat, REMARKS } from "../../engine/remark.js";
 import { formatCutReason, joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { listFaults } from "../runtime-errors.js";
@@ -9,28 +9,19 @@ import type { Suggestion } from "./suggestion.js";
 
 /* The sentences of the caveats about crashes and calls. */
 
-export type Caveat = CrashCaveat | (CallCaveat & { readonly kind: "call" });
-
-export function caveatsOf({
-  callCaveat,
-  crashCaveats = [],
-}: Pick<CheckResult, "callCaveat" | "crashCaveats">): Caveat[] {
-  return [...(callCaveat ? [{ ...callCaveat, kind: "call" } as const] : []), ...crashCaveats];
-}
-
-/** True if it belongs into the headline. A `reachable` is often meant to need a crash. */
-export function isSerious({ kind }: Caveat): boolean {
-  return kind !== "reachable only by crash";
+/** True if it belongs into the headline. */
+export function isSerious({ code }: Caveat): boolean {
+  return REMARKS[code].level === "caveat";
 }
 
 /** Returns the sentence for a verdict. */
 export function describeCrashCaveat(caveat: Caveat): string {
-  const { kind, claims, faults, size } = caveat;
+  const { code, claims, faults, size } = caveat;
   if (claims.length + faults.length === 0) return describeUndecided(caveat).join("");
   const names = claims.filter((claim) => claim.kind !== "deadlock").map(({ name }) => sanitize(name));
   const where = size === undefined ? "" : `, for ${sanitize(size)}`;
-  switch (kind) {
-    case "call":
+  switch (code) {
+    case "label at a call":
       return `One more label at a call would ${describeHarm(caveat, names)}${where}.`;
     case "crash at done":
       return `A crash after the last statement would ${describeHarm(caveat, names)}${where}.`;
@@ -53,22 +44,24 @@ function describeHarm({ claims, faults }: Caveat, names: readonly string[]): str
 }
 
 /** Returns one sentence, or none if all claims are decided. */
-export function describeUndecided({ kind, undecided }: Caveat): string[] {
+export function describeUndecided({ code, undecided }: Caveat): string[] {
   if (undecided === undefined) return [];
   const { claims, cut, reason = "" } = undecided;
   const names = joinWords(claims.filter((name) => name !== "deadlock").map(sanitize), "or");
   const harm = names === "" ? `cause ${claims.length === 0 ? "" : "a deadlock or "}an error` : `break ${names}`;
-  const change = kind === "call" ? "one more label at a call" : "a crash after the last statement";
+  const change = code === "label at a call" ? "one more label at a call" : "a crash after the last statement";
   const question =
-    kind === "call" || kind === "crash at done" ? `${change} would ${harm}` : `only a crash leads to ${names}`;
+    code === "label at a call" || code === "crash at done"
+      ? `${change} would ${harm}`
+      : `only a crash leads to ${names}`;
   const cause = cut ? `that search was ${formatCutReason(cut)}` : sanitize(reason).replace(/\.$/, "");
   return [`It is not known whether ${question}: ${cause}.`];
 }
 
 /** Returns the repair as one edit. */
-export function adviseOnCrashes({ kind, repair }: Caveat, source: Source): Suggestion[] {
-  const ofCrash = kind === "crash at done" ? "Check that crash" : "Let crashes stop";
-  return offerRepair(repair, kind === "call" ? "Add the label" : ofCrash, source);
+export function adviseOnCrashes({ code, repair }: Caveat, source: Source): Suggestion[] {
+  const ofCrash = code === "crash at done" ? "Check that crash" : "Let crashes stop";
+  return offerRepair(repair, code === "label at a call" ? "Add the label" : ofCrash, source);
 }
 
 /** @param label the text of the button */

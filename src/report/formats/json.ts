@@ -3,6 +3,12 @@ import type { Profile } from "../../check/outcome/profile.js";
 import type { Count, Datum } from "../../engine/datum.js";
 import type { UnplacedNote } from "../../engine/note.js";
 import type { Remark, RemarkEvidence } from "../../engine/remark.js";
+import {
+  type ReleasedCheck,
+  type ReleasedSimulation,
+  toReleasedCheck,
+  toReleasedSimulation,
+} from "../../engine/remarks/released-fields.js";
 import type {
   CallCaveat,
   CheckResult,
@@ -36,7 +42,7 @@ export const version = 1;
 /** What `everystep check --format json` writes. Members that are unknown or do not apply are omitted. */
 export interface CheckDocument
   extends Omit<
-    CheckResult,
+    ReleasedCheck,
     | "claims"
     | "faults"
     | "findings"
@@ -84,7 +90,7 @@ export interface CheckDocument
 
 /** What `everystep simulate --format json` writes. */
 interface SimulationDocument
-  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "notes" | "ownRemarks">,
+  extends Omit<ReleasedSimulation, "claims" | "faults" | "shortened" | "sample" | "notes" | "ownRemarks">,
     Pick<CheckDocument, "version" | "claims" | "faults" | "notes" | "remarks"> {
   readonly format: "everystep-simulate";
   readonly shortened?: Pick<CheckDocument, "claims" | "faults"> | undefined;
@@ -157,17 +163,17 @@ export function formatJson(
   warnings: readonly Warning[] = [],
   advice: readonly string[] = [],
 ): string {
-  const { ownRemarks: _, ...fields } = result;
+  const { ownRemarks: _, ...fields } = toReleasedCheck(result);
   const { engine, symmetry } = result;
   const document: CheckDocument = {
     format: "everystep-check",
     version,
     ...fields,
     ...toClaimsAndFaults(result, source),
-    findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
-    notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
-    crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
-    callCaveat: result.callCaveat && toCrashCaveatJson(result.callCaveat, source),
+    findings: fields.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
+    notes: fields.notes?.map(({ span, details, ...note }) => ({ ...note, at: positionOf(span, source) })),
+    crashCaveats: fields.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
+    callCaveat: fields.callCaveat && toCrashCaveatJson(fields.callCaveat, source),
     remarks: toRemarksJson(remarksOf(result, warnings), source),
     advice: result.status === "incomplete" && advice.length > 0 ? advice : undefined,
     constraints: result.constraints.map(({ example, ...constraint }) => ({
@@ -192,14 +198,14 @@ export function formatSimulationJson(
   source: Source | undefined,
   warnings: readonly Warning[] = [],
 ): string {
-  const { ownRemarks: _, ...fields } = result;
+  const { ownRemarks: _, ...fields } = toReleasedSimulation(result);
   const document: SimulationDocument = {
     format: "everystep-simulate",
     version,
     ...fields,
     ...toClaimsAndFaults(result, source),
     shortened: result.shortened && toClaimsAndFaults({ ...result, ...result.shortened }, source),
-    notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
+    notes: fields.notes?.map(({ span, details, ...note }) => ({ ...note, at: positionOf(span, source) })),
     remarks: toRemarksJson(remarksOf(result, warnings), source),
     sample: result.sample && toTraceJson(result.sample),
   };

@@ -1,11 +1,11 @@
 import { NO_PLACE } from "../../engine/note.js";
-import type { Remark } from "../../engine/remark.js";
+import { type Caveat, REMARKS, type Remark } from "../../engine/remark.js";
 import type { Finding } from "../../engine/result.js";
-import { type Caveat, describeCrashCaveat, describeUndecided, isSerious } from "../advice/crashes.js";
+import { describeCrashCaveat, describeUndecided } from "../advice/crashes.js";
 import { toClause } from "./format.js";
 
-const PREMISES: Readonly<Record<Caveat["kind"], string>> = {
-  call: "with one more label at a call",
+const PREMISES: Readonly<Record<Caveat["code"], string>> = {
+  "label at a call": "with one more label at a call",
   "crash at done": "with a crash after the last statement",
   "possible only by crash": "without further crashes",
   "reachable only by crash": "without crashes",
@@ -13,13 +13,14 @@ const PREMISES: Readonly<Record<Caveat["kind"], string>> = {
 
 /** Returns a remark on what would fail, and one on what is not known. `races`: the findings about the same failures. */
 export function remarksOnCaveat(caveat: Caveat, races: readonly Finding[]): Remark[] {
-  const { kind, claims, faults, undecided, repair } = caveat;
-  const code = kind === "call" ? "hidden race" : kind;
-  const level = isSerious(caveat) ? "caveat" : "note";
+  const isOfCall = caveat.code === "label at a call";
+  const { claims, faults, undecided, repair } = caveat;
+  const code = isOfCall ? "hidden race" : caveat.code;
+  const { level } = REMARKS[caveat.code];
   const span = races[0]?.span ?? repair?.edits[0]?.span ?? claims[0]?.span ?? NO_PLACE;
   const remarks: Remark[] = [];
   if (claims.length + faults.length > 0) {
-    const hidden = races.flatMap((each) => ("hiddenFrom" in each ? (each.hiddenFrom ?? []) : []));
+    const hidden = races.flatMap((each) => ("hiddenFrom" in each ? each.hiddenFrom : []));
     // `deadlock` also stands for assertions and errors.
     const broken = [...claims.map(({ name }) => name), ...faults.map(() => "deadlock")];
     remarks.push({
@@ -28,7 +29,7 @@ export function remarksOnCaveat(caveat: Caveat, races: readonly Finding[]): Rema
       claims: [...new Set(races.length > 0 ? hidden : broken)],
       span,
       message: toClause(describeCrashCaveat(caveat)),
-      evidence: { claims, faults, premise: PREMISES[kind], ...(kind === "call" && { isRepaired: true }) },
+      evidence: { claims, faults, premise: PREMISES[caveat.code], ...(isOfCall && { isRepaired: true }) },
       repair,
     });
   }

@@ -1,4 +1,4 @@
-import type { Remark } from "../../engine/remark.js";
+import { REMARKS, type Remark } from "../../engine/remark.js";
 import type { ClaimResult, Finding } from "../../engine/result.js";
 import { formatFindingOf } from "../findings.js";
 
@@ -14,15 +14,10 @@ export interface Standing {
   readonly liveness: readonly string[];
 }
 
-export function isHiddenRace(finding: Finding): boolean {
-  return "hiddenFrom" in finding && finding.hiddenFrom !== undefined;
-}
-
 export function remarkOnFinding(finding: Finding, claims: readonly RemarkedClaim[], standing: Standing): Remark {
   return {
     code: codeOf(finding),
-    // A constraint is the scope of the verdict, which then says *holds within*.
-    level: finding.kind === "cut off by a constraint" ? "note" : "doubt",
+    level: REMARKS[finding.code].level,
     claims: claimsOf(finding, standing),
     span: finding.span,
     message: formatFindingOf({ claims }, finding),
@@ -30,13 +25,12 @@ export function remarkOnFinding(finding: Finding, claims: readonly RemarkedClaim
 }
 
 function codeOf(finding: Finding): string {
-  if (isHiddenRace(finding)) return "hidden race";
   if ("unassigned" in finding && finding.unassigned !== undefined) return "fair action omits variables";
-  return ("code" in finding ? finding.code : undefined) ?? finding.kind;
+  return finding.laterCode ?? finding.code;
 }
 
 function claimsOf(finding: Finding, { all, liveness }: Standing): readonly string[] {
-  switch (finding.kind) {
+  switch (finding.code) {
     case "fair branch only stutters":
       return finding.claims ?? liveness;
     case "fair to nothing":
@@ -49,8 +43,8 @@ function claimsOf(finding: Finding, { all, liveness }: Standing): readonly strin
       return all;
     case "step changes nothing":
       return all.filter((name) => name === "deadlock");
-    case "step never taken":
-      return finding.hiddenFrom ?? [];
+    case "hidden race":
+      return finding.hiddenFrom;
     default:
       return "claim" in finding ? [finding.claim] : [];
   }

@@ -11,6 +11,8 @@ import { type RemarkedResult, remarksOf } from "./remarks.js";
 export interface TestRemark extends Pick<Remark, "code" | "level" | "claims" | "message"> {
   /** Follows the message: `  (queue.steps:4:1)`. It may be empty. */
   readonly place: string;
+  /** The message without the size at which a proof has searched. */
+  readonly unsized?: string | undefined;
 }
 
 const HOLDING: readonly (string | undefined)[] = ["holds", "holds within", "proved"];
@@ -34,17 +36,20 @@ export function listTestRemarks(
     return isGeneral && (!isOnlyTraces || evidence !== undefined);
   };
   // A test checks both an algorithm and its translation, or lists the algorithm as undecided.
-  return remarksOf({ ...result, pluscal: [] }, warnings)
+  const sized = { ...result, pluscal: [] };
+  const unsized = remarksOf({ ...sized, smallSearch: { remarks: result.smallSearch?.remarks ?? [] } }, warnings);
+  return remarksOf(sized, warnings)
+    .map((remark, at) => ({ ...remark, unsized: unsized[at]?.message }))
     .filter((remark) => LEVELS[levelOf(remark)].qualifies && isRelevant(remark))
-    .map(({ code, level, claims, message, span }) => {
-      return { code, level, claims, message, place: formatPlace(span, source, plain) };
+    .map(({ code, level, claims, message, unsized, span }) => {
+      return { code, level, claims, message, unsized, place: formatPlace(span, source, plain) };
     });
 }
 
 /** Adds the remarks of another search or proof of the same model, unless they repeat one. */
 export function joinTestRemarks(first: readonly TestRemark[] = [], second: readonly TestRemark[] = []): TestRemark[] {
-  // The message of a proof can begin with a size: "at N = 2, ".
-  const isNew = ({ message }: TestRemark) => !first.some((each) => `, ${message}`.endsWith(`, ${each.message}`));
+  const isNew = (later: TestRemark) =>
+    !first.some(({ message }) => message === later.message || message === later.unsized);
   return [...first, ...second.filter(isNew)];
 }
 

@@ -1,12 +1,12 @@
-/* Where a text report shows `ownRemarks`. Findings, notes and caveats have layouts of their own. */
-import { RACE_SEARCH, type Remark, type RemarkLevel } from "../../engine/remark.js";
+/* Where a text report shows the worded remarks. Findings, notes and caveats have layouts of their own. */
+import { type DetailedRemark, listRemarks, type Remark, type RemarkLevel } from "../../engine/remark.js";
 import type { SourceDisplay } from "../trace.js";
 import { formatRemarkLine, formatRemarkSentence } from "./format.js";
 import { levelOf } from "./levels.js";
 import { type RemarkedResult, standingOf } from "./remarks.js";
 
-function ofLevels({ ownRemarks = [] }: RemarkedResult, ...levels: RemarkLevel[]): Remark[] {
-  return ownRemarks.filter((each) => levels.includes(levelOf(each)));
+function ofLevels(result: RemarkedResult, ...levels: RemarkLevel[]): Remark[] {
+  return listRemarks("worded", result).filter((each) => levels.includes(levelOf(each)));
 }
 
 /** Returns the doubts on claims that have not failed. Without such claims, any doubt is one on the verdict. */
@@ -22,14 +22,14 @@ export function listDoubtsOnVerdict(result: RemarkedResult): Remark[] {
 export function listHeadlineSentences(result: RemarkedResult): string[] {
   const doubts = listDoubtsOnVerdict(result);
   const first = doubts.filter((doubt) => doubts.find(({ code }) => code === doubt.code) === doubt);
-  const limits = ofLevels(result, "open", "caveat").filter((each) => !repeatsCallCaveat(each, result));
+  const limits = ofLevels(result, "open", "caveat").filter((each) => !repeatsCaveat(each, result));
   return [...new Set([...first, ...limits].map(formatRemarkSentence))];
 }
 
 /** The sentence of a caveat without failures already says why its search ended. */
-function repeatsCallCaveat({ message }: Remark, { callCaveat }: RemarkedResult): boolean {
-  if (callCaveat?.undecided === undefined) return false;
-  return callCaveat.claims.length + callCaveat.faults.length === 0 && message.startsWith(RACE_SEARCH);
+function repeatsCaveat({ details }: DetailedRemark, result: RemarkedResult): boolean {
+  const caveat = listRemarks("caveat", result).find(({ code }) => code === details?.caveat);
+  return caveat?.undecided !== undefined && caveat.claims.length + caveat.faults.length === 0;
 }
 
 export function listAssumptionLines(result: RemarkedResult): string[] {

@@ -140,7 +140,7 @@ function withMarks(model: Model, watched: readonly string[], isInside: () => Exp
   const actions = [...model.actions];
   const processes = model.processes.map((process) => ({ ...process, labels: [...process.labels] }));
   for (const { stepper, label, name, span } of listSteps(model).filter((step) => watched.includes(step.name))) {
-    const reports = { finding: { kind: "step never taken", name, span }, ifTaken: false } as const;
+    const reports = { finding: { code: "step never taken", name, span }, ifTaken: false } as const;
     const arm = cached(armsByName, name, () => arms.push({ kind: "if", span, reports }) - 1);
     const mark = (): Statement =>
       t.statement("if", { condition: isInside(), then: [], else: [], marks: [[arm], []], isSilent: true });

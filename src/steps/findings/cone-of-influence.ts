@@ -22,11 +22,11 @@ export function findUnrelated(model: Model): Finding[] {
   const needed = new Cone(model);
   const variables = model.variables.flatMap(({ name, role, scope, span }, slot): Finding[] => {
     if (role.kind === "pc" || scope !== undefined || needed.slots.has(slot)) return [];
-    return [{ kind: "no claim depends on", what: role.kind === "channel" ? "channel" : "variable", name, span }];
+    return [{ code: "no claim depends on", what: role.kind === "channel" ? "channel" : "variable", name, span }];
   });
   const constants = model.constants.flatMap(({ name, inTypes, span }, index): Finding[] => {
     if (inTypes || isImported(span, model) || needed.constants.has(index)) return [];
-    return [{ kind: "no claim depends on", what: "constant", name, span }];
+    return [{ code: "no claim depends on", what: "constant", name, span }];
   });
   return [...constants, ...variables].sort((left, right) => left.span.start - right.span.start);
 }

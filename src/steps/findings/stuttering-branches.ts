@@ -33,7 +33,7 @@ export function findForcedBranches(model: Model, failed: readonly Pick<ClaimResu
     for (const choice of trace ? findForcedChoices(trace, model) : [])
       cached(byPlace, choice.source.transition.span.start, () => ({ choice, claims: new Set() })).claims.add(name);
   return [...byPlace.values()].map(({ choice, claims }) => ({
-    kind: "fair branch only stutters",
+    code: "fair branch only stutters",
     ...describeStep(choice.source, model),
     claims: [...claims],
     span: placeOf(choice, model),

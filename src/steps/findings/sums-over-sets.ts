@@ -21,7 +21,7 @@ import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../typing
  * type, a range, a selection of their elements, or an injective image of them.
  */
 
-type Merged = Extract<Finding, { kind: "equal values add once" }>;
+type Merged = Extract<Finding, { code: "equal values add once" }>;
 
 /** Returns the sets over which the model adds, although equal values may have been merged in them. */
 export function findMergedSums(model: Model): Finding[] {
@@ -74,7 +74,7 @@ class Sums {
       if (fix === undefined || found.has(span.start)) continue;
       const name = this.#model.source.slice(span);
       const instead = this.#weighted.has(set) ? sumText(ANY) : fix;
-      found.set(span.start, { kind: "equal values add once", name, instead, span });
+      found.set(span.start, { code: "equal values add once", name, instead, span });
     }
     return [...found.values()].sort((left, right) => left.span.start - right.span.start);
   }

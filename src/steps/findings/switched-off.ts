@@ -1,7 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
-import { type CheckNote, withNotes } from "../../engine/note.js";
+import type { CheckNote } from "../../engine/note.js";
+import { listRemarks, replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, Finding } from "../../engine/result.js";
 import {
   ALWAYS,
@@ -32,8 +33,8 @@ import { childrenOf, isLoop } from "../../typed/values/evaluation-rules.js";
 
 /** Removes the findings about steps that constants switch off. If no step at all was taken, they stay. */
 export function withoutSwitchedOff(result: CheckResult, program: Program): CheckResult {
-  const idle = result.findings.flatMap((each) =>
-    each.kind === "step never taken" || each.kind === "label never reached" ? [each] : [],
+  const idle = listRemarks("finding", result).flatMap((each) =>
+    each.code === "step never taken" || each.code === "label never reached" ? [each] : [],
   );
   if (idle.length === 0 || result.counts.steps === 0 || program.model.constants.length === 0) return result;
   const steps = new SwitchedOff(program);
@@ -43,13 +44,13 @@ export function withoutSwitchedOff(result: CheckResult, program: Program): Check
     .filter(({ name }) => steps.causeOf(name) === "size")
     .map(
       ({ name, span }): CheckNote => ({
-        kind: "branch never taken",
+        code: "branch never taken",
         name,
         message: `${name} is never taken with these constants`,
         span,
       }),
     );
-  return withNotes({ ...result, findings: result.findings.filter(isShown) }, notes);
+  return replaceRemarks("finding", result, [...listRemarks("finding", result).filter(isShown), ...notes]);
 }
 
 /** The most expressions that are followed. Further guards count as true. */

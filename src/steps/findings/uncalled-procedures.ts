@@ -10,6 +10,6 @@ export function findUncalledProcedures({ processes, tree }: Model): Finding[] {
     const { text: name, span } = declaration.name;
     if (called.has(name) || tree.imported.has(declaration)) return [];
     const message = `no process calls the procedure ${name}`;
-    return [{ kind: "step never taken", code: "procedure never called", name, message, span }];
+    return [{ code: "procedure never called", name, message, span }];
   });
 }

@@ -26,7 +26,7 @@ export function markProgress(model: Model, original: Model, splitSteps: readonly
     if (maySpin ? changesFrame : !mayWait) continue;
     const { span } = step;
     const name = stepNameOf(step, original);
-    const finding = { kind: maySpin ? "step changes nothing" : "step never taken", name, span } as const;
+    const finding = { code: maySpin ? "step changes nothing" : "step never taken", name, span } as const;
     cached(armsByName, name, () => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1);
   }
 

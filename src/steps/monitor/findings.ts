@@ -21,21 +21,15 @@ export function addMarks({ name, span }: Claim, arms: readonly OperationArm[], m
   const all = [...(model.arms ?? [])];
   const add = (finding: Finding, ifTaken: boolean) => all.push({ kind: "if", span, reports: { finding, ifTaken } }) - 1;
   const lonely = `no two calls of ${name} ever overlap, which takes two clients and a call of several steps`;
-  const overlap = add(
-    { kind: "always over an empty set", code: "calls never overlap", claim: name, text: name, message: lonely, span },
-    false,
-  );
+  const overlap = add({ code: "calls never overlap", claim: name, text: name, message: lonely, span }, false);
   const [returned, abandoned] = [new Map<OperationArm, number>(), new Map<OperationArm, number>()];
   for (const arm of arms) {
     const about = { claim: name, text: model.source.slice(arm.span), span: arm.span };
     const quoted = `the arm ${quoteStart(about.text)}`;
     const unused = `no call ever returns by ${quoted}, so ${name} does not test it`;
     const excused = `${quoted} can return the value after \`pending\`, so ${name} never checks that result`;
-    returned.set(arm, add({ kind: "left side never true", code: "arm never used", ...about, message: unused }, false));
-    abandoned.set(
-      arm,
-      add({ kind: "true of every behaviour", code: "result never checked", ...about, message: excused }, true),
-    );
+    returned.set(arm, add({ code: "arm never used", ...about, message: unused }, false));
+    abandoned.set(arm, add({ code: "result never checked", ...about, message: excused }, true));
   }
   return { all, overlap, returned, abandoned };
 }
@@ -48,7 +42,7 @@ export function withUntestedCalls(result: CheckResult, taken: ArmSet, { arms = [
     .concat(claims.flatMap(findUnobserved))
     .filter((finding) => "claim" in finding && holding.includes(finding.claim));
   if (found.length === 0 || result.faults.length > 0) return result;
-  return { ...result, findings: [...found, ...result.findings] };
+  return { ...result, remarks: [...found, ...result.remarks] };
 }
 
 /** Without an arm for its reads, any store is linearizable. */
@@ -61,5 +55,5 @@ function findUnobserved({ name, span, linearizable }: Claim): Finding[] {
   if (observers.some((expr) => expr && freeNamesIn(expr).some(({ number }) => number === value.number))) return [];
   const cause = `no \`when\` or \`returns\` of ${name} reads \`${value.name}\``;
   const message = `${cause}, so every order of calls will do: give each operation an arm`;
-  return [{ kind: "true of every behaviour", code: "object never read", claim: name, text: name, message, span }];
+  return [{ code: "object never read", claim: name, text: name, message, span }];
 }

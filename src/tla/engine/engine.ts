@@ -1,9 +1,8 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
-import { withNotes } from "../../engine/note.js";
 import { dataFilesMember } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
+import { listRemarks, replaceRemarks, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -98,9 +97,9 @@ export function engineOf(
       machine.effects.isReplaying = isOn;
     },
     conclude: (result, search) => {
-      const findings = result.findings.map((each) => steps.processes.reword(each));
+      const findings = listRemarks("finding", result).map((each) => steps.processes.reword(each));
       const faults = result.faults.map((each) => steps.processes.explainLocals(each));
-      return conclude(model, { ...result, findings, faults }, search);
+      return conclude(model, { ...replaceRemarks("finding", result, findings), faults }, search);
     },
     identity: () => fingerprintOf(machine),
   };
@@ -160,12 +159,13 @@ function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<Stat
       ? checkPostconditions(machine, result, result.unexplored)
       : { faults: [] };
   const samples = faults.length > 0 ? [] : machine.randomCalls.remarksOnPostconditions(result);
+  const ofReduction = reductionFindings(machine.spec, result, search?.isSymmetryBroken);
+  const findings = [...fileFindings, ...findingsOf(machine, result), ...ofReduction];
   const concluded: CheckResult = {
-    ...withNotes(withRemarks(result, samples), machine.spec.notes),
+    ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes]),
     status: faults.length > 0 ? "fails" : result.status,
     ...verdicts,
     faults: [...result.faults, ...faults],
-    findings: [...fileFindings, ...findingsOf(machine, result), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,
     ...(pluscal && { pluscal }),
     // A postcondition may have read more.

@@ -15,8 +15,8 @@ export function findingsOf(machine: Machine, result: CheckResult): readonly Find
   const { instances, transitions } = machine;
   const adapted = withoutDeliberate(machine, result).flatMap((finding): Finding[] => {
     // A reset may have hidden its only change.
-    if (finding.kind === "step changes nothing" && machine.options.resets !== undefined) return [];
-    if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return [finding];
+    if (finding.code === "step changes nothing" && machine.options.resets !== undefined) return [];
+    if (finding.code !== "step never taken" && finding.code !== "step changes nothing") return [finding];
     const isPart = instances.some(
       ({ transition, path }) => transitions[transition]?.name !== finding.name && path.includes(finding.name),
     );
@@ -27,8 +27,8 @@ export function findingsOf(machine: Machine, result: CheckResult): readonly Find
 }
 
 function findingOf({ span, message, omission }: Warning): Finding {
-  if (omission === undefined) return { kind: "update outside domain", name: "EXCEPT", message, span };
-  return { kind: "fair to nothing", name: omission.action, unassigned: omission.variables, message, span };
+  if (omission === undefined) return { code: "update outside domain", name: "EXCEPT", message, span };
+  return { code: "fair to nothing", name: omission.action, unassigned: omission.variables, message, span };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { type Diagnostic, error } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
-import { BROKEN_SYMMETRY, type Finding } from "../../engine/finding.js";
+import type { Finding } from "../../engine/finding.js";
 import type { CheckResult } from "../../engine/result.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Named, Spec } from "../core.js";
@@ -77,12 +77,11 @@ export function checkSymmetry(machine: Machine): Diagnostic | undefined {
   );
 }
 
-export function reductionFindings({ symmetry, view }: Spec, result: CheckResult): readonly Finding[] {
+export function reductionFindings({ symmetry, view }: Spec, result: CheckResult, isBroken = false): readonly Finding[] {
   const at = ({ name, expr }: Named) => ({ name, span: expr.span });
-  const isBroken = symmetry !== undefined && result.symmetry?.unreduced?.endsWith(BROKEN_SYMMETRY);
   return [
-    ...(isBroken ? [{ kind: "symmetry broken", ...at(symmetry) } as const] : []),
-    ...(view !== undefined && result.status !== "fails" ? [{ kind: "view assumed", ...at(view) } as const] : []),
+    ...(symmetry !== undefined && isBroken ? [{ code: "symmetry broken", ...at(symmetry) } as const] : []),
+    ...(view !== undefined && result.status !== "fails" ? [{ code: "view assumed", ...at(view) } as const] : []),
   ];
 }
 

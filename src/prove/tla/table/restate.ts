@@ -57,6 +57,7 @@ export function restateTable(table: ProofTable, task: TableTask): ProofTable {
   return {
     ...proof.scope(table),
     noInitialState: undefined,
+    remarks: [],
     ...outcomeOf(rows, table, proof),
     activity,
     pluscal: proof.model.pluscal,

@@ -1,3 +1,4 @@
+import { listRemarks } from "../../../engine/remark.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
 import { isFairTo } from "../../../engine/switches.js";
 import { reachedFrom } from "../../evaluate/index.js";
@@ -7,23 +8,24 @@ import { raisesAlarm } from "./alarms.js";
 import { analysisOf, forgetAnalyses, type SwitchedOff, withoutWarnings } from "./switched-off.js";
 
 /** Removes the findings about actions that stutter on purpose, that constants switch off, or that a claim forbids. */
-export function withoutDeliberate(machine: Machine, { findings, status }: CheckResult): readonly Finding[] {
-  const idle = findings.flatMap((each) => (each.kind === "step never taken" ? [each] : []));
+export function withoutDeliberate(machine: Machine, result: CheckResult): readonly Finding[] {
+  const findings = listRemarks("finding", result);
+  const idle = findings.flatMap((each) => (each.code === "step never taken" ? [each] : []));
   let analysis: SwitchedOff | undefined;
   const actions = (): SwitchedOff => {
     analysis ??= analysisOf(machine, new Set(idle.map(({ name }) => name)));
     return analysis;
   };
   const isDeliberate = (finding: Finding): boolean => {
-    if (finding.kind === "step changes nothing")
+    if (finding.code === "step changes nothing")
       return !hasPrime(machine, finding.name) || actions().isMeantToStutter(finding.name);
-    if (finding.kind !== "step never taken") return idle.some(({ name }) => isFairTo(finding, name));
+    if (finding.code !== "step never taken") return idle.some(({ name }) => isFairTo(finding, name));
     // The last disjunct of a translation only stutters. Older translators give it no name.
     if (!hasPrime(machine, finding.name) && hasEndlessProcess(machine)) return true;
     const own = machine.instances.filter(({ transition }) => machine.transitions[transition]?.name === finding.name);
     if (own.length > 0 && own.every(({ term }) => raisesAlarm(term, machine))) return true;
     // Constants break such a model on purpose, even if they leave it no step.
-    if (status === "fails" && actions().causeOf(finding.name) === "flag") return true;
+    if (result.status === "fails" && actions().causeOf(finding.name) === "flag") return true;
     return actions().excuseOf(finding.name) !== undefined;
   };
   const kept = withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));

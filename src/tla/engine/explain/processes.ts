@@ -100,12 +100,12 @@ export class Processes {
 
   /** Adds a message to a finding about an action of the translation. */
   reword(finding: Finding): Finding {
-    if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return finding;
-    if (finding.name === "Terminating" && finding.kind === "step never taken" && this.#routines.length > 0)
+    if (finding.code !== "step never taken" && finding.code !== "step changes nothing") return finding;
+    if (finding.name === "Terminating" && finding.code === "step never taken" && this.#routines.length > 0)
       return { ...finding, message: "the algorithm never terminates" };
     const label = this.places[this.#machine.instances.findIndex(({ name }) => name === finding.name)]?.label;
     if (label === undefined) return finding;
-    const what = finding.kind === "step never taken" ? "is never taken" : "never changes anything";
+    const what = finding.code === "step never taken" ? "is never taken" : "never changes anything";
     return { ...finding, message: `the step at label ${label.name} of ${label.routine.name} ${what}` };
   }
 

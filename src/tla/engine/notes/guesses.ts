@@ -15,7 +15,7 @@ export function guessedElements(spec: Spec): readonly CheckNote[] {
     const name = guessOf(call);
     if (name === undefined || inLibrary.has(call)) continue;
     const message = `only one value of \`${name}\` was tried, but Apalache tries all: for that, write \`\\E x \\in S\``;
-    notes.set(spec.source.origin(call.span).start, { kind: "one element guessed", name, message, span: call.span });
+    notes.set(spec.source.origin(call.span).start, { code: "one element guessed", name, message, span: call.span });
   }
   return [...notes].sort(([one], [other]) => one - other).map(([, note]) => note);
 }

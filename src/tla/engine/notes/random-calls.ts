@@ -1,5 +1,5 @@
 import { type ArmSet, hasArm } from "../../../engine/arms.js";
-import { type Remark, remarkOn } from "../../../engine/remark.js";
+import { listRemarks, type Remark, remarkOn } from "../../../engine/remark.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { Expr, Named, Spec } from "../../core.js";
 import { bodyOf, type Evaluator, reachedFrom, searchedIn } from "../../evaluate/index.js";
@@ -52,10 +52,12 @@ export class RandomCalls {
     return own.flatMap((claim) => this.#remarksOn([claim], [claim.name], arms));
   }
 
-  remarksOnPostconditions({ status, ownRemarks = [] }: CheckResult): Remark[] {
-    if (status !== "holds") return [];
+  remarksOnPostconditions(result: CheckResult): Remark[] {
+    if (result.status !== "holds") return [];
     const remarks = this.#spec.postconditions.flatMap((each) => this.#remarksOn([each], [each.name]));
-    return remarks.filter(({ span }) => !ownRemarks.some((known) => known.span.start === span.start));
+    return remarks.filter(
+      ({ span }) => !listRemarks("worded", result).some((known) => known.span.start === span.start),
+    );
   }
 
   /** Returns a remark on the first call that has drawn, if there is one. */

@@ -75,7 +75,7 @@ function noteOf({ definition: { name, span }, level }: Formula, parts: readonly 
   const entry = `${level === Level.state ? "INVARIANT" : "PROPERTY"} ${name}`;
   const covered = parts.length === 0 ? "" : `, which covers ${parts.map((each) => each.definition.name).join(", ")}`;
   const message = `${name} is not checked: if it is a claim, add \`${entry}\`${covered}`;
-  return { kind: "predicate not checked", name, message, entry, span };
+  return { code: "predicate not checked", name, message, entry, span };
 }
 
 function isAboutSearch({ body }: Definition): boolean {

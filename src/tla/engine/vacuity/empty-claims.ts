@@ -1,7 +1,8 @@
 import { present } from "../../../base/present.js";
 import { type ArmSet, hasArm, quoteStart } from "../../../engine/arms.js";
 import type { StateSample } from "../../../engine/engine.js";
-import { type CheckNote, noteOnClaim, withNotes } from "../../../engine/note.js";
+import type { CheckNote } from "../../../engine/note.js";
+import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode, Named } from "../../core.js";
@@ -62,7 +63,7 @@ export function withEmptyClaims(
     strings: new StateStrings(spec),
   };
   const notes: CheckNote[] = [];
-  let { findings } = result;
+  let findings = listRemarks("finding", result);
   for (const named of new Map([...spec.invariants, ...spec.properties].map((each) => [each.name, each])).values()) {
     const parts = result.claims.filter(({ kind, name }) => kind !== "deadlock" && name === named.name);
     if (!parts.every(({ status }) => status === "holds" || status === "holds within")) continue;
@@ -73,7 +74,7 @@ export function withEmptyClaims(
     notes.push(...claim.notes());
   }
   // Claims often share definitions.
-  return withNotes({ ...result, findings }, distinct(notes));
+  return replaceRemarks("finding", result, [...findings, ...distinct(notes)]);
 }
 
 class JudgedClaim {
@@ -104,7 +105,7 @@ class JudgedClaim {
   findings(): readonly Finding[] {
     if (!this.#isEmpty || this.#testsConstants()) return [];
     const reasons = this.#reasons.map((reason) => present(reason));
-    const unmet = reasons.filter(({ kind }) => kind !== "true of every behaviour");
+    const unmet = reasons.filter(({ code }) => code !== "true of every behaviour");
     if (unmet.length > 0) return distinct(unmet);
     const { name, expr } = this.named;
     const { evaluator } = this.judge.machine;
@@ -118,7 +119,7 @@ class JudgedClaim {
     if (this.#testsConstants()) {
       const { name, expr } = this.named;
       const message = `${name} reads no variable, so it tests only the constants, like an \`ASSUME\``;
-      return [noteOnClaim("unchanged variables", name, message, (bodyOf(expr) ?? expr).span)];
+      return [{ code: "unchanged variables", name, message, span: (bodyOf(expr) ?? expr).span }];
     }
     if (this.#isEmpty) return [];
     // A definition may be idle for only some of its arguments.
@@ -127,7 +128,7 @@ class JudgedClaim {
       !tested.has(each.term.expr) && !this.#isDeliberate(each) && !this.#repeatsPremise(each);
     const reasons = this.#requirements.flatMap((each, at) => (isNoted(each) ? (this.#reasons[at] ?? []) : []));
     const remarks = [...reasons, ...this.#misspellings()];
-    return remarks.map(({ message, span }) => noteOnClaim("idle part", this.named.name, message, span));
+    return remarks.map(({ message, span }) => ({ code: "idle part", name: this.named.name, message, span }));
   }
 
   /** True for `2 * Quorum > N`, which other constants can violate, unlike `TRUE` or `1 = 1`. */
@@ -156,13 +157,13 @@ class JudgedClaim {
 
   /** Completes a finding about a temporal formula. */
   withHint(finding: Finding): Finding {
-    const isOfLeftSide = finding.kind === "leads from nowhere" || finding.kind === "left side never true";
+    const isOfLeftSide = finding.code === "leads from nowhere" || finding.code === "left side never true";
     if (!isOfLeftSide || finding.claim !== this.named.name) return finding;
     const { start, end } = finding.span;
     const left = [...reachedFrom([this.named.expr])].find(({ span }) => span.start === start && span.end === end);
     if (left === undefined || this.#hintOn(left) === "") return finding;
-    const operator = finding.kind === "leads from nowhere" ? "~>" : "=>";
-    return this.#about(finding.kind, left, `is never true, so its \`${operator}\` holds trivially`);
+    const operator = finding.code === "leads from nowhere" ? "~>" : "=>";
+    return this.#about(finding.code, left, `is never true, so its \`${operator}\` holds trivially`);
   }
 
   #whyEmpty(requirement: Requirement): Reason | undefined {
@@ -271,18 +272,18 @@ class JudgedClaim {
     );
   }
 
-  #about(kind: Reason["kind"], expr: Expr, predicate: string): Reason {
+  #about(code: Reason["code"], expr: Expr, predicate: string): Reason {
     const subject = this.#quote(expr);
-    const searched = "binders" in expr && kind === "always over an empty set" ? setsOf(expr.binders) : [expr];
-    return this.#reason(kind, expr, `in ${this.named.name}, ${subject} ${predicate}${this.#hintOn(...searched)}`);
+    const searched = "binders" in expr && code === "always over an empty set" ? setsOf(expr.binders) : [expr];
+    return this.#reason(code, expr, `in ${this.named.name}, ${subject} ${predicate}${this.#hintOn(...searched)}`);
   }
 
   #quote(expr: Expr): string {
     return quoteStart(oneLine(this.judge.machine.evaluator, expr));
   }
 
-  #reason(kind: Reason["kind"], { span }: Expr, message: string): Reason {
-    return { kind, claim: this.named.name, text: this.judge.machine.spec.source.slice(span), message, span };
+  #reason(code: Reason["code"], { span }: Expr, message: string): Reason {
+    return { code, claim: this.named.name, text: this.judge.machine.spec.source.slice(span), message, span };
   }
 
   /** Names a string of the expressions that occurs in no state, preferably one with a similar string that does. */
