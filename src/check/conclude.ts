@@ -76,8 +76,9 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     ...(notLowered !== undefined && { notLowered }),
   });
   const states = searchResult.insideStates?.bind(searchResult);
-  const isSymmetryBroken = check.plan.reduction.isBroken === true;
-  const concluded = grantAcceptance(engine.conclude?.(result, { states, stop, isSymmetryBroken }) ?? result);
+  const concluded = grantAcceptance(
+    engine.conclude?.(result, { states, stop }, check.plan.reduction.isBroken) ?? result,
+  );
   const original = model.reduction?.original ?? model;
   const mayOmit = concluded.status !== "fails" && !options.isVariant;
   const omissions = mayOmit ? (languageOf(model).omissions?.(original) ?? []) : [];

@@ -101,7 +101,7 @@ export interface Engine<S> {
    */
   orderedSystem?(isUnmemoised: boolean): TransitionSystem<S>;
   /** Completes the result of a check with what only the language evaluates. */
-  conclude?(result: CheckResult, search?: EndedSearch<S>): CheckResult;
+  conclude?(result: CheckResult, search?: EndedSearch<S>, isSymmetryBroken?: boolean): CheckResult;
 }
 
 /** Reachable states within the constraints. Of a large model, it has only some. */
@@ -116,8 +116,6 @@ export interface StateSample<S> {
 export interface EndedSearch<S> {
   /** Returns the states found inside the constraints. Undefined if the search has kept them in another form. */
   readonly states: (() => readonly S[]) | undefined;
-  /** True if an earlier search has shown that the spec is not symmetric. */
-  readonly isSymmetryBroken: boolean;
   /** True ends any further work. */
   stop(): boolean;
 }

@@ -1,8 +1,8 @@
 import { present } from "../../base/present.js";
-import type { EngineFactory } from "../../engine/engine.js";
+import type { Engine, EngineFactory } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
 import type { ReductionUsed } from "../../engine/reduction.js";
-import type { CheckResult, TraceStep } from "../../engine/result.js";
+import type { TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { Checkpoint } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
@@ -64,10 +64,10 @@ export function reducedCheck<S>(
       branches.set(step, branch);
       return step;
     };
-    const conclude = (found: CheckResult): CheckResult => {
+    const conclude: Engine<S>["conclude"] = (found, _, isSymmetryBroken) => {
       const replayed = model.reduction?.original;
       const real = replayed ? new RealTraces(make(replayed, claims), branches).resultOf(found) : found;
-      return { ...(engine.conclude?.(real) ?? real), reduction: used };
+      return { ...(engine.conclude?.(real, undefined, isSymmetryBroken) ?? real), reduction: used };
     };
     return { ...engine, describeStep, conclude };
   };

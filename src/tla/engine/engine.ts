@@ -96,10 +96,10 @@ export function engineOf(
     setReplaying: (isOn) => {
       machine.effects.isReplaying = isOn;
     },
-    conclude: (result, search) => {
+    conclude: (result, search, isSymmetryBroken) => {
       const findings = listRemarks("finding", result).map((each) => steps.processes.reword(each));
       const faults = result.faults.map((each) => steps.processes.explainLocals(each));
-      return conclude(model, { ...replaceRemarks("finding", result, findings), faults }, search);
+      return conclude(model, { ...replaceRemarks("finding", result, findings), faults }, search, isSymmetryBroken);
     },
     identity: () => fingerprintOf(machine),
   };
@@ -146,7 +146,12 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
   }
 }
 
-function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<State> | undefined): CheckResult {
+function conclude(
+  model: TlaModel,
+  result: CheckResult,
+  search?: EndedSearch<State>,
+  isAsymmetric?: boolean,
+): CheckResult {
   const { machine, fileFindings, pluscal } = model;
   const { cut, dataFiles } = result;
   const { postconditions, possible } = machine.spec;
@@ -159,7 +164,7 @@ function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<Stat
       ? checkPostconditions(machine, result, result.unexplored)
       : { faults: [] };
   const samples = faults.length > 0 ? [] : machine.randomCalls.remarksOnPostconditions(result);
-  const ofReduction = reductionFindings(machine.spec, result, search?.isSymmetryBroken);
+  const ofReduction = reductionFindings(machine.spec, result, isAsymmetric);
   const findings = [...fileFindings, ...findingsOf(machine, result), ...ofReduction];
   const concluded: CheckResult = {
     ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes]),
