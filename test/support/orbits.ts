@@ -38,7 +38,7 @@ export function haveSameRepresentatives(model: Model): boolean {
 /** Is the variable a channel whose messages are not in the order of sending? */
 function hasNoOrder(slot: number, model: Model): boolean {
   const role = model.variables[slot]?.role;
-  return role?.kind === "channel" && model.channels[role.channel]?.fifo === false;
+  return role?.kind === "channel" && model.channels[role.channel]?.order === "unordered";
 }
 
 type Renaming = ReadonlyMap<string, string>;

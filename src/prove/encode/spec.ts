@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { hasSortedMailboxes, ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Channel, Expr, Model, Type, Variable } from "../../typed/ir/ir.js";
@@ -29,8 +30,7 @@ export class Spec {
     this.slots = universe.order.positions(model.variables);
     this.types = model.variables.map((variable, slot) => {
       const type = storedTypeOf(variable, model, this.holdsBags(slot));
-      const isUnordered = model.channels.some((each) => each.slot === slot && !each.fifo);
-      return universe.hasLists && !given && !isUnordered ? withLists(type) : type;
+      return universe.hasLists && !given && !hasSortedMailboxes(slot, model) ? withLists(type) : type;
     });
   }
 
@@ -83,8 +83,8 @@ export class Spec {
   }
 }
 
-export function mayBeBag({ fifo, max, message }: Channel): boolean {
-  return !fifo && max === undefined && message.kind !== "option" && !needsRoom(message);
+export function mayBeBag({ order, max, message }: Channel): boolean {
+  return ORDERS[order].isBag && max === undefined && message.kind !== "option" && !needsRoom(message);
 }
 
 function storedTypeOf({ type, role }: Variable, { channels, processes }: Model, isBag: boolean): Type {

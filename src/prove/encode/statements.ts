@@ -248,9 +248,10 @@ function send(statement: StatementNode<"send">, flow: Flow): Flow {
     );
   const most = channel.maxBound ?? channel.max;
   const hasSpace = most === undefined || lt(messages.length, flow.spec.universe.bound(most));
-  const longer = channel.fifo
-    ? concat(messages, sequenceOf([message]))
-    : insertSorted(asKind(messages, "sequence"), message);
+  const longer = {
+    unordered: () => insertSorted(asKind(messages, "sequence"), message),
+    fifo: () => concat(messages, sequenceOf([message])),
+  }[channel.order]();
   const after = typeof most === "number" ? firstCells(longer, most) : longer;
   return store(channel.slot, key, after, under(flow, hasSpace));
 }
@@ -274,7 +275,7 @@ function receive(statement: StatementNode<"receive">, flow: Flow): Flow {
       store(channel.slot, key, withCopies(messages, message, ite(isKept, 0, -1)), picked);
     return bindPattern(statement.pattern, message, after);
   }
-  const position = channel.fifo ? 1 : choosePosition(messages, "received", flow);
+  const position = { unordered: () => choosePosition(messages, "received", flow), fifo: () => 1 }[channel.order]();
   const [isMatch, inner] = match(statement.pattern, cellAt(messages, position) ?? NONE, flow);
   const after = merge(chooseToKeep(), messages, without(messages, position));
   return store(channel.slot, key, after, under(inner, and(le(position, messages.length), isMatch)));

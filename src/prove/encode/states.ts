@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { blankIn, isTemporary, predicateOfFact, scopeFactsOf } from "../../typed/ir/analysis/scopes.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
@@ -79,8 +80,7 @@ function hasType(value: SymbolicValue, slot: number, spec: Spec): Term {
 }
 
 function isOrdered(value: SymbolicValue, slot: number, spec: Spec): Term {
-  if (spec.holdsBags(slot) || !spec.model.channels.some((channel) => channel.slot === slot && !channel.fifo))
-    return true;
+  if (spec.holdsBags(slot) || !hasSortedMailboxes(slot, spec.model)) return true;
   const test = (mailbox: SymbolicValue): Term => isSorted(asKind(mailbox, "sequence"));
   return isSequence(value) ? test(value) : everyValue(value, test);
 }

@@ -1,4 +1,5 @@
 import { Set as ImmutableSet, List } from "immutable";
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Random } from "../../search/walk/random-walk.js";
@@ -85,8 +86,8 @@ export class RandomStates {
     if (scope?.kind === "temporary") return old;
     const forEachKey = (draw: () => Value): Value => new FunctionValue(entriesOf(old).map(draw));
     if (role.kind === "channel") {
-      const { key, message, max, fifo } = present(this.model.channels[role.channel]);
-      const mailbox = (): Value => List(this.#elements(message, max).sort(fifo ? () => 0 : compare));
+      const { key, message, max, order } = present(this.model.channels[role.channel]);
+      const mailbox = (): Value => List(this.#elements(message, max).sort(ORDERS[order].isSorted ? compare : () => 0));
       return key === undefined ? mailbox() : forEachKey(mailbox);
     }
     // Only the members of a process are keys of its variables.

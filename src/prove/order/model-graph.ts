@@ -1,6 +1,7 @@
 /* The parts of a model that a proof reads, as a graph without names and without the order of declarations. */
 
 import { cached } from "../../base/cached.js";
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import type {
   Access,
@@ -112,7 +113,7 @@ export class ModelGraph {
         return about(slot, role.kind, role.kind === "pc" ? [] : [this.#type(type), ...owners]);
       }),
       ...initialisations.map((each) => about(each.slot, each.initial.kind, this.#exprs([initialExprOf(each)]))),
-      ...channels.map(({ slot, fifo, duplicating }) => about(slot, `${fifo} ${duplicating}`, [])),
+      ...channels.map(({ slot, order, duplicating }) => about(slot, `${ORDERS[order].isQueue} ${duplicating}`, [])),
     ];
   }
 

@@ -1,3 +1,4 @@
+import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import type { Process, Type } from "../../typed/ir/ir.js";
@@ -71,7 +72,7 @@ class Places {
     const variables = order.positions(model.variables).flatMap((slot): Term[] => {
       const { name, type, role, scope } = present(model.variables[slot]);
       if ("process" in role || scope !== undefined) return [];
-      const isUnordered = role.kind === "channel" && model.channels[role.channel]?.fifo === false;
+      const isUnordered = hasSortedMailboxes(slot, model);
       return [{ ...termOf(name, type, flow.variable(slot)), role: isUnordered ? "unordered" : undefined }];
     });
     const processes = order.sorted(model.processes).flatMap((process) => this.#ofProcess(process));

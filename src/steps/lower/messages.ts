@@ -62,5 +62,5 @@ function offeredMessages(messages: ir.Expr, { declaration, message }: Mailbox): 
   };
   const one: ir.Expr = { kind: "literal", type: INT, span, value: 1 };
   const first = call("slice", messages.type, messages, one, call("least", INT, one, call("len", INT, messages)));
-  return call("range", { kind: "set", of: message }, declaration.fifo ? first : messages);
+  return call("range", { kind: "set", of: message }, { unordered: messages, fifo: first }[declaration.order]);
 }

@@ -1,3 +1,4 @@
+import { ORDERS } from "../../base/channel-order.js";
 import { isError } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Source, Span } from "../../base/source.js";
@@ -221,7 +222,7 @@ function lowerMappedPart(
     return readNamesake(variable, variables, context);
   };
   const { value, parameter, namesake } = lowerValueOfPart();
-  const isSorted = role.kind === "channel" && !abstract.channels[role.channel]?.fifo;
+  const isSorted = role.kind === "channel" && ORDERS[present(abstract.channels[role.channel]).order].isSorted;
   // Stored values and labels belong to their types. The type of any other expression is no such guarantee.
   const isStored = mapping === undefined && variable.scope?.kind !== "temporary";
   const isInType = (isStored || mapping?.kind === "at") && isSameType(value.type, type);
@@ -247,7 +248,7 @@ function requireNamesake(span: Span, { name, role }: ir.Variable, abstract: Mode
 }
 
 function isUnordered(channel: string, context: Context): boolean {
-  return !asKind(context.typed.resolved.globals.get(channel), "channel").declaration.fifo;
+  return ORDERS[asKind(context.typed.resolved.globals.get(channel), "channel").declaration.order].isSorted;
 }
 
 /** Returns the left side of a mapping as the name of a variable of the model. */

@@ -84,8 +84,8 @@ function capacityOf({ max }: ast.ChannelDeclaration, context: Context): Pick<ir.
 }
 
 export function lowerChannel(declaration: ast.ChannelDeclaration, context: Context): ir.Channel {
-  const { fifo, lossy, duplicating, hasFairLoss } = declaration;
-  const options = { fifo, lossy, duplicating, ...(hasFairLoss && { hasFairLoss }) };
+  const { order, lossy, duplicating, hasFairLoss } = declaration;
+  const options = { order, lossy, duplicating, ...(hasFairLoss && { hasFairLoss }) };
   const slot = lookUp(declaration, context.slotOf);
   const max = capacityOf(declaration, context);
   return { name: declaration.name.text, slot, ...channelType(declaration, context), ...max, ...options };

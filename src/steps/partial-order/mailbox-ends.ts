@@ -1,5 +1,6 @@
 /* Finds which member of which process may send to each mailbox, and receive from it. */
 import { cached } from "../../base/cached.js";
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
@@ -59,9 +60,9 @@ export class MailboxEnds {
 
   /** True if the end of a member is one of a known FIFO mailbox, and has no other user. */
   isExclusive(end: End): boolean {
-    const { fifo } = present(this.#program.model.channels[end.channel]);
+    const { order } = present(this.#program.model.channels[end.channel]);
     const users = new Set([...this.#usersOf(end), ...this.#usersOf({ ...end, mailbox: ANY })]);
-    return fifo && end.mailbox !== ANY && Number.isFinite(end.count) && users.size === 1;
+    return ORDERS[order].isQueue && end.mailbox !== ANY && Number.isFinite(end.count) && users.size === 1;
   }
 
   /** Leaves out the statements whose key is an error for this member, since they touch no mailbox. */

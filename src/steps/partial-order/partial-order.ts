@@ -8,6 +8,7 @@
  * This second case must end: a fully expanded state has to be reachable from every state. That is the cycle proviso.
  */
 import { cached } from "../../base/cached.js";
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -26,7 +27,8 @@ type Plan = readonly (readonly PrivateLabel[])[];
 /** See `Language.partialOrders`. */
 export function partialOrders(model: Model, selected: readonly number[], hasSymmetry: boolean): readonly Model[] {
   const isOfStates = (claim: number) => ["invariant", "reachable"].includes(present(model.claims[claim]).kind);
-  if (isSwitchedOff("mailboxes") || !model.channels.some(({ fifo }) => fifo) || !selected.every(isOfStates)) return [];
+  const hasQueue = model.channels.some(({ order }) => ORDERS[order].isQueue);
+  if (isSwitchedOff("mailboxes") || !hasQueue || !selected.every(isOfStates)) return [];
   // The first member that may run alone is another one in each state of an orbit.
   if (hasSymmetry && model.symmetric.length > 0) return [];
   const [steps, ends] = [new PrivateSteps(model, selected), new MailboxEnds(programOf(model))];

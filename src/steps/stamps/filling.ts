@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -170,7 +171,7 @@ class Filling {
   #isUnnoticed({ mailbox, isReceivedFrom, gained, lost }: Change): boolean {
     if (!isReceivedFrom) return true;
     if (mailbox.plentiful.size > 0) return lost.every((each) => this.#isPlentiful(mailbox, each));
-    return !mailbox.channel.fifo && lost.length === 0 && gained.length > 0;
+    return ORDERS[mailbox.channel.order].isBag && lost.length === 0 && gained.length > 0;
   }
 
   /** Returns the state with those mailboxes emptied. */

@@ -85,19 +85,26 @@ function merged(statement: Transfer, limit: Limit, t: Builder): Block {
 function isSaturated(mailbox: Expr, message: Expr, channel: Channel, limit: Limit, t: Builder): Expr {
   const length = t.len(mailbox);
   const isAt = (index: Expr): Expr => t.equal(t.node("element", channel.message, { target: mailbox, index }), message);
-  if (channel.fifo) {
-    const ends = limit === 1 ? [length] : [length, t.plus(length, t.number(-1))];
-    return t.join("and", t.atMost(t.number(limit), length), ...ends.map(isAt));
+  switch (channel.order) {
+    case "fifo": {
+      const ends = limit === 1 ? [length] : [length, t.plus(length, t.number(-1))];
+      return t.join("and", t.atMost(t.number(limit), length), ...ends.map(isAt));
+    }
+    case "unordered":
+      if (limit === 2) return t.atMost(t.number(limit), t.size(t.filter(t.interval(t.number(1), length), isAt)));
+      return t.node("member", BOOL, { negated: false, element: message, set: messagesIn(mailbox, channel, t) });
   }
-  if (limit === 2) return t.atMost(t.number(limit), t.size(t.filter(t.interval(t.number(1), length), isAt)));
-  return t.node("member", BOOL, { negated: false, element: message, set: messagesIn(mailbox, channel, t) });
 }
 
 /** True if the message that is missing in `after` was one of several. */
 function hadTwo(before: Expr, after: Expr, channel: Channel, t: Builder): Expr {
-  if (!channel.fifo) return t.equal(messagesIn(before, channel, t), messagesIn(after, channel, t));
   const headOf = (mailbox: Expr): Expr => t.builtin("head", channel.message, mailbox);
-  return t.join("and", t.less(t.number(0), t.len(after)), t.equal(headOf(before), headOf(after)));
+  switch (channel.order) {
+    case "fifo":
+      return t.join("and", t.less(t.number(0), t.len(after)), t.equal(headOf(before), headOf(after)));
+    case "unordered":
+      return t.equal(messagesIn(before, channel, t), messagesIn(after, channel, t));
+  }
 }
 
 function messagesIn(mailbox: Expr, { message }: Channel, t: Builder): Expr {

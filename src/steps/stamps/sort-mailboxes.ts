@@ -1,3 +1,4 @@
+import { ORDERS } from "../../base/channel-order.js";
 import { type Access, type Block, componentsOf, type Expr, type Type } from "../../typed/ir/ir.js";
 import { type Builder, blockOf } from "../memory/terms.js";
 import type { StampFamily } from "../model.js";
@@ -6,8 +7,8 @@ import { fieldTypesOf, isUnbounded } from "./shapes.js";
 /** Stamps that merge, or that have different owners, can change the order of messages. So all are sent again. */
 export function sortMailboxes(family: StampFamily, t: Builder): Block {
   if (family.owners === undefined && !family.mayMerge) return [];
-  return t.model.channels.flatMap(({ slot, fifo, key: keyType, message }, channel) => {
-    if (fifo || !family.slots.includes(slot) || isStampLast(message)) return [];
+  return t.model.channels.flatMap(({ slot, order, key: keyType, message }, channel) => {
+    if (!ORDERS[order].isSorted || !family.slots.includes(slot) || isStampLast(message)) return [];
     const sort = (key: Expr | undefined): Block => {
       const path: Access[] = key ? [{ kind: "key", key, span: t.span }] : [];
       const body = blockOf((out) => {

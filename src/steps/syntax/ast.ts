@@ -1,4 +1,5 @@
 import type { Dimension } from "../../base/bounds.js";
+import type { ChannelOrder } from "../../base/channel-order.js";
 import type { Span } from "../../base/source.js";
 import type { Arm, Binder, Comment, Expr, Name, Node, Pattern, Template, TypeExpr } from "./ast/expressions.js";
 import type { MemoryLine } from "./ast/memory.js";
@@ -182,7 +183,7 @@ export interface ChannelDeclaration extends Declared {
   readonly key: TypeExpr | undefined;
   readonly message: TypeExpr;
   readonly max: Expr | undefined;
-  readonly fifo: boolean;
+  readonly order: ChannelOrder;
   readonly lossy: boolean;
   /** True for `fair lossy`. */
   readonly hasFairLoss?: true;

@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import {
@@ -84,7 +85,7 @@ export function callsOf(system: Interpreter, definitions: readonly string[]): Ca
       return blockedIn(system.frame(state), isWanted, instance);
     },
     value: (state, slot) => datumOf(present(state.values[slot]), slot),
-    bags: model.channels.flatMap(({ fifo, slot }) => (fifo ? [] : [slot])),
+    bags: model.channels.flatMap(({ order, slot }) => (ORDERS[order].isSorted ? [slot] : [])),
     branchChoice: BRANCH_CHOICE,
     hash: (state) => state.hash,
     equals: (left, right) => left.equals(right),

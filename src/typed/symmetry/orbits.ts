@@ -1,5 +1,6 @@
 import { Map as ImmutableMap } from "immutable";
 import { cached } from "../../base/cached.js";
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { LOW_LABELLING_LIMIT, USUAL_LABELLING_LIMIT } from "../../engine/permutations.js";
 import { isTemporary } from "../ir/analysis/scopes.js";
@@ -126,7 +127,8 @@ function hasWideData(type: Type): boolean {
 
 /** True for a single unordered mailbox. It is sorted again after a permutation, so its positions are no marks. */
 function isSortedMailbox({ type, role }: Variable, { channels }: Model): boolean {
-  return role.kind === "channel" && !present(channels[role.channel]).fifo && type.kind === "seq" && type.max !== 1;
+  const isSorted = role.kind === "channel" && ORDERS[present(channels[role.channel]).order].isSorted;
+  return isSorted && type.kind === "seq" && type.max !== 1;
 }
 
 /** True for a label or local of a process with members outside their inferred type. Marks would miss these. */

@@ -1,3 +1,4 @@
+import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { excerptOf } from "../../engine/outline.js";
@@ -228,8 +229,8 @@ class ObstacleFinder {
   #isUnorderedSlot(slot: number, { variables, channels }: Model): boolean {
     const { role } = present(variables[slot]);
     if (role.kind !== "channel") return false;
-    const { fifo, message } = present(channels[role.channel]);
-    return !fifo && this.#hasSymmetricValues(message);
+    const { order, message } = present(channels[role.channel]);
+    return ORDERS[order].isSorted && this.#hasSymmetricValues(message);
   }
 
   #visitKey(mailbox: Expr): void {

@@ -1,3 +1,4 @@
+import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import type { Model, Type } from "../ir/ir.js";
 import { symmetricIn } from "../values/permute.js";
@@ -34,12 +35,6 @@ export function firstMembersOf({ types }: StateSymmetry): ReadonlyMap<string, nu
   return new Map(types.map(({ name }, at) => [name, types.slice(0, at).reduce((sum, { size }) => sum + size, 0)]));
 }
 
-/** True for the variable of a channel that is not `fifo`. */
-export function hasUnorderedMailboxes(slot: number, { variables, channels }: Model): boolean {
-  const { role } = present(variables[slot]);
-  return role.kind === "channel" && !present(channels[role.channel]).fifo;
-}
-
 /** Returns the signature of each member, from the variables that marks do not determine. */
 export function signaturesOf(
   values: readonly Value[],
@@ -53,7 +48,7 @@ export function signaturesOf(
       present(values[slot]),
       present(model.variables[slot]).type,
       mix(0, at),
-      hasUnorderedMailboxes(slot, model),
+      hasSortedMailboxes(slot, model),
     );
   });
   return signer.signatures;

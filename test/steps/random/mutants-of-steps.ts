@@ -130,8 +130,12 @@ const declarations: readonly Mutant[] = [
     "the contrary",
     (model) => model.done !== undefined && become(model.done, not({ ...model.done })),
   ),
-  mutant("channel", "fifo or not", (model) => flipped(model, "fifo")),
-  mutant("channel", "duplicating or not", (model) => flipped(model, "duplicating")),
+  mutant("channel", "fifo or not", ({ channels }) =>
+    channels.map((each) => changed(each, { order: each.order === "fifo" ? "unordered" : "fifo" })).includes(true),
+  ),
+  mutant("channel", "duplicating or not", ({ channels }) =>
+    channels.map((each) => changed(each, { duplicating: !each.duplicating })).includes(true),
+  ),
   mutant("max n", "one more", ({ channels }) =>
     channels.map((each) => each.max !== undefined && changed(each, { max: each.max + 1 })).includes(true),
   ),
@@ -157,10 +161,6 @@ function changed(target: object, by: object): true {
 
 function contrary(claim: { readonly predicate: Expr | undefined }): boolean {
   return claim.predicate !== undefined && changed(claim, { predicate: not(claim.predicate) });
-}
-
-function flipped({ channels }: Model, what: "fifo" | "duplicating"): boolean {
-  return channels.map((each) => changed(each, { [what]: !each[what] })).includes(true);
 }
 
 const nowhere = { start: 0, end: 1 };

@@ -70,7 +70,7 @@ const wrong: readonly (readonly [string, Partial<Analysis>])[] = [
     },
   ],
   ["no step is taken to lead outside a constraint", { isInsideConstraints: () => true }],
-  ["mailboxes are taken to have no order", channels({ fifo: false })],
+  ["mailboxes are taken to have no order", channels({ order: "unordered" })],
   ["mailboxes are taken to have no bounds", channels({ max: undefined })],
 ];
 

@@ -104,7 +104,7 @@ export class Grower extends ValueGrower {
         key: this.perhaps(() => this.type(2)),
         message: this.type(3),
         max: this.perhaps(() => this.bound(2)),
-        fifo: this.flip(),
+        order: this.flip() ? "fifo" : "unordered",
         lossy: this.flip(),
         duplicating: this.flip(),
         ...declared,

@@ -1,5 +1,6 @@
 /* Finds the `fifo` mailboxes that have several senders. Such a queue orders more messages than FIFO links do. */
 import { cached } from "../../../base/cached.js";
+import { ORDERS } from "../../../base/channel-order.js";
 import { type Remark, remarkOn } from "../../../engine/remark.js";
 import type { Frame } from "../../../typed/interpreter/semantics/frame.js";
 import type { Action, Binding, Block, Channel, Expr, Model, Process, Statement, Type } from "../../../typed/ir/ir.js";
@@ -38,8 +39,9 @@ export function findSharedMailboxes(known: KnownValues): Remark[] {
 }
 
 /** A pair of nodes is a link, even if several processes of one node send on it. */
-function mayBeShared({ fifo, key }: Channel): boolean {
-  return fifo && !(key?.kind === "tuple" && new Set(key.items.map((item) => typeName(item))).size < key.items.length);
+function mayBeShared({ order, key }: Channel): boolean {
+  if (!ORDERS[order].isQueue) return false;
+  return !(key?.kind === "tuple" && new Set(key.items.map((item) => typeName(item))).size < key.items.length);
 }
 
 /** Returns the distinct sends, by channel. */

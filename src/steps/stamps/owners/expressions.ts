@@ -1,3 +1,4 @@
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { programOf } from "../../../typed/interpreter/semantics/program.js";
 import { type Binder, componentsOf, type Expr, type ExprNode, type Model, type Pattern } from "../../../typed/ir/ir.js";
@@ -266,7 +267,7 @@ export class Evaluator {
   #readInOrder(slot: number, scope: Scope): Symbolic {
     const value = this.#read(slot, scope);
     const channel = this.model.channels.find((each) => each.slot === slot);
-    if (channel && !channel.fifo) {
+    if (channel && ORDERS[channel.order].isSorted) {
       const mailbox = channel.key ? value.value(this.#symbols.plain()) : value;
       this.meetings.compareElements(mailbox, channel.message, "order", []);
     }

@@ -1,3 +1,4 @@
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { StampObstacle } from "../../../engine/language.js";
 import type { Claim, Expr } from "../../../typed/ir/ir.js";
@@ -12,9 +13,9 @@ const ACCEPTED: readonly Claim["kind"][] = ["invariant", "step invariant", "step
 
 /** Returns what keeps a channel from being a set, whatever the claims. */
 export function obstacleToSet(channel: number, model: Model): StampObstacle | undefined {
-  const { slot, max, fifo, lossy } = present(model.channels[channel]);
+  const { slot, max, order, lossy } = present(model.channels[channel]);
   const { span } = present(model.variables[slot]);
-  if (fifo) return { reason: "it is `fifo`", span };
+  if (!ORDERS[order].isBag) return { reason: `it is \`${order}\``, span };
   if (max !== undefined) return { reason: "it has a `max`", span };
   const bodies = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
   const read = [

@@ -1,4 +1,5 @@
 import { cached } from "../../../base/cached.js";
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { StampRefusal, StampVariant } from "../../../engine/language.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
@@ -29,10 +30,10 @@ export function setVariant(
   isCovering: boolean,
   effort = 1,
 ): StampVariant | StampRefusal | undefined {
-  if (model.memory || model.channels.every(({ fifo }) => fifo)) return undefined;
+  if (model.memory || !model.channels.some(({ order }) => ORDERS[order].isBag)) return undefined;
   const proofs = [model, withoutLosses(model)].map((each) => findFillingChannels(each, effort, familiesOfSteps));
   const filling = [...model.channels.keys()].filter((at) => proofs.flat().includes(at));
-  if (filling.length === 0 || filling.some((at) => model.channels[at]?.fifo)) return undefined;
+  if (filling.length === 0 || filling.some((at) => !ORDERS[present(model.channels[at]).order].isBag)) return undefined;
   return setVariantWith(filling, model, selected, isCovering);
 }
 
@@ -98,8 +99,8 @@ function needsQuiet(model: Model, claims: readonly number[]): boolean {
 
 /** Has only behaviours of the spec, so it is endless only if the spec is. Its random runs keep their messages. */
 function withoutLosses(model: Model): Model {
-  const copying = [...model.channels.entries()].flatMap(([at, { fifo, duplicating }]) =>
-    duplicating && !fifo ? at : [],
+  const copying = [...model.channels.entries()].flatMap(([at, { order, duplicating }]) =>
+    duplicating && ORDERS[order].isBag ? at : [],
   );
   if (copying.length === 0) return model;
   const rewrite = (block: Block): Block => withTransfersOfSets(block, copying, ["receive"]);

@@ -1,5 +1,6 @@
 import type { Node } from "ohm-js";
 import type { Dimension } from "../../../base/bounds.js";
+import { DEFAULT_ORDER, isChannelOrder } from "../../../base/channel-order.js";
 import { cover } from "../../../base/source.js";
 import type {
   ClaimKind,
@@ -282,7 +283,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       key: optional(key, typeOf),
       message: typeOf(message),
       max: bound === undefined ? undefined : exprOf(bound.child(2)),
-      fifo: words.includes("fifo"),
+      order: words.find(isChannelOrder) ?? DEFAULT_ORDER,
       lossy: hasFairLoss || words.includes("lossy"),
       ...(hasFairLoss && { hasFairLoss }),
       duplicating: words.includes("duplicating"),

@@ -1,3 +1,4 @@
+import { DEFAULT_ORDER } from "../../../base/channel-order.js";
 import type {
   ChannelDeclaration,
   Declaration,
@@ -172,11 +173,12 @@ function isInLabelColumn(offset: number, { body }: ProcessDeclaration, { source 
 }
 
 function channelDoc(channel: ChannelDeclaration, ctx: PrintContext): Doc {
-  const { name, key, message, max } = channel;
+  const { name, key, message, max, order } = channel;
   const docs: Doc[] = [`channel ${name.text}`];
   if (key !== undefined) docs.push(": ", typeDoc(key, ctx));
   docs.push(" of ");
-  const options = (["fifo", "lossy", "duplicating"] as const).filter((option) => channel[option]);
+  const faults = (["lossy", "duplicating"] as const).filter((option) => channel[option]);
+  const options = order === DEFAULT_ORDER ? faults : [order, ...faults];
   if (max === undefined) docs.push(options.length > 0 ? typeDoc(message, ctx) : lastTypeDoc(message, channel, ctx));
   else {
     docs.push(mayTakeMax(message) ? parenthesise(message, ctx) : typeDoc(message, ctx), " max ", exprDoc(max, ctx));

@@ -1,3 +1,4 @@
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { Nodes } from "../../../engine/abi/stored-layout.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
@@ -152,8 +153,8 @@ function withMemberKeys(variable: Variable, program: Program): Type {
 }
 
 /** The bound is part of the type only if the messages are in the order of a flat sequence's elements. */
-function mailboxType({ key, message, max, fifo, lossy }: Channel): Type {
-  const isFlat = (fifo && !lossy) || isOrdered(message);
+function mailboxType({ key, message, max, order, lossy }: Channel): Type {
+  const isFlat = (!ORDERS[order].isSorted && !lossy) || isOrdered(message);
   const mailbox: Type = { kind: "seq", of: message, max: isFlat ? max : undefined };
   return key === undefined ? mailbox : { kind: "function", key, value: mailbox };
 }

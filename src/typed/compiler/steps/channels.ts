@@ -29,16 +29,16 @@ export function send(statement: StatementNode<"send">, f: FunctionContext, branc
     code.get(length).i32(lengthBound(channel.max)).op("i32.ge_u");
     blockIfFull(statement.channel, f, branch);
   }
+  const insertion = ({ unordered: statement.isOfSet ? "once" : "sorted", fifo: "end" } as const)[channel.order];
   if (node !== undefined) {
     code.get(value);
-    const unordered = statement.isOfSet ? "once" : "sorted";
-    addToNode(node, type.of, channel.fifo ? "end" : unordered, f);
+    addToNode(node, type.of, insertion, f);
     write(place, f);
     return;
   }
   const at = f.local("i32");
   code.get(length).set(at);
-  if (!channel.fifo) makeRoom(mailbox, placeOf(message, value, f), at, f);
+  if (insertion !== "end") makeRoom(mailbox, placeOf(message, value, f), at, f);
   code.get(value);
   write(mailbox.element(at), f);
   addToLength(mailbox, 1, f);
@@ -108,9 +108,17 @@ export function receive(
   };
   const mailbox = mailboxAt(channel, index, f);
   code.get(mailbox.length).op("i32.eqz").brIf(branch.next);
-  if (!channel.fifo) f.forEachIndex(mailbox.length, (at) => ifDistinct(mailbox, at, f, () => branchAt(at)));
-  else if (channel.duplicating || channel.hasFairLoss) branchAt(0);
-  else take(mailbox, 0, true, branch);
+  switch (channel.order) {
+    case "unordered":
+      f.forEachIndex(mailbox.length, (at) => ifDistinct(mailbox, at, f, () => branchAt(at)));
+      break;
+    case "fifo":
+      if (channel.duplicating || channel.hasFairLoss) branchAt(0);
+      else take(mailbox, 0, true, branch);
+      break;
+    default:
+      channel.order satisfies never;
+  }
 }
 
 /** Makes a message part of the actor. */

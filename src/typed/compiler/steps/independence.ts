@@ -1,3 +1,4 @@
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { AccessWalk, type Facts, firstKeyOf, isRunningProcess, type StateAccess } from "../../ir/analysis/accesses.js";
 import { isTemporary } from "../../ir/analysis/scopes.js";
@@ -93,8 +94,8 @@ function useOf({ slot, mode }: StateAccess, isOwn: boolean, { channels }: Model)
     case "receive":
       return isOwn ? OWN : WHOLE;
     case "send": {
-      const { fifo, max } = present(channels.find((channel) => channel.slot === slot));
-      return fifo || max !== undefined ? WHOLE : use.adds;
+      const { order, max } = present(channels.find((channel) => channel.slot === slot));
+      return ORDERS[order].isSorted && max === undefined ? use.adds : WHOLE;
     }
   }
 }

@@ -1,3 +1,4 @@
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { MAX_ASLEEP, type SleepSetCells, type SleepSetEffect } from "../../../engine/abi/abi.js";
 import type { Code, Label, Local } from "../../../wasm/function-builder.js";
@@ -156,9 +157,9 @@ function mayBlock(statement: Statement, channels: readonly Channel[]): boolean {
 /** True if the statement itself, without its nested blocks, may have several branches. */
 export function mayBranch(statement: Statement, channels: readonly Channel[]): boolean {
   if (statement.kind !== "receive") return statement.kind === "pick" || statement.kind === "either";
-  const { fifo = false, duplicating = true, hasFairLoss = false } = channels[statement.channel] ?? {};
+  const { order, duplicating, hasFairLoss = false } = present(channels[statement.channel]);
   // The actor is restored after an alternative.
-  return !fifo || duplicating || hasFairLoss;
+  return !ORDERS[order].isQueue || duplicating || hasFairLoss;
 }
 
 /** Code in `expand` that skips processes in the sleep set, and computes the sleep sets of successors. */

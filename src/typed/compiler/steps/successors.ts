@@ -1,3 +1,4 @@
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { EmittedFunctions } from "../../../engine/abi/abi.js";
 import { actorOfMember, FAILURE } from "../../../engine/branch-origin.js";
@@ -367,7 +368,7 @@ export function writeLosses(channel: Channel, transition: number, stepContext: S
           endBranch(f, inner);
         });
       });
-    if (channel.fifo) forEachByMessage(mailbox, f, loseAt);
+    if (!ORDERS[channel.order].isSorted) forEachByMessage(mailbox, f, loseAt);
     else f.forEachIndex(mailbox.length, (at) => ifDistinct(mailbox, at, f, () => loseAt(at)));
   };
   if (type.kind === "function") f.forEachIndex(sizeOf(type.key), loseFrom);

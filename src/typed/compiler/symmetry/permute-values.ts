@@ -1,4 +1,5 @@
 import { cached } from "../../../base/cached.js";
+import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
@@ -98,8 +99,8 @@ export class ValuePermuter {
   }
 
   /** Pushes the permuted mailboxes of a channel. */
-  permuteChannel(place: Place, { fifo }: Channel, f: FunctionContext): void {
-    if (fifo) {
+  permuteChannel(place: Place, { order }: Channel, f: FunctionContext): void {
+    if (!ORDERS[order].isSorted) {
       this.permuteValue(place, f);
       return;
     }

@@ -1,3 +1,4 @@
+import { hasSortedMailboxes } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
@@ -5,15 +6,7 @@ import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Type } from "../../ir/ir.js";
 import { membersOf } from "../../program/program.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
-import {
-  firstMembersOf,
-  HASH_OF_NONE,
-  hasUnorderedMailboxes,
-  MIX,
-  mix,
-  positionOfItem,
-  VALUE_POSITION,
-} from "../../symmetry/signatures.js";
+import { firstMembersOf, HASH_OF_NONE, MIX, mix, positionOfItem, VALUE_POSITION } from "../../symmetry/signatures.js";
 import type { TypeOf } from "../../values/bounded-types.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
 import { symmetricIn } from "../../values/permute.js";
@@ -56,7 +49,7 @@ export function writeSignatures(
   const signer = new Signer(firstMembersOf(symmetry), arrays, f);
   symmetry.undetermined.forEach((slot, at) => {
     const { type, bit } = context.slot(slot);
-    const variable = { isUnordered: hasUnorderedMailboxes(slot, context.model), hasKey: storeKeys(slot, context) };
+    const variable = { isUnordered: hasSortedMailboxes(slot, context.model), hasKey: storeKeys(slot, context) };
     signer.sign(inMemory(type, defined.code.parameters[0], 0, bit), () => f.code.i32(mix(0, at)), variable);
   });
   return defined;

@@ -1,5 +1,6 @@
 import { Set as ImmutableSet, List } from "immutable";
 import { cached } from "../../../base/cached.js";
+import { hasSortedMailboxes, ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { InductionCell } from "../../../engine/temporal.js";
 import { catchFault } from "../../../engine/transition-system.js";
@@ -71,14 +72,14 @@ function subsetMasks(elements: number): readonly number[] {
 
 /** Returns the mailboxes of a channel. If it is not `fifo`, their values are the sorted sequences. */
 function channelCells(slot: number, index: number, model: Model): readonly InductionCell<Value>[] {
-  const { key: keys, message, max, fifo } = present(model.channels[index]);
+  const { key: keys, message, max, order } = present(model.channels[index]);
   const of = { kind: "seq", of: message, max } as const;
   let mailboxes: readonly Value[] | undefined;
   const values = (): readonly Value[] => {
-    mailboxes ??= fifo ? valuesOf(of) : valuesOf(of).filter(isSorted);
+    mailboxes ??= ORDERS[order].isSorted ? valuesOf(of).filter(isSorted) : valuesOf(of);
     return mailboxes;
   };
-  const size = fifo || sizeOf(of) > MAX_SET_SIZE ? sizeOf(of) : values().length;
+  const size = !ORDERS[order].isSorted || sizeOf(of) > MAX_SET_SIZE ? sizeOf(of) : values().length;
   const valueAt = (at: number): Value => present(values()[at]);
   if (keys === undefined) return [{ slot, key: undefined, size, valueAt }];
   return valuesOf(keys).map((key) => ({ slot, key, size, valueAt }));
@@ -149,9 +150,8 @@ function typeOfCell({ slot, key }: InductionCell<Value>, model: Model): Type {
  * elements is rarely true of half of all possible ones.
  */
 export function drawCell(cell: InductionCell<Value>, model: Model, below: Below, rejected: number): Value {
-  const { role } = present(model.variables[cell.slot]);
   const value = drawValue(typeOfCell(cell, model), below, rejected);
-  if (role.kind !== "channel" || present(model.channels[role.channel]).fifo) return value;
+  if (!hasSortedMailboxes(cell.slot, model)) return value;
   return asSequence(value).sort(compare).toList();
 }
 

@@ -1,4 +1,5 @@
 import { List } from "immutable";
+import { hasSortedMailboxes } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { Permutation } from "../../../engine/permutations.js";
 import { componentsOf, type Type } from "../../ir/ir.js";
@@ -182,9 +183,9 @@ export function permuteState(state: State, by: Permutation, slots: readonly numb
 
 /** Permutes the members in a variable's value. Mailboxes of channels that are not `fifo` are sorted again. */
 function permuteSlot({ values }: State, slot: number, by: Permutation, { model }: Program): Value {
-  const { type, role } = present(model.variables[slot]);
+  const { type } = present(model.variables[slot]);
   const value = permute(present(values[slot]), type, by);
-  if (role.kind !== "channel" || present(model.channels[role.channel]).fifo) return value;
+  if (!hasSortedMailboxes(slot, model)) return value;
   if (List.isList(value)) return value.sort(compare);
   return new FunctionValue(entriesOf(value).map((mailbox) => (List.isList(mailbox) ? mailbox.sort(compare) : mailbox)));
 }

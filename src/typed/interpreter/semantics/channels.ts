@@ -38,8 +38,7 @@ export function send(statement: StatementNode<"send">, frame: Frame): Frame | un
   const { channel, key, messages } = mailbox;
   if (channel.max !== undefined && messages.size >= channel.max) return undefined;
   const isKnown = statement.isOfSet && messages.some((each) => same(each, message));
-  const longer = channel.fifo ? messages.push(message) : insertSorted(messages, message);
-  const after = isKnown ? frame : replaceMessages(mailbox, longer, frame);
+  const after = isKnown ? frame : replaceMessages(mailbox, withMessage(mailbox, message), frame);
   return after.record({ kind: "send", channel: statement.channel, key, message });
 }
 
@@ -61,7 +60,7 @@ export function* receive(
   const findMismatch = () => comparisons.find((condition) => !holds(condition, frame));
   const mismatches: Expr[] = [];
   let hasMatch = false;
-  for (const { message, at } of distinctMessages(channel.fifo ? messages.take(1) : messages)) {
+  for (const { message, at } of distinctMessages(offeredPrefix(mailbox))) {
     if (!matches(statement.pattern, message, frame)) continue;
     // The continuation reports an error in a comparison.
     const mismatch = catchFault(findMismatch, () => undefined);
@@ -126,6 +125,24 @@ function replaceMessages(mailbox: Mailbox, messages: SequenceValue, frame: Frame
   const { channel, key } = mailbox;
   if (key === undefined) return frame.assign(channel.slot, messages);
   return frame.assign(channel.slot, new FunctionValue(entriesOf(frame.value(channel.slot)).set(key, messages)));
+}
+
+function withMessage({ channel, messages }: Mailbox, message: Value): SequenceValue {
+  switch (channel.order) {
+    case "unordered":
+      return insertSorted(messages, message);
+    case "fifo":
+      return messages.push(message);
+  }
+}
+
+function offeredPrefix({ channel, messages }: Mailbox): SequenceValue {
+  switch (channel.order) {
+    case "unordered":
+      return messages;
+    case "fifo":
+      return messages.take(1);
+  }
 }
 
 function insertSorted(messages: SequenceValue, message: Value): SequenceValue {

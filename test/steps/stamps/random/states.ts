@@ -66,7 +66,11 @@ export function split(values: readonly Datum[], real: Model, { isPlain, channels
     }
     const isMerged = channels.includes(channel.name);
     for (const messages of (channel.key ? partsOf(tree) : [tree]).map(partsOf)) {
-      const mailbox = node("mailbox", isMerged ? withoutRepeats(messages) : messages, !isPlain && !channel.fifo);
+      const mailbox = node(
+        "mailbox",
+        isMerged ? withoutRepeats(messages) : messages,
+        !isPlain && channel.order === "unordered",
+      );
       parts[isMerged ? "merged" : "kept"].push(mailbox);
     }
   }
