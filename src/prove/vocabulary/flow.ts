@@ -274,7 +274,11 @@ export class Flow {
         return sort.element.join(operand.key);
       case "powerset":
         return sort.element.join(operand);
-      default:
+      case "min":
+      case "max":
+      case "sum":
+      case "head":
+      case "last":
         return sort.join(operand.element);
     }
   }

@@ -1,6 +1,7 @@
 import { isInside } from "../../base/source.js";
 import { quote } from "../errors/quote-expression.js";
 import { mismatch, orderOfSymmetric, undeterminedType, withoutNoneInRange } from "../errors/types.js";
+import type { BuiltinName } from "../names/builtin-names.js";
 import type * as ast from "../syntax/ast.js";
 import { expressionsIn } from "../syntax/visit.js";
 import { elementHint } from "./collections.js";
@@ -13,7 +14,7 @@ import { operandType, requireOrdered } from "./order.js";
 import type { Type } from "./typed-spec.js";
 import { ERROR_TYPE, INT, isNumeric, seqOf, setOf } from "./unify.js";
 
-export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: string, hint: Type | undefined): Type {
+export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: BuiltinName, hint: Type | undefined): Type {
   const [first, second] = e.arguments;
   if (first === undefined) return t.fresh();
   for (const superfluous of e.arguments.slice(2)) infer(t, superfluous);
@@ -53,8 +54,6 @@ export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: string
       return inferRangeOrDomain(t, name, first);
     case "powerset":
       return setOf(setOf(inferElements(t, first, "`powerset` needs a set")));
-    default:
-      throw new Error(`no built-in ${name}`);
   }
 }
 

@@ -1,5 +1,6 @@
 import { observeMemory } from "../../base/memory-observer.js";
 import { differentParts, neverNone } from "../errors/types.js";
+import type { BuiltinName } from "../names/builtin-names.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { typeExpressions } from "../syntax/visit.js";
@@ -183,7 +184,7 @@ function inferCall(t: Inference, e: ast.ExprNode<"call">, hint: Type | undefined
       return result;
     }
     case "builtin":
-      return inferBuiltin(t, e, symbol.name, hint);
+      return inferBuiltin(t, e, symbol.name as BuiltinName, hint);
     default:
       for (const argument of e.arguments) infer(t, argument);
       return ERROR_TYPE;

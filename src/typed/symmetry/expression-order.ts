@@ -1,4 +1,5 @@
-import type { Binder, Binding, Builtin, Expr, ExprNode, Type } from "../ir/ir.js";
+import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
+import type { Binder, Binding, Expr, ExprNode, Type } from "../ir/ir.js";
 import { childrenOf, namesIn, namesOfBinders } from "../values/evaluation-rules.js";
 
 /*
@@ -17,7 +18,7 @@ export function isEquivariant(expr: Expr, hasSymmetricValues: (type: Type) => bo
       if (expr.isUnordered) return true;
       return !hasSymmetricValues(expr.binder.set.type) || ignoresElements(expr) || aggregateOf(expr) !== undefined;
     case "builtin":
-      return UNORDERED_BUILTINS.has(expr.name) || (NUMERIC_BUILTINS.has(expr.name) && hasPlainOperands());
+      return !BUILTIN_TRAITS[expr.name].mayShowOrder || hasPlainOperands();
     case "negate":
     case "arithmetic":
     case "compare":
@@ -33,13 +34,6 @@ function ignoresElements({ binder, body }: ExprNode<"fold">): boolean {
   const used = new Set(namesIn(body).map(({ number }) => number));
   return !namesOfBinders([binder]).some(({ number }) => used.has(number));
 }
-
-const NUMERIC_BUILTINS = new Set<Builtin>(["min", "max", "least", "greatest", "sum"]);
-
-const UNORDERED_BUILTINS = new Set<Builtin>([
-  ...(["size", "powerset", "range", "domain"] as const),
-  ...(["len", "head", "tail", "last", "append", "slice"] as const),
-]);
 
 /** `the` has a value only if one element qualifies. order-dependence.ts examines constants, mailboxes and calls. */
 const UNORDERED_KINDS = new Set<Expr["kind"]>([

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
 import { type Binder, componentsOf, type Expr, type Pattern, type Statement, type Type } from "../ir/ir.js";
 import { ownExpressions, subpatternsOf } from "../ir/visit.js";
 import { membersOf, type Program } from "../program/program.js";
@@ -122,7 +123,7 @@ class TotalityCheck {
       case "call":
         return isTotal(present(program.model.definitions[expr.definition]).body, program);
       case "builtin":
-        if (expr.name !== "powerset") return TOTAL_BUILTINS.has(expr.name);
+        if (expr.name !== "powerset") return BUILTIN_TRAITS[expr.name].isTotal;
         return Math.max(valuesIn(expr.type), 2 ** maxSizeOf(present(expr.arguments[0]), program)) <= MAX_SET_SIZE;
       case "compare":
         return !hasOption(expr.left.type) && !hasOption(expr.right.type);
@@ -162,8 +163,6 @@ const TOTAL_KINDS = new Set<Expr["kind"]>([
   ...(["not", "and", "or", "implies", "iff", "equal", "if", "match"] as const),
   ...(["member", "subset", "union", "difference", "intersect"] as const),
 ]);
-
-const TOTAL_BUILTINS: ReadonlySet<string> = new Set(["size", "len", "append", "range", "domain", "least", "greatest"]);
 
 /** Returns an upper bound for the number of elements of a set, as far as the text shows. */
 export function maxSizeOf(set: Expr, program: Program): number {

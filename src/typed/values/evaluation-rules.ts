@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type Component, callGraphOf } from "../ir/analysis/call-graph.js";
 import { ownLevelOf } from "../ir/analysis/levels.js";
+import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
 import type { Binder, Binding, Expr, Model, Pattern } from "../ir/ir.js";
 import { eachBinding, eachChild, eachExpr, hasPart } from "../ir/visit.js";
 import { hasCollections } from "./domain.js";
@@ -80,7 +81,7 @@ export function summaryOf(expr: Expr, model: Model): Summary {
 }
 
 export function isLoop(expr: Expr): boolean {
-  return LOOPS.has(expr.kind) || (expr.kind === "builtin" && ["powerset", "sum"].includes(expr.name));
+  return LOOPS.has(expr.kind) || (expr.kind === "builtin" && BUILTIN_TRAITS[expr.name].isLoop);
 }
 
 function summarise(expr: Expr, model: Model): Summary {

@@ -47,7 +47,7 @@ export function printBuiltin(
       const [m, n, set] = [fresh("m"), fresh("n"), within("relation", first)];
       return closed(`(CHOOSE ${m} \\in ${set} : \\A ${n} \\in ${set} : ${m} ${name === "min" ? "<=" : ">="} ${n})`);
     }
-    default:
+    case "sum":
       return unprintable();
   }
 }

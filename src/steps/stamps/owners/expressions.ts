@@ -397,8 +397,6 @@ export class Evaluator {
       case "sum":
       case "domain":
         return symbols.plain();
-      default:
-        throw new TooComplex();
     }
   }
 }
