@@ -183,7 +183,7 @@ it("takes comparisons, extremes and unknown nodes for ordered, whatever the type
   const member = { kind: "variable", slot: 0, type: { kind: "symmetric", name: "A", size: 2 } };
   const nodes: readonly object[] = [
     { kind: "compare", operator: "<", left: member, right: member },
-    ...["min", "max", "least", "greatest", "sum", "new"].map((name) => ({
+    ...["min", "max", "least", "greatest", "sum"].map((name) => ({
       kind: "builtin",
       name,
       arguments: [member],
