@@ -1,8 +1,8 @@
 /* Checks a PlusCal algorithm and the translation in its file, if they differ and nothing says which is meant. */
 import type { PlusCalUsed, Renewed } from "../base/pluscal.js";
 import type { CheckResult, Status } from "../engine/result.js";
-import { listUnrefuted, withUnfinished } from "./further/unfinished.js";
 import { withRemarksOfOther } from "./outcome/carry-remarks.js";
+import { listUnrefuted, withUnfinished } from "./outcome/unfinished.js";
 import { startClock, withTimeLimit } from "./progress.js";
 
 /** A result, and the compilation that its spans and traces belong to. */

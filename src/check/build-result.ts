@@ -1,4 +1,7 @@
 import { present } from "../base/present.js";
+import { findBareConjuncts } from "../doubts/empty-claims/bare-conjuncts.js";
+import { findFrozenClaims, findingsOf, findUntakenBranches } from "../doubts/empty-claims/findings.js";
+import { sampleOf } from "../doubts/shared/state-sample.js";
 import type { Engine } from "../engine/engine.js";
 import { FEW_ORDERS } from "../engine/history.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
@@ -6,7 +9,6 @@ import { withRemarks } from "../engine/remark.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import type { PathState } from "../search/path.js";
-import { findFrozenClaims, findingsOf, findUntakenBranches } from "./findings.js";
 import { listStanding, withAssumed } from "./outcome/assumed.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { pathToFault } from "./outcome/confirm.js";
@@ -15,8 +17,6 @@ import type { SearchResult } from "./outcome/search-result.js";
 import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
-import { findBareConjuncts } from "./vacuity/bare-conjuncts.js";
-import { sampleOf } from "./vacuity/state-sample.js";
 
 export interface ResultContext {
   /** Indices into `Outline.claims`. */

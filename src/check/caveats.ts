@@ -1,11 +1,7 @@
 import { isStackOverflow } from "../base/limits.js";
-import type { Outline } from "../engine/outline.js";
-import { hasRemark, isOfForm, withRemarks } from "../engine/remark.js";
-import type { CheckResult } from "../engine/result.js";
-import { listLocalQuestions } from "./atomicity/joined-locals.js";
-import { listAtomicityQuestions } from "./atomicity/question.js";
-import { listBusyWaitQuestions } from "./busy-waits/question.js";
-import { checkClaims } from "./check-claims.js";
+import { listAtomicityQuestions } from "../doubts/atomicity/doubt.js";
+import { listLocalQuestions } from "../doubts/atomicity/joined-locals.js";
+import { listBusyWaitQuestions } from "../doubts/busy-waits/question.js";
 import {
   type CallAnswer,
   callQuestionOf,
@@ -13,16 +9,20 @@ import {
   hasPassed,
   isUnrefuted,
   unanswered,
-} from "./further/call-caveat.js";
-import { listCrashQuestions } from "./further/crash-caveats.js";
+} from "../doubts/calls/doubt.js";
+import { listCrashQuestions } from "../doubts/crashes/doubt.js";
+import { listEndQuestions } from "../doubts/false-ends/doubt.js";
+import { listWaitQuestions } from "../doubts/late-waits/doubt.js";
+import { listChangeQuestions } from "../doubts/unseen-changes/doubt.js";
+import type { Outline } from "../engine/outline.js";
+import { hasRemark, isOfForm, withRemarks } from "../engine/remark.js";
+import type { CheckResult } from "../engine/result.js";
+import { checkClaims } from "./check-claims.js";
 import { SearchLog } from "./further/search-log.js";
-import { withSmallStack } from "./further/unfinished.js";
 import { type Amendment, answerAll, type Question } from "./further/variant-search.js";
 import type { Check, InternalOptions } from "./options.js";
+import { withSmallStack } from "./outcome/unfinished.js";
 import { type Clock, startClock } from "./progress.js";
-import { listEndQuestions } from "./vacuity/false-ends.js";
-import { listChangeQuestions } from "./vacuity/unseen-changes.js";
-import { listWaitQuestions } from "./waits/late-waits.js";
 
 /** Returns the options of the first search of a check that has caveats. */
 export function optionsOfFirst(model: Outline, given: InternalOptions): InternalOptions {

@@ -1,4 +1,5 @@
 import type { ClaimKind } from "../base/claims.js";
+import { findBareConjuncts } from "../doubts/empty-claims/bare-conjuncts.js";
 import { asUnsupported, type Unsupported } from "../engine/abi/unsupported.js";
 import type { EngineFactory } from "../engine/engine.js";
 import type { CheckNote } from "../engine/note.js";
@@ -22,7 +23,6 @@ import { simulateMonitored } from "./monitor/simulate-monitored.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { selectClaims } from "./select-claims.js";
 import { Slowdowns } from "./slowdowns.js";
-import { findBareConjuncts } from "./vacuity/bare-conjuncts.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
 
 export type { SimulationProgress };

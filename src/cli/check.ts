@@ -3,7 +3,7 @@ import { present } from "../base/present.js";
 import type { Checked } from "../check/both-versions.js";
 import { checkThenWalk } from "../check/check.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
-import { isUnfinished } from "../check/further/unfinished.js";
+import { isUnfinished } from "../check/outcome/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { toReleasedCheck } from "../engine/remarks/released-fields.js";

@@ -1,7 +1,7 @@
 import { parse } from "node:path";
 import { isError } from "../base/diagnostic.js";
 import type { Source, Span } from "../base/source.js";
-import type { OtherModel } from "../check/vacuity/taken-elsewhere.js";
+import type { OtherModel } from "../check/further/taken-elsewhere.js";
 import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";

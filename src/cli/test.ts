@@ -6,7 +6,7 @@ import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
 import { expectsOnlyProofs, listSkippedCounts, listUnmet, unreducedOptions } from "../check/expectations.js";
-import { type OtherModel, withoutTakenElsewhere } from "../check/vacuity/taken-elsewhere.js";
+import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";

@@ -2,7 +2,7 @@ import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import { suggest } from "../base/suggest.js";
-import { isUnfinished } from "../check/further/unfinished.js";
+import { isUnfinished } from "../check/outcome/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { toReleasedCheck } from "../engine/remarks/released-fields.js";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
-import { isResumable, isUnfinished } from "../check/further/unfinished.js";
+import { isResumable, isUnfinished } from "../check/outcome/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
 import { listRemarks } from "../engine/remark.js";
 import { toReleasedCheck } from "../engine/remarks/released-fields.js";

@@ -1,12 +1,12 @@
-import { splitVariantsOf } from "../check/atomicity/question.js";
 import { checkRealStates } from "../check/check.js";
-import { callQuestionOf, unanswered } from "../check/further/call-caveat.js";
-import { listUnrefuted } from "../check/further/unfinished.js";
-import { listUndoneChanges } from "../check/vacuity/unseen-changes.js";
-import { listLateWaits, remarksOnUndecidedWaits } from "../check/waits/late-waits.js";
+import { listUnrefuted } from "../check/outcome/unfinished.js";
+import { splitVariantsOf } from "../doubts/atomicity/doubt.js";
+import { callQuestionOf, unanswered } from "../doubts/calls/doubt.js";
+import { listLateWaits, remarksOnUndecidedWaits } from "../doubts/late-waits/doubt.js";
+import { remarksOnSends } from "../doubts/sends/doubt.js";
+import { listUndoneChanges } from "../doubts/unseen-changes/doubt.js";
 import { hasRemark, isOfForm, listRemarks, withoutRemarks, withRemarks } from "../engine/remark.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
-import { remarksOnSends } from "../steps/findings/sends/sends.js";
 import type { Model } from "../steps/model.js";
 import type { Sizes } from "./check/every.js";
 import type { Deadline } from "./deadline.js";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { type CheckOptions, check } from "../../src/check/check.js";
+import { endVariant } from "../../src/doubts/false-ends/false-ends.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
-import { endVariant } from "../../src/steps/findings/false-ends.js";
 import { modelOf } from "../support/spec.js";
 
 const CODE = "ends while done when is false";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { crashVariant } from "../../src/doubts/crashes/variants.js";
 import { check } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
-import { crashVariant } from "../../src/steps/crashes/variants.js";
 import { modelOf } from "../support/spec.js";
 
 const specOf = (body: string, rest = "") =>

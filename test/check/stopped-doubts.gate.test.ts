@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
 import { check, checkClaims, type InternalOptions } from "../../src/check/check.js";
-import { isUnfinished } from "../../src/check/further/unfinished.js";
+import { isUnfinished } from "../../src/check/outcome/unfinished.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { REMARKS } from "../../src/engine/remark.js";
 import type { CheckResult } from "../../src/engine/result.js";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
-import { withoutTakenElsewhere } from "../../src/check/vacuity/taken-elsewhere.js";
+import { withoutTakenElsewhere } from "../../src/check/further/taken-elsewhere.js";
 import { modelOf } from "../support/spec.js";
 
 const modelWith = (max: number) =>

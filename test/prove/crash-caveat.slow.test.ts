@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { findEndingProcesses } from "../../src/doubts/crashes/exits.js";
+import { lastLabelRepair } from "../../src/doubts/crashes/repairs.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
 import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
-import { findEndingProcesses } from "../../src/steps/crashes/exits.js";
-import { lastLabelRepair } from "../../src/steps/crashes/repairs.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
-import { findUnrelated } from "../../src/steps/findings/cone-of-influence.js";
+import { findUnrelated } from "../../src/doubts/unrelated-names/doubt.js";
 import { isIndependent, stepsOf } from "../../src/typed/compiler/steps/independence.js";
 import { modelOf } from "../support/spec.js";
 

@@ -6,10 +6,10 @@ import { engineFactoryOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
 import type { Check, InternalOptions } from "../options.js";
+import { isResumable } from "../outcome/unfinished.js";
 import { type Clock, startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { isReplacement } from "./pauses.js";
-import { isResumable } from "./unfinished.js";
 
 /*
  * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A

@@ -5,9 +5,9 @@ import type { RemarkDetails } from "../../engine/remark.js";
 import type { CheckResult, CrashCaveat } from "../../engine/result.js";
 import type { Check, InternalOptions, SearchSize } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
+import { isCutByCaller, withSmallStack, withUnfinished } from "../outcome/unfinished.js";
 import { type Clock, startClock } from "../progress.js";
 import { searchBeside } from "./search-beside.js";
-import { isCutByCaller, withSmallStack, withUnfinished } from "./unfinished.js";
 
 /* Searches variants of a model after its check, each within a budget of work. */
 

@@ -1,6 +1,6 @@
 import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
-import { isCutByCaller, withUnfinished } from "../further/unfinished.js";
 import type { InternalOptions, Pause } from "../options.js";
+import { isCutByCaller, withUnfinished } from "../outcome/unfinished.js";
 import { type Attempts, isComplete } from "./attempts.js";
 import { withDoubts } from "./doubts.js";
 import { isOpen, joinClaims, listGained } from "./join.js";

@@ -1,4 +1,6 @@
 import { joinList } from "../../base/diagnostic.js";
+import { splitVariantsOf } from "../../doubts/atomicity/doubt.js";
+import { listBusyWaitQuestions, listVariants } from "../../doubts/busy-waits/question.js";
 import type { StampVariant } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
@@ -12,14 +14,12 @@ import {
   withRemarks,
 } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
-import { splitVariantsOf } from "../atomicity/question.js";
-import { listBusyWaitQuestions, listVariants } from "../busy-waits/question.js";
 import { listQuestions, listWithinStack } from "../caveats.js";
 import { checkClaims } from "../check-claims.js";
-import { listUnrefuted, withUnfinished } from "../further/unfinished.js";
 import { answerAll, type CheckVariant, type Question } from "../further/variant-search.js";
 import type { Check, InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
+import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
 import type { Attempts } from "./attempts.js";
 import { joinResults } from "./join.js";
 import { type Renumbered, stampVariantOf } from "./trial.js";

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { findCrashCaveat, mayHaveCrashCaveat, SPARE_CRASH_WORK } from "../../doubts/crashes/proof.js";
 import { withRemarks } from "../../engine/remark.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -7,7 +8,6 @@ import { type TransitionSource, transitionSources } from "../../typed/interprete
 import { type Sizes, sizesOf } from "../check/every.js";
 import { isProvable, isStatePremise } from "../check/obligations.js";
 import { ownSize } from "../check/small-sizes.js";
-import { findCrashCaveat, mayHaveCrashCaveat, SPARE_CRASH_WORK } from "../crash-caveat.js";
 import { Deadline, OutOfTime } from "../deadline.js";
 import { Unencodable } from "../encode/system.js";
 import { checkForRemarks, needsCheck } from "../findings-stage.js";

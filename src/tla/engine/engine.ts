@@ -1,4 +1,7 @@
 import { present } from "../../base/present.js";
+import { withEmptyClaims } from "../../doubts/empty-claims/tla/empty-claims.js";
+import { remarksOnSwallowed } from "../../doubts/swallowed-disjuncts/tla/doubt.js";
+import { findUntakenArms } from "../../doubts/untaken-steps/tla/untaken.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
 import { dataFilesMember } from "../../engine/outline.js";
@@ -7,7 +10,6 @@ import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
-import { findUntakenArms } from "./arms/untaken.js";
 import { callsOf } from "./calls.js";
 import { checkPostconditions } from "./conditions.js";
 import { attempt } from "./explain/parts.js";
@@ -25,8 +27,6 @@ import { refusalAt } from "./run-time-effects.js";
 import { load, type State } from "./state.js";
 import { reductionFindings, symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
-import { withEmptyClaims } from "./vacuity/empty-claims.js";
-import { remarksOnSwallowed } from "./vacuity/swallowed.js";
 
 /** Makes the reference engine. */
 export function engineOf(

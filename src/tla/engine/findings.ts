@@ -1,11 +1,11 @@
 import { present } from "../../base/present.js";
 import type { Warning } from "../../base/warning.js";
+import { withoutDeliberate } from "../../doubts/untaken-steps/tla/idle-actions.js";
 import type { CheckResult, Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
 import { nativeOf, UNREAD_WRITE } from "../library/index.js";
-import { withoutDeliberate } from "./arms/idle-actions.js";
 import { CONSTANT_KEYS, STABLE_KEYS } from "./effects.js";
 import { levelBoundOf } from "./level-bounds.js";
 import type { Machine } from "./machine.js";

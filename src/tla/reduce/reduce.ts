@@ -1,11 +1,11 @@
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
+import { BUSY_WAIT_GOALS, busyWaitGoalsOf } from "../../doubts/busy-waits/tla/busy-waits.js";
 import type { BusyWaitVariant } from "../../engine/language.js";
 import { effectsInSearch, isPrint } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";
 import { modelOf, type TlaModel } from "../engine/model.js";
 import { Heap } from "../values/index.js";
-import { BUSY_WAIT_GOALS, busyWaitGoalsOf } from "./busy-waits.js";
 import { controlFlowOf } from "./control-flow.js";
 import { type DeadLocal, findDeadLocals, observedVariables } from "./dead-locals.js";
 import { variablesIn } from "./patterns.js";

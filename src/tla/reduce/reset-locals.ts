@@ -7,11 +7,11 @@
 
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
+import { busyWaitGoalsOf } from "../../doubts/busy-waits/tla/busy-waits.js";
 import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../core.js";
 import type { MachineOptions } from "../engine/machine.js";
 import { specOf } from "../modules/index.js";
 import { type BranchTree, type Conjunct, type Fork, variablesSetBy } from "./branch-tree.js";
-import { busyWaitGoalsOf } from "./busy-waits.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
 import { splitTimeBounds } from "./time-bounds.js";

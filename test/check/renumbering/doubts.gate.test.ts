@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check, type InternalOptions } from "../../../src/check/check.js";
-import { isUnfinished } from "../../../src/check/further/unfinished.js";
+import { isUnfinished } from "../../../src/check/outcome/unfinished.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { modelOf } from "../../support/spec.js";
 import { codesOf, specNamed } from "./support.js";

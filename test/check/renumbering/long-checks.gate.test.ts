@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions } from "../../../src/check/check.js";
-import { isUnfinished } from "../../../src/check/further/unfinished.js";
+import { isUnfinished } from "../../../src/check/outcome/unfinished.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/index.js";
 import { formatGrowth } from "../../../src/report/remarks/renumbering.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/check/check.js";
-import { isResumable } from "../../../src/check/further/unfinished.js";
+import { isResumable } from "../../../src/check/outcome/unfinished.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { modelOf } from "../../support/spec.js";
 

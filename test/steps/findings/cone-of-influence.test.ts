@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { findUnrelated } from "../../../src/doubts/unrelated-names/doubt.js";
 import { compile } from "../../../src/steps/compile.js";
-import { findUnrelated } from "../../../src/steps/findings/cone-of-influence.js";
 import { modelOf } from "../../support/spec.js";
 
 /** Names of what no claim of the spec depends on. */

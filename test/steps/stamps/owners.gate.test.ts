@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, checkClaims } from "../../../src/check/check.js";
-import { busyWaitVariant } from "../../../src/steps/findings/busy-waits.js";
+import { busyWaitVariant } from "../../../src/doubts/busy-waits/steps/busy-waits.js";
 import { COPY, CURSOR, calm, hasOwners, LINKS, NOTE, PAIRS, POST, routed, statusOf, variantOf } from "./links.js";
 
 test.each([

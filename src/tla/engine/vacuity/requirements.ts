@@ -4,8 +4,8 @@ import type { Definition, Expr, ExprNode } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
 import { type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { definitionOf, isRecursiveCall } from "../../evaluate/unfold.js";
-import { openBodyOf } from "../arms/constant-flow.js";
 import type { TlaClaim } from "../claims.js";
+import { openBodyOf } from "./constant-flow.js";
 import { mayBeEndless } from "./endless.js";
 
 /*

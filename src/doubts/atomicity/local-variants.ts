@@ -1,0 +1,96 @@
+import { cached } from "../../base/cached.js";
+import { editsOf, placeOf } from "../../base/joined-code.js";
+import { present } from "../../base/present.js";
+import type { JoinedLocal, LocalVariants } from "../../engine/language.js";
+import { insertion } from "../../steps/errors/fixes.js";
+import { statementsOf } from "../../steps/findings/ending.js";
+import { isAmong } from "../../steps/memory/accesses.js";
+import { Cells } from "../../steps/memory/cells.js";
+import { withMemory } from "../../steps/memory/memory.js";
+import { findRefusedFairness } from "../../steps/memory/refusals/claims.js";
+import { findRecursiveReads, labelAt, programExprsOf, stepNameOf } from "../../steps/memory/refusals/steps.js";
+import type { Model } from "../../steps/model.js";
+import { readsOf } from "../../steps/reduce/live-locals.js";
+import type { Expr } from "../../typed/ir/ir.js";
+import { unusedName } from "../crashes/repairs.js";
+import { addLabels } from "../late-waits/wait-repairs.js";
+import { asVariant, isLiveness } from "../shared/steps/joined-steps.js";
+import { findPauses, findWatchedBySteps, type PauseAtLocal } from "./watched-locals.js";
+
+export function localVariants(model: Model, claims: readonly string[]): LocalVariants | undefined {
+  if (model.memory === undefined || model.tree.skipsFinerSteps) return undefined;
+  const { original, settings } = model.memory;
+  const cells = new Cells(original, settings.ghosts);
+  const steps = original.processes
+    .flatMap(({ labels }, process) => labels.map(({ span }, label) => ({ process, label, span })))
+    .filter((step) => !labelAt(step, original).isAtomic && !isAmong(settings.atomic, step.process, step.label));
+  const watchedBySteps = findWatchedBySteps(original);
+  const pausesOf = new Map<JoinedLocal, PauseAtLocal[]>();
+  for (const claim of claims) {
+    const read = readsOf(exprsOf(claim, original), original);
+    const watched = new Set([...read, ...watchedBySteps]);
+    // The copies of a statement share one label.
+    const byOffset = new Map<number, JoinedLocal>();
+    for (const pause of steps.flatMap((step) => findPauses(step, watched, read, cells))) {
+      if (!maySplit(pause, claim, cells)) continue;
+      const { span } = pause.before;
+      const local = present(original.variables[pause.slot]?.name.split(".").at(-1));
+      const joined = cached(byOffset, span.start, () => ({ claim, local, span, step: stepNameOf(pause, original) }));
+      cached(pausesOf, joined, () => []).push(pause);
+    }
+  }
+  const checksDeadlock = (some: readonly JoinedLocal[]): boolean =>
+    !model.isDeadlockAllowed && some.some(({ claim }) => claim === "deadlock");
+  return {
+    joined: [...pausesOf.keys()],
+    split: (some) => {
+      const pauses = some.flatMap((each) => present(pausesOf.get(each)));
+      return asVariant(present(withMemory(original, settings, pauses).model), checksDeadlock(some));
+    },
+    label: (some) => writeLabels(some, model, checksDeadlock(some)),
+  };
+}
+
+/** `deadlock` stands for the assertions. */
+function exprsOf(name: string, { claims, processes }: Model): readonly Expr[] {
+  const claim = claims.find((each) => each.name === name);
+  if (claim) return claim.predicate ? [claim.predicate] : (claim.refinement?.parts ?? []).map(({ value }) => value);
+  const statements = processes.flatMap(({ labels }) => labels).flatMap(({ body }) => statementsOf(body));
+  return statements.flatMap((each) => (each.kind === "assert" ? each.condition : []));
+}
+
+function maySplit(step: PauseAtLocal, claim: string, cells: Cells): boolean {
+  const { model } = cells;
+  const needsFairness = model.claims.some((each) => each.name === claim && isLiveness(each, model));
+  if (needsFairness && findRefusedFairness(step, true, model).length > 0) return false;
+  return findRecursiveReads(programExprsOf(labelAt(step, model).body, cells), undefined, cells).length === 0;
+}
+
+function writeLabels(joined: readonly JoinedLocal[], model: Model, checksDeadlock: boolean) {
+  const { source } = model;
+  const labels = joined.map(({ step, span }, at) => {
+    const name = unusedName(`${step.split(".").at(-1)}_${at + 2}`, source);
+    const statement = source.slice(span).replace(/\s*(\n|\{\s).*/s, " …");
+    const advice = `\`${name}:\` before \`${statement}\` ${placeOf(span.start, source)}`;
+    return { advice, edits: [insertion(span.start, `${name}: `)] };
+  });
+  const added = addLabels(editsOf(labels), model);
+  const sentences = [
+    `To check that, add the label ${labels.map(({ advice }) => advice).join(", and ")}.`,
+    ...(added?.sentences ?? ["The spec needs further changes to allow a label there."]),
+  ];
+  const repair = { advice: sentences.join(" "), edits: added?.edits ?? [] };
+  return { repair, model: added && asVariant(withoutSentences(joined, added.model), checksDeadlock) };
+}
+
+/** The sentence of a whole step would be false of its first half. */
+function withoutSentences(joined: readonly JoinedLocal[], model: Model): Model {
+  const processes = model.processes.map((each, process) => ({
+    ...each,
+    labels: each.labels.map((whole, label) => {
+      const name = stepNameOf({ process, label, span: whole.span }, model);
+      return joined.some(({ step }) => step === name) ? { ...whole, says: undefined } : whole;
+    }),
+  }));
+  return { ...model, processes };
+}

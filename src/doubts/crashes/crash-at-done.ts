@@ -1,0 +1,101 @@
+import { present } from "../../base/present.js";
+import type { CrashVariant } from "../../engine/language.js";
+import type { Model } from "../../steps/model.js";
+import { withCrashChanged } from "../../typed/ir/crashes.js";
+import type { Block, Expr, Process, Type } from "../../typed/ir/ir.js";
+import { replaceExprs } from "../../typed/ir/replace.js";
+import { hasPart, withParts } from "../../typed/ir/visit.js";
+import { findEndingProcesses } from "./exits.js";
+import { lastLabelRepair } from "./repairs.js";
+
+/*
+ * Lets processes crash after their last statement. `done` becomes an ordinary label whose only step is the crash. A new
+ * last label is for a process that a crash has stopped, and which does not crash again. Both have the name `done`, and
+ * `at done` is true of both. So claims and traces read as they do in the spec.
+ */
+
+const BOOL: Type = { kind: "bool" };
+
+export function withCrashAtDone(original: Model): CrashVariant | undefined {
+  const ending = findEndingProcesses(original);
+  if (ending.length === 0) return undefined;
+  const counters = new Set(ending.map(({ process }) => process.pc));
+  const widened = replaceExprs(withExplicitEnd(original), "at", (use) => {
+    const { pc, labels } = present(original.processes[use.process]);
+    const isOfDone = counters.has(pc) && use.labels.includes(labels.length - 1);
+    return isOfDone ? { ...use, labels: [...use.labels, labels.length] } : use;
+  });
+  const model: Model = {
+    ...widened,
+    variables: widened.variables.map((each, slot) =>
+      counters.has(slot) ? { ...each, type: withSecondDone(each.type) } : each,
+    ),
+    processes: widened.processes.map((each) => (counters.has(each.pc) ? crashingAtDone(each) : each)),
+    claims: widened.claims.map((each) => (each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each)),
+  };
+  return {
+    model,
+    excluded: { claims: findSharingRefinements(original), reason: "the refined spec needs a last label too" },
+    restate: (claim) => (claim.waits ? { ...claim, waits: claim.waits.filter(({ from }) => from !== "done") } : claim),
+    repair: (steps) => {
+      const crashed = new Set(steps.filter(({ from }) => from === "done").map(({ name }) => name));
+      const concerned = ending.filter(({ process }) => crashed.size === 0 || crashed.has(process.name));
+      return lastLabelRepair(concerned, original);
+    },
+  };
+}
+
+/** Returns the refinements whose abstract spec has the labels of such a process, or has such a process itself. */
+export function findSharingRefinements(model: Model): string[] {
+  const counters = new Set(findEndingProcesses(model).map(({ process }) => process.pc));
+  const readsLabel = (value: Expr): boolean =>
+    hasPart(value, [], (part) => part.kind === "variable" && counters.has(part.slot));
+  const sharingLabels = model.claims.filter(
+    ({ refinement }) =>
+      refinement !== undefined &&
+      (refinement.parts.some(({ value }) => readsLabel(value)) || findEndingProcesses(refinement.abstract).length > 0),
+  );
+  return sharingLabels.map(({ name }) => name);
+}
+
+/** Adds to `done when` the rule that a spec may stop if all processes are at `done`. */
+function withExplicitEnd(model: Model): Model {
+  const node = { type: BOOL, span: model.tree.spec.name.span };
+  const eachIsDone = model.processes.map(({ parameter, set, labels }, process): Expr => {
+    const test = { kind: "at", ...node, process, labels: [labels.length - 1] } as const;
+    if (parameter === undefined || set === undefined) return { ...test, instance: undefined };
+    const binding = { ...parameter, number: model.bindings + process };
+    const body: Expr = { ...test, instance: { kind: "binding", ...node, type: binding.type, binding } };
+    const binders = [{ patterns: [{ kind: "binding", binding } as const], set }];
+    return { kind: "quantifier", ...node, quantifier: "forall", binders, body, site: undefined };
+  });
+  const allAreDone = eachIsDone.reduce((left, right) => ({ kind: "and", ...node, left, right }));
+  const done: Expr = model.done ? { kind: "or", ...node, left: allAreDone, right: model.done } : allAreDone;
+  return { ...model, done, bindings: model.bindings + model.processes.length };
+}
+
+function withSecondDone(type: Type): Type {
+  if (type.kind === "function") return { ...type, value: withSecondDone(type.value) };
+  return type.kind === "variants" ? { ...type, variants: [...type.variants, { name: "done", fields: [] }] } : type;
+}
+
+function crashingAtDone(process: Process): Process {
+  const done = process.labels.length - 1;
+  const stopping = (block: Block): Block =>
+    block.map((each) =>
+      each.kind === "goto" && each.label === done
+        ? { ...each, label: done + 1 }
+        : withParts(each, (expr) => expr, stopping),
+    );
+  const { labels } = withCrashChanged(process, stopping);
+  const stopped = present(labels[done]);
+  const { span } = stopped;
+  const blocked: Block = [
+    { kind: "when", span, condition: { kind: "literal", type: BOOL, span, value: false } },
+    { kind: "goto", span, label: done },
+  ];
+  const body = present(labels[0]).body.map((each) =>
+    each.kind === "either" ? { ...each, branches: each.branches.with(0, blocked) } : each,
+  );
+  return { ...process, labels: [...labels.slice(0, done), { ...stopped, body }, stopped] };
+}

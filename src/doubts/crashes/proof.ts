@@ -1,0 +1,110 @@
+import { present } from "../../base/present.js";
+import type { Source, Span } from "../../base/source.js";
+import { type CrashEdit, editFiles, spanBefore } from "../../engine/crash-caveat.js";
+import { expressionText } from "../../engine/datum-text.js";
+import type { Caveat } from "../../engine/remark.js";
+import type { ClaimResult, FaultResult } from "../../engine/result.js";
+import { type Problem, type ProofInput, ProofRefused } from "../../prove/problem.js";
+import type { ClaimProof, ProofResult, ProofVerdict } from "../../prove/result.js";
+import type { Model } from "../../steps/model.js";
+import { findSharingRefinements } from "./crash-at-done.js";
+import { stepsOf } from "./doubt.js";
+import { findEndingProcesses } from "./exits.js";
+import { lastLabelOf, lastLabelRepair } from "./repairs.js";
+
+/*
+ * Decides whether proved claims survive a crash after the last statement. A search would not cover infinitely many
+ * states or sizes. So this is a second proof, of the text with the repair that the caveat proposes.
+ */
+
+/** The seconds of work that the second proof may take beyond the work of the first. */
+export const SPARE_CRASH_WORK = 10;
+
+export interface ProvedClaims {
+  /** The spec as written. */
+  readonly model: Model;
+  /** The spec, followed by the lemmas of its proof. */
+  readonly problem: Problem;
+  readonly claims: readonly string[];
+}
+
+export function mayHaveCrashCaveat(model: Model): boolean {
+  return findEndingProcesses(model).length > 0;
+}
+
+export function undecidedCaveat({ model, claims }: ProvedClaims, reason: string): Caveat {
+  const repair = lastLabelRepair(findEndingProcesses(model), model);
+  return { code: "crash at done", claims: [], faults: [], undecided: { claims, reason }, repair };
+}
+
+/** Returns undefined if the claims are also proved with that crash. */
+export async function findCrashCaveat(
+  proved: ProvedClaims,
+  prove: (input: ProofInput) => Promise<ProofResult>,
+): Promise<Caveat | undefined> {
+  const { input, model } = proved.problem;
+  const { edits } = lastLabelRepair(findEndingProcesses(model), model);
+  const edited = editFiles(edits, model.source, input.files ?? []);
+  try {
+    const result = await prove({ ...input, ...edited });
+    return caveatOf(result, proved, (span) => spanInSpec(edits, span, model.source, proved.model.source));
+  } catch (error) {
+    if (!(error instanceof ProofRefused)) throw error;
+    return undecidedCaveat(proved, "the prover refuses the spec with a last label");
+  }
+}
+
+function caveatOf(result: ProofResult, proved: ProvedClaims, restore: (span: Span) => Span): Caveat | undefined {
+  const { model, problem } = proved;
+  const lost = result.claims.filter(({ name, status }) => proved.claims.includes(name) && status !== "proved");
+  if (lost.length === 0 && result.errors.status === "proved") return undefined;
+  // The step from the last label to `done` can break a step invariant without any crash.
+  const isRefuted = (verdict: ProofVerdict): boolean => listCrashedAtEnd(verdict, problem.model).length > 0;
+  const sharing = findSharingRefinements(model);
+  const broken = lost.filter((claim) => isRefuted(claim) && !sharing.includes(claim.name));
+  const refuted = [...broken, ...[result.errors].filter(isRefuted)];
+  const open = lost.filter((claim) => !broken.includes(claim)).map(({ name }) => name);
+  const reason = `the proof with a last label ${result.cut ? "reached its limit" : "does not succeed"}`;
+  const caveat = undecidedCaveat({ ...proved, claims: open }, reason);
+  if (refuted.length === 0) return caveat;
+  const crashed = refuted.flatMap((verdict) => listCrashedAtEnd(verdict, problem.model));
+  const concerned = findEndingProcesses(model).filter(({ process }) => crashed.includes(process.name));
+  const restoreFault = ({ fault, ...rest }: FaultResult) => ({
+    ...rest,
+    fault: { ...fault, span: restore(fault.span) },
+  });
+  return {
+    ...caveat,
+    claims: broken.filter(({ fault }) => !fault).map((claim) => toClaimResult(claim, restore(claim.span))),
+    faults: refuted.flatMap(({ fault }) => fault ?? []).map(restoreFault),
+    size: describeSize(present(refuted[0]), result),
+    undecided: open.length === 0 ? undefined : caveat.undecided,
+    repair: lastLabelRepair(concerned, model),
+  };
+}
+
+/** Returns the processes that crash at their last label in the trace of a verdict. */
+function listCrashedAtEnd({ fault, trace }: ProofVerdict, model: Model): string[] {
+  const crashes = stepsOf(fault ?? { trace }).filter(({ isCrash }) => isCrash);
+  return findEndingProcesses(model).flatMap((ending) => {
+    const [{ name }, label] = [ending.process, lastLabelOf(ending, model.source)];
+    return crashes.some((step) => step.name === name && step.from === label) ? name : [];
+  });
+}
+
+function toClaimResult({ kind, name, doc, trace, why, waits }: ClaimProof, span: Span): ClaimResult {
+  const about = waits ? { kind: "deadlock" as const, span: undefined, waits } : { kind, span };
+  return { ...about, name, doc, status: "fails", within: [], reason: undefined, trace, why };
+}
+
+function describeSize({ size, constants }: ProofVerdict, { every }: ProofResult): string | undefined {
+  if (constants?.length) return constants.map(({ name, value }) => `${name} = ${expressionText(value)}`).join(", ");
+  return every && size !== undefined ? `${every.name} = ${size}` : undefined;
+}
+
+/** Maps a span of the edited files to the file table of the spec. `proved` also has the lemmas after the main text. */
+function spanInSpec(edits: readonly CrashEdit[], edited: Span, proved: Source, source: Source): Span {
+  const span = spanBefore(edits, edited);
+  const shift = source.text.length - proved.text.length;
+  return span.start > proved.text.length ? { start: span.start + shift, end: span.end + shift } : span;
+}

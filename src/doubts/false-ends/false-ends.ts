@@ -1,0 +1,72 @@
+import { present } from "../../base/present.js";
+import type { EndVariant } from "../../engine/language.js";
+import { asWritten, type Model } from "../../steps/model.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import type { Action, Block, Expr, Process } from "../../typed/ir/ir.js";
+import { blocksOf } from "../../typed/ir/visit.js";
+
+/* A *false end* is a state without an enabled step in which all processes are done, but `done when` is false. */
+
+const NAME = "Finished";
+
+export function endVariant(model: Model): EndVariant | undefined {
+  const written = asWritten(model);
+  const { processes, done, source } = written;
+  const declaration = model.tree.spec.declarations.find(({ kind }) => kind === "done");
+  if (!declaration || !done || processes.length === 0 || isTrueAtEnd(done, written)) return undefined;
+  const { members } = programOf(model);
+  if (processes.some((each, index) => present(members[index]).length > 0 && !mayEnd(each))) return undefined;
+  const { span } = declaration;
+  let name = NAME;
+  for (let count = 2; source.allText.includes(name); count++) name = `${NAME}${count}`;
+  const claim = claimOf(name, toOneLine(source.slice(span)).replace(/^done when ?/, ""), model);
+  const listing =
+    model.chosen?.expectations.length || model.chosen?.proofs?.length ? `, and list ${name} in the model` : "";
+  const advice = `If the real system must not end like this, add \`${claim}\`${listing}.`;
+  const edits = [{ span: { start: source.text.length, end: source.text.length }, text: `\n${claim}\n` }];
+  const variant: Model = { ...model, isDoneRequired: true };
+  return { model: variant, span, repair: { advice, edits } };
+}
+
+/** True if the form of a condition shows that it holds whenever all processes are done. */
+function isTrueAtEnd(expr: Expr, model: Model): boolean {
+  if (expr.kind === "at") return expr.labels.includes(present(model.processes[expr.process]).labels.length - 1);
+  if (expr.kind === "quantifier") return expr.quantifier === "forall" && isTrueAtEnd(expr.body, model);
+  if (expr.kind === "and") return isTrueAtEnd(expr.left, model) && isTrueAtEnd(expr.right, model);
+  if (expr.kind === "or") return isTrueAtEnd(expr.left, model) || isTrueAtEnd(expr.right, model);
+  return expr.kind === "literal" && expr.value === true;
+}
+
+function mayEnd({ labels }: Process): boolean {
+  const hasExit = (block: Block): boolean =>
+    block.some((each) => (each.kind === "goto" ? each.label === labels.length - 1 : blocksOf(each).some(hasExit)));
+  return labels.some(({ body }) => hasExit(body));
+}
+
+function claimOf(name: string, condition: string, model: Model): string {
+  const { processes, actions, channels } = asWritten(model);
+  // No invariant can test whether a message can be lost, or under `memory` whether an action is enabled.
+  if (channels.some(({ lossy }) => lossy) || (model.memory && actions.length > 0))
+    return `always possible ${name}: ${condition}`;
+  const premises = [
+    ...processes.map((process) => allDoneText(process, model)),
+    ...actions.map(disabledText),
+    ...(model.memory ? ["flushed"] : []),
+  ];
+  return `invariant ${name}: ${premises.join(" and ")} => (${condition})`;
+}
+
+function allDoneText({ name, parameter, set }: Process, { source }: Model): string {
+  if (parameter === undefined) return `${name} at done`;
+  const members = toOneLine(source.slice(present(set).span));
+  return `(forall ${parameter.name} in ${members}: ${name}(${parameter.name}) at done)`;
+}
+
+function disabledText({ name, parameters }: Action): string {
+  const any = parameters.flatMap(({ patterns }) => patterns.map(() => "_"));
+  return `not enabled ${name}${any.length === 0 ? "" : `(${any.join(", ")})`}`;
+}
+
+export function toOneLine(code: string): string {
+  return code.replace(/("(?:\\.|[^"\\])*")|(?:\s|\/\/.*)+/g, (_, literal?: string) => literal ?? " ");
+}

@@ -1,0 +1,29 @@
+import type { CheckNote } from "../../../engine/note.js";
+import type { Expr, Spec } from "../../../tla/core.js";
+import { aroundSearch, bodyOf, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
+
+/** The built-in `Gen` is refused, but a copy of the module beside the spec gives it a value. */
+const NONDETERMINISTIC: ReadonlySet<string> = new Set(["Apalache!Guess", "Apalache!Gen", "Option!OptionGuess"]);
+
+/** Returns a note for each call of an operator that has many values in Apalache, and one here. */
+export function guessedElements(spec: Spec): readonly CheckNote[] {
+  const reached = reachedFrom([...searchedIn(spec), ...aroundSearch(spec)].map(({ expr }) => expr));
+  const calls = [...reached].filter((expr) => guessOf(expr) !== undefined);
+  const inLibrary = reachedFrom(calls.flatMap((call) => bodyOf(call) ?? []));
+  const notes = new Map<number, CheckNote>();
+  for (const call of calls) {
+    const name = guessOf(call);
+    if (name === undefined || inLibrary.has(call)) continue;
+    const message = `only one value of \`${name}\` was tried, but Apalache tries all: for that, write \`\\E x \\in S\``;
+    notes.set(spec.source.origin(call.span).start, { code: "one element guessed", name, message, span: call.span });
+  }
+  return [...notes].sort(([one], [other]) => one - other).map(([, note]) => note);
+}
+
+function guessOf(expr: Expr): string | undefined {
+  if (expr.kind !== "call" || expr.target.kind !== "definition") return undefined;
+  const [set] = expr.args;
+  if (set?.kind === "set" && set.items.length < 2) return undefined;
+  const name = expr.target.name.split("!").at(-1);
+  return NONDETERMINISTIC.has(`${expr.target.module}!${name}`) ? name : undefined;
+}

@@ -1,0 +1,31 @@
+import { cached } from "../../base/cached.js";
+import { isStackOverflow } from "../../base/limits.js";
+import { type Remark, remarkOnStack } from "../../engine/remark.js";
+import { labelAt } from "../../steps/memory/refusals/steps.js";
+import { asWritten, type Model } from "../../steps/model.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { findAtomicBroadcasts } from "./broadcasts.js";
+import { KnownValues } from "./known-values.js";
+import { findSharedMailboxes } from "./shared-mailboxes.js";
+
+const remarks = new WeakMap<Model, readonly Remark[]>();
+
+/** Returns what the sends of a spec guarantee, unlike those of a real network. */
+export function remarksOnSends(model: Model, claims: readonly string[]): Remark[] {
+  if (model.channels.length === 0 || claims.length === 0) return [];
+  return cached(remarks, model, () => examineSends(model)).map((remark) => ({ ...remark, claims }));
+}
+
+function examineSends(model: Model): readonly Remark[] {
+  const written = asWritten(model);
+  const split = (model.memory?.splitSteps ?? []).map((step) => labelAt(step, written).body);
+  try {
+    return [
+      ...findAtomicBroadcasts(new KnownValues(programOf(written)), split),
+      ...findSharedMailboxes(new KnownValues(programOf(written))),
+    ];
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    return [remarkOnStack([])];
+  }
+}

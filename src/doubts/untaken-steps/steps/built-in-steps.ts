@@ -1,0 +1,13 @@
+import { IDLE_STEPS } from "../../../engine/finding.js";
+import { withoutRemarks } from "../../../engine/remark.js";
+import type { CheckResult } from "../../../engine/result.js";
+import { isInSync } from "../../../steps/modules/sync.js";
+import type { Model } from "../../../typed/ir/ir.js";
+
+/** Omits the idle steps of `sync.steps`: a right program need not sleep at each of its semaphores. */
+export function withoutBuiltInSteps(result: CheckResult, { source }: Model): CheckResult {
+  return withoutRemarks(
+    result,
+    (each) => IDLE_STEPS.includes(each.code) && "span" in each && isInSync(each.span, source),
+  );
+}

@@ -1,0 +1,52 @@
+import { listRemarks } from "../../../engine/remark.js";
+import type { CheckResult, Finding } from "../../../engine/result.js";
+import { Processes } from "../../../tla/engine/explain/processes.js";
+import type { Machine } from "../../../tla/engine/machine.js";
+import { reachedFrom } from "../../../tla/evaluate/index.js";
+import { isFairTo } from "../../shared/switches.js";
+import { analysisOf, forgetAnalyses, type SwitchedOff, withoutWarnings } from "../../shared/tla/switched-off.js";
+import { raisesAlarm } from "./alarms.js";
+
+/** Removes the findings about actions that stutter on purpose, that constants switch off, or that a claim forbids. */
+export function withoutDeliberate(machine: Machine, result: CheckResult): readonly Finding[] {
+  const findings = listRemarks("finding", result);
+  const idle = findings.flatMap((each) => (each.code === "step never taken" ? [each] : []));
+  let analysis: SwitchedOff | undefined;
+  const actions = (): SwitchedOff => {
+    analysis ??= analysisOf(machine, new Set(idle.map(({ name }) => name)));
+    return analysis;
+  };
+  const isDeliberate = (finding: Finding): boolean => {
+    if (finding.code === "step changes nothing")
+      return !hasPrime(machine, finding.name) || actions().isMeantToStutter(finding.name);
+    if (finding.code !== "step never taken") return idle.some(({ name }) => isFairTo(finding, name));
+    // The last disjunct of a translation only stutters. Older translators give it no name.
+    if (!hasPrime(machine, finding.name) && hasEndlessProcess(machine)) return true;
+    const own = machine.instances.filter(({ transition }) => machine.transitions[transition]?.name === finding.name);
+    if (own.length > 0 && own.every(({ term }) => raisesAlarm(term, machine))) return true;
+    // Constants break such a model on purpose, even if they leave it no step.
+    if (result.status === "fails" && actions().causeOf(finding.name) === "flag") return true;
+    return actions().excuseOf(finding.name) !== undefined;
+  };
+  const kept = withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));
+  forgetAnalyses(machine);
+  return kept;
+}
+
+function hasPrime({ instances, transitions }: Machine, action: string): boolean {
+  const own = instances.filter(({ transition }) => transitions[transition]?.name === action);
+  const reached = reachedFrom(own.map(({ term }) => term.expr));
+  return [...reached].some((expr) => expr.kind === "unary" && expr.operator === "prime");
+}
+
+/** True if a process or procedure of PlusCal has no jump to its end, as after `while (TRUE)`. */
+function hasEndlessProcess(machine: Machine): boolean {
+  const routines = new Processes(machine).places.map((place) => place?.label.routine);
+  return [...new Set(routines)].some((routine) => {
+    if (routine === undefined) return false;
+    // A `return` reads the field `pc` of the stack.
+    const exits = routine.kind === "procedure" ? ["pc", "Error", "Done"] : ["Done"];
+    const steps = machine.instances.filter((_, at) => routines[at] === routine).map(({ term }) => term.expr);
+    return ![...reachedFrom(steps)].some((expr) => expr.kind === "string" && exits.includes(expr.value));
+  });
+}
