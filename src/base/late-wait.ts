@@ -13,9 +13,3 @@ export interface LateWait extends AddedLabels {
   readonly waits: readonly Span[];
   readonly writes: readonly Span[];
 }
-
-/** The edits also store the names that would be lost at the labels. */
-export interface WaitRepair extends AddedLabels {
-  /** Sentences, with code in backquotes. */
-  readonly advice: string;
-}

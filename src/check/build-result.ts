@@ -1,15 +1,13 @@
 import { present } from "../base/present.js";
-import { findBareConjuncts } from "../doubts/empty-claims/bare-conjuncts.js";
-import { findFrozenClaims, findingsOf, findUntakenBranches } from "../doubts/empty-claims/findings.js";
-import { sampleOf } from "../doubts/shared/state-sample.js";
 import type { Engine } from "../engine/engine.js";
+import type { Finding } from "../engine/finding.js";
 import { FEW_ORDERS } from "../engine/history.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
-import { withRemarks } from "../engine/remark.js";
+import type { Searched, UnforcedCheck } from "../engine/remarks/doubt.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
-import { languageOf } from "../languages.js";
 import type { PathState } from "../search/path.js";
-import { listStanding, withAssumed } from "./outcome/assumed.js";
+import { withDoubtsOnSearch } from "./ask-doubts.js";
+import { withAssumed } from "./outcome/assumed.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { pathToFault } from "./outcome/confirm.js";
 import { coverageOf, statusOf } from "./outcome/grant-holds.js";
@@ -25,6 +23,7 @@ export interface ResultContext {
   /** See `InternalOptions`. */
   readonly isVariant: boolean;
   readonly temporal: TemporalOutcomes;
+  readonly unforced?: UnforcedCheck | undefined;
   readonly cut: Cut | undefined;
   readonly seconds: number;
   readonly engine: EngineUsed;
@@ -64,7 +63,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
       }),
       ...context.temporal.faults,
     ],
-    remarks: findingsOf(engine, search, context.temporal, context.hasNamedClaims),
+    remarks: findCuts(engine, search),
     constraints: engine.model.constraints.flatMap(({ name, bound }, index) => {
       const { outside: count = 0, example } = verdicts.constraints[index] ?? {};
       if (count === 0) return [];
@@ -77,17 +76,38 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     symmetry: context.symmetry,
     standstill: search.counters.standstill,
   };
-  const { arms = [] } = search.evaluations ?? engine.counters;
-  const judged = withAssumed(engine.withEmptyClaims?.(result, arms, sampleOf(engine.system)) ?? result, engine, arms);
-  // A premise may be true in an initial state that the search has not listed.
-  const late = result.exact || depth > 1 ? (context.temporal.remarks ?? []) : [];
-  const assumed = languageOf(engine.model).assumptions?.(engine.model, listStanding(result, engine.model)) ?? [];
-  const caveats = claims.flatMap(({ name, status, trace }) =>
-    status === "fails" && trace ? (languageOf(engine.model).remarksOnViolation?.(engine.model, name, trace) ?? []) : [],
-  );
-  const omitted = judged.claims.filter(({ status }) => status === "fails" || status === "not selected");
-  const doubted = withRemarks(judged, [...findBareConjuncts(engine.model, omitted), ...late, ...assumed, ...caveats]);
-  return withRemarks(doubted, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
+  const searched = searchedBy(engine, search, context);
+  return withAssumed(withDoubtsOnSearch(result, searched), engine, searched.counters.arms ?? []);
+}
+
+function searchedBy<S>(engine: Engine<S>, search: SearchResult<S>, context: ResultContext): Searched {
+  const { model, invariants, reachables, stepInvariants } = engine;
+  const { violations, witnesses, violatingSteps, faults } = search.verdicts;
+  return {
+    model,
+    original: model.reduction?.original ?? model,
+    engine,
+    hasNamedClaims: context.hasNamedClaims,
+    hasErrors: faults.length > 0,
+    taken: search.taken,
+    changed: search.changed,
+    counters: search.evaluations ?? engine.counters,
+    orderDependentSites: search.orderDependentSites,
+    undecided: new Set([
+      ...invariants.filter((_, index) => violations[index] === undefined),
+      ...reachables.filter((_, index) => witnesses[index] === undefined),
+      ...stepInvariants.filter((_, index) => violatingSteps[index] === undefined),
+    ]),
+    ofGraph: context.temporal.remarks,
+    unforced: context.unforced,
+  };
+}
+
+function findCuts<S>({ model }: Engine<S>, search: SearchResult<S>): Finding[] {
+  return model.constraints.flatMap(({ name, span }, index): Finding[] => {
+    const outside = search.verdicts.constraints[index]?.outside ?? 0;
+    return outside === 0 ? [] : [{ code: "cut off by a constraint", name, outside, span }];
+  });
 }
 
 function isCutAmongInitial<S>({ counters: { end, states, hasAllInitialStates } }: SearchResult<S>): boolean {

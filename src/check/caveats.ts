@@ -1,28 +1,16 @@
 import { isStackOverflow } from "../base/limits.js";
-import { listAtomicityQuestions } from "../doubts/atomicity/doubt.js";
-import { listLocalQuestions } from "../doubts/atomicity/joined-locals.js";
-import { listBusyWaitQuestions } from "../doubts/busy-waits/question.js";
-import {
-  type CallAnswer,
-  callQuestionOf,
-  findCallCaveat,
-  hasPassed,
-  isUnrefuted,
-  unanswered,
-} from "../doubts/calls/doubt.js";
-import { listCrashQuestions } from "../doubts/crashes/doubt.js";
-import { listEndQuestions } from "../doubts/false-ends/doubt.js";
-import { listWaitQuestions } from "../doubts/late-waits/doubt.js";
-import { listChangeQuestions } from "../doubts/unseen-changes/doubt.js";
 import type { Outline } from "../engine/outline.js";
-import { hasRemark, isOfForm, withRemarks } from "../engine/remark.js";
+import type { Doubt, Question, QuestionContext } from "../engine/remarks/doubt.js";
 import type { CheckResult } from "../engine/result.js";
+import { engineFactoryOf, languageOf } from "../languages.js";
 import { checkClaims } from "./check-claims.js";
+import { isCutByCaller } from "./further/search-beside.js";
 import { SearchLog } from "./further/search-log.js";
-import { type Amendment, answerAll, type Question } from "./further/variant-search.js";
+import { answerAll } from "./further/variant-search.js";
 import type { Check, InternalOptions } from "./options.js";
 import { withSmallStack } from "./outcome/unfinished.js";
 import { type Clock, startClock } from "./progress.js";
+import { simulate } from "./simulate.js";
 
 /** Returns the options of the first search of a check that has caveats. */
 export function optionsOfFirst(model: Outline, given: InternalOptions): InternalOptions {
@@ -53,60 +41,30 @@ export async function withCaveats(
   if (options.induct !== undefined || !(result.exact || isAtLimit)) return result;
   // Only the claims of the spec itself are examined for forced branches.
   const later = { ...options, examinesFairness: undefined };
-  const questions = listQuestions(result, model, later, clock);
+  const context = contextOf(later, clock);
+  const questions = listQuestions(model, (doubt) => doubt.questions?.(result, model, context));
   return questions.length === 0 ? result : answerAll(questions, result, later, check, clock);
 }
 
-export function listQuestions(result: CheckResult, model: Outline, options: InternalOptions, clock: Clock): Question[] {
-  return [
-    () => listCallQuestions(result, model),
-    () => listWaitQuestions(model, listAskedClaims(result), result.exact),
-    () => listCrashQuestions(result, model),
-    () => listChangeQuestions(result, model, options),
-    () => listEndQuestions(result, model, options),
-    () => listBusyWaitQuestions(result, model, options),
-    () => listAtomicityQuestions(result, model, () => ({ signal: options.signal, seconds: clock.secondsLeft() })),
-    () => listLocalQuestions(result, model),
-  ].flatMap(listWithinStack);
+export function contextOf(options: InternalOptions, clock: Clock): QuestionContext {
+  const { signal } = options;
+  return {
+    signal,
+    secondsLeft: () => clock.secondsLeft(),
+    isCutByCaller: (cut) => isCutByCaller(cut, options),
+    engineOf: (model) => engineFactoryOf(model)(model, []),
+    simulate: (model, walks) => simulate(model, { ...walks, signal }),
+  };
 }
 
 /** A variant can need more stack than the search of its model, whose verdict must not get lost. */
-export function listWithinStack(list: () => Question[]): Question[] {
-  try {
-    return list();
-  } catch (error) {
-    if (!isStackOverflow(error)) throw error;
-    return [{ name: "stack", leaveOpen: () => withSmallStack, answer: async () => withSmallStack }];
-  }
-}
-
-function listAskedClaims(first: CheckResult): string[] {
-  const isAsked = first.exact ? hasPassed : isUnrefuted;
-  return first.claims.filter((claim) => isAsked(claim, first)).map(({ name }) => name);
-}
-
-function listCallQuestions(first: CheckResult, model: Outline): Question[] {
-  const question = callQuestionOf(model, listAskedClaims(first));
-  if (question === undefined) return [];
-  const add =
-    (answer: CallAnswer): Amendment =>
-    (result) =>
-      withRemarks(result, first.exact ? answer : withOnlyFailures(answer));
-  return [
-    {
-      name: "labels",
-      doubt: {
-        search: "the search for races at calls",
-        claims: question.claims,
-        details: { caveat: "label at a call" },
-      },
-      leaveOpen: (reason) => add(unanswered(question, reason)),
-      answer: async (check) => add(await findCallCaveat(question, check)),
-    },
-  ];
-}
-
-function withOnlyFailures(remarks: CallAnswer): CallAnswer {
-  if (!hasRemark({ remarks }, "hidden race")) return remarks.filter((each) => !isOfForm("caveat", each));
-  return remarks.map((each) => (isOfForm("caveat", each) ? { ...each, undecided: undefined } : each));
+export function listQuestions(model: Outline, ask: (doubt: Doubt) => readonly Question[] | undefined): Question[] {
+  return languageOf(model).doubts.flatMap((doubt) => {
+    try {
+      return ask(doubt) ?? [];
+    } catch (error) {
+      if (!isStackOverflow(error)) throw error;
+      return [{ name: "stack", leaveOpen: () => withSmallStack, answer: async () => withSmallStack }];
+    }
+  });
 }

@@ -6,7 +6,7 @@ import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { checkAsItIs } from "./check-once.js";
 import { isReplacement, withPause } from "./further/pauses.js";
-import { searchBeside } from "./further/search-beside.js";
+import { isCutByCaller, searchBeside } from "./further/search-beside.js";
 import { SearchLog } from "./further/search-log.js";
 import { budgetAfter } from "./further/variant-search.js";
 import { withGrowthNotes, withoutLimitOnOrders } from "./monitor/growth.js";
@@ -15,7 +15,7 @@ import { keepClaims, monitor, restateFailures, restateTrace, withoutLinearizable
 import type { Check, InternalOptions, Pause, SearchSize } from "./options.js";
 import { mapEvidence } from "./outcome/carry-remarks.js";
 import { isGranted } from "./outcome/grant-holds.js";
-import { isCutByCaller, isResumable, listUnrefuted, withUnfinished } from "./outcome/unfinished.js";
+import { isResumable, listUnrefuted, withUnfinished } from "./outcome/unfinished.js";
 import { type Clock, startClock, withTimeLimit } from "./progress.js";
 import { selectClaims } from "./select-claims.js";
 

@@ -1,8 +1,9 @@
 import { withRemarks } from "../engine/remark.js";
+import type { UnforcedCheck } from "../engine/remarks/doubt.js";
 import type { CheckResult, Cut } from "../engine/result.js";
 import { type End, EXIT_REQUESTED, type SearchCounters } from "../engine/search-counters.js";
-import { languageOf } from "../languages.js";
 import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED, VALUES_UNSPILLED } from "../search/packed/search.js";
+import { listOmissions } from "./ask-doubts.js";
 import { buildResult } from "./build-result.js";
 import { examineFairness } from "./examine-fairness.js";
 import { growingVariables } from "./growth.js";
@@ -21,7 +22,7 @@ export interface DecidedCheck<S> extends ExploredCheck<S> {
   /** `temporalOutcomes` and those of the inductive steps. */
   readonly outcomes: TemporalOutcomes;
   readonly cut: Cut | undefined;
-  withForcedBranches(result: CheckResult): CheckResult;
+  readonly unforced: UnforcedCheck | undefined;
 }
 
 /** Checks the inductive steps, and determines what cut the check short. If nothing did, calls `onDecided`. */
@@ -37,11 +38,11 @@ export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S
   const cut: Cut | undefined = isInterpreterFull
     ? { kind: "memory", limit: check.memory.limit }
     : cutOf(end, options, { states: search.counters.states, failure });
-  const withForcedBranches = await examineFairness(check);
+  const unforced = await examineFairness(check);
   options.onMemoryLimit?.(undefined);
   if (end !== "stopped") progress.announce(search.counters, "preparing the report");
   if (cut === undefined) options.onDecided?.(violatedInSearch(engine, searchResult));
-  return { ...check, outcomes, cut, withForcedBranches };
+  return { ...check, outcomes, cut, unforced };
 }
 
 /** A share of the limit, since the search may still hold all of it. */
@@ -63,6 +64,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     hasNamedClaims: options.claims !== undefined,
     isVariant: options.isVariant === true,
     temporal: check.outcomes,
+    unforced: check.unforced,
     cut: check.cut,
     engine: engineUsed,
     symmetry: check.plan.reduction.describe(search),
@@ -81,12 +83,12 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   );
   const original = model.reduction?.original ?? model;
   const mayOmit = concluded.status !== "fails" && !options.isVariant;
-  const omissions = mayOmit ? (languageOf(model).omissions?.(original) ?? []) : [];
+  const omissions = mayOmit ? listOmissions(original) : [];
   // A search that found no new state may have read only a part of its checkpoint.
   const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
   const mayShowGrowth = !options.isVariant && (hasAdvanced || result.cut?.kind === "max-states");
   const growth = mayShowGrowth ? growingVariables(engine, searchResult, concluded) : [];
-  return withRemarks(check.withForcedBranches(concluded), [...omissions, ...growth, ...check.slowdowns.notes]);
+  return withRemarks(concluded, [...omissions, ...growth, ...check.slowdowns.notes]);
 }
 
 function cutOf(

@@ -1,7 +1,5 @@
 import { asUnsupported, type Unsupported } from "../engine/abi/unsupported.js";
-import { remarkOn, withRemarks } from "../engine/remark.js";
-import type { CheckResult } from "../engine/result.js";
-import { languageOf } from "../languages.js";
+import type { UnforcedCheck } from "../engine/remarks/doubt.js";
 import { reasonOf } from "../search/storage/memory-budget.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { isGranted } from "./outcome/grant-holds.js";
@@ -10,11 +8,11 @@ import { runToEnd } from "./temporal/check-temporal.js";
 
 const ENDS = { stopped: "was stopped", memory: "ran out of memory", disk: "could not use the disk" };
 
-/** Looks for forced branches. Returns a function that adds the answer to a result, and changes no verdict. */
-export async function examineFairness<S>(check: ExploredCheck<S>): Promise<(result: CheckResult) => CheckResult> {
+/** Looks for forced branches. That changes no verdict. */
+export async function examineFairness<S>(check: ExploredCheck<S>): Promise<UnforcedCheck | undefined> {
   const { model, options, progress, search, stop } = check;
   const { forced, outcomes, cut: earlierCut } = check.temporalOutcomes;
-  if (forced === undefined || !options.examinesFairness) return (result) => result;
+  if (forced === undefined || !options.examinesFairness) return undefined;
   const activity = "checking with weaker fairness";
   let cut = earlierCut;
   let refused: Unsupported | undefined;
@@ -29,18 +27,11 @@ export async function examineFairness<S>(check: ExploredCheck<S>): Promise<(resu
       cut = "disk";
     }
   }
-  // More time or room does not help after a refusal, so the check counts as finished.
-  const code = refused ? "forced branch undecided" : "variant unfinished";
   const reason = refused
     ? `the compiled engine does not support ${refused.construct}`
     : `that check ${ENDS[cut ?? "stopped"]}`;
-  const remarks = [...outcomes]
+  const open = [...outcomes]
     .filter(([claim, outcome]) => forced.open.includes(claim) && isGranted(outcome))
-    .map(([claim]) => {
-      const { name, span } = claimOf(claim, model);
-      const message = `it is not known whether ${name} holds only because fairness forces a branch: ${reason}`;
-      return remarkOn(code, { claims: [name], span, message });
-    });
-  const findings = languageOf(model).forcedBranches?.(model, forced.failed) ?? [];
-  return (result) => withRemarks(result, [...findings, ...remarks]);
+    .map(([claim]) => claimOf(claim, model));
+  return { failed: forced.failed, open, reason, isRefused: refused !== undefined };
 }

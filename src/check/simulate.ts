@@ -1,5 +1,4 @@
 import type { ClaimKind } from "../base/claims.js";
-import { findBareConjuncts } from "../doubts/empty-claims/bare-conjuncts.js";
 import { asUnsupported, type Unsupported } from "../engine/abi/unsupported.js";
 import type { EngineFactory } from "../engine/engine.js";
 import type { CheckNote } from "../engine/note.js";
@@ -13,6 +12,7 @@ import { CompiledWalker } from "../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationProgress } from "../search/walk/simulation.js";
 import { walkCode } from "../search/walk/walk-code.js";
+import { listAssumptions, listOmissions } from "./ask-doubts.js";
 import { headOf } from "./build-result.js";
 import { withSwitches } from "./choose-engine.js";
 import { findUnnamedProperties, restateProperties, withAlwaysInvariants } from "./cut-off/properties.js";
@@ -87,12 +87,10 @@ export async function simulate(model: Outline, wanted: InternalOptions = {}): Pr
   if (result.status === "fails") return result;
   const selected = selectClaims(model, wanted.claims);
   const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selected) : [];
-  const language = languageOf(model);
   const checked = ["deadlock", ...result.checked.map(({ name }) => name)];
-  const assumed = language.assumptions?.(model, checked) ?? [];
   const omitted = model.claims.filter((_, claim) => !selected.includes(claim));
-  const bare = findBareConjuncts(model, omitted);
-  return withRemarks(result, [...(language.remarksOnWalks?.(model) ?? []), ...bare, ...assumed, ...unnamed]);
+  const doubted = languageOf(model).doubts.flatMap((doubt) => doubt.afterSimulation?.(model, omitted) ?? []);
+  return withRemarks(result, [...doubted, ...listAssumptions(model, checked), ...unnamed]);
 }
 
 async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {
@@ -205,7 +203,7 @@ export async function simulateWith<S>(
   const described = await finish(describeWalks(engine, simulation, settings, options.described, options.signal));
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
-  const remarks = hasFailed ? [] : (languageOf(model).omissions?.(model) ?? []);
+  const remarks = hasFailed ? [] : listOmissions(model);
   return {
     ...headOf(engine),
     ...(model.pluscal && { pluscal: model.pluscal }),

@@ -140,7 +140,7 @@ export class WalkLiveness<S> {
     for (const claim of this.checked) {
       const outline = claimOf(claim, engine.model);
       const found = yield* checkProperty(claim, engine, this.#semantics, graph, predicates);
-      if ("findings" in found) continue;
+      if ("remarks" in found) continue;
       if (!("status" in found)) this.faults.push(faultIn(engine, found.fault, `property ${outline.name}`, found.path));
       else if (found.status === "fails") this.claims.push(claimResult(outline, found));
       else this.#skip(claim, present(found.reason));

@@ -4,7 +4,6 @@
  */
 
 import type { Span } from "../base/source.js";
-import type { CheckNote } from "./note.js";
 
 /** The arms that were taken, as the bits of 32-bit words. */
 export type ArmSet = ArrayLike<number>;
@@ -45,17 +44,6 @@ export function addArms(set: Uint32Array, arms: readonly number[]): void {
 /** An arm beyond the end of the set counts as taken. */
 export function hasArm(set: ArmSet, arm: number): boolean {
   return ((set[arm >> 5] ?? -1) & (1 << arm)) !== 0;
-}
-
-/** @param isCut true if a constraint has excluded states */
-export function notesOnArms(arms: readonly UntakenArm[], isCut: boolean): CheckNote[] {
-  return arms
-    .toSorted((one, other) => one.span.start - other.span.start)
-    .map(({ name, phrase, span }) => {
-      const unscoped = `${name} never takes ${phrase}`;
-      const note = { code: "branch never taken", name, message: unscoped, span } as const;
-      return isCut ? { ...note, message: `${unscoped} within the constraints`, details: { unscoped } } : note;
-    });
 }
 
 const MAX_QUOTED = 48;

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { Unsupported } from "./abi/unsupported.js";
-import type { ArmSet, Taken, UntakenArm } from "./arms.js";
+import type { ArmSet } from "./arms.js";
 import type { FullMailbox } from "./assumed.js";
 import type { Calls } from "./calls.js";
 import type { Datum } from "./datum.js";
@@ -62,20 +62,8 @@ export interface Engine<S> {
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
-  /**
-   * Returns the outermost arms that were not taken, in steps that were. It omits those that constants turn off, and
-   * those that can only fail.
-   */
-  untakenArms?(taken: Taken): readonly UntakenArm[];
   /** Returns the channels whose `max` made a `send` wait in the search with these `Counters.arms`. */
   fullMailboxes?(arms: ArmSet): readonly FullMailbox[];
-  /**
-   * True if a site without a witness is no sign of an empty claim: its set has an element in some state, or a state
-   * meets its premise. See docs/internals/findings.md.
-   */
-  isMetElsewhere?(site: number, sample: StateSample<S>): boolean;
-  /** Adds the findings and notes about empty claims, if the language has no `Outline.sites`. */
-  withEmptyClaims?(result: CheckResult, arms: ArmSet, sample: StateSample<S>): CheckResult;
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
   identity?(): readonly unknown[];
   /** Returns the `identity` from before a correction. `hasSameStates` is true only if that surely changed no step. */
@@ -102,15 +90,6 @@ export interface Engine<S> {
   orderedSystem?(isUnmemoised: boolean): TransitionSystem<S>;
   /** Completes the result of a check with what only the language evaluates. */
   conclude?(result: CheckResult, search?: EndedSearch<S>, isSymmetryBroken?: boolean): CheckResult;
-}
-
-/** Reachable states within the constraints. Of a large model, it has only some. */
-export interface StateSample<S> {
-  some(test: (state: S) => boolean): boolean;
-  /** True if `some` has seen all reachable states. */
-  isComplete(): boolean;
-  /** Returns another sample, with this budget. */
-  upTo(steps: number): StateSample<S>;
 }
 
 export interface EndedSearch<S> {

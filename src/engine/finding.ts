@@ -96,3 +96,8 @@ export type UnplacedFinding =
   /** The file `name` has Java code for a TLA+ module. TLC would run it in place of the module's definitions. */
   | { readonly kind: "class not used"; readonly name: string }
   | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };
+
+/** True for the finding that the fairness of this step has no effect. */
+export function isFairTo(finding: Finding, step: string): boolean {
+  return finding.code === "fair to nothing" && finding.name.split(/[^\w!.]+/).includes(step);
+}

@@ -1,11 +1,6 @@
 import { checkRealStates } from "../check/check.js";
 import { listUnrefuted } from "../check/outcome/unfinished.js";
-import { splitVariantsOf } from "../doubts/atomicity/doubt.js";
-import { callQuestionOf, unanswered } from "../doubts/calls/doubt.js";
-import { listLateWaits, remarksOnUndecidedWaits } from "../doubts/late-waits/doubt.js";
-import { remarksOnSends } from "../doubts/sends/doubt.js";
-import { listUndoneChanges } from "../doubts/unseen-changes/doubt.js";
-import { hasRemark, isOfForm, listRemarks, withoutRemarks, withRemarks } from "../engine/remark.js";
+import { STEPS_DOUBTS } from "../doubts/of-steps.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import type { Sizes } from "./check/every.js";
@@ -60,12 +55,7 @@ type KnownClaim = Pick<ClaimProof, "name" | "status" | "refusal"> & { readonly k
 /** True if a check can say more about a proved claim than the search for its violations. */
 export function needsCheck({ model }: Problem, claims: readonly KnownClaim[]): boolean {
   const proved = claims.filter(({ status }) => status === "proved");
-  if (proved.length > 0 && remarksOnSends(model, [DEADLOCK]).length > 0) return true;
-  if (proved.some(({ kind, name }) => kind === "property" || name === DEADLOCK)) return true;
-  if (proved.length > 0 && listLateWaits(model).length > 0) return true;
-  if (proved.some(({ name }) => listUndoneChanges(model, [name]).length > 0)) return true;
-  if (proved.some(({ name }) => splitVariantsOf(model, [name]) !== undefined)) return true;
-  return proved.length > 0 && callQuestionOf(model, [...proved.map(({ name }) => name), DEADLOCK]) !== undefined;
+  return proved.length > 0 && STEPS_DOUBTS.some(({ inProof }) => inProof?.needsCheck(model, proved));
 }
 
 interface CheckedProof extends Pick<ProofOptions, "every"> {
@@ -128,14 +118,7 @@ async function checkSmall(given: Model, claims: readonly string[], budget: Budge
   if (!result.exact && constraints.length > 0)
     result = await checkUntil(deadline, { ...model, constraints }, options, checkRealStates);
 
-  // These limits are not the user's, and a caveat says what they leave open.
-  const call = listRemarks("caveat", result).find(({ code }) => code === "label at a call");
-  if (call?.undecided || hasRemark(result, "wait after write undecided"))
-    result = withoutRemarks(result, (each) => isOfForm("worded", each) && each.level === "open");
   const unrefuted = listUnrefuted(result).filter((name) => claims.includes(name));
-  const question = result.exact || call ? undefined : callQuestionOf(model, unrefuted);
-  const ofCall = question ? unanswered(question, "that search was cut off") : [];
-  const isAnswered = result.exact || hasRemark(result, "wait after write");
-  const open = isAnswered ? [] : remarksOnUndecidedWaits(listLateWaits(model), unrefuted, "that search was cut off");
-  return withRemarks(result, [...ofCall, ...open]);
+  for (const { inProof } of STEPS_DOUBTS) result = inProof?.afterCheck?.(result, given, unrefuted) ?? result;
+  return result;
 }

@@ -1,4 +1,5 @@
 import { isGranted } from "../check/outcome/grant-holds.js";
+import { WORDINGS } from "../doubts/words.js";
 import type { AnyRemark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { advice } from "./advice.js";
@@ -61,9 +62,8 @@ function isLeftAtViolation({ status, reason = "" }: ClaimResult): boolean {
 /** Returns the words that follow the outcome of "no deadlock" if busy waits or finished processes hide one. */
 export function formatBusyWait(isDeadlock: boolean, remarks: readonly AnyRemark[]): string {
   const has = (wanted: string): boolean => isDeadlock && remarks.some(({ code }) => code === wanted);
-  if (has("busy wait")) return ", but a busy wait never ends";
-  if (has("loop may hang")) return ", but a loop may hang";
-  return has("ends while done when is false") ? ', but a run can end without meeting "done when"' : "";
+  const [but] = [...WORDINGS].flatMap(([code, words]) => (has(code) ? (words.againstDeadlock ?? []) : []));
+  return but === undefined ? "" : `, but ${but}`;
 }
 
 function formatUndecidedLines(claims: readonly [ClaimResult, ...ClaimResult[]], style: Style): string[] {

@@ -1,4 +1,5 @@
 import type { Source, Span } from "../base/source.js";
+import { wordsOf } from "../doubts/words.js";
 import { type CheckNote, isGrowth } from "../engine/note.js";
 import { listRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Finding } from "../engine/result.js";
@@ -77,38 +78,6 @@ export function formatFindingOf(
 export function formatFinding(finding: Finding): string {
   if ("message" in finding && finding.message !== undefined) return sanitize(finding.message);
   switch (finding.code) {
-    case "step never taken":
-      return `${sanitize(finding.name)} is never taken`;
-    case "label never reached":
-      return `label ${sanitize(finding.name)} is never reached`;
-    case "step changes nothing":
-      return `${sanitize(finding.name)} is taken, but never changes anything`;
-    case "left side never true":
-      return `in ${sanitize(finding.claim)}, ${quote(finding.text)} is never true, so its \`=>\` holds trivially`;
-    case "leads from nowhere":
-      return `in ${sanitize(finding.claim)}, ${quote(finding.text)} is never true, so its \`~>\` holds trivially`;
-    case "true of every behaviour":
-      return `${sanitize(finding.claim)} is always true, whatever the steps do`;
-    case "needs no step": {
-      const claim = sanitize(finding.claim);
-      return `${claim} would also hold if no step were ever taken, so it says nothing about progress`;
-    }
-    case "always over an empty set":
-      return `in ${sanitize(finding.claim)}, ${quote(finding.text)} ranges over a set that is always empty`;
-    case "no claim depends on":
-      return `no claim depends on the ${finding.what} ${sanitize(finding.name)}`;
-    case "fair to nothing":
-      return `${quote(finding.name)} has no effect: none of these steps ever changes anything`;
-    case "no fair behaviour":
-      return `no behaviour satisfies the fairness of ${sanitize(finding.name)}, so liveness holds vacuously`;
-    case "fair branch only stutters":
-      return formatStutteringBranch(finding.name, finding.instead, finding.claims);
-    case "equal values add once":
-      return `equal values in ${quote(finding.name)} are added once; to add each: ${quote(finding.instead)}`;
-    case "no model checks":
-      return `no model checks ${sanitize(finding.name)}: add \`holds ${sanitize(finding.name)}\` to a model`;
-    case "model checks no claim":
-      return `model ${sanitize(finding.name)} names no claims, so it checks none: add \`holds\` and their names`;
     case "symmetry broken":
       return `the spec breaks the symmetry ${sanitize(finding.name)}, so TLC may miss states: remove \`SYMMETRY\``;
     case "view assumed":
@@ -118,18 +87,8 @@ export function formatFinding(finding: Finding): string {
     case "cut off by a constraint":
       return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
     default:
-      return sanitize(finding.message);
+      return sanitize(wordsOf(finding.code).describe?.(finding, quote) ?? finding.code);
   }
-}
-
-function formatStutteringBranch(name: string, fairness: string | undefined, claims: readonly string[] = []): string {
-  const effect = claims.length === 0 ? "" : `, without which ${joinWords(claims.map(sanitize))} would fail`;
-  const advice =
-    fairness === undefined
-      ? "to let it do nothing for ever, remove its fairness"
-      : `to let the process stay for ever, make it fair only by ${quote(fairness)}`;
-  const finding = `a branch of ${sanitize(name)} only stutters, so fairness forces another branch${effect}`;
-  return `${finding}; ${advice}. If the real system guarantees that branch or outcome, declare fairness for it`;
 }
 
 function formatCutOff(states: number): string {

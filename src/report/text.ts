@@ -1,5 +1,6 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { Source } from "../base/source.js";
+import { wordsOf } from "../doubts/words.js";
 import type { Finding } from "../engine/finding.js";
 import { WIDE_STEP } from "../engine/note.js";
 import { type Caveat, listRemarks, type Remark } from "../engine/remark.js";
@@ -318,8 +319,8 @@ export function formatCrashBlocks(caveat: Caveat, options: CrashDisplay): string
 export function formatCrashTraces({ code, claims, faults }: Caveat, options: CrashDisplay): string[][] {
   const { style, full } = options;
   const shown = (blocks: string[][]): string[][] => (full ? blocks : blocks.slice(0, 1));
-  if (code !== "crash at done" && code !== "label at a call")
-    return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
+  const rule = wordsOf(code).caveat?.rule?.(options.isRepaired === true);
+  if (rule === undefined) return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
   // The usual advice would be about a spec that the user has not written.
   const format = (claim: ClaimResult): string[] => formatClaimBlock(claim, { ...options, outline: undefined });
   const blocks = [
@@ -327,9 +328,6 @@ export function formatCrashTraces({ code, claims, faults }: Caveat, options: Cra
     ...faults.map((fault) => formatFaultLines(fault, options)),
     ...claims.filter((claim) => claim.kind === "deadlock").map(format),
   ];
-  const supposed = options.isRepaired ? "With the last label proposed below" : "If it could";
-  const ofCall = "Only labels end steps: a call and its return do not. With the proposed label";
-  const rule = code === "label at a call" ? ofCall : `A process at \`done\` cannot crash. ${supposed}`;
   const condition = style.caution(`${rule}, this would happen.`);
   return shown(blocks).map((block) => [condition, ...block]);
 }

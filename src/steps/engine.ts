@@ -1,10 +1,5 @@
 import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
-import { isMetElsewhere } from "../doubts/empty-claims/steps/site-probes.js";
-import { withoutBuiltInSteps } from "../doubts/untaken-steps/steps/built-in-steps.js";
-import { withIdleSplitSteps } from "../doubts/untaken-steps/steps/idle-steps.js";
-import { withoutSwitchedOff } from "../doubts/untaken-steps/steps/switched-off.js";
-import { findUntakenArms } from "../doubts/untaken-steps/steps/untaken-arms.js";
 import type { Engine, Symmetry } from "../engine/engine.js";
 import type { TraceVariable } from "../engine/result.js";
 import { callsOf } from "../typed/interpreter/calls.js";
@@ -39,13 +34,13 @@ import { readsConstrained } from "./findings/constrained-variables.js";
 import { keyNameOf } from "./key-names.js";
 import type { Model } from "./model.js";
 import { asWritten, routineAt, withTree } from "./model.js";
-import { withUntestedCalls } from "./monitor/findings.js";
 import { QueryCompiler } from "./queries.js";
 import { localsOf } from "./syntax/visit.js";
 
 /** The engine of a `.steps` model. */
 export interface InterpretedEngine extends Engine<State> {
   readonly model: Model;
+  readonly program: Program;
   temporal(): InterpretedSemantics;
 }
 
@@ -63,9 +58,9 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
   const stepInvariants = kinds("step invariant");
   const system = new Interpreter(program, { invariants, reachables, stepInvariants });
   const queries = new QueryCompiler(program);
-  const written = (): Program => (model.memory ? programOf(model.memory.original) : program);
   return {
     model,
+    program,
     system,
     invariants,
     reachables,
@@ -87,12 +82,8 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     temporal: () => new InterpretedSemantics(system, engineOf),
     symmetry: (selected = claims, labellingLimit) => symmetryOf(program, selected, labellingLimit),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
-    untakenArms: (taken) => findUntakenArms(written(), taken),
     mayCap: () => asWritten(model).constraints.length > 0 && !readsConstrained(asWritten(model)),
     fullMailboxes: (arms) => listFullMailboxes(model, arms),
-    isMetElsewhere: (site, sample) => isMetElsewhere(program, site, sample),
-    withEmptyClaims: (result, arms) => withUntestedCalls(withIdleSplitSteps(result, arms, model), arms, model),
-    conclude: (result) => withoutSwitchedOff(withoutBuiltInSteps(result, model), written()),
     identity: () => identityOf(program),
     formerIdentity: () => formerIdentityOf(program),
   };

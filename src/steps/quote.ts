@@ -27,3 +27,7 @@ function nameIn(part: ast.Expr | ast.TypeExpr): readonly ast.Name[] {
   if (part.kind === "namedType") return [part.name];
   return part.kind === "name" ? [part] : [];
 }
+
+export function toOneLine(code: string): string {
+  return code.replace(/("(?:\\.|[^"\\])*")|(?:\s|\/\/.*)+/g, (_, literal?: string) => literal ?? " ");
+}

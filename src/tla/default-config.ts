@@ -1,9 +1,8 @@
 import { DEFAULT_CONFIG } from "../base/default-config.js";
 import { type Diagnostic, isError } from "../base/diagnostic.js";
 import type { Definition } from "./core.js";
-import { isUsedIn, writtenConjuncts } from "./engine/notes/conjuncts.js";
+import { isRefinement, isUsedIn, writtenConjuncts } from "./engine/notes/conjuncts.js";
 import { guessValues, namesIn } from "./engine/notes/constant-values.js";
-import { isRefinement } from "./engine/notes/unchecked.js";
 import { describeMissing } from "./modules/constants.js";
 import { listFormulas } from "./modules/formulas.js";
 import { guarded, type LoadOptions, type TextFile } from "./modules/index.js";

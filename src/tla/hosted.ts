@@ -1,10 +1,12 @@
 import { present } from "../base/present.js";
+import { SPEC_VARIANTS } from "../doubts/of-tla.js";
 import type { EvaluatorFactory, HostEvaluator } from "../engine/abi/hosted.js";
 import type { Drawing } from "../engine/draws.js";
 import { graphProgram } from "./packed/graph.js";
 import { evaluatorOf, type Program } from "./packed/host.js";
 import { searchProgram } from "./packed/search.js";
 import type { ProgramData } from "./packed/stubs.js";
+import { specWithResets } from "./reduce/reset-locals.js";
 
 /** The programs of hosted code, by the name that `Stubs.finish` was given. */
 const programs: Readonly<Record<string, Program<never>>> = {
@@ -20,6 +22,8 @@ export const createTlaEvaluator: EvaluatorFactory = (data, instance) => {
     host.machine.evaluator.wideSets.draws = evaluator.draws;
     return operations;
   };
-  const evaluator: HostEvaluator & Drawing = evaluatorOf(program, data as ProgramData, instance);
+  const { input, options } = data as ProgramData;
+  const resolve = () => SPEC_VARIANTS.reduce((spec, vary) => vary(spec, options), specWithResets(input, options));
+  const evaluator: HostEvaluator & Drawing = evaluatorOf(program, data as ProgramData, instance, resolve);
   return evaluator;
 };

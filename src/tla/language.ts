@@ -1,6 +1,4 @@
-import { frozenReads } from "../doubts/empty-claims/tla/frozen.js";
-import { partsOfProperty } from "../doubts/empty-claims/tla/property-parts.js";
-import { guessedElements } from "../doubts/samples/tla/doubt.js";
+import { TLA_DOUBTS } from "../doubts/of-tla.js";
 import { provideEvaluator } from "../engine/abi/hosted.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
@@ -10,9 +8,7 @@ import { engineOf } from "./engine/engine.js";
 import { levelCall, unrepeatableCall } from "./engine/findings.js";
 import { hasKeys } from "./engine/identity.js";
 import type { TlaModel } from "./engine/model.js";
-import { findRandomConstants } from "./engine/notes/random-calls.js";
 import { listComparisons, unboundedVariables } from "./engine/notes/unbounded.js";
-import { uncheckedPredicates } from "./engine/notes/unchecked.js";
 import { planEffects } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
 import { mayListViews } from "./engine/view.js";
@@ -21,7 +17,7 @@ import { instanceOf } from "./instance.js";
 import { TlaLowering } from "./lower/lowering.js";
 import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
-import { busyWaitVariant, maySearchAgain, resetDeadLocals } from "./reduce/reduce.js";
+import { maySearchAgain, resetDeadLocals } from "./reduce/reduce.js";
 import { withTimeBound } from "./reduce/time-bounds.js";
 import { RecordedSystem } from "./temporal/recorded-system.js";
 import { temporalSemantics } from "./temporal/semantics.js";
@@ -31,18 +27,11 @@ export const tla: Language<TlaModel, State> = {
   name: "tla",
   reduce: resetDeadLocals,
   withTimeBound,
-  busyWaitVariant,
+  doubts: TLA_DOUBTS,
   maySearchAgain,
   instance: instanceOf,
-  partsOfProperty: ({ machine }, name) => partsOfProperty(machine, name),
-  frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),
   comparisons: ({ spec }) => listComparisons(spec),
-  remarksOnWalks: ({ spec }) => findRandomConstants(spec),
-  omissions: ({ spec, timedSpec = spec, listSiblings }) => [
-    ...uncheckedPredicates(timedSpec, listSiblings),
-    ...guessedElements(spec),
-  ],
   dataFiles: ({ spec }) =>
     (spec.input.data?.files ?? []).flatMap(({ path, text }) => (text === undefined ? [] : { path, size: text.length })),
   engine: (model, claims) => {

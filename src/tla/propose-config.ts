@@ -2,7 +2,7 @@ import type { Outline } from "../engine/outline.js";
 import { compileTla } from "./compile.js";
 import type { Declaration, Definition } from "./core.js";
 import { definedAfter, type ModuleOptions, readModule, specificationsIn } from "./default-config.js";
-import { isRefinement } from "./engine/notes/unchecked.js";
+import { isRefinement } from "./engine/notes/conjuncts.js";
 import { describeMissing } from "./modules/constants.js";
 import { type LoadOptions, loadSpec, type TextFile } from "./modules/index.js";
 import { Level } from "./modules/uses.js";
@@ -149,7 +149,8 @@ function invariantsOf(model: Outline): readonly string[] {
       "valueIn" in query && starts.map((each) => query.valueIn(each)).every((each) => "value" in each && each.value)
     );
   };
-  return (model.language.omissions?.(model) ?? []).flatMap(({ name, entry }) => {
+  const notes = model.language.doubts.flatMap((doubt) => doubt.omissions?.(model) ?? []);
+  return notes.flatMap(({ name, entry }) => {
     if (entry === undefined) return [];
     const isLikely = (): boolean => CLAIM_NAME.test(name) || (!CONDITION_NAME.test(name) && isTrueAtStart(name));
     return entry.startsWith("INVARIANT") && isLikely() ? entry : `\\* ${entry}`;

@@ -18,7 +18,7 @@ import {
 import { proveRows } from "./prove-edges.js";
 
 export interface Row {
-  /** Further folders and files of this row. A file has no ending. */
+  /** Further folders and files of this row. A file has no ending, and `*` is any second part. */
   readonly also?: readonly string[];
   readonly folders: readonly string[];
   /** Single files of other rows that it may import, from the root of the repository. */
@@ -194,7 +194,7 @@ export const rows: Readonly<Record<string, Row>> = {
     folders: [...frontEnd, ...model, "typed/values", "typed/interpreter/semantics"],
     files: ["src/steps/runs/compile-run.js"],
   },
-  /** `.steps` as a `Language`, and its static findings. */
+  /** The engine of `.steps`, and the rewritings of its models. */
   steps: {
     folders: [
       ...contract,
@@ -257,11 +257,41 @@ export const rows: Readonly<Record<string, Row>> = {
       "tla/service",
       "tla/tlc",
       "tla/temporal",
+      "doubts/of-tla",
     ],
   },
 
+  /** Others import only the four lists, which imports.gate.test.ts checks. A doubt reaches a search through its context. */
+  "doubts/of-steps": {
+    also: ["doubts"],
+    folders: [
+      ...frontEnd,
+      ...contract,
+      ...interpreter,
+      "typed/interpreter/temporal",
+      "steps",
+      "search",
+      "check/outcome",
+      "check/temporal",
+    ],
+  },
+  "doubts/of-tla": {
+    also: ["doubts/*/tla"],
+    folders: [...tla, "tla/syntax", "tla/library", "tla/evaluate", "tla/engine", "tla/reduce", "doubts/of-steps"],
+  },
+  "doubts/of-proofs": {
+    also: ["doubts/*/proof"],
+    folders: [...outline, "steps/model", "prove/problem", "doubts/of-steps"],
+  },
+  /** The page loads these. */
+  "doubts/words": { also: ["doubts/*/words"], folders: outline },
+  /** `.steps` as a `Language`. */
+  "steps/language": {
+    folders: [...contract, ...interpreter, "typed/compiler", "typed", "steps/model", "steps", "doubts/of-steps"],
+  },
+
   /** The only way from the shared folders to a front end. */
-  languages: { folders: ["engine", "steps", "steps/model", "tla"] },
+  languages: { folders: ["engine", "steps/language", "steps/model", "tla"] },
   "check/outcome": { folders: [...outline, "search", "liveness"] },
   "check/temporal": {
     folders: [
@@ -296,7 +326,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "check/lowered",
     ],
   },
-  report: { folders: [...check, "languages"], packages: ["get-east-asian-width"] },
+  report: { folders: [...check, "languages", "doubts/words"], packages: ["get-east-asian-width"] },
   /** The stepper and the state graph. */
   explore: { folders: [...check, "languages", "engine/abi", "search", "search/runtime", "search/packed", "report"] },
   pictures: { folders: [...outline, "report", "explore"] },
@@ -325,14 +355,6 @@ export const rows: Readonly<Record<string, Row>> = {
   mutate: { folders: [...frontEnd, ...check, "languages", "report", "lab"] },
 
   ...proveRows,
-  /** What a proof is asked, and what it answers. */
-  /* A proof trusts the next four rows. They import nothing that finds lemmas or violations. */
-  /** Runs the interpreter at large numbers, for the guard and for the search for violations. */
-  /** What the samples know of a vocabulary. */
-  /** The strategy of a proof. */
-  /** From TLA+ to the text of a `.steps` spec. A proof of TLA+ trusts it. */
-  /** Compares a translation with the evaluator of TLA+, and replays traces. */
-  /** Prints found lemmas as TLA+. */
 
   /** What the package exports. */
   index: {
@@ -368,6 +390,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/storage",
       "search/packed",
       "check",
+      "check/outcome",
       "report",
       "prove/problem",
       "prove/solver",

@@ -95,7 +95,8 @@ const owners = new Map(
 function folderOf(path: string): string {
   const parts = partsOf(path);
   const ways = parts.map((_, at) => parts.slice(0, parts.length - at).join("/"));
-  return ways.map((way) => owners.get(way)).find((owner) => owner !== undefined) ?? parts[0] ?? "";
+  const ownerOf = (way: string) => owners.get(way) ?? owners.get(way.replace(/\/[^/]+/, "/*"));
+  return ways.map(ownerOf).find((owner) => owner !== undefined) ?? parts[0] ?? "";
 }
 
 function partsOf(path: string): readonly string[] {

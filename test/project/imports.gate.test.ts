@@ -32,6 +32,18 @@ describe("imports", () => {
     expect(source.filter((path) => path.startsWith("src/check/") && isImporter(path))).toEqual([]);
   });
 
+  it("lead into the folder of a doubt only from that folder and from the lists, so that each can be deleted", () => {
+    const doubtOf = (path: string) => /^src\/doubts\/([\w-]+)\//.exec(path)?.[1];
+    const edges = [...source, ...hosts]
+      .filter((from) => !/^src\/doubts\/[\w-]+\.ts$/.test(from))
+      .flatMap((from) => importedFiles(from, read(from)).map((to) => ({ from, to })))
+      .filter(({ to }) => doubtOf(to) !== undefined);
+    expect(edges.length).toBeGreaterThan(50);
+    expect(edges.filter(({ from, to }) => !doubtOf(from) || ![doubtOf(from), "shared"].includes(doubtOf(to)))).toEqual(
+      [],
+    );
+  });
+
   it("lead from no folder back to itself", () => {
     expect(cycle(rows)).toBeUndefined();
     expect(cycle({ a: { folders: ["b"] }, b: { folders: ["c"] }, c: { folders: ["b"] } })).toEqual(["b", "c", "b"]);
@@ -90,7 +102,7 @@ describe("imports", () => {
     ["src/pictures/text.ts", "../typed/values/value.js", "pictures", "typed/values"],
     ["src/conformance/run.ts", "../tla/core.js", "conformance", "tla/core"],
     ["src/typed/ir/ir.ts", "../../steps/syntax/ast.js", "typed/ir", "steps/syntax"],
-    ["src/steps/language.ts", "../tla/core.js", "steps", "tla/core"],
+    ["src/steps/language.ts", "../tla/core.js", "steps/language", "tla/core"],
     ["src/tla/core.ts", "../steps/syntax/ast.js", "tla/core", "steps/syntax"],
   ])("no row lets %s import %s", (from, to, row, target) => {
     expect(forbidden({ from, to }, { [row]: { folders: [target] } })).toContain("never imports");
@@ -164,6 +176,12 @@ describe("by any chain of imports", () => {
     const oracles = files.filter((path) => /^test\/soundness\/sweeps\/.*oracle/.test(path));
     expect(oracles.length).toBeGreaterThan(3);
     expect(oracles.flatMap((file) => chainsTo(/^(src|dist|\.modules)\//, file, named))).toEqual([]);
+  });
+
+  it("the doubts of one language load nothing of the other, and their words no engine", () => {
+    expect(chainsTo(/^src\/(tla|prove)\//, "src/doubts/of-steps.ts", loaded)).toEqual([]);
+    expect(chainsTo(/^src\/(steps|prove)\//, "src/doubts/of-tla.ts", loaded)).toEqual([]);
+    expect(chainsTo(/^src\/(?!base\/|doubts\/[\w-]+\/words)/, "src/doubts/words.ts", loaded)).toEqual([]);
   });
 
   it("a whole check does load the compiler", () => {

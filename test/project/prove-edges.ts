@@ -4,17 +4,20 @@ import { bothLanguages, check, contract, frontEnd, outline, semantics, symbolic,
 /** What the folders of the prover may import. */
 export const proveRows: Readonly<Record<string, Row>> = {
   "prove/work": { also: ["prove/deadline"], folders: semantics },
+  /** What a proof is asked, and what it answers. */
   "prove/problem": {
     also: [
       "prove/errors",
       "prove/options",
       "prove/result",
+      "prove/second-proof",
       "prove/table/result",
       "prove/table/every-choices",
       "prove/table/group-calls",
     ],
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/encode", "prove/solver", "prove/progress/rule"],
   },
+  /* A proof trusts the next six rows. They import nothing that finds lemmas or violations. */
   "prove/progress/rule": { folders: [...frontEnd, ...semantics, "steps", "prove/order"] },
   "prove/terms": { folders: ["base", "prove/work"] },
   "prove/order": { folders: contract },
@@ -23,6 +26,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
   "prove/check": {
     folders: [...symbolic, "steps", "check/outcome", "prove/concrete", "prove/guard", "prove/progress/rule"],
   },
+  /** Runs the interpreter at large numbers, for the guard and for the search for violations. */
   "prove/concrete": { folders: [...symbolic, "steps"] },
   "prove/guard": { folders: [...symbolic, "search", "prove/concrete"], packages: ["immutable"] },
   "prove/refute": {
@@ -38,6 +42,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/concrete",
     ],
   },
+  /** What the samples know of a vocabulary. */
   "prove/vocabulary/atom": { folders: [] },
   "prove/samples": {
     folders: [
@@ -75,6 +80,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
     folders: [...symbolic, "check", "engine/abi", "report", "prove/check", "prove/concrete", "prove/refute"],
   },
   "prove/sizes": { folders: [...symbolic, "prove/check"] },
+  /** The strategy of a proof. */
   prove: {
     also: ["prove/progress"],
     folders: [
@@ -85,6 +91,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/finite",
       "steps",
       "check",
+      "check/outcome",
       "check/temporal",
       "liveness",
       "search",
@@ -93,6 +100,8 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/find",
       "prove/refute",
       "prove/sizes",
+      "doubts/of-steps",
+      "doubts/of-proofs",
     ],
   },
   "prove/table": {
@@ -107,13 +116,17 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/finite",
       "prove/progress/rule",
       "prove/refute",
+      "doubts/of-proofs",
     ],
   },
+  /** From TLA+ to the text of a `.steps` spec. A proof of TLA+ trusts it. */
   "prove/tla/translate": { folders: [...bothLanguages, "prove/problem"] },
+  /** Compares a translation with the evaluator of TLA+, and replays traces. */
   "prove/tla/guard": {
     folders: [...translated, ...check, "search", "prove/concrete", "prove/guard"],
     packages: ["immutable"],
   },
+  /** Prints found lemmas as TLA+. */
   "prove/tla/lemmas": { folders: [...translated, "prove/find"] },
   "prove/tla": {
     folders: [

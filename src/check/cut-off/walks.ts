@@ -11,6 +11,7 @@ import { walkerIfSupported } from "../../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
 import { walkCode } from "../../search/walk/walk-code.js";
+import { listAssumptions } from "../ask-doubts.js";
 import { describeWalks } from "../describe-walks.js";
 import { optionsBeside } from "../further/search-beside.js";
 import { gainsElements, withoutGrowth } from "../growth.js";
@@ -310,7 +311,7 @@ function withFailures(result: CheckResult, { claims: violated, faults }: Failure
   );
   const failed: CheckResult = { ...withoutGrowth(result), status: "fails", claims, faults };
   // Beside a failure, the remarks on sends are about fewer claims, or none.
-  const assumed = (of: CheckResult) => languageOf(model).assumptions?.(model, listStanding(of, model)) ?? [];
+  const assumed = (of: CheckResult) => listAssumptions(model, listStanding(of, model));
   const former = assumed(result).map(({ code }) => code);
   return { ...failed, remarks: [...failed.remarks.filter(({ code }) => !former.includes(code)), ...assumed(failed)] };
 }

@@ -1,6 +1,7 @@
+import type { Cut } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
-import type { Check, InternalOptions, SearchSize } from "../options.js";
+import type { Check, CheckOptions, InternalOptions, SearchSize } from "../options.js";
 import { type Clock, withTimeLimit } from "../progress.js";
 
 /** The check to which a further search belongs. */
@@ -57,4 +58,12 @@ export function optionsBeside(
       options.onProgress?.({ states, steps, depth, queue: now.queue, activity: activity ?? now.activity, seconds });
     },
   };
+}
+
+/** False if only the budget of a later search has ended it. */
+export function isCutByCaller(cut: Cut | undefined, { maxStates, maxDepth, memory }: CheckOptions): boolean {
+  if (cut?.kind === "max-states") return cut.limit === maxStates;
+  if (cut?.kind === "max-depth") return cut.limit === maxDepth;
+  if (cut?.kind === "memory") return cut.limit === undefined || memory !== undefined;
+  return cut !== undefined;
 }

@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import { isFairTo } from "../../doubts/shared/switches.js";
+import { isFairTo } from "../../engine/finding.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, Finding } from "../../engine/result.js";

@@ -1,43 +1,14 @@
 import { isStackOverflow } from "../../base/limits.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
-import type { Outline } from "../../engine/outline.js";
-import type { RemarkDetails } from "../../engine/remark.js";
-import type { CheckResult, CrashCaveat } from "../../engine/result.js";
+import type { Amendment, CheckVariant, Question } from "../../engine/remarks/doubt.js";
+import type { CheckResult } from "../../engine/result.js";
 import type { Check, InternalOptions, SearchSize } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
-import { isCutByCaller, withSmallStack, withUnfinished } from "../outcome/unfinished.js";
+import { withSmallStack, withUnfinished } from "../outcome/unfinished.js";
 import { type Clock, startClock } from "../progress.js";
-import { searchBeside } from "./search-beside.js";
+import { isCutByCaller, searchBeside } from "./search-beside.js";
 
 /* Searches variants of a model after its check, each within a budget of work. */
-
-export interface VariantOptions
-  extends Pick<
-    InternalOptions,
-    "continue" | "engine" | "reduce" | "workers" | "log" | "maxStates" | "maxSteps" | "maxDepth"
-  > {
-  /** A part of the search's name in checkpoints. Stored results of another purpose do not answer it. */
-  readonly purpose?: string;
-}
-
-export type CheckVariant = (
-  variant: Outline,
-  claims: readonly string[],
-  options?: VariantOptions,
-) => Promise<CheckResult>;
-
-export type Amendment = (result: CheckResult) => CheckResult;
-
-/** Whether some verdicts depend on a rule of the language. */
-export interface Question {
-  /** Names its searches in checkpoints. */
-  readonly name: string;
-  /** Present if the answer can be a finding about these claims. `search` is a noun phrase. */
-  readonly doubt?: { readonly search: string; readonly claims: readonly string[]; readonly details?: RemarkDetails };
-  answer(check: CheckVariant): Promise<Amendment>;
-  /** `reason` is a clause. `isStopped`: a search never returned, so that a resumed check may get further. */
-  leaveOpen(reason: string, isStopped?: boolean): Amendment;
-}
 
 /** A variant may have this many times the states, steps and depth of its model, and the spare ones. */
 const GROWTH = 4;
@@ -154,14 +125,4 @@ function cutAtSteps(found: CheckResult, limit: number): CheckResult {
   const reason = `that search was cut off at ${limit.toLocaleString("en-US")} steps`;
   const claims = found.claims.map((claim) => (claim.status === "undecided" ? { ...claim, reason } : claim));
   return { ...found, claims, cut: undefined };
-}
-
-/** Describes the claims that the search of a variant has left open. `reason` applies if they have none. */
-export function undecidedIn(
-  found: CheckResult,
-  open: readonly { readonly name: string; readonly reason?: string | undefined }[],
-  reason?: string,
-): CrashCaveat["undecided"] {
-  const cause = found.cut ? { cut: found.cut } : { reason: open[0]?.reason ?? reason };
-  return open.length === 0 ? undefined : { claims: open.map(({ name }) => name), ...cause };
 }

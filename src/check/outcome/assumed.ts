@@ -29,6 +29,11 @@ export function listStanding({ status, claims }: CheckResult, model: Outline): s
   return ["deadlock", ...open.map(({ name }) => name)];
 }
 
+/** Names the claims that hold in all states. */
+export function listHolding({ claims }: CheckResult): string[] {
+  return claims.filter((each) => isGranted(each) && each.kind !== "reachable").map(({ name }) => name);
+}
+
 /** True for a verdict that has no trace as its evidence. */
 function isAboutAllStates(claim: ClaimResult): boolean {
   return claim.kind === "reachable" ? claim.status === "fails" : isGranted(claim);

@@ -9,7 +9,6 @@ import {
   withRemarks,
 } from "../../engine/remark.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
-import type { CheckOptions } from "../options.js";
 
 /* A limit can end a later search of a check, although the result has no `cut`. */
 
@@ -29,14 +28,6 @@ export function isResumable(result: CheckResult): boolean {
 
 function isAtCount({ kind }: Cut): boolean {
   return kind === "max-states" || kind === "max-depth";
-}
-
-/** False if only the budget of a later search has ended it. */
-export function isCutByCaller(cut: Cut | undefined, { maxStates, maxDepth, memory }: CheckOptions): boolean {
-  if (cut?.kind === "max-states") return cut.limit === maxStates;
-  if (cut?.kind === "max-depth") return cut.limit === maxDepth;
-  if (cut?.kind === "memory") return cut.limit === undefined || memory !== undefined;
-  return cut !== undefined;
 }
 
 export function listUnrefuted({ claims }: CheckResult): string[] {

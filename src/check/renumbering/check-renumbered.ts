@@ -1,6 +1,7 @@
 import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
+import { isCutByCaller } from "../further/search-beside.js";
 import type { InternalOptions, Pause } from "../options.js";
-import { isCutByCaller, withUnfinished } from "../outcome/unfinished.js";
+import { withUnfinished } from "../outcome/unfinished.js";
 import { type Attempts, isComplete } from "./attempts.js";
 import { withDoubts } from "./doubts.js";
 import { isOpen, joinClaims, listGained } from "./join.js";

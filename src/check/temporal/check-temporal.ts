@@ -19,7 +19,7 @@ export function isTemporal({ kind }: ClaimOutline): boolean {
   return kind === "always possible" || kind === "property" || isRefinement(kind);
 }
 
-const NOTHING = { outcomes: new Map(), faults: [], findings: [], cut: undefined };
+const NOTHING = { outcomes: new Map(), faults: [], remarks: [], cut: undefined };
 
 export interface TemporalCheckOptions<S> extends GraphOptions {
   /** What watched the search, if anything did. */

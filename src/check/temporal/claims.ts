@@ -1,8 +1,8 @@
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline } from "../../engine/outline.js";
-import type { Remark } from "../../engine/remark.js";
-import type { FaultResult, Finding } from "../../engine/result.js";
+import type { AnyRemark } from "../../engine/remark.js";
+import type { FaultResult } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced, Work } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
@@ -25,8 +25,7 @@ import { refinementChecks } from "./refinement.js";
 export interface TemporalOutcomes {
   readonly outcomes: ReadonlyMap<number, Outcome>;
   readonly faults: readonly FaultResult[];
-  readonly findings: readonly Finding[];
-  readonly remarks?: readonly Remark[];
+  readonly remarks: readonly AnyRemark[];
   /** A claim whose evaluation may fail in some state of an orbit. Then the search has to visit every state. */
   readonly inconclusive?: number | undefined;
   /** What ended it early: `stop`, exhausted memory, or a disk that could not be read. */
@@ -68,8 +67,7 @@ export class TemporalClaims<S> implements Work {
   #inconclusive: number | undefined;
   readonly #outcomes = new Map<number, Outcome>();
   readonly #faults: FaultResult[] = [];
-  readonly #findings: Finding[] = [];
-  readonly #remarks: Remark[] = [];
+  readonly #remarks: AnyRemark[] = [];
   readonly #search: SearchResult<S>;
   /** The claims that no fair behaviour of the graph violates. */
   readonly #unrefuted: number[] = [];
@@ -114,8 +112,8 @@ export class TemporalClaims<S> implements Work {
     if (!graph?.isComplete || this.#search.counters.states === 0 || this.#semantics.fairnessFault !== undefined) return;
     const { source } = this.#engine.model;
     const isClosed = within.length === 0 || this.#semantics.staysInConstraints === true;
-    this.#findings.push(...findIdleFairness(fairness, graph, source));
-    this.#findings.push(...(yield* findFairnessProblems(graph, isClosed, source)));
+    this.#remarks.push(...findIdleFairness(fairness, graph, source));
+    this.#remarks.push(...(yield* findFairnessProblems(graph, isClosed, source)));
   }
 
   giveUp(reason: string): void {
@@ -128,7 +126,6 @@ export class TemporalClaims<S> implements Work {
     return {
       outcomes: this.#outcomes,
       faults: this.#faults,
-      findings: this.#findings,
       remarks: this.#remarks,
       inconclusive: this.#inconclusive,
     };
@@ -146,7 +143,7 @@ export class TemporalClaims<S> implements Work {
     const outcomes = new Map([...this.#outcomes].filter(([, each]) => each.status === "fails" || each === FAULTED));
     const inconclusive = outcomes.size === 0 ? this.#inconclusive : undefined;
     if (outcomes.size === 0 && inconclusive === undefined) return undefined;
-    return { outcomes, faults: this.#faults, findings: [], inconclusive, cut: undefined };
+    return { outcomes, faults: this.#faults, remarks: [], inconclusive, cut: undefined };
   }
 
   #kind(claim: number): ClaimOutline["kind"] | undefined {
@@ -212,8 +209,7 @@ export class TemporalClaims<S> implements Work {
       checkProperty(claim, this.#engine, this.#semantics, graph, predicates);
     if (found === MAY_FAIL) return this.#addInconclusive(claim);
     if ("status" in found) return found;
-    if ("findings" in found) {
-      this.#findings.push(...found.findings);
+    if ("remarks" in found) {
       this.#remarks.push(...found.remarks);
       return undefined;
     }

@@ -86,8 +86,10 @@ export class OrbitClaims<S> {
         return orbits?.every((orbit) => this.#isImmediate(orbit, property.formulas, table)) === true;
       };
       return {
-        findings: graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [],
-        remarks: findLatePremise(claim, engine.model, property, graph, table),
+        remarks: [
+          ...(graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : []),
+          ...findLatePremise(claim, engine.model, property, graph, table),
+        ],
       };
     }
     const semantics = engine.temporal();

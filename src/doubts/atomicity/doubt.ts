@@ -1,14 +1,14 @@
 import { present } from "../../base/present.js";
-import type { Question } from "../../check/further/variant-search.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
 import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
-import type { CoarseStep, MachineModel, SplitVariants } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
-import type { Outline } from "../../engine/outline.js";
 import { type DetailedRemark, type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Doubt, Question, QuestionContext } from "../../engine/remarks/doubt.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
-import { type Limits, type Race, RaceSearch } from "./race-search.js";
+import type { Model } from "../../steps/model.js";
+import { type Race, RaceSearch } from "./race-search.js";
+import { resumable, withAtomicityAssumed } from "./renumbered.js";
+import { type CoarseStep, type MachineModel, type SplitVariants, splitVariants } from "./split-variants.js";
 
 /*
  * A claim can hold only because a step makes several accesses at once. So the claims are checked again under
@@ -23,14 +23,21 @@ interface Cause {
 
 const PREMISE = "with each access as a step";
 
-export function splitVariantsOf(model: Outline, holding: readonly string[]): SplitVariants | undefined {
-  return languageOf(model).splitVariants?.(model, holding);
-}
+export const atomicity: Doubt<Model> = {
+  questions: listAtomicityQuestions,
+  renumbered: {
+    // The search for races has a small budget of its own, and its silence proves nothing.
+    questions: (first, real, context) =>
+      listAtomicityQuestions(first, real, context).map((each) => resumable(each, context)),
+    restate: withAtomicityAssumed,
+  },
+  inProof: { needsCheck: (model, proved) => proved.some(({ name }) => splitVariants(model, [name]) !== undefined) },
+};
 
-export function listAtomicityQuestions(first: CheckResult, model: Outline, limits: Limits): Question[] {
+function listAtomicityQuestions(first: CheckResult, model: Model, context: QuestionContext): Question[] {
   if (!first.exact || first.status === "fails" || first.faults.length > 0) return [];
   const holding = first.claims.filter(isGranted).map(({ name }) => name);
-  const variants = splitVariantsOf(model, holding);
+  const variants = splitVariants(model, holding);
   if (variants === undefined) return [];
   const message = "the search for races within steps did not finish: check a model with `memory sequential`";
   const claims = variants.claims.length > 0 ? variants.claims : ["deadlock"];
@@ -40,7 +47,7 @@ export function listAtomicityQuestions(first: CheckResult, model: Outline, limit
       name: "accesses",
       leaveOpen: () => (result) => withRemarks(result, [note]),
       answer: async (check) => {
-        const search = new RaceSearch(check, first, limits);
+        const search = new RaceSearch(check, first, context);
         const race = await search.findAtAnyDepth(variants.split(variants.steps), variants.claims);
         const remarks = race === undefined ? [] : await explainRace(race, variants, search);
         return (result) => withRemarks(result, remarks.length === 0 && search.isWalking ? [note] : remarks);

@@ -1,15 +1,14 @@
 import { joinCode, joinList } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import type { CheckVariant, Question } from "../../check/further/variant-search.js";
-import type { JoinedLocal, LocalVariants } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
-import type { Outline } from "../../engine/outline.js";
 import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { CheckVariant, Doubt, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
-import { faultsOf, hasPassed } from "../calls/doubt.js";
+import type { Model } from "../../steps/model.js";
+import { faultsOf, hasPassed } from "../shared/claims.js";
 import { withoutNeedlessLabels } from "../shared/needed-labels.js";
 import { failuresBefore } from "./doubt.js";
+import { type JoinedLocal, type LocalVariants, localVariants } from "./local-variants.js";
 import { isTiny } from "./race-search.js";
 
 /*
@@ -20,10 +19,12 @@ import { isTiny } from "./race-search.js";
 const PREMISE = "with a step between the local and the access";
 const EXCUSE = "Leave the step as it is only if the real program does not have that local.";
 
-export function listLocalQuestions(first: CheckResult, model: Outline): Question[] {
+export const joinedLocals: Doubt<Model> = { questions: listLocalQuestions };
+
+function listLocalQuestions(first: CheckResult, model: Model): Question[] {
   if (!first.exact || first.faults.length > 0) return [];
   const asked = first.claims.filter((claim) => isWithoutTrace(claim, first)).map(({ name }) => name);
-  const variants = languageOf(model).localVariants?.(model, asked);
+  const variants = localVariants(model, asked);
   if (variants === undefined || variants.joined.length === 0) return [];
   const claims = [...new Set(variants.joined.map(({ claim }) => claim))];
   const engine = isTiny(first) && !first.reduction ? "reference" : first.engine.name;

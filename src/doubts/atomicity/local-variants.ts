@@ -1,7 +1,9 @@
 import { cached } from "../../base/cached.js";
 import { editsOf, placeOf } from "../../base/joined-code.js";
 import { present } from "../../base/present.js";
-import type { JoinedLocal, LocalVariants } from "../../engine/language.js";
+import type { Span } from "../../base/source.js";
+import type { CrashRepair } from "../../engine/crash-caveat.js";
+import type { Outline } from "../../engine/outline.js";
 import { insertion } from "../../steps/errors/fixes.js";
 import { statementsOf } from "../../steps/findings/ending.js";
 import { isAmong } from "../../steps/memory/accesses.js";
@@ -12,11 +14,28 @@ import { findRecursiveReads, labelAt, programExprsOf, stepNameOf } from "../../s
 import type { Model } from "../../steps/model.js";
 import { readsOf } from "../../steps/reduce/live-locals.js";
 import type { Expr } from "../../typed/ir/ir.js";
-import { unusedName } from "../crashes/repairs.js";
-import { addLabels } from "../late-waits/wait-repairs.js";
+import { addLabels, unusedName } from "../shared/steps/add-labels.js";
 import { asVariant, isLiveness } from "../shared/steps/joined-steps.js";
 import { findPauses, findWatchedBySteps, type PauseAtLocal } from "./watched-locals.js";
 
+/** A local that changes together with an access. A label before `span` would let the claim see the state between. */
+export interface JoinedLocal {
+  /** `deadlock` also stands for the assertions and errors of steps. */
+  readonly claim: string;
+  readonly local: string;
+  readonly step: string;
+  readonly span: Span;
+}
+
+export interface LocalVariants {
+  readonly joined: readonly JoinedLocal[];
+  /** Parts the steps without new labels, so that `at` and fairness keep their meaning. */
+  split(joined: readonly JoinedLocal[]): Outline;
+  /** The model is undefined if the spec would have errors with the labels. */
+  label(joined: readonly JoinedLocal[]): { readonly model: Outline | undefined; readonly repair: CrashRepair };
+}
+
+/** Returns undefined for a model without `memory`. */
 export function localVariants(model: Model, claims: readonly string[]): LocalVariants | undefined {
   if (model.memory === undefined || model.tree.skipsFinerSteps) return undefined;
   const { original, settings } = model.memory;

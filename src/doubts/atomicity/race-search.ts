@@ -1,8 +1,7 @@
-import type { CheckVariant } from "../../check/further/variant-search.js";
-import { type SimulateOptions, simulate } from "../../check/simulate.js";
-import type { SizedModel } from "../../engine/language.js";
 import type { RemarkEvidence } from "../../engine/remark.js";
+import type { CheckVariant, QuestionContext } from "../../engine/remarks/doubt.js";
 import type { CheckResult, EngineUsed, Trace, TraceStep } from "../../engine/result.js";
+import type { SizedModel } from "./split-variants.js";
 
 /** A failure of one claim, or of an assertion. */
 export interface Race extends Pick<RemarkEvidence, "claims" | "faults"> {
@@ -12,9 +11,6 @@ export interface Race extends Pick<RemarkEvidence, "claims" | "faults"> {
   /** The work of the search that found it. */
   readonly work: number;
 }
-
-/** Returns what is left of the caller's limits. */
-export type Limits = () => Pick<SimulateOptions, "signal" | "seconds">;
 
 type EngineName = EngineUsed["name"];
 
@@ -42,15 +38,15 @@ export class RaceSearch {
   #isCutOff = false;
   /** True if the first model was too large for such a search. All further ones get only random walks. */
   isWalking = false;
-  readonly #limits: Limits;
+  readonly #context: QuestionContext;
   readonly #check: CheckVariant;
   readonly #engine: EngineName;
   #isTiny: boolean;
   #left = BUDGET;
   #latestWork = 0;
 
-  constructor(check: CheckVariant, first: CheckResult, limits: Limits) {
-    this.#limits = limits;
+  constructor(check: CheckVariant, first: CheckResult, context: QuestionContext) {
+    this.#context = context;
     this.#check = check;
     this.#engine = first.engine.name;
     this.#isTiny = isTiny(first);
@@ -97,15 +93,16 @@ export class RaceSearch {
   }
 
   async #walk({ model, size }: SizedModel, claims: readonly string[], mayContinue: boolean): Promise<RemarkEvidence> {
-    const limits = this.#limits();
-    if (limits.signal?.aborted || (limits.seconds ?? Infinity) <= 0) return { claims: [], faults: [] };
+    const { signal, simulate } = this.#context;
+    const seconds = this.#context.secondsLeft();
+    if (signal?.aborted || (seconds ?? Infinity) <= 0) return { claims: [], faults: [] };
     const engine = this.#engine;
     const work = WORK[engine];
     const walks = { runs: Infinity, steps: STEPS_PER_WALK, maxWork: WORK_OF_WALKS / work.state, mix: true };
     // To shorten a trace would take several times as long as to find it.
     const found = await simulate(model, {
-      ...limits,
       ...walks,
+      seconds,
       claims,
       engine,
       isEndedByViolation: !mayContinue,

@@ -1,5 +1,7 @@
 import { present } from "../../base/present.js";
-import type { CoarseStep, MachineModel, SizedModel, SplitVariants } from "../../engine/language.js";
+import type { Span } from "../../base/source.js";
+import type { CrashRepair } from "../../engine/crash-caveat.js";
+import type { Outline } from "../../engine/outline.js";
 import { compileTree } from "../../steps/compile.js";
 import { insertion } from "../../steps/errors/fixes.js";
 import { statementsOf } from "../../steps/findings/ending.js";
@@ -26,6 +28,40 @@ interface PlacedStep extends CoarseStep {
 /** In expressions. To split a step and to search its parts takes time that is quadratic in its size. */
 const MAX_STEP_SIZE = 500;
 
+/** A step with several accesses of shared cells. */
+export interface CoarseStep {
+  /** As written after `atomic`. The copies of a procedure's label share it. */
+  readonly name: string;
+  readonly process: string;
+  readonly label: string;
+  readonly span: Span;
+}
+
+/** The variants of a model in which each access of some of its `steps` is a step. */
+export interface SplitVariants {
+  readonly claims: readonly string[];
+  readonly steps: readonly CoarseStep[];
+  /** The variant allows deadlock, and tests invariants only where `flushed` holds. Undefined if it is refused. */
+  split(steps: readonly CoarseStep[]): SizedModel | undefined;
+  /** Returns undefined if the spec would have errors. */
+  write(steps: readonly CoarseStep[], failing: string | undefined, hasDeadlock?: boolean): MachineModel | undefined;
+}
+
+/** A `model` declaration with `memory sequential`. The edits append its text to the spec. */
+export interface MachineModel extends SizedModel, Pick<CrashRepair, "edits"> {
+  readonly name: string;
+  readonly text: string;
+  /** The name of an equal model that the spec has already. */
+  readonly twin: string | undefined;
+}
+
+export interface SizedModel {
+  readonly model: Outline;
+  /** The number of expressions in its steps, with which the work of compiling grows. */
+  readonly size: number;
+}
+
+/** Returns undefined if the text rules out that these claims, or an assertion, hold by an unintended atomic step. */
 export function splitVariants(given: Model, holding: readonly string[]): SplitVariants | undefined {
   if (given.memory !== undefined || given.tree.skipsFinerSteps || !isProgram(given)) return undefined;
   const claims = given.claims.filter((each) => holding.includes(each.name) && isPlainInvariant(each, given));

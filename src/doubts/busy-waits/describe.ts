@@ -2,12 +2,11 @@ import { present } from "../../base/present.js";
 import { claimResult } from "../../check/outcome/claim-outcome.js";
 import { describeActor, traceOf } from "../../check/outcome/trace.js";
 import type { Engine } from "../../engine/engine.js";
-import type { BusyWaitVariant, WaitLoop } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { AlgorithmProcess, Trace, TraceStep, Wait } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import type { PathState } from "../../search/path.js";
+import type { BusyWaitVariant, ModelKind, WaitLoop } from "./variant.js";
 
 /** A process that takes more steps without repeating a state counts as looping through them. */
 const MAX_STEPS = 200;
@@ -17,8 +16,8 @@ const REASON = "no step can change a shared variable again";
 const NO_END = { steps: "no `done when` condition allows stopping there", tla: "the algorithm has not terminated" };
 
 /** Makes the remarks for a trace that breaks the claim of a variant. */
-export function describeHang<S>(engine: Engine<S>, found: Trace, variant: BusyWaitVariant): Remark[] {
-  if (variant.purpose !== "exits") return [describeBusyWait(engine, found, variant.mayIdle)];
+export function describeHang<S>(engine: Engine<S>, found: Trace, variant: BusyWaitVariant, kind: ModelKind): Remark[] {
+  if (variant.purpose !== "exits") return [describeBusyWait(engine, found, kind, variant.mayIdle)];
   const branches = engine.branches(engine.stateOf(present(found.states.at(-1)).values), true);
   const running = branches.map(({ step }) => nameOf({ ...step, ...step.written }));
   const stuck = variant.loops.filter(({ steps }) => steps.some((name) => running.includes(name)));
@@ -35,7 +34,7 @@ function nameOf({ name, from }: Pick<TraceStep, "name" | "from">): string {
 }
 
 /** Makes the remark for a trace that ends in a deadlock of busy waits. It goes on until each process is in its loop. */
-function describeBusyWait<S>(engine: Engine<S>, found: Trace, mayIdle = false): Remark {
+function describeBusyWait<S>(engine: Engine<S>, found: Trace, kind: ModelKind, mayIdle = false): Remark {
   const path: PathState<S>[] = [{ state: engine.stateOf(present(found.states.at(-1)).values), branch: 0 }];
   const last = (): PathState<S> => present(path.at(-1));
   const loops = new Map<string, readonly TraceStep[]>();
@@ -45,8 +44,13 @@ function describeBusyWait<S>(engine: Engine<S>, found: Trace, mayIdle = false): 
     if (loop.length > 0) loops.set(actor, loop);
     if (loops.size > MAX_NAMED && loop[0]?.kind === "action" && !loop[0].process) break;
   }
+  if (kind === "renumbered") {
+    const cause = `after renumbering, ${describeLoops(loops)} for ever`;
+    const message = `busy waiting may hide a deadlock: ${cause}, but no real trace was found`;
+    return remarkOn("possible busy wait", { claims: ["deadlock"], span: NO_PLACE, message });
+  }
   const trace = { ...found, states: [...found.states, ...traceOf(engine, path).states.slice(1)] };
-  const language = languageOf(engine.model).name;
+  const language = engine.model.language?.name ?? "steps";
   const waits = engine.blocked(last().state).flatMap((wait): Wait[] => {
     // The other actions of a translation belong to labels at which no process is.
     if (language === "tla" && wait.process === undefined) return [];

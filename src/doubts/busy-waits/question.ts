@@ -1,15 +1,13 @@
 import { present } from "../../base/present.js";
-import type { Amendment, CheckVariant, Question, VariantOptions } from "../../check/further/variant-search.js";
-import type { InternalOptions } from "../../check/options.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
-import { isCutByCaller, withUnfinished } from "../../check/outcome/unfinished.js";
-import type { BusyWaitVariant, WaitLoop } from "../../engine/language.js";
+import { withUnfinished } from "../../check/outcome/unfinished.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Amendment, CheckVariant, Question, QuestionContext, VariantOptions } from "../../engine/remarks/doubt.js";
 import type { CheckResult, ClaimResult, Counts, Cut } from "../../engine/result.js";
-import { engineFactoryOf, isStepsModel, languageOf } from "../../languages.js";
 import { describeHang, describeOpenLoop } from "./describe.js";
+import type { BusyWaitAnalysis, BusyWaitVariant, ModelKind, WaitLoop } from "./variant.js";
 import { walkToBusyWait } from "./walks.js";
 
 /*
@@ -27,17 +25,20 @@ const MAX_INTERPRETED_STATES = 200;
 const SEARCH = "the search for a deadlock of busy waits";
 const PARTIAL = "only some states were searched for a deadlock of busy waits";
 
-/** @param isEndless true if no search of the model or of a variant can show that its loops end */
 export function listBusyWaitQuestions(
+  analysis: BusyWaitAnalysis,
   first: CheckResult,
   model: Outline,
-  options: InternalOptions,
-  isEndless = false,
+  context: QuestionContext,
+  kind: ModelKind = "real",
 ): Question[] {
+  const isEndless = kind === "endless";
   const hasNoStandstill = first.exact && first.standstill === "none";
-  const variants = listVariants(first, model).filter(({ needsStandstill }) => !(needsStandstill && hasNoStandstill));
+  const variants = listVariants(analysis, first, model).filter(
+    ({ needsStandstill }) => !(needsStandstill && hasNoStandstill),
+  );
   if (variants.length === 0) return [];
-  const alternative = isStepsModel(model) ? ", or claim that the goal is `always possible`" : "";
+  const alternative = first.language !== "tla" ? ", or claim that the goal is `always possible`" : "";
   const message = `${PARTIAL}: check a smaller model too${alternative}`;
   const note = remarkOn("busy wait undecided", { claims: ["deadlock"], span: NO_PLACE, message });
   const caveats = variants.flatMap(({ purpose, loops }) =>
@@ -50,12 +51,12 @@ export function listBusyWaitQuestions(
     let isOpen = caveats.length > 0;
     let isTooLarge = false;
     for (const asked of variants.filter(({ purpose }) => !isEndless || purpose !== "exits")) {
-      const { claim, cut }: Decision = isTooLarge ? {} : await decide(asked, first, check);
+      const { claim, cut }: Decision = isTooLarge ? {} : await decide(asked, first, check, analysis);
       if (claim !== undefined && claim.status !== "fails") continue;
-      const engine = engineFactoryOf(model)(asked.model, []);
+      const engine = context.engineOf(asked.model);
       const trace = claim?.trace ?? walkToBusyWait(engine, first.counts);
-      const remarks = trace === undefined ? [] : describeHang(engine, trace, asked);
-      if (isCutByCaller(cut, options)) return (result) => unfinished(withRemarks(result, remarks));
+      const remarks = trace === undefined ? [] : describeHang(engine, trace, asked, kind);
+      if (context.isCutByCaller(cut)) return (result) => unfinished(withRemarks(result, remarks));
       if (trace !== undefined) return (result) => withRemarks(result, remarks);
       isOpen ||= asked.loops.length > 0;
       isTooLarge ||= cut !== undefined;
@@ -66,11 +67,11 @@ export function listBusyWaitQuestions(
 }
 
 /** A loop needs no caveat if the check includes its property. */
-export function listVariants(first: CheckResult, model: Outline): BusyWaitVariant[] {
+export function listVariants(analysis: BusyWaitAnalysis, first: CheckResult, model: Outline): BusyWaitVariant[] {
   const variants: BusyWaitVariant[] = [];
   const isChecked = ({ property }: WaitLoop): boolean =>
     first.claims.some(({ name, status }) => name === property.name && status !== "not selected");
-  for (let each = isAsked(first) ? languageOf(model).busyWaitVariant?.(model) : undefined; each; each = each.next) {
+  for (let each = isAsked(first) ? analysis.variantOf(model) : undefined; each; each = each.next) {
     const loops = each.loops.filter((loop) => !isChecked(loop));
     if (loops.length > 0 || each.purpose !== "exits") variants.push({ ...each, loops });
   }
@@ -111,6 +112,7 @@ async function decide(
   { model, hasWaitLoop, premise, purpose }: BusyWaitVariant,
   first: CheckResult,
   check: CheckVariant,
+  analysis: BusyWaitAnalysis,
 ): Promise<Decision> {
   const maxStates = hasWaitLoop ? MAX_STATES : MAX_STATES_WITHOUT_WAIT_LOOP;
   const { standstill } = first;
@@ -120,11 +122,11 @@ async function decide(
   const { name } = present(model.claims[0]);
   // As in any deadlock, a crash is no way out.
   const hasCrashes = model.processes?.some(({ mayCrash }) => mayCrash);
-  const variant = hasCrashes ? languageOf(model).crashVariant?.(model, "possible only by crash") : undefined;
+  const variant = hasCrashes ? analysis.withEndOfCrashes?.(model) : undefined;
   const names = premise === undefined ? [name] : [name, premise];
   const { claims, exact, cut, faults } = await check(variant?.model ?? model, names, { ...options, reduce: false });
   const claim = claims.find((each) => each.name === name);
-  if (claim?.status === "fails") return { claim: variant?.restate?.(claim) ?? claim };
+  if (claim?.status === "fails") return { claim: variant?.restate(claim) ?? claim };
   if (claims.some((each) => each.name === premise && !isGranted(each))) return { cut };
   return exact && cut === undefined && faults.length === 0 ? { claim } : { cut };
 }

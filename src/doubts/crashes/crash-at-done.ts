@@ -1,5 +1,4 @@
 import { present } from "../../base/present.js";
-import type { CrashVariant } from "../../engine/language.js";
 import type { Model } from "../../steps/model.js";
 import { withCrashChanged } from "../../typed/ir/crashes.js";
 import type { Block, Expr, Process, Type } from "../../typed/ir/ir.js";
@@ -7,6 +6,7 @@ import { replaceExprs } from "../../typed/ir/replace.js";
 import { hasPart, withParts } from "../../typed/ir/visit.js";
 import { findEndingProcesses } from "./exits.js";
 import { lastLabelRepair } from "./repairs.js";
+import type { CrashVariant } from "./variants.js";
 
 /*
  * Lets processes crash after their last statement. `done` becomes an ordinary label whose only step is the crash. A new

@@ -1,12 +1,12 @@
-import { type Amendment, type Question, undecidedIn } from "../../check/further/variant-search.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
 import type { CrashCaveatKind } from "../../engine/crash-caveat.js";
-import type { CrashVariant } from "../../engine/language.js";
-import type { Outline } from "../../engine/outline.js";
 import { type Caveat, withRemarks } from "../../engine/remark.js";
+import type { Amendment, Doubt, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult, ClaimResult, FaultResult, TraceStep } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
+import type { Model } from "../../steps/model.js";
+import { undecidedIn } from "../shared/claims.js";
+import { type CrashVariant, crashVariant } from "./variants.js";
 
 /*
  * A claim can hold only because of a rule of `on crash`. So the claims that hold are checked again, in variants of the
@@ -20,8 +20,10 @@ const SUBJECTS: readonly (readonly [CrashCaveatKind, (claim: ClaimResult) => boo
   ["reachable only by crash", (claim) => claim.kind === "reachable" && stepsOf(claim).some(({ isCrash }) => isCrash)],
 ];
 
-export function listCrashQuestions(result: CheckResult, model: Outline): Question[] {
-  if (!model.processes?.some(({ mayCrash }) => mayCrash)) return [];
+export const crashes: Doubt<Model> = { questions: listCrashQuestions };
+
+function listCrashQuestions(result: CheckResult, model: Model): Question[] {
+  if (!model.processes.some(({ mayCrash }) => mayCrash)) return [];
   return listQuestions(result, model).map((question) => {
     const { variant, claims } = question;
     const supported = claims.filter((name) => !variant.excluded?.claims.includes(name));
@@ -40,13 +42,13 @@ function add(caveat: Caveat | undefined): Amendment {
   };
 }
 
-function listQuestions(result: CheckResult, model: Outline): CrashQuestion[] {
+function listQuestions(result: CheckResult, model: Model): CrashQuestion[] {
   return SUBJECTS.flatMap(([kind, isSubject]) => {
     // A part of the states cannot show that only a crash leads to a goal.
     const isAsked = (claim: ClaimResult): boolean =>
       result.exact ? isGranted(claim) : kind === "crash at done" && (isGranted(claim) || claim.status === "undecided");
     const claims = result.claims.filter((claim) => isAsked(claim) && isSubject(claim)).map(({ name }) => name);
-    const variant = claims.length === 0 ? undefined : languageOf(model).crashVariant?.(model, kind);
+    const variant = claims.length === 0 ? undefined : crashVariant(model, kind);
     return variant === undefined ? [] : { kind, variant, claims, faults: result.faults };
   });
 }

@@ -4,8 +4,9 @@ import { type CrashEdit, editFiles, spanBefore } from "../../engine/crash-caveat
 import { expressionText } from "../../engine/datum-text.js";
 import type { Caveat } from "../../engine/remark.js";
 import type { ClaimResult, FaultResult } from "../../engine/result.js";
-import { type Problem, type ProofInput, ProofRefused } from "../../prove/problem.js";
+import { type ProofInput, ProofRefused } from "../../prove/problem.js";
 import type { ClaimProof, ProofResult, ProofVerdict } from "../../prove/result.js";
+import type { ProvedClaims, SecondProof } from "../../prove/second-proof.js";
 import type { Model } from "../../steps/model.js";
 import { findSharingRefinements } from "./crash-at-done.js";
 import { stepsOf } from "./doubt.js";
@@ -17,28 +18,20 @@ import { lastLabelOf, lastLabelRepair } from "./repairs.js";
  * states or sizes. So this is a second proof, of the text with the repair that the caveat proposes.
  */
 
-/** The seconds of work that the second proof may take beyond the work of the first. */
-export const SPARE_CRASH_WORK = 10;
+export const crashAtDone: SecondProof = {
+  activity: "trying a crash after the last statement",
+  appliesTo: (model) => findEndingProcesses(model).length > 0,
+  leaveOpen: (proved) => undecidedCaveat(proved, "the proof with a last label was stopped"),
+  answer: findCrashCaveat,
+};
 
-export interface ProvedClaims {
-  /** The spec as written. */
-  readonly model: Model;
-  /** The spec, followed by the lemmas of its proof. */
-  readonly problem: Problem;
-  readonly claims: readonly string[];
-}
-
-export function mayHaveCrashCaveat(model: Model): boolean {
-  return findEndingProcesses(model).length > 0;
-}
-
-export function undecidedCaveat({ model, claims }: ProvedClaims, reason: string): Caveat {
+function undecidedCaveat({ model, claims }: ProvedClaims, reason: string): Caveat {
   const repair = lastLabelRepair(findEndingProcesses(model), model);
   return { code: "crash at done", claims: [], faults: [], undecided: { claims, reason }, repair };
 }
 
 /** Returns undefined if the claims are also proved with that crash. */
-export async function findCrashCaveat(
+async function findCrashCaveat(
   proved: ProvedClaims,
   prove: (input: ProofInput) => Promise<ProofResult>,
 ): Promise<Caveat | undefined> {

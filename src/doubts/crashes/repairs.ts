@@ -8,6 +8,7 @@ import type * as ast from "../../steps/syntax/ast.js";
 import { levelsOf } from "../../steps/syntax/progress.js";
 import { scan } from "../../steps/syntax/tokens.js";
 import { declarationsOf, expressionsIn } from "../../steps/syntax/visit.js";
+import { unusedName } from "../shared/steps/add-labels.js";
 import { type EndingProcess, isInProgressBlock } from "./exits.js";
 
 /** Gives processes a last label at which they can crash, and which counts as `done` wherever the spec tests that. */
@@ -103,14 +104,6 @@ export function stopCrashesRepair({ source, tree }: Model): CrashRepair {
       `Then begin ${crashes.length > 1 ? "each " : ""}\`on crash\` with \`${guard}\`.`,
     edits: inTextOrder([...guards, insert(source.text.trimEnd().length, `\n\n${variable}\n${action}`)]),
   };
-}
-
-export function unusedName(wanted: string, source: Source): string {
-  const texts = [source.text, ...source.others.map((file) => file.source.text)];
-  const words = new Set(texts.flatMap((text) => scan(text).tokens).map(({ text }) => text));
-  let name = wanted;
-  for (let number = 2; words.has(name); number++) name = `${wanted}${number}`;
-  return name;
 }
 
 function insert(offset: number, text: string): CrashEdit {

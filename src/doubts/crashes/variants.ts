@@ -1,19 +1,30 @@
-import type { CrashCaveatKind } from "../../engine/crash-caveat.js";
-import type { CrashVariant } from "../../engine/language.js";
-import type { Trace, TraceStep } from "../../engine/result.js";
-import { recordAccesses } from "../../engine/step-accesses.js";
+import type { CrashCaveatKind, CrashRepair } from "../../engine/crash-caveat.js";
+import type { Outline } from "../../engine/outline.js";
+import type { ClaimResult, TraceStep } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
-import { withCrashChanged, withoutCrash } from "../../typed/ir/crashes.js";
-import type { Action, Expr, Statement, Variable } from "../../typed/ir/ir.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
+import { withEndOfCrashes } from "../shared/steps/end-of-crashes.js";
 import { withCrashAtDone } from "./crash-at-done.js";
 import { stopCrashesRepair } from "./repairs.js";
 
+/** A model with other rules for crashes, and with the claims and the text of the original. */
+export interface CrashVariant {
+  readonly model: Outline;
+  /** The claims that must not be checked in it, and the reason as a clause. */
+  readonly excluded?: { readonly claims: readonly string[]; readonly reason: string };
+  /** Removes from a failure the parts that the text does not have. */
+  restate?(claim: ClaimResult): ClaimResult;
+  /** @param steps those of all counterexamples */
+  repair?(steps: readonly TraceStep[]): CrashRepair;
+}
+
+/** For a model with crashes, returns one in which the claims with such a caveat fail; undefined if none can. */
 export function crashVariant(model: Model, kind: CrashCaveatKind): CrashVariant | undefined {
   switch (kind) {
     case "crash at done":
       return withCrashAtDone(model);
     case "possible only by crash":
-      return withEndOfCrashes(model);
+      return { ...withEndOfCrashes(model), repair: () => stopCrashesRepair(model) };
     case "reachable only by crash":
       return { model: withoutCrashes(model) };
   }
@@ -25,51 +36,4 @@ function withoutCrashes(model: Model): Model {
     labels: process.labels.map((label) => ({ ...label, body: withoutCrash(label.body) })),
   }));
   return { ...model, processes };
-}
-
-/** The name of the added variable and action. No name of a spec has a blank. */
-const ADDED = "may crash";
-
-/**
- * Adds an action that turns all crashes off for ever. Each state then has a copy from which only paths without a crash
- * lead on. Removing `on crash` would not do: it also removes the states that follow a crash.
- */
-function withEndOfCrashes(original: Model): CrashVariant {
-  const { span } = original.tree.spec.name;
-  const node = { type: { kind: "bool" }, span } as const;
-  const literal = (value: boolean): Expr => ({ kind: "literal", ...node, value });
-  const slot = original.variables.length;
-  const variable: Variable = { name: ADDED, doc: undefined, role: { kind: "variable" }, ...node };
-  const initial = { kind: "value", value: literal(true) } as const;
-  const guard: Statement = { kind: "when", span, condition: { kind: "variable", ...node, slot } };
-  const body: Statement[] = [guard, { kind: "assign", span, slot, path: [], value: literal(false) }];
-  const action: Action = { name: ADDED, doc: undefined, says: undefined, fairness: "none", parameters: [], body, span };
-  const model: Model = {
-    ...original,
-    variables: [...original.variables, variable],
-    initialisations: [...original.initialisations, { slot, initial, parameter: undefined, span }],
-    actions: [...original.actions, action],
-    steppers: [...original.steppers, { kind: "action", action: original.actions.length }],
-    processes: original.processes.map((process) => withCrashChanged(process, (crash) => [guard, ...crash])),
-  };
-  return {
-    model,
-    restate: (claim) => ({ ...claim, reason: undefined, trace: claim.trace && withoutAdded(claim.trace) }),
-    repair: () => stopCrashesRepair(original),
-  };
-}
-
-function withoutAdded(trace: Trace): Trace {
-  const own = trace.states.filter(({ step }) => step?.name !== ADDED);
-  const states = own.map((state) => ({
-    ...state,
-    step: state.step && withoutAddedRead(state.step),
-    values: state.values.slice(0, -1),
-  }));
-  return { ...trace, variables: trace.variables.slice(0, -1), states };
-}
-
-function withoutAddedRead({ effects = [], accesses = [], ...step }: TraceStep): TraceStep {
-  const all = accesses.map((access, at) => [access, effects[at]] as const);
-  return { ...step, ...recordAccesses(all.filter(([{ variable }]) => variable !== ADDED)) };
 }

@@ -1,18 +1,32 @@
+import type { Span } from "../../base/source.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
-import { languageOf } from "../../languages.js";
+
+export interface PropertyPart {
+  readonly about: "first state" | "first step" | "all steps" | "behaviour";
+  /** Present if it is only the left side of a conjunct with `=>`. */
+  readonly isPremise?: true;
+  /** True if it and all other parts are conjuncts of the specification. */
+  readonly isAssumed?: boolean;
+  /** True if it could define the initial states, like `x = 0` and unlike `x < 2`. */
+  readonly mayGiveValues?: boolean;
+  readonly span: Span;
+}
 
 /**
  * Reports the first conjunct without a temporal operator of each property, except the omitted ones. Also reports a
  * property that the specification assumes.
  */
-export function findBareConjuncts(model: Outline, omitted: readonly { readonly name: string }[]): Remark[] {
-  const language = languageOf(model);
-  const invariant = language.name === "tla" ? "an `INVARIANT`" : "an `invariant`";
+export function findBareConjuncts(
+  model: Outline,
+  omitted: readonly { readonly name: string }[],
+  partsOf: (name: string) => readonly PropertyPart[],
+): Remark[] {
+  const invariant = model.language?.name === "tla" ? "an `INVARIANT`" : "an `invariant`";
   const names = new Set(model.claims.map(({ name }) => name));
   for (const { name } of omitted) names.delete(name);
   return [...names].flatMap((name) => {
-    const parts = language.partsOfProperty?.(model.reduction?.original ?? model, name) ?? [];
+    const parts = partsOf(name);
     if (parts[0]?.isAssumed) {
       const message = `${name} is assumed: it only repeats the fairness of the specification, so it cannot fail`;
       return remarkOn("property assumed", { claims: [name], span: parts[0].span, message });

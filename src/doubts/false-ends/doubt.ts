@@ -1,12 +1,11 @@
-import type { Amendment, Question, VariantOptions } from "../../check/further/variant-search.js";
-import type { InternalOptions } from "../../check/options.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
-import { simulate } from "../../check/simulate.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Amendment, Doubt, Question, QuestionContext, VariantOptions } from "../../engine/remarks/doubt.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
+import type { Model } from "../../steps/model.js";
+import { endVariant } from "./false-ends.js";
 
 /* Looks for a stop that is allowed only because all processes are done, although `done when` is false. */
 
@@ -24,10 +23,15 @@ const UNDECIDED = remarkOn("end undecided", {
   message: "only some states were searched for an end at which `done when` is false",
 });
 
-export function listEndQuestions(first: CheckResult, model: Outline, options: InternalOptions): Question[] {
+export const falseEnds: Doubt<Model> = {
+  questions: listEndQuestions,
+  inProof: { needsCheck: (_, proved) => proved.some(({ name }) => name === "deadlock") },
+};
+
+function listEndQuestions(first: CheckResult, model: Model, context: QuestionContext): Question[] {
   const deadlock = first.claims.find(({ kind }) => kind === "deadlock");
   const isAsked = deadlock && (first.exact ? isGranted(deadlock) : deadlock.status === "undecided");
-  const variant = isAsked && first.faults.length === 0 ? languageOf(model).endVariant?.(model) : undefined;
+  const variant = isAsked && first.faults.length === 0 ? endVariant(model) : undefined;
   if (variant === undefined) return [];
   const { span, repair } = variant;
   const undecided: Amendment = (result) => withRemarks(result, first.exact ? [UNDECIDED] : []);
@@ -35,7 +39,7 @@ export function listEndQuestions(first: CheckResult, model: Outline, options: In
     const searched = await check(variant.model, [], optionsFor(first));
     if (searched.status === "holds") return (result) => result;
     const isOpen = first.exact && searched.status === "incomplete";
-    const found = isOpen ? await walkToEnd(variant.model, first, options) : searched;
+    const found = isOpen ? await walkToEnd(variant.model, first, context) : searched;
     const claims = found.claims.filter(isEnd);
     const faults = found.faults.filter(({ during }) => first.exact && during === "done when");
     if (claims.length + faults.length === 0) return undecided;
@@ -46,10 +50,10 @@ export function listEndQuestions(first: CheckResult, model: Outline, options: In
   return [{ name: "ends", leaveOpen: () => undecided, answer }];
 }
 
-function walkToEnd(variant: Outline, { counts, engine }: CheckResult, { signal }: InternalOptions) {
+function walkToEnd(variant: Outline, { counts, engine }: CheckResult, { simulate }: QuestionContext) {
   const steps = WALKS.depths * counts.depth;
   const runs = Math.min(WALKS.runs, Math.ceil((LARGE.share * counts.steps) / steps));
-  const limits = { runs, steps, signal, isEndedByViolation: true };
+  const limits = { runs, steps, isEndedByViolation: true };
   return simulate(variant, { ...limits, claims: [], engine: engine.name, described: "failures" });
 }
 

@@ -1,6 +1,9 @@
 import { present } from "../../base/present.js";
-import type { EndVariant } from "../../engine/language.js";
+import type { Span } from "../../base/source.js";
+import type { CrashRepair } from "../../engine/crash-caveat.js";
+import type { Outline } from "../../engine/outline.js";
 import { asWritten, type Model } from "../../steps/model.js";
+import { toOneLine } from "../../steps/quote.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Action, Block, Expr, Process } from "../../typed/ir/ir.js";
 import { blocksOf } from "../../typed/ir/visit.js";
@@ -9,6 +12,16 @@ import { blocksOf } from "../../typed/ir/visit.js";
 
 const NAME = "Finished";
 
+/** A model with the steps of the original. Each stop at which its `done when` is false is a deadlock. */
+export interface EndVariant {
+  readonly model: Outline;
+  /** Of the `done when`. */
+  readonly span: Span;
+  /** Adds a claim that forbids such a stop. */
+  readonly repair: CrashRepair;
+}
+
+/** Returns undefined if the text rules out a false end. */
 export function endVariant(model: Model): EndVariant | undefined {
   const written = asWritten(model);
   const { processes, done, source } = written;
@@ -65,8 +78,4 @@ function allDoneText({ name, parameter, set }: Process, { source }: Model): stri
 function disabledText({ name, parameters }: Action): string {
   const any = parameters.flatMap(({ patterns }) => patterns.map(() => "_"));
   return `not enabled ${name}${any.length === 0 ? "" : `(${any.join(", ")})`}`;
-}
-
-export function toOneLine(code: string): string {
-  return code.replace(/("(?:\\.|[^"\\])*")|(?:\s|\/\/.*)+/g, (_, literal?: string) => literal ?? " ");
 }

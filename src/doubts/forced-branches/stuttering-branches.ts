@@ -26,6 +26,7 @@ interface Choice {
   readonly groups: Set<number>;
 }
 
+/** Returns the stuttering branches that counterexamples choose under `FairChoices.unforced`. */
 export function findForcedBranches(model: Model, failed: readonly Pick<ClaimResult, "name" | "trace">[]): Finding[] {
   // The copies of a label have the same place.
   const byPlace = new Map<number, { readonly choice: Choice; readonly claims: Set<string> }>();

@@ -1,12 +1,14 @@
-import type { LateWait, WaitRepair } from "../../base/late-wait.js";
+import type { LateWait } from "../../base/late-wait.js";
 import { present } from "../../base/present.js";
-import type { Amendment, CheckVariant, Question } from "../../check/further/variant-search.js";
 import { isFromLasso } from "../../check/outcome/trace.js";
-import type { Outline } from "../../engine/outline.js";
-import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
-import { languageOf } from "../../languages.js";
-import { NEEDS_CHANGES, type Trial, tryLabels } from "../calls/doubt.js";
+import { hasRemark, type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Amendment, CheckVariant, Doubt, Question } from "../../engine/remarks/doubt.js";
+import type { Wait } from "../../engine/result.js";
+import type { Model } from "../../steps/model.js";
+import { listAskedClaims, withoutOpenRemarks } from "../shared/claims.js";
 import { withoutNeedlessLabels } from "../shared/needed-labels.js";
+import { NEEDS_CHANGES, type Trial, tryLabels } from "../shared/steps/label-trial.js";
+import { lateWaitsOf, repairWaits, type WaitRepair } from "./wait-repairs.js";
 
 /*
  * A step that cannot pass its wait has no effect, whereas a program has done all that precedes the wait. So the claims
@@ -21,13 +23,22 @@ interface Attempt extends Trial {
 const PREMISE = "with a label before the wait";
 const ALTERNATIVE = "Only if the real system tests and writes atomically, move the wait before the write instead.";
 
-export function listLateWaits(model: Outline): readonly LateWait[] {
-  return languageOf(model).lateWaits?.(model) ?? [];
-}
+export const lateWaits: Doubt<Model> = {
+  questions: (first, model) => listWaitQuestions(model, listAskedClaims(first), first.exact),
+  adviseOnWaits,
+  inProof: {
+    needsCheck: (model) => lateWaitsOf(model).length > 0,
+    afterCheck(found, model, unrefuted) {
+      const result = hasRemark(found, "wait after write undecided") ? withoutOpenRemarks(found) : found;
+      if (result.exact || hasRemark(result, "wait after write")) return result;
+      return withRemarks(result, remarksOnUndecidedWaits(lateWaitsOf(model), unrefuted, "that search was cut off"));
+    },
+  },
+};
 
 /** @param isExact false if the search of the model was cut off. Its result then gains only failures */
-export function listWaitQuestions(model: Outline, holding: readonly string[], isExact: boolean): Question[] {
-  const waits = listLateWaits(model);
+function listWaitQuestions(model: Model, holding: readonly string[], isExact: boolean): Question[] {
+  const waits = lateWaitsOf(model);
   // More states cannot break a `reachable`.
   const claims = holding.filter(
     (name) => !model.claims.some((each) => each.name === name && each.kind === "reachable"),
@@ -47,24 +58,20 @@ export function listWaitQuestions(model: Outline, holding: readonly string[], is
   ];
 }
 
-export function remarksOnUndecidedWaits(
-  waits: readonly LateWait[],
-  claims: readonly string[],
-  reason: string,
-): Remark[] {
+function remarksOnUndecidedWaits(waits: readonly LateWait[], claims: readonly string[], reason: string): Remark[] {
   const [first] = waits;
   if (first === undefined || claims.length === 0) return [];
   const message = `${first.cause}. It is not known whether a label between them would change the verdict: ${reason}`;
   return [remarkOn("wait after write undecided", { claims, span: first.span, message })];
 }
 
-async function examineWaits(model: Outline, claims: readonly string[], check: CheckVariant): Promise<Remark[]> {
-  const repairOf = (waits: readonly LateWait[]) => languageOf(model).repairWaits?.(model, waits);
+async function examineWaits(model: Model, claims: readonly string[], check: CheckVariant): Promise<Remark[]> {
+  const repairOf = (waits: readonly LateWait[]) => repairWaits(model, waits);
   const attempt = async (waits: readonly LateWait[], names: readonly string[], search = check) => {
     const repair = waits.length === 0 ? undefined : repairOf(waits);
     return repair && { ...withStarvation(await tryLabels({ model, claims: names }, repair, search)), waits, repair };
   };
-  const all = listLateWaits(model);
+  const all = lateWaitsOf(model);
   const isRepairable = (wait: LateWait): boolean => repairOf([wait]) !== undefined;
   const first = (await attempt(all, claims)) ?? (await attempt(all.filter(isRepairable), claims));
   const untried = all.filter((wait) => !first?.waits.includes(wait));
@@ -111,4 +118,14 @@ function notesOn({ outdated, waits }: Attempt): Remark[] {
   const excuse = "perhaps only because an `at` or the fairness lacks that label";
   const message = `${cause}. With a label before each such wait, ${subject} would fail, ${excuse}`;
   return [remarkOn("wait after write may matter", { claims: outdated, span, message })];
+}
+
+/** Proposes the labels of all late waits, because the next check would stop at the others. */
+function adviseOnWaits(model: Model, waits: readonly Wait[]): Remark[] {
+  const blocked = lateWaitsOf(model, waits);
+  const [first] = blocked;
+  if (first === undefined) return [];
+  const rewrite = { advice: "Rewrite the step so that a label can stand between them.", edits: [] };
+  const repair = repairWaits(model, lateWaitsOf(model)) ?? repairWaits(model, blocked) ?? rewrite;
+  return [remarkOn("wait after write", { claims: [], span: first.span, message: first.cause, repair })];
 }

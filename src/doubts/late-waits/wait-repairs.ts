@@ -1,20 +1,18 @@
-import { editsOf, placeOf } from "../../base/joined-code.js";
-import type { LateWait, WaitRepair } from "../../base/late-wait.js";
+import { type AddedLabels, editsOf, placeOf } from "../../base/joined-code.js";
+import type { LateWait } from "../../base/late-wait.js";
 import { isInside } from "../../base/source.js";
-import { applyEdits, spanBefore } from "../../engine/crash-caveat.js";
 import type { Wait } from "../../engine/result.js";
-import { chooseModel } from "../../steps/choose-model.js";
-import { examine } from "../../steps/compile.js";
-import { type Edit, fixOf, replacement } from "../../steps/errors/fixes.js";
-import { RepairWriter } from "../../steps/errors/repairs.js";
 import { statementsOf } from "../../steps/findings/ending.js";
 import type { Model } from "../../steps/model.js";
-import { TypeDescriber } from "../../steps/typing/describe-types.js";
-import { Unifier } from "../../steps/typing/unify.js";
-import { compileWith, parseWith } from "../shared/steps/joined-steps.js";
+import { addLabels } from "../shared/steps/add-labels.js";
 
-const LOST_NAME = "E0511";
+/** The edits also store the names that would be lost at the labels. */
+export interface WaitRepair extends AddedLabels {
+  /** Sentences, with code in backquotes. */
+  readonly advice: string;
+}
 
+/** Returns all, or those at which one of the `blocked` steps waits. */
 export function lateWaitsOf(
   { tree, processes, source, memory }: Model,
   blocked?: readonly Wait[],
@@ -31,6 +29,7 @@ export function lateWaitsOf(
   return (tree.lateWaits ?? []).filter((late) => blocked?.some((wait) => isAt(late, wait)) ?? true);
 }
 
+/** Returns undefined if the spec would have errors. */
 export function repairWaits(model: Model, waits: readonly LateWait[]): WaitRepair | undefined {
   const added = addLabels(editsOf(waits), model);
   if (added === undefined) return undefined;
@@ -40,41 +39,4 @@ export function repairWaits(model: Model, waits: readonly LateWait[]): WaitRepai
     ...added.sentences,
   ];
   return { labels: waits.flatMap(({ labels }) => labels), edits: added.edits, advice: sentences.join(" ") };
-}
-
-/** Also stores the names that would be lost at the labels. Returns undefined if the spec would have errors. */
-export function addLabels(labelling: readonly Edit[], model: Model) {
-  const labelled = compileWith(labelling, model);
-  const storing = labelled ? [] : listStoringFixes(labelling, model);
-  const edits = composeEdits(labelling, editsOf(storing));
-  const repaired = labelled ?? compileWith(edits, model);
-  return repaired && { model: repaired, edits, sentences: storing.map(({ hint }) => `Across a label, ${hint}.`) };
-}
-
-/** Returns the fixes for the names that the edits put out of scope. Their spans are those of the edited text. */
-function listStoringFixes(edits: readonly Edit[], model: Model) {
-  const { spec, file, options } = parseWith(edits, model);
-  if (spec === undefined) return [];
-  const { typed, diagnostics } = examine(chooseModel(spec, file, options), options.read).typed;
-  const writer = new RepairWriter(typed, new TypeDescriber(new Unifier()));
-  return diagnostics.flatMap((each) => {
-    const fix = each.code === LOST_NAME ? fixOf(each) : undefined;
-    return fix === undefined ? [] : [{ hint: each.hint, edits: fix(typed.resolved.source, writer).edits }];
-  });
-}
-
-/** Returns edits of the old text that have the effect of `first` and then `second`. */
-function composeEdits(first: readonly Edit[], second: readonly Edit[]): readonly Edit[] {
-  const rest = new Set(second);
-  let growth = 0;
-  const merged = first.map(({ span, text }) => {
-    const start = span.start + growth;
-    growth += text.length - (span.end - span.start);
-    const inner = [...rest].filter((each) => isInside(each.span, { start, end: start + text.length }));
-    for (const each of inner) rest.delete(each);
-    const local = inner.map((each) => replacement(each.span.start - start, each.span.end - start, each.text));
-    return { span, text: applyEdits(text, local) };
-  });
-  const others = [...rest].map(({ span, text }) => ({ span: spanBefore(first, span), text }));
-  return editsOf([{ edits: merged }, { edits: others }]);
 }

@@ -13,7 +13,7 @@ import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Expr } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 
-/** See `Language.adviceOnViolation`. */
+/** See `Doubt.adviseOnViolation`. */
 export function adviseOnUnfinishedWrites(model: Model, name: string, trace: Trace): readonly string[] {
   return explain(model, name, trace).map(({ advice }) => advice);
 }

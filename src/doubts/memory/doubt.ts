@@ -1,17 +1,34 @@
 import { joinCode, joinList } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import { type Remark, remarkOn } from "../../engine/remark.js";
+import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Doubt } from "../../engine/remarks/doubt.js";
 import { Cells } from "../../steps/memory/cells.js";
 import { programExprsOf, stepNameOf } from "../../steps/memory/refusals/steps.js";
 import type { Model } from "../../steps/model.js";
 import { isInSync } from "../../steps/modules/sync.js";
 import { readsOf } from "../../steps/reduce/live-locals.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
+import { adviseOnUnfinishedWrites, remarksOnUnfinishedStep } from "./advice.js";
+import { adviseOnReadOrder } from "./read-order.js";
 
 const ORDER = "assumes accesses in the written order.";
 
+export const memory: Doubt<Model> = {
+  assumptions: (model, claims) => [...remarksOnMemory(model, claims), ...remarksOnReadGhosts(model, claims)],
+  review(result, { model }) {
+    const caveats = result.claims.flatMap(({ name, status, trace }) =>
+      status === "fails" && trace ? remarksOnUnfinishedStep(model, name, trace) : [],
+    );
+    return withRemarks(result, caveats);
+  },
+  adviseOnViolation: (model, claim, trace) => [
+    ...adviseOnUnfinishedWrites(model, claim, trace),
+    ...adviseOnReadOrder(model, trace),
+  ],
+};
+
 /** Returns what a model with `memory` still assumes of the machine. */
-export function remarksOnMemory({ memory }: Model, claims: readonly string[]): Remark[] {
+function remarksOnMemory({ memory }: Model, claims: readonly string[]): Remark[] {
   if (memory === undefined || claims.length === 0) return [];
   const { original, settings } = memory;
   const { level, span } = settings;
@@ -41,7 +58,7 @@ export function remarksOnMemory({ memory }: Model, claims: readonly string[]): R
 }
 
 /** Such a ghost can hide a race. It can also cause a failure, because it overtakes a waiting write. */
-export function remarksOnReadGhosts({ memory }: Model, claims: readonly string[]): Remark[] {
+function remarksOnReadGhosts({ memory }: Model, claims: readonly string[]): Remark[] {
   if (memory === undefined || memory.settings.ghosts.length === 0) return [];
   const { original, settings } = memory;
   const cells = new Cells(original, settings.ghosts);

@@ -1,14 +1,16 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
+import type { Doubt } from "../../engine/remarks/doubt.js";
 import type { Finding } from "../../engine/result.js";
 import { resultOrFault } from "../../engine/transition-system.js";
+import { asWritten, type Model } from "../../steps/model.js";
 import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../../steps/typing/error-hints.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
-import type { Binding, Expr, ExprNode, Model, Pattern, Statement, Type } from "../../typed/ir/ir.js";
+import type { Binding, Expr, ExprNode, Pattern, Statement, Type } from "../../typed/ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../typed/ir/visit.js";
 import { eachSearchedPart, statementsIn } from "../../typed/program/program.js";
 import { hasCollections, sizeOf, valuesOf } from "../../typed/values/domain.js";
@@ -22,6 +24,8 @@ import type { Value } from "../../typed/values/value.js";
  */
 
 type Merged = Extract<Finding, { code: "equal values add once" }>;
+
+export const mergedSums: Doubt<Model> = { find: (_, { original }) => findMergedSums(asWritten(original)) };
 
 /** Returns the sets over which the model adds, although equal values may have been merged in them. */
 export function findMergedSums(model: Model): Finding[] {

@@ -1,6 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { type Remark, remarkOnStack } from "../../engine/remark.js";
+import type { Doubt } from "../../engine/remarks/doubt.js";
 import { labelAt } from "../../steps/memory/refusals/steps.js";
 import { asWritten, type Model } from "../../steps/model.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -9,6 +10,11 @@ import { KnownValues } from "./known-values.js";
 import { findSharedMailboxes } from "./shared-mailboxes.js";
 
 const remarks = new WeakMap<Model, readonly Remark[]>();
+
+export const sends: Doubt<Model> = {
+  assumptions: remarksOnSends,
+  inProof: { needsCheck: (model) => remarksOnSends(model, ["deadlock"]).length > 0 },
+};
 
 /** Returns what the sends of a spec guarantee, unlike those of a real network. */
 export function remarksOnSends(model: Model, claims: readonly string[]): Remark[] {

@@ -1,4 +1,4 @@
-import type { CheckVariant } from "../../check/further/variant-search.js";
+import type { CheckVariant } from "../../engine/remarks/doubt.js";
 
 /*
  * Some claims fail once a spec has new labels. A label is needless if they still fail without it and without the

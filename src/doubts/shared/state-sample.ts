@@ -1,10 +1,18 @@
 import { present } from "../../base/present.js";
-import type { StateSample } from "../../engine/engine.js";
 import type { TransitionSystem } from "../../engine/transition-system.js";
 import { NOWHERE, VisitedSet } from "../../search/visited-set.js";
 
 const MAX_INITIAL = 1000;
 const MAX_STEPS = 20_000;
+
+/** Reachable states within the constraints. Of a large model, it has only some. */
+export interface StateSample<S> {
+  some(test: (state: S) => boolean): boolean;
+  /** True if `some` has seen all reachable states. */
+  isComplete(): boolean;
+  /** Returns another sample, with this budget. */
+  upTo(steps: number): StateSample<S>;
+}
 
 /** Finds states only when they are asked for, in turn near the start and far from it. */
 export function sampleOf<S>(system: TransitionSystem<S>, maxSteps = MAX_STEPS): StateSample<S> {

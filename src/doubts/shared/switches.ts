@@ -9,7 +9,6 @@
  * The result is a guess. It only removes findings and notes.
  */
 import { type Datum, partsOf } from "../../engine/datum.js";
-import type { Finding } from "../../engine/finding.js";
 
 /** A `size` is a comparison like `N > 2`, which may be false by accident. */
 export type SwitchKind = "flag" | "size";
@@ -148,9 +147,4 @@ export class Switches {
     }
     return world;
   }
-}
-
-/** True for the finding that the fairness of this step has no effect. */
-export function isFairTo(finding: Finding, step: string): boolean {
-  return finding.code === "fair to nothing" && finding.name.split(/[^\w!.]+/).includes(step);
 }

@@ -1,8 +1,10 @@
 import { present } from "../../base/present.js";
+import { withoutRemarks } from "../../engine/remark.js";
+import type { Doubt } from "../../engine/remarks/doubt.js";
 import type { Finding } from "../../engine/result.js";
-import { isImported } from "../../steps/model.js";
+import { asWritten, isImported, type Model } from "../../steps/model.js";
 import { AccessWalk, type StateAccess } from "../../typed/ir/analysis/accesses.js";
-import type { Action, Block, Expr, Model, Process, Statement } from "../../typed/ir/ir.js";
+import type { Action, Block, Expr, Process, Statement } from "../../typed/ir/ir.js";
 import { fairnessExprsOf, initialExprOf, slotsWrittenIn, statementsIn } from "../../typed/program/program.js";
 import { summaryOf } from "../../typed/values/evaluation-rules.js";
 
@@ -15,6 +17,12 @@ import { summaryOf } from "../../typed/values/evaluation-rules.js";
  * Nor is an imported constant: a spec may use only a part of a library. The names of a procedure, a loop or a step
  * are left to the warnings about unused names.
  */
+
+export const unrelatedNames: Doubt<Model> = {
+  find: ({ exact }, { original }) => (exact && original.claims.length > 0 ? findUnrelated(asWritten(original)) : []),
+  // Dropping a constraint can leave a variable or a constant without a reader.
+  renumbered: { carry: (found) => withoutRemarks(found, ({ code }) => code === "no claim depends on") },
+};
 
 /** Returns the variables and constants that no claim depends on; none if this is unknown or there are no claims. */
 export function findUnrelated(model: Model): Finding[] {

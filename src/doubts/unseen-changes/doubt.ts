@@ -1,13 +1,12 @@
 /* A claim cannot fail by a variable that only changes within steps. Two searches of variants show that it does. */
 
-import type { Amendment, CheckVariant, Question } from "../../check/further/variant-search.js";
-import type { InternalOptions } from "../../check/options.js";
-import { isCutByCaller, withUnfinished } from "../../check/outcome/unfinished.js";
-import type { UndoneChange } from "../../engine/language.js";
+import { withUnfinished } from "../../check/outcome/unfinished.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Amendment, CheckVariant, Doubt, Question, QuestionContext } from "../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
+import type { Model } from "../../steps/model.js";
+import { findUndoneChanges, type UndoneChange } from "./undone-changes.js";
 
 const UNCHANGED: Amendment = (result) => result;
 
@@ -18,14 +17,19 @@ const KEPT = "keeps its value";
 const MIN_SCREENED = 3;
 const SCREENED_STATES = { generated: 10_000, reference: 200 };
 
+export const unseenChanges: Doubt<Model> = {
+  questions: listChangeQuestions,
+  inProof: { needsCheck: (model, proved) => proved.some(({ name }) => listUndoneChanges(model, [name]).length > 0) },
+};
+
 /** Returns the changes that bear on some of the claims. Assertions are checked whatever the claims are. */
-export function listUndoneChanges(model: Outline, names: readonly string[]): UndoneChange[] {
-  return (languageOf(model).undoneChanges?.(model) ?? [])
+function listUndoneChanges(model: Model, names: readonly string[]): UndoneChange[] {
+  return findUndoneChanges(model)
     .map((each) => ({ ...each, claims: each.claims.filter((name) => name === "deadlock" || names.includes(name)) }))
     .filter(({ claims }) => claims.length > 0);
 }
 
-export function listChangeQuestions(first: CheckResult, model: Outline, options: InternalOptions): Question[] {
+function listChangeQuestions(first: CheckResult, model: Model, context: QuestionContext): Question[] {
   if (first.faults.length > 0) return [];
   const names = first.claims.flatMap(({ name, status }) => (["fails", "not selected"].includes(status) ? [] : name));
   const changes = listUndoneChanges(model, names);
@@ -51,7 +55,7 @@ export function listChangeQuestions(first: CheckResult, model: Outline, options:
         const within = await check(change.withinSteps(), [], { continue: false });
         const pair = change.pairs.find((each) => each.first.start === within.faults[0]?.fault.span.start);
         const remarks = pair === undefined ? [] : [remarkOnChange(change, pair, model, between.exact)];
-        const isOpen = [between, within].some(({ cut }) => isCutByCaller(cut, options));
+        const isOpen = [between, within].some(({ cut }) => context.isCutByCaller(cut));
         return (result) => withRemarks(isOpen ? unfinished(result) : result, remarks);
       },
     };

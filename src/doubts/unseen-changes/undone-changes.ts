@@ -1,7 +1,9 @@
 /* Finds the variables that a step may change and change back, like the counter of `cs: n += 1  n -= 1`. */
+
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import type { UndoneChange } from "../../engine/language.js";
+import type { Span } from "../../base/source.js";
+import type { Outline } from "../../engine/outline.js";
 import { type Model, withDeadlockAllowed } from "../../steps/model.js";
 import { joined } from "../../steps/partial-order/conditions.js";
 import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
@@ -30,7 +32,22 @@ interface Order {
 
 const orders = new WeakMap<Block, Order>();
 
-/** See `Language.undoneChanges`. */
+/** A variable, or a fixed part of one, that steps may change and change back. Its variants allow deadlock. */
+export interface UndoneChange {
+  readonly variable: string;
+  /** True if a step without a pair may change it. `betweenSteps` exempts such steps. */
+  readonly isChangedElsewhere: boolean;
+  /** The claims that test it. `deadlock` stands for assertions. */
+  readonly claims: readonly string[];
+  /** Its successive assignments within a step. */
+  readonly pairs: readonly { readonly first: Span; readonly second: Span; readonly isInAction: boolean }[];
+  /** Adds the claim that no whole step changes it. `base` is the model, perhaps with other such claims. */
+  betweenSteps(claim: string, base: Outline): Outline;
+  /** Returns a variant that has an error at the `first` of a pair if that changes it. */
+  withinSteps(): Outline;
+}
+
+/** Returns the variables that only steps with two assignments to them can change. */
 export function findUndoneChanges(model: Model): UndoneChange[] {
   const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
   const byPlace = new Map<string, Pair[]>();

@@ -1,5 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
-import { hasRemark } from "../../engine/remark.js";
+import { listRemarks } from "../../engine/remark.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
 import {
@@ -40,7 +40,7 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
 /** Returns the result of a proof that was ended from outside. If memory ran out, no answer of the solver counts. */
 export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   // The proof had ended, and only the one for the caveat was running.
-  if (hasRemark(known, "crash at done") && known.cut === undefined) return known;
+  if (listRemarks("caveat", known).length > 0 && known.cut === undefined) return known;
   const isTrusted = cut.kind !== "memory";
   const isSearched = [...known.claims, known.errors].every(({ method }) => method === "search");
   if (known.status === "proved" && isSearched) return known;

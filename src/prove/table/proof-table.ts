@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { findCrashCaveat, mayHaveCrashCaveat, SPARE_CRASH_WORK } from "../../doubts/crashes/proof.js";
+import { SECOND_PROOFS } from "../../doubts/of-proofs.js";
 import { withRemarks } from "../../engine/remark.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -19,6 +19,7 @@ import { explainFlaw } from "../progress/explain.js";
 import { proveClaims } from "../prove.js";
 import type { ProofVerdict } from "../result.js";
 import { scopeOf, withSize } from "../scope.js";
+import { type SecondProof, SPARE_WORK } from "../second-proof.js";
 import type { Solver } from "../solver/session.js";
 import { boundedChannelsOf, type Subject, withSpansIn } from "../verdicts.js";
 import { SECOND, workDone } from "../work.js";
@@ -62,17 +63,24 @@ export async function proofTable(input: ProofInput, solver: Solver, options: Tab
     else if (table.snapshot().status === "fails") table.stop(error.message);
     else throw new ProofRefused([{ source: table.model.source, ...error.diagnostic }]);
   }
-  return withCrashCaveat(await table.withRemarks(table.snapshot()), table, options);
+  let result = await table.withRemarks(table.snapshot());
+  for (const second of SECOND_PROOFS) result = await withCaveat(second, result, table, options);
+  return result;
 }
 
-async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: TableOptions): Promise<ProofTable> {
+async function withCaveat(
+  second: SecondProof,
+  table: ProofTable,
+  maker: TableMaker,
+  { every }: TableOptions,
+): Promise<ProofTable> {
   const { model, problem, solver, deadline } = maker;
   const isWeak = table.status === "not-inductive";
-  if (!(isWeak || table.status === "proved") || !mayHaveCrashCaveat(model)) return table;
+  if (!(isWeak || table.status === "proved") || !second.appliesTo(model)) return table;
   const claims = claimRowsOf(table).map(({ name }) => name);
   const seconds = (deadline.stopTime - performance.now()) / 1000;
-  const work = isWeak ? WEAK_CRASH_WORK : SPARE_CRASH_WORK;
-  const caveat = await findCrashCaveat({ model, problem, claims }, (repaired) =>
+  const work = isWeak ? WEAK_CRASH_WORK : SPARE_WORK;
+  const caveat = await second.answer({ model, problem, claims }, (repaired) =>
     proveClaims(Problem.forEvery(repaired, every), solver, { claims, every, seconds, isInductionOnly: true }, 0, work),
   );
   if (caveat === undefined) return table;

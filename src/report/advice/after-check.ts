@@ -1,15 +1,15 @@
 import type { Source } from "../../base/source.js";
 import { nearestFirst, withoutUnfair } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
-import { type DetailedRemark, listRemarks } from "../../engine/remark.js";
+import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { countOthersIfAllHold, inOrderOfTraces } from "../claims.js";
 import { sanitize } from "../printable-text.js";
-import { adviseOnCrashes, offerRepair } from "./crashes.js";
-import { adviseOnLateWaits, adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
+import { adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import { adviseOnFairness } from "./fairness.js";
 import { describeGrowth, suggestOnSize } from "./large-search.js";
+import { adviseOnRemark, adviseOnWaits, offerRepair } from "./repairs.js";
 import { withReplacedSet } from "./replaced-sets.js";
 import type { Suggestion } from "./suggestion.js";
 
@@ -25,14 +25,6 @@ export interface AdviceOptions {
   readonly isPage?: boolean | undefined;
 }
 
-/** By the code of a remark. These repairs remove no behaviour. */
-const BUTTONS = new Map([
-  ["depends on atomicity", "Show the race"],
-  ["ends while done when is false", "Add this claim"],
-  ["local joins an access", "Add the label"],
-  ["wait after write", "Add the label"],
-]);
-
 const STOPS = "The system stops here, and all other claims hold.";
 
 /** Returns all advice. That of the page names no command. */
@@ -41,26 +33,12 @@ export function listAdvice(result: CheckResult, outline: Outline, isPage = true)
   const all = [
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...inOrderOfTraces(result).flatMap((claim) => adviseOnClaim(claim, options)),
-    ...listRemarks("caveat", result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
+    ...listRemarks("caveat", result).flatMap((caveat) => offerRepair(caveat, outline.source)),
     ...listRemarks("worded", result).flatMap((remark) => adviseOnRemark(remark, outline.source)),
     ...describeGrowth(result).map((text) => ({ text })),
     ...suggestOnSize(result, outline, isPage ? "page" : {}),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];
-}
-
-function adviseOnRemark({ code, repair, evidence, details }: DetailedRemark, source: Source): readonly Suggestion[] {
-  if (repair === undefined) return [];
-  const label = BUTTONS.get(code);
-  const offers = label === undefined ? [] : offerRepair(repair, label, source);
-  const offer: Suggestion = offers[0] ?? { text: sanitize(repair.advice) };
-  if (evidence?.model === undefined || offer.repair === undefined) return [offer];
-  const model = details?.twin ?? evidence.model;
-  const isNew = model === evidence.model;
-  const remedy = isNew ? `add \`${repair.edits.at(-1)?.text.trim()}\`` : `choose the model \`${model}\``;
-  const text = sanitize(`A machine takes one step for each read and write. To check that, ${remedy}.`);
-  const edit = isNew ? offer.repair : { ...offer.repair, text: "" };
-  return [{ text, repair: { ...edit, model, isLaterFailure: !evidence.isRepaired } }];
 }
 
 export function adviseOnClaim(claim: ClaimResult, options: AdviceOptions): readonly Suggestion[] {
@@ -77,12 +55,14 @@ export function adviseOnClaim(claim: ClaimResult, options: AdviceOptions): reado
       ? withStop(holding, adviseOnStepsDeadlock(trace, waits, outline, holding !== undefined, isPage))
       : [];
   if (trace.loop === undefined) {
-    const sentences = outline && languageOf(outline).adviceOnViolation?.(outline, claim.name, trace);
+    const sentences =
+      outline &&
+      languageOf(outline).doubts.flatMap((each) => each.adviseOnViolation?.(outline, claim.name, trace) ?? []);
     return (sentences ?? []).map((text) => ({ text: sanitize(text) }));
   }
   if (trace.language !== "tla" && outline === undefined) return [];
   const blocked = withoutUnfair(trace.loop.idle).flatMap((actor) => actor.waits);
-  const ofLabels = outline ? adviseOnLateWaits(blocked, outline) : [];
+  const ofLabels = outline ? adviseOnWaits(blocked, outline) : [];
   const ofFairness = adviseOnFairness(trace, trace.loop);
   const link = ofLabels.length > 0 && ofFairness.length > 0 ? [{ text: "If the failure remains after that:" }] : [];
   return [...ofLabels, ...link, ...ofFairness];

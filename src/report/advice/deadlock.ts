@@ -9,9 +9,8 @@ import { formatOneLine, quote } from "../explain-violation.js";
 import { joinWords } from "../phrases.js";
 import { groupBy, hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
-import { formatRemarkSentence } from "../remarks/format.js";
 import { formatArguments, formatBrief } from "../values.js";
-import { offerRepair } from "./crashes.js";
+import { adviseOnWaits } from "./repairs.js";
 import type { Suggestion } from "./suggestion.js";
 
 /* Tells a finished run from a stuck one. A stuck one gets no repair that would only silence the check. */
@@ -37,7 +36,7 @@ export function adviseOnStepsDeadlock(
   isOnlyFault: boolean,
   isPage = false,
 ): readonly Suggestion[] {
-  const ofLabels = adviseOnLateWaits(waits, model);
+  const ofLabels = adviseOnWaits(waits, model);
   const ending = findEnding(trace, waits, model);
   const { cause } = ending;
   const others =
@@ -113,19 +112,6 @@ function adviseOnEnding(
   const allow = `${IF_END_IS_RIGHT}, add \`${sanitize(formatOneLine(allowance.text))}\`.`;
   const repair = { label: "Add this line", span: allowance.span, text: `\n\n${allowance.text}` };
   return [{ text: `${cause} ${allow} ${describeRisk(ending)}${describeTrial(ending)}`, repair }];
-}
-
-/** Proposes the labels of all late waits, because the next check would stop at the others. */
-export function adviseOnLateWaits(waits: readonly Wait[], model: Outline): readonly Suggestion[] {
-  const language = languageOf(model);
-  const blocked = language.lateWaits?.(model, waits) ?? [];
-  const [first] = blocked;
-  if (first === undefined) return [];
-  const cause = { text: formatRemarkSentence({ message: first.cause, claims: [] }) };
-  const all = language.lateWaits?.(model) ?? [];
-  const repair = language.repairWaits?.(model, all) ?? language.repairWaits?.(model, blocked);
-  if (repair === undefined) return [cause, { text: "Rewrite the step so that a label can stand between them." }];
-  return [cause, ...offerRepair(repair, "Add the label", model.source)];
 }
 
 function proposeCure(stuck: readonly Wait[], waits: readonly Wait[]): string {

@@ -1,15 +1,9 @@
+import { wordsOf } from "../../doubts/words.js";
 import { NO_PLACE } from "../../engine/note.js";
 import { type Caveat, REMARKS, type Remark } from "../../engine/remark.js";
 import type { Finding } from "../../engine/result.js";
 import { describeCrashCaveat, describeUndecided } from "../advice/crashes.js";
 import { toClause } from "./format.js";
-
-const PREMISES: Readonly<Record<Caveat["code"], string>> = {
-  "label at a call": "with one more label at a call",
-  "crash at done": "with a crash after the last statement",
-  "possible only by crash": "without further crashes",
-  "reachable only by crash": "without crashes",
-};
 
 /** Returns a remark on what would fail, and one on what is not known. `races`: the findings about the same failures. */
 export function remarksOnCaveat(caveat: Caveat, races: readonly Finding[]): Remark[] {
@@ -29,7 +23,12 @@ export function remarksOnCaveat(caveat: Caveat, races: readonly Finding[]): Rema
       claims: [...new Set(races.length > 0 ? hidden : broken)],
       span,
       message: toClause(describeCrashCaveat(caveat)),
-      evidence: { claims, faults, premise: PREMISES[caveat.code], ...(isOfCall && { isRepaired: true }) },
+      evidence: {
+        claims,
+        faults,
+        premise: wordsOf(caveat.code).caveat?.premise,
+        ...(isOfCall && { isRepaired: true }),
+      },
       repair,
     });
   }

@@ -1,7 +1,4 @@
 import { present } from "../../base/present.js";
-import { withEmptyClaims } from "../../doubts/empty-claims/tla/empty-claims.js";
-import { remarksOnSwallowed } from "../../doubts/swallowed-disjuncts/tla/doubt.js";
-import { findUntakenArms } from "../../doubts/untaken-steps/tla/untaken.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
 import { dataFilesMember } from "../../engine/outline.js";
@@ -80,14 +77,6 @@ export function engineOf(
         },
       })),
     counters: countersOf(machine),
-    untakenArms: (taken) => findUntakenArms(model, taken),
-    withEmptyClaims: (result, arms, sample) => {
-      const remarks = [
-        ...machine.randomCalls.remarksOnSearch(result, arms),
-        ...remarksOnSwallowed(result, machine, sample),
-      ];
-      return withEmptyClaims(withRemarks(result, remarks), machine, arms, sample);
-    },
     watch: (counters) => machine.effects.watch(counters),
     effects: effectsOf(machine),
     reportSlowdowns: (listener) => {

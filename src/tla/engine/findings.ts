@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Warning } from "../../base/warning.js";
-import { withoutDeliberate } from "../../doubts/untaken-steps/tla/idle-actions.js";
+import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
@@ -13,7 +13,7 @@ import type { Machine } from "./machine.js";
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
 export function findingsOf(machine: Machine, result: CheckResult): readonly Finding[] {
   const { instances, transitions } = machine;
-  const adapted = withoutDeliberate(machine, result).flatMap((finding): Finding[] => {
+  const adapted = listRemarks("finding", result).flatMap((finding): Finding[] => {
     // A reset may have hidden its only change.
     if (finding.code === "step changes nothing" && machine.options.resets !== undefined) return [];
     if (finding.code !== "step never taken" && finding.code !== "step changes nothing") return [finding];

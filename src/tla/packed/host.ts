@@ -9,7 +9,6 @@ import { machineOf } from "../engine/checked-machine.js";
 import { Identifier, type Identity } from "../engine/identity.js";
 import type { BranchVisitor, Machine, Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
-import { specWithResets } from "../reduce/reset-locals.js";
 import { Heap } from "../values/index.js";
 import { ArchivedValues, lastPartOf } from "./archived-values.js";
 import { EffectGate } from "./effect-gate.js";
@@ -154,8 +153,13 @@ export class Host {
 const resolved = new WeakMap<SpecInput, Spec>();
 
 /** Builds the host and its operations at their first use, when the heap is the one that the search works with. */
-export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance: HostedInstance): HostEvaluator {
-  const spec = written.get(data)?.spec ?? cached(resolved, data.input, (input) => specWithResets(input, data.options));
+export function evaluatorOf<P>(
+  program: Program<P>,
+  data: ProgramData,
+  instance: HostedInstance,
+  resolve: () => Spec,
+): HostEvaluator {
+  const spec = written.get(data)?.spec ?? cached(resolved, data.input, resolve);
   let host: Host | undefined;
   let operations: readonly Operation[] | undefined;
   const hostOf = (): Host => {

@@ -1,10 +1,8 @@
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
-import { BUSY_WAIT_GOALS, busyWaitGoalsOf } from "../../doubts/busy-waits/tla/busy-waits.js";
-import type { BusyWaitVariant } from "../../engine/language.js";
 import { effectsInSearch, isPrint } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";
-import { modelOf, type TlaModel } from "../engine/model.js";
+import type { TlaModel } from "../engine/model.js";
 import { Heap } from "../values/index.js";
 import { controlFlowOf } from "./control-flow.js";
 import { type DeadLocal, findDeadLocals, observedVariables } from "./dead-locals.js";
@@ -31,24 +29,6 @@ export function resetDeadLocals(
   return { ...model, spec, machine, ...mark, reduction: { original: model, locals: resets } };
 }
 
-/** See `Language.busyWaitVariant`. `everystep tlc` reports no findings. */
-export function busyWaitVariant(model: TlaModel): BusyWaitVariant | undefined {
-  const { options } = model.machine;
-  if (options.staysInConstraints) return undefined;
-  const withGoal = busyWaitGoalsOf(model.spec);
-  let next: BusyWaitVariant | undefined;
-  for (const goal of BUSY_WAIT_GOALS.toReversed()) {
-    const found = withGoal(goal);
-    if (found === undefined) continue;
-    const machine = new Machine(found.spec, Heap.create(found.spec.order), { ...options, busyWaitGoal: goal });
-    if (mayObserveSearch(machine)) return undefined;
-    const variant = { ...model, ...modelOf(machine, [], model.constants) };
-    const flags = { mayIdle: goal === "main loops", purpose: goal === "counts" || goal === "exits" ? goal : undefined };
-    next = { model: variant, hasWaitLoop: true, loops: found.loops, needsStandstill: false, ...flags, next };
-  }
-  return next;
-}
-
 /** See `Language.maySearchAgain`. */
 export function maySearchAgain({ machine }: TlaModel): boolean {
   return !mayObserveSearch(machine) && effectsInSearch(machine).length === 0;
@@ -63,7 +43,7 @@ function placesOf(locals: readonly DeadLocal[]): string {
 }
 
 /** True if a result may depend on which states are visited, or how many. */
-function mayObserveSearch(machine: Machine): boolean {
+export function mayObserveSearch(machine: Machine): boolean {
   const { view, postconditions, possible, input } = machine.spec;
   if (postconditions.length + possible.length > 0 || (view ?? input.data) !== undefined) return true;
   return !effectsInSearch(machine).every(isPrint);

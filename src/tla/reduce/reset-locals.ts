@@ -7,7 +7,6 @@
 
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import { busyWaitGoalsOf } from "../../doubts/busy-waits/tla/busy-waits.js";
 import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../core.js";
 import type { MachineOptions } from "../engine/machine.js";
 import { specOf } from "../modules/index.js";
@@ -20,12 +19,11 @@ import { dropUnreadWrites } from "./unread-registers.js";
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
 export function specWithResets(
   input: SpecInput,
-  { resets: names = [], hasNewResets, isUntimed, busyWaitGoal }: MachineOptions,
+  { resets: names = [], hasNewResets, isUntimed }: MachineOptions,
 ): Spec {
   const loaded = specOf(input);
   dropUnreadWrites(loaded);
   const spec = isUntimed ? splitTimeBounds(loaded).spec : loaded;
-  if (busyWaitGoal) return present(busyWaitGoalsOf(spec)(busyWaitGoal)).spec;
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));
   const { edges, locals: dead } = findDeadLocals(flow, spec, !hasNewResets);

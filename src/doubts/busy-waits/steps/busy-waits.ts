@@ -1,11 +1,11 @@
 import { hasLastingCycle } from "../../../base/cycles.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
-import type { BusyWaitVariant, WaitLoop } from "../../../engine/language.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
 import { Builder } from "../../../steps/memory/terms.js";
 import { asWritten, type Model } from "../../../steps/model.js";
 import { joined } from "../../../steps/partial-order/conditions.js";
+import { toOneLine } from "../../../steps/quote.js";
 import { type Watched, withRealChanges } from "../../../steps/stamps/rewrite.js";
 import { holds } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../../typed/interpreter/semantics/frame.js";
@@ -17,7 +17,7 @@ import type { Binder, Block, Claim, Expr, Process, Statement, StepReference } fr
 import { blocksOf, hasPart, withParts } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { BOOL } from "../../../typed/values/bounded-types.js";
-import { toOneLine } from "../../false-ends/false-ends.js";
+import type { BusyWaitVariant, WaitLoop } from "../variant.js";
 import { kindOfLoop, type LoopKind, ownPlacesOf, type Touch, touchesOf } from "./loop-kinds.js";
 import { equalBesides, hasStatistic, placeOf, statisticsOf } from "./statistics.js";
 

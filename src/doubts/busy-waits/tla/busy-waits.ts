@@ -1,9 +1,10 @@
 /* States the claims of doubts/busy-waits/steps/busy-waits.ts for PlusCal. A stalled state has a process in a loop. */
+
 import { present } from "../../../base/present.js";
-import type { WaitLoop } from "../../../engine/language.js";
 import type { Declaration, Expr, Name, Parameter, Spec, UnaryOperator } from "../../../tla/core.js";
 import { type ControlFlow, controlFlowOf, type LabelledAction } from "../../../tla/reduce/control-flow.js";
 import { variablesIn } from "../../../tla/reduce/patterns.js";
+import type { WaitLoop } from "../variant.js";
 import { assignmentsOf, unsharedGlobalsOf } from "./loop-kinds.js";
 import { type Edge, edgesOf, type Loop, loopsOf, maySpin, sharedVariablesOf, withCallees } from "./wait-loops.js";
 

@@ -1,9 +1,9 @@
 import { present } from "../../../base/present.js";
-import type { PropertyPart } from "../../../engine/language.js";
 import type { Expr, Model } from "../../../typed/ir/ir.js";
 import { summaryOf } from "../../../typed/values/evaluation-rules.js";
+import type { PropertyPart } from "../bare-conjuncts.js";
 
-/** See `Language.partsOfProperty`. */
+/** See `ClaimTexts.partsOf`. */
 export function partsOfProperty(model: Model, name: string): readonly PropertyPart[] {
   const { predicate } = model.claims.find((claim) => claim.name === name && claim.kind === "property") ?? {};
   const entered = new Set<number>();

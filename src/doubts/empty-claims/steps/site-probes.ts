@@ -1,5 +1,4 @@
 import { present } from "../../../base/present.js";
-import type { StateSample } from "../../../engine/engine.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
 import { holds } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../../typed/interpreter/semantics/frame.js";
@@ -7,6 +6,7 @@ import type { Binder, Definition, Expr, Model, Pattern } from "../../../typed/ir
 import { hasPart } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
 import { childrenOf, namesIn, namesOfBinders, summaryOf } from "../../../typed/values/evaluation-rules.js";
+import type { StateSample } from "../../shared/state-sample.js";
 
 /** What surrounds a part of a claim, the outermost first. */
 interface Context {
@@ -15,7 +15,10 @@ interface Context {
   readonly guards: readonly Expr[];
 }
 
-/** See `Engine.isMetElsewhere`. */
+/**
+ * True if a site without a witness is no sign of an empty claim: its set has an element in some state, or a state
+ * meets its premise. See docs/internals/findings.md.
+ */
 export function isMetElsewhere(program: Program, site: number, sample: StateSample<State>): boolean {
   const { claims, sites, definitions } = program.model;
   const isSite = (expr: Expr): boolean => "site" in expr && expr.site === site;

@@ -1,6 +1,5 @@
 import { present } from "../../../base/present.js";
 import { type ArmSet, hasArm, quoteStart } from "../../../engine/arms.js";
-import type { StateSample } from "../../../engine/engine.js";
 import type { CheckNote } from "../../../engine/note.js";
 import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
@@ -19,6 +18,7 @@ import {
   type Requirement,
 } from "../../../tla/engine/vacuity/requirements.js";
 import { bodyOf, Level, part, reachedFrom, setsOf, type Term } from "../../../tla/evaluate/index.js";
+import type { StateSample } from "../../shared/state-sample.js";
 import { KeptValues } from "../../shared/tla/kept-values.js";
 import { Meanings } from "../../shared/tla/meanings.js";
 import { StateStrings, stringsReachedFrom } from "../../shared/tla/strings.js";
@@ -234,7 +234,7 @@ class JudgedClaim {
     return first && this.#isMetElsewhere(first, requirement) ? undefined : first;
   }
 
-  /** See `Engine.isMetElsewhere`. */
+  /** True if some state meets a premise that the claim has never met. See docs/internals/findings.md. */
   #isMetElsewhere(premise: Premise, requirement: Requirement): boolean {
     const { evaluator } = this.judge.machine;
     const isConstant = (fork: Fork): boolean =>

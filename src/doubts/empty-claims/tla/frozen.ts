@@ -6,7 +6,7 @@ import { traverse } from "../../../tla/evaluate/children.js";
 import { is, Level, part, type Term } from "../../../tla/evaluate/index.js";
 import { type Equation, KeptValues } from "../../shared/tla/kept-values.js";
 
-/** See `Language.frozenReads`. */
+/** See `ClaimTexts.frozenReads`. */
 export function frozenReads(machine: Machine): readonly (readonly string[])[] {
   const { claims, evaluator, spec } = machine;
   const frozen = frozenVariables(machine);

@@ -1,13 +1,13 @@
-import type { PropertyPart } from "../../../engine/language.js";
 import type { Expr } from "../../../tla/core.js";
 import type { Machine } from "../../../tla/engine/machine.js";
 import { unfolded } from "../../../tla/engine/terms.js";
 import { Level } from "../../../tla/evaluate/index.js";
+import type { PropertyPart } from "../bare-conjuncts.js";
 import { isAssumed } from "./assumed.js";
 
 const ABOUT = { initial: "first state", always: "behaviour", step: "all steps", liveness: "behaviour" } as const;
 
-/** See `Language.partsOfProperty`. */
+/** See `ClaimTexts.partsOf`. */
 export function partsOfProperty(machine: Machine, name: string): readonly PropertyPart[] {
   const { claims, evaluator } = machine;
   const levelOf = (expr: Expr): number => evaluator.level(evaluator.term(expr));

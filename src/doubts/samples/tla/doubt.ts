@@ -1,12 +1,22 @@
 import type { CheckNote } from "../../../engine/note.js";
+import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { Expr, Spec } from "../../../tla/core.js";
+import type { TlaModel } from "../../../tla/engine/model.js";
+import { findRandomConstants } from "../../../tla/engine/notes/random-calls.js";
 import { aroundSearch, bodyOf, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
 
 /** The built-in `Gen` is refused, but a copy of the module beside the spec gives it a value. */
 const NONDETERMINISTIC: ReadonlySet<string> = new Set(["Apalache!Guess", "Apalache!Gen", "Option!OptionGuess"]);
 
+/** A module can draw one value at random, or guess one, where a check has to try all. */
+export const samples: Doubt<TlaModel> = {
+  omissions: ({ spec }) => guessedElements(spec),
+  find: (result, { model, counters }) => model.machine.randomCalls.remarksOnSearch(result, counters.arms ?? []),
+  afterSimulation: ({ spec }) => findRandomConstants(spec),
+};
+
 /** Returns a note for each call of an operator that has many values in Apalache, and one here. */
-export function guessedElements(spec: Spec): readonly CheckNote[] {
+function guessedElements(spec: Spec): readonly CheckNote[] {
   const reached = reachedFrom([...searchedIn(spec), ...aroundSearch(spec)].map(({ expr }) => expr));
   const calls = [...reached].filter((expr) => guessOf(expr) !== undefined);
   const inLibrary = reachedFrom(calls.flatMap((call) => bodyOf(call) ?? []));

@@ -5,7 +5,7 @@ import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
 import { slotsWrittenIn, statementsIn } from "../../../typed/program/program.js";
 import { freeNamesIn, summaryOf } from "../../../typed/values/evaluation-rules.js";
 
-/** See `Language.frozenReads`. */
+/** See `ClaimTexts.frozenReads`. */
 export function frozenReads(model: Model): readonly (readonly string[])[] {
   const frozen = frozenSlots(model);
   if (frozen.size === 0 || frozen.size === model.variables.length) return [];

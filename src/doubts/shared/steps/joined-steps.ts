@@ -3,7 +3,7 @@ import { present } from "../../../base/present.js";
 import { isInside, Source } from "../../../base/source.js";
 import { storedReader } from "../../../base/sources/read-log.js";
 import { type CrashEdit, editFiles, spanBefore } from "../../../engine/crash-caveat.js";
-import type { LabelVariant } from "../../../engine/language.js";
+import type { Outline } from "../../../engine/outline.js";
 import type { ClaimResult, Trace, TraceStep } from "../../../engine/result.js";
 import { compileTree } from "../../../steps/compile.js";
 import { statementsOf } from "../../../steps/findings/ending.js";
@@ -20,6 +20,18 @@ import { hasPart } from "../../../typed/ir/visit.js";
  * that has this state is compiled from the text with the proposed labels. So its traces are those of the repaired spec.
  */
 
+/** A model in which some joined code has steps of its own. It lacks the refinements if these reject its labels. */
+export interface LabelVariant {
+  readonly model: Outline;
+  /** The same, but a process at a new label is also `at` its neighbours. Empty if no `at` names them. */
+  readonly widened: readonly Outline[];
+  /** The model in which such a process is also `at` the label that follows. */
+  readonly ahead: Outline;
+  /** True if the counterexample may be fair only because a new label changes what the fairness means. */
+  mayBeUnfair(failed: ClaimResult): boolean;
+}
+
+/** Returns undefined if the spec has errors with these labels. */
 export function labelVariant(
   original: Model,
   { labels: joined, edits }: AddedLabels,

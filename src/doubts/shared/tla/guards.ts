@@ -2,7 +2,6 @@ import { cached } from "../../../base/cached.js";
 import type { Datum } from "../../../engine/datum.js";
 import type { Expr } from "../../../tla/core.js";
 import { attempt, datumOf } from "../../../tla/engine/explain/parts.js";
-import { isBoolean } from "../../../tla/engine/notes/booleans.js";
 import { ConstantFlow, emptinessOf, guardsOf } from "../../../tla/engine/vacuity/constant-flow.js";
 import { armsOf } from "../../../tla/evaluate/arms.js";
 import { setsOf, traverse } from "../../../tla/evaluate/children.js";
@@ -20,6 +19,7 @@ import {
   opened,
   type Switches,
 } from "../switches.js";
+import { isBoolean } from "./booleans.js";
 
 const ORDER = /^[<>]=?$/;
 const COMPOSITE = new Set(["union", "unionAll", "intersection", "difference", "set", "tuple", "record", "if", "case"]);

@@ -1,19 +1,22 @@
 import { present } from "../../../base/present.js";
 import { isInside } from "../../../base/source.js";
 import { quoteStart } from "../../../engine/arms.js";
-import type { StateSample } from "../../../engine/engine.js";
+import type { Engine } from "../../../engine/engine.js";
 import { type Remark, remarkOn } from "../../../engine/remark.js";
+import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../../engine/result.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../../tla/core.js";
 import { oneLine } from "../../../tla/engine/explain/text.js";
 import type { Machine } from "../../../tla/engine/machine.js";
+import type { TlaModel } from "../../../tla/engine/model.js";
 import { load, type State } from "../../../tla/engine/state.js";
 import { constantCases } from "../../../tla/engine/terms.js";
 import { callOf, truth, withArms } from "../../../tla/engine/vacuity/requirements.js";
 import { armsOf } from "../../../tla/evaluate/arms.js";
 import { traverse } from "../../../tla/evaluate/children.js";
 import { is, Level, part, reachedFrom, setsOf, type TermOf } from "../../../tla/evaluate/index.js";
+import { type StateSample, sampleOf } from "../../shared/state-sample.js";
 import { withoutWarnings } from "../../shared/tla/switched-off.js";
 
 /*
@@ -30,8 +33,12 @@ interface Swallowed {
   readonly disjunct: Expr;
 }
 
+export const swallowedDisjuncts: Doubt<TlaModel, Engine<State>> = {
+  find: (result, { model, engine }) => remarksOnSwallowed(result, model.machine, sampleOf(engine.system)),
+};
+
 /** Returns at most one remark for each `\E`. */
-export function remarksOnSwallowed(result: CheckResult, machine: Machine, sample: StateSample<State>): Remark[] {
+function remarksOnSwallowed(result: CheckResult, machine: Machine, sample: StateSample<State>): Remark[] {
   // `everystep tlc` shows no remarks.
   if (machine.behaviour === undefined || machine.options.staysInConstraints) return [];
   const { evaluator, spec } = machine;

@@ -1,6 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Datum } from "../../../engine/datum.js";
+import { isFairTo } from "../../../engine/finding.js";
 import type { CheckNote } from "../../../engine/note.js";
 import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
@@ -24,7 +25,6 @@ import {
   type Condition,
   changed,
   isEmptySet,
-  isFairTo,
   MAX_STARTS,
   opened,
   Switches,

@@ -27,7 +27,7 @@ const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = 
   match: (text) => `the arm ${quoteStart(text)} of a \`match\``,
 };
 
-/** See `Engine.untakenArms`. */
+/** See `withUntakenBranches`. */
 export function findUntakenArms(program: Program, taken: Taken): readonly UntakenArm[] {
   const { model } = program;
   const { arms = [], actions, processes } = withTree(model);

@@ -1,9 +1,9 @@
+import { isFairTo } from "../../../engine/finding.js";
 import { listRemarks } from "../../../engine/remark.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
 import { Processes } from "../../../tla/engine/explain/processes.js";
 import type { Machine } from "../../../tla/engine/machine.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
-import { isFairTo } from "../../shared/switches.js";
 import { analysisOf, forgetAnalyses, type SwitchedOff, withoutWarnings } from "../../shared/tla/switched-off.js";
 import { raisesAlarm } from "./alarms.js";
 

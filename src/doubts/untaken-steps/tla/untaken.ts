@@ -14,7 +14,7 @@ import { analysisOf, type SwitchedOff, withoutWarnings } from "../../shared/tla/
 import { raisesAlarm } from "./alarms.js";
 import { describeArm } from "./describe.js";
 
-/** See `Engine.untakenArms`. */
+/** See `withUntakenBranches`. */
 export function findUntakenArms(model: TlaModel, taken: Taken): readonly UntakenArm[] {
   const { machine } = (model.reduction?.original ?? model) as TlaModel;
   const { arms } = model.machine.evaluator;

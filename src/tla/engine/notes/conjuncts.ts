@@ -56,3 +56,11 @@ export function restrictionOf(expr: Expr): Restriction | undefined {
   const isMatch = operator === "equal" || operator === "in" || operator === "subsetEq";
   return isMatch ? { variable: expr.left.target, operator, right } : undefined;
 }
+
+/** True if a definition uses the specification of a named instance. */
+export function isRefinement(definition: Definition): boolean {
+  return [...reachedFrom([definition.body])].some((expr) => {
+    const body = expr.kind === "call" && expr.target.name.includes("!") ? bodyOf(expr) : undefined;
+    return body !== undefined && writtenConjuncts(body).some((each) => each.expr.kind === "box");
+  });
+}

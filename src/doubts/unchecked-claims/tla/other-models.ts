@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { namedModuleIn } from "../../../base/config-expectations.js";
-import type { Definition, Spec, SpecInput } from "../../core.js";
-import { parseConfig } from "../../syntax/config.js";
+import type { Definition, Spec, SpecInput } from "../../../tla/core.js";
+import { parseConfig } from "../../../tla/syntax/config.js";
 
 /*
  * Finds the definitions that other configurations of a project use. Their modules are only scanned for words, since

@@ -1,9 +1,17 @@
 import type { CheckNote } from "../../../engine/note.js";
-import type { Definition, Expr, Spec } from "../../core.js";
-import { bodyOf, childrenOf, Level, reachedFrom, searchedIn } from "../../evaluate/index.js";
-import { formulasOf } from "../../modules/index.js";
-import { isBoolean } from "./booleans.js";
-import { restrictionOf, type WrittenConjunct, writtenBody, writtenConjuncts } from "./conjuncts.js";
+import type { Doubt } from "../../../engine/remarks/doubt.js";
+import type { Definition, Expr, Spec } from "../../../tla/core.js";
+import type { TlaModel } from "../../../tla/engine/model.js";
+import {
+  isRefinement,
+  restrictionOf,
+  type WrittenConjunct,
+  writtenBody,
+  writtenConjuncts,
+} from "../../../tla/engine/notes/conjuncts.js";
+import { bodyOf, childrenOf, Level, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
+import { formulasOf } from "../../../tla/modules/index.js";
+import { isBoolean } from "../../shared/tla/booleans.js";
 import { type TextFile, usedByOtherModels } from "./other-models.js";
 
 /*
@@ -27,6 +35,10 @@ interface Formula {
   readonly conjuncts: readonly WrittenConjunct[];
   readonly isAsserted: boolean;
 }
+
+export const uncheckedClaims: Doubt<TlaModel> = {
+  omissions: ({ spec, timedSpec = spec, listSiblings }) => uncheckedPredicates(timedSpec, listSiblings),
+};
 
 /** Returns a note for each definition that looks like a claim, and that the configuration does not check. */
 export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly TextFile[]): readonly CheckNote[] {
@@ -119,14 +131,6 @@ function isFairness(expr: Expr, seen = new Set<Expr>()): boolean {
   const inner = expr.kind === "forall" ? expr.body : bodyOf(expr);
   if (inner === undefined || seen.has(expr)) return expr.kind === "fairness";
   return writtenConjuncts(inner).some((each) => isFairness(each.expr, seen.add(expr)));
-}
-
-/** True if a definition uses the specification of a named instance. */
-export function isRefinement(definition: Definition): boolean {
-  return [...reachedFrom([definition.body])].some((expr) => {
-    const body = expr.kind === "call" && expr.target.name.includes("!") ? bodyOf(expr) : undefined;
-    return body !== undefined && writtenConjuncts(body).some((each) => each.expr.kind === "box");
-  });
 }
 
 /** False for a statement about steps, like `P /\ Next => P'`. */

@@ -1,6 +1,6 @@
-import type { Expr } from "../../core.js";
-import { bodyOf } from "../../evaluate/index.js";
-import type { Restriction } from "./conjuncts.js";
+import type { Expr } from "../../../tla/core.js";
+import type { Restriction } from "../../../tla/engine/notes/conjuncts.js";
+import { bodyOf } from "../../../tla/evaluate/index.js";
 
 const FORMULAS: ReadonlySet<string> = new Set([
   ..."boolean and or forall exists not enabled implies equivalent equal unequal in notIn subsetEq".split(" "),

@@ -1,0 +1,30 @@
+import type { CheckNote } from "../engine/note.js";
+import type { Outline } from "../engine/outline.js";
+import { type Remark, withRemarks } from "../engine/remark.js";
+import type { Searched } from "../engine/remarks/doubt.js";
+import type { CheckResult } from "../engine/result.js";
+import { languageOf } from "../languages.js";
+import { listStanding } from "./outcome/assumed.js";
+
+/* Asks the doubts of a language for the remarks that need no further search. caveats.ts asks for the others. */
+
+export function withDoubtsOnSearch(first: CheckResult, search: Searched): CheckResult {
+  const { model } = search;
+  const { doubts } = languageOf(model);
+  const found = doubts.flatMap((doubt) => doubt.find?.(first, search) ?? []);
+  const standing = listStanding(first, model);
+  let result: CheckResult = { ...first, remarks: [...found, ...first.remarks] };
+  for (const doubt of doubts) {
+    result = withRemarks(result, doubt.assumptions?.(model, standing) ?? []);
+    result = doubt.review?.(result, search) ?? result;
+  }
+  return result;
+}
+
+export function listAssumptions(model: Outline, claims: readonly string[]): Remark[] {
+  return languageOf(model).doubts.flatMap((doubt) => doubt.assumptions?.(model, claims) ?? []);
+}
+
+export function listOmissions(model: Outline): CheckNote[] {
+  return languageOf(model).doubts.flatMap((doubt) => doubt.omissions?.(model) ?? []);
+}

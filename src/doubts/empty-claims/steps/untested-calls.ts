@@ -1,0 +1,29 @@
+import { type ArmSet, hasArm } from "../../../engine/arms.js";
+import type { CheckResult, Finding } from "../../../engine/result.js";
+import type { Model } from "../../../steps/model.js";
+import type { Claim } from "../../../typed/ir/ir.js";
+import { freeNamesIn } from "../../../typed/values/evaluation-rules.js";
+
+/** Adds the findings about the claims that hold. An error may have ended the branch of a mark. */
+export function withUntestedCalls(result: CheckResult, taken: ArmSet, { arms = [], claims }: Model): CheckResult {
+  const holding = result.claims.filter(({ status }) => status.startsWith("holds")).map(({ name }) => name);
+  const found = arms
+    .flatMap(({ reports }, arm) => (reports?.ifTaken === hasArm(taken, arm) ? reports.finding : []))
+    .concat(claims.flatMap(findUnobserved))
+    .filter((finding) => "claim" in finding && holding.includes(finding.claim));
+  if (found.length === 0 || result.faults.length > 0) return result;
+  return { ...result, remarks: [...found, ...result.remarks] };
+}
+
+/** Without an arm for its reads, any store is linearizable. */
+function findUnobserved({ name, span, linearizable }: Claim): Finding[] {
+  if (linearizable === undefined) return [];
+  const { value, operations } = linearizable;
+  const observers = operations
+    .flatMap(({ arms }) => arms)
+    .flatMap(({ when, pick = [], returns }) => [when, ...pick.map(({ set }) => set), returns]);
+  if (observers.some((expr) => expr && freeNamesIn(expr).some(({ number }) => number === value.number))) return [];
+  const cause = `no \`when\` or \`returns\` of ${name} reads \`${value.name}\``;
+  const message = `${cause}, so every order of calls will do: give each operation an arm`;
+  return [{ code: "object never read", claim: name, text: name, message, span }];
+}

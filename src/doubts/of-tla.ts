@@ -1,0 +1,24 @@
+import type { Doubt } from "../engine/remarks/doubt.js";
+import type { Spec } from "../tla/core.js";
+import type { MachineOptions } from "../tla/engine/machine.js";
+import type { TlaModel } from "../tla/engine/model.js";
+import { busyWaits, withBusyWaitGoal } from "./busy-waits/tla/doubt.js";
+import { emptyClaims } from "./empty-claims/tla/doubt.js";
+import { samples } from "./samples/tla/doubt.js";
+import { swallowedDisjuncts } from "./swallowed-disjuncts/tla/doubt.js";
+import { uncheckedClaims } from "./unchecked-claims/tla/doubt.js";
+import { untakenCode, untakenSteps } from "./untaken-steps/tla/doubt.js";
+
+/** The doubts of a TLA+ model, in the order of their remarks and searches. See docs/internals/doubts.md. */
+export const TLA_DOUBTS: readonly Doubt<TlaModel>[] = [
+  uncheckedClaims,
+  samples,
+  swallowedDisjuncts,
+  untakenSteps,
+  emptyClaims,
+  untakenCode,
+  busyWaits,
+];
+
+/** Another thread has only the texts and the options of a variant. Each of these makes its spec again. */
+export const SPEC_VARIANTS: readonly ((spec: Spec, options: MachineOptions) => Spec)[] = [withBusyWaitGoal];

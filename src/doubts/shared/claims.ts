@@ -1,0 +1,41 @@
+import { isGranted } from "../../check/outcome/grant-holds.js";
+import { isOfForm, withoutRemarks } from "../../engine/remark.js";
+import type { CheckResult, ClaimResult, CrashCaveat, FaultResult } from "../../engine/result.js";
+
+export const DEADLOCK = "deadlock";
+
+export function faultsOf({ kind, name }: ClaimResult, { faults }: CheckResult): FaultResult[] {
+  return faults.filter(({ step, during }) => (kind === DEADLOCK ? step !== undefined : during === `${kind} ${name}`));
+}
+
+/** The claim about deadlock also stands for the errors of steps, even if deadlock is allowed. */
+export function hasPassed(claim: ClaimResult, result: CheckResult): boolean {
+  const isAllowed = claim.kind === DEADLOCK && claim.status === "not selected" && result.exact;
+  return (isGranted(claim) || isAllowed) && faultsOf(claim, result).length === 0;
+}
+
+/** Like `hasPassed`, for a search that is cut off. */
+export function isUnrefuted(claim: ClaimResult, result: CheckResult): boolean {
+  const isChecked = claim.status !== "not selected" || claim.kind === DEADLOCK;
+  return isChecked && claim.status !== "fails" && faultsOf(claim, result).length === 0;
+}
+
+export function listAskedClaims(first: CheckResult): string[] {
+  const isAsked = first.exact ? hasPassed : isUnrefuted;
+  return first.claims.filter((claim) => isAsked(claim, first)).map(({ name }) => name);
+}
+
+/** Describes the claims that the search of a variant has left open. `reason` applies if they have none. */
+export function undecidedIn(
+  found: CheckResult,
+  open: readonly { readonly name: string; readonly reason?: string | undefined }[],
+  reason?: string,
+): CrashCaveat["undecided"] {
+  const cause = found.cut ? { cut: found.cut } : { reason: open[0]?.reason ?? reason };
+  return open.length === 0 ? undefined : { claims: open.map(({ name }) => name), ...cause };
+}
+
+/** The limits of a check beside a proof are not the user's. So a caveat replaces the remarks that say they were met. */
+export function withoutOpenRemarks(result: CheckResult): CheckResult {
+  return withoutRemarks(result, (each) => isOfForm("worded", each) && each.level === "open");
+}

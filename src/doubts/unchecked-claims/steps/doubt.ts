@@ -1,0 +1,22 @@
+import type { Finding } from "../../../engine/finding.js";
+import type { Outline } from "../../../engine/outline.js";
+import type { Doubt } from "../../../engine/remarks/doubt.js";
+
+export const uncheckedClaims: Doubt = {
+  find: (_, { model, hasNamedClaims }) => (hasNamedClaims ? [] : findUncheckedClaims(model)),
+};
+
+/** Returns the claims that no model checks. If the chosen model checks none, only this is reported. */
+function findUncheckedClaims({ chosen, claims }: Outline): Finding[] {
+  const counts = ["states", "steps", "depth"];
+  const expected = chosen?.expectations ?? [];
+  if (
+    chosen !== undefined &&
+    !chosen.proofs &&
+    expected.length > 0 &&
+    expected.every(({ kind }) => counts.includes(kind))
+  ) {
+    return claims.length === 0 ? [] : [{ code: "model checks no claim", name: chosen.name, span: chosen.span }];
+  }
+  return claims.flatMap(({ name, span, unnamed }) => (unnamed ? [{ code: "no model checks", name, span }] : []));
+}

@@ -1,0 +1,38 @@
+import type { StampVariant } from "../../../engine/language.js";
+import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
+import type { Doubt } from "../../../engine/remarks/doubt.js";
+import type { CheckResult } from "../../../engine/result.js";
+import type { InterpretedEngine } from "../../../steps/engine.js";
+import { asWritten, type Model } from "../../../steps/model.js";
+import { programOf } from "../../../typed/interpreter/semantics/program.js";
+import { findIdleSteps, withUntakenBranches } from "../findings.js";
+import { withoutBuiltInSteps } from "./built-in-steps.js";
+import { withIdleSplitSteps } from "./idle-steps.js";
+import { withoutSwitchedOff } from "./switched-off.js";
+import { findUncalledProcedures } from "./uncalled-procedures.js";
+import { findUntakenArms } from "./untaken-arms.js";
+
+export const untakenSteps: Doubt<Model> = {
+  find: findIdleSteps,
+  review: (result, { model, counters }) => withIdleSplitSteps(result, counters.arms ?? [], model),
+  renumbered: { carry: (found, variant) => (variant.hasSets ? withoutIdleSteps(found, variant) : found) },
+};
+
+/** The smaller parts of the text that never run. Also withdraws the steps that are idle on purpose. */
+export const untakenCode: Doubt<Model, InterpretedEngine> = {
+  find: (_, { original }) => findUncalledProcedures(asWritten(original)),
+  review(result, search) {
+    const { model, program } = search.engine;
+    const written = model.memory ? programOf(model.memory.original) : program;
+    const noted = withUntakenBranches(result, search, (taken) => findUntakenArms(written, taken));
+    return withoutSwitchedOff(withoutBuiltInSteps(noted, model), written);
+  },
+};
+
+/** A step that only removes a message changes nothing in a set. */
+function withoutIdleSteps(found: CheckResult, { transfers = [] }: StampVariant): CheckResult {
+  const findings = listRemarks("finding", found).filter(
+    (each) => each.code !== "step changes nothing" || !transfers.includes(each.name),
+  );
+  return replaceRemarks("finding", found, findings);
+}

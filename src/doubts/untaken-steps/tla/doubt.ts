@@ -1,0 +1,16 @@
+import { replaceRemarks } from "../../../engine/remark.js";
+import type { Doubt } from "../../../engine/remarks/doubt.js";
+import type { TlaModel } from "../../../tla/engine/model.js";
+import { findIdleSteps, withUntakenBranches } from "../findings.js";
+import { withoutDeliberate } from "./idle-actions.js";
+import { findUntakenArms } from "./untaken.js";
+
+export const untakenSteps: Doubt = { find: findIdleSteps };
+
+/** The disjuncts and cases that are never taken. Also withdraws the steps that are idle on purpose. */
+export const untakenCode: Doubt<TlaModel> = {
+  review(result, search) {
+    const noted = withUntakenBranches(result, search, (taken) => findUntakenArms(search.model, taken));
+    return replaceRemarks("finding", noted, withoutDeliberate(search.model.machine, noted));
+  },
+};
