@@ -17,9 +17,9 @@ export async function checkAsItIs(given: Outline, wanted: CheckOptions): Promise
   const options = withSwitches(wanted);
   const model = options.engine === "reference" ? given : (languageOf(given).withTimeBound?.(given) ?? given);
   const make = engineFactoryOf(model, options.engine);
-  const checkOnce = (each: InternalOptions) => checkWith(make, model, each, chooseEngine(each));
   const reduced = partialOrdersOf(model, options);
-  return reduced.length === 0 ? checkOnce(options) : checkPartialOrders(reduced, options, checkOnce);
+  if (reduced.length === 0) return checkWith(make, model, options, chooseEngine(options));
+  return checkPartialOrders(reduced, options, (each) => checkWith(make, model, each, chooseEngine(each)));
 }
 
 /** One search, with its restarts, its temporal claims and its traces. */

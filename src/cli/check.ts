@@ -1,7 +1,6 @@
 import { formatCommand } from "../base/advised-command.js";
 import { present } from "../base/present.js";
 import type { Checked } from "../check/both-versions.js";
-import { checkThenWalk } from "../check/check.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
 import { isUnfinished } from "../check/outcome/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
@@ -13,7 +12,6 @@ import { type FileCompilation, filesOf } from "../node/compile-file.js";
 import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
-import { checkWithin } from "../node/resource-limits.js";
 import { settingsOf, storedOptionsOf } from "../node/result-options.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
@@ -53,15 +51,11 @@ export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOpt
   readonly profile?: boolean;
 }
 
-const checkLocally: Host["check"] = (model, options, resources) =>
-  checkWithin(model, options, resources, (each, bounded) =>
-    checkThenWalk(each, { ...bounded, onInterim: interimPrinter(resources), onRung: rungPrinter() }),
-  );
-
 const host: Host = {
   readSpec,
   onLargeSpec,
-  check: (model, options, resources) => checkSupervised(model, options, resources, checkLocally),
+  check: checkSupervised,
+  optionsFor: (settings) => ({ hasRandomRuns: true, onInterim: interimPrinter(settings), onRung: rungPrinter() }),
   onNotice: (text) => {
     // A terminated thread has printed it.
     if (termination() === undefined) writeError(`${text}\n`);
@@ -78,7 +72,11 @@ export async function runCheck(file: string | undefined, command: CheckCommand):
   const settings = (await cluster?.withStoredChoice(file ?? "", command)) ?? command;
   const check = await FileCheck.open(file, { ...settings, onPrint }, host);
   try {
-    return await checkAndReport(check, { ...command, ...check.settings });
+    const flags = { ...command, ...check.settings };
+    const spec = await compileSpec(check, flags);
+    if (spec === undefined) return status.wrong;
+    const searched = await search(check, spec.compiled, flags);
+    return await report(check, { ...spec, ...searched }, flags);
   } finally {
     check.close();
   }
@@ -88,7 +86,16 @@ function isForCluster({ cluster, store, machines, partitions }: CheckCommand): b
   return (cluster ?? store ?? machines ?? partitions) !== undefined;
 }
 
-async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<ExitStatus> {
+interface CompiledSpec extends Pick<TimedProfile, "start" | "compile"> {
+  readonly compiled: FileCompilation<Outline>;
+}
+
+interface SearchedSpec extends Checked<FileCompilation<Outline>> {
+  readonly profile: Profile | undefined;
+}
+
+/** Prints the diagnostics. Returns undefined if the spec or a column is wrong. */
+async function compileSpec(check: FileCheck, command: CheckCommand): Promise<CompiledSpec | undefined> {
   if (command.out !== undefined) refuseOutput(command.out, check.file, command);
   if (isProgressShown(command)) showPhase(`reading ${sanitize(check.file)}`);
   const start = process.uptime();
@@ -97,10 +104,14 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const compiled = await check.compile();
   const compile = process.uptime() - start;
   printDiagnostics(compiled, command.format);
-  if (compiled.model === undefined || !acceptColumns(compiled.model, command)) return status.wrong;
+  if (compiled.model === undefined || !acceptColumns(compiled.model, command)) return undefined;
   if (command.out !== undefined) refuseInputs(command.out, compiled);
   if (expectsOnlyProofs(compiled.model.chosen)) host.onNotice(sanitize(describeProofs(compiled.model)));
-  const { result: found, compilation, profile } = await search(check, compiled, command);
+  return { compiled, start, compile };
+}
+
+async function report(check: FileCheck, spec: CompiledSpec & SearchedSpec, command: CheckCommand): Promise<ExitStatus> {
+  const { compiled, start, compile, result: found, compilation, profile } = spec;
   const [model, source] = [present(compilation.model), compilation.source];
   const { result, ...files } = await withoutUnreadVariables({ result: found, source, ...filesOf(compilation) });
   const run = { ...files, result: toReleasedCheck(result) };
@@ -200,7 +211,7 @@ async function search(
   check: FileCheck,
   compilation: FileCompilation<Outline>,
   command: CheckCommand,
-): Promise<Checked<FileCompilation<Outline>> & { readonly profile: Profile | undefined }> {
+): Promise<SearchedSpec> {
   const interrupt = new Interrupt();
   let profile: Profile | undefined;
   const progress = isProgressShown(command) ? new ProgressLine() : undefined;

@@ -61,7 +61,12 @@ export class SearchLog {
     const isUnsaved = isPreview || this.#isSuspended;
     if (known && isUnsaved && seconds <= PREVIEW_GROWTH * known.result.seconds) return known.result;
 
-    const result = await (isUnsaved ? check(model, options) : this.#runSaved(name, check, model, options));
+    const saving = isUnsaved ? undefined : this.#savingOf(name);
+    const result = await check(model, { ...options, ...saving }).catch((error: unknown) => {
+      if (name === FIRST || saving?.keeper === undefined || asUnsupported(error) === undefined) throw error;
+      // The reference interpreter has no snapshots.
+      return check(model, options);
+    });
     if (isReplacement(result)) return result;
     // A preview has a smaller budget.
     const isFinal = isPreview
@@ -85,20 +90,13 @@ export class SearchLog {
     return result;
   }
 
-  async #runSaved(name: string, check: Check, model: Outline, options: InternalOptions): Promise<CheckResult> {
+  #savingOf(name: string): Pick<InternalOptions, "keeper" | "from"> {
     const { keeper, from } = this.#options;
     const isResumed = from !== undefined && name === (from.head.log?.running ?? FIRST);
-    const saving = {
+    return {
       keeper: keeper && this.#keeperOf(name, keeper, isResumed),
       from: isResumed ? withoutLog(from) : undefined,
     };
-    try {
-      return await check(model, { ...options, ...saving });
-    } catch (error) {
-      if (name === FIRST || keeper === undefined || asUnsupported(error) === undefined) throw error;
-      // The reference interpreter has no snapshots.
-      return check(model, options);
-    }
   }
 
   #keeperOf(running: string, keeper: CheckpointWriter, isResumed: boolean): CheckpointWriter {
