@@ -2,7 +2,7 @@
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { listUnmet } from "./expectations.js";
-import { isGranted } from "./outcome/grant-holds.js";
+import { isGranted, isUnrefutedInside } from "./outcome/grant-holds.js";
 
 /** True if the search can stop at the first violation, as TLC does. The states after that may be infinitely many. */
 export function expectsOneFailure({ expectations: [only, other] }: ChosenModel): boolean {
@@ -15,9 +15,7 @@ export function compareConfig(result: CheckResult, chosen: ChosenModel, unreduce
   const hasStopped = expectsOneFailure(chosen) && result.status === "fails";
   const others = result.claims.filter((claim) => named.size > 0 && !named.has(claim.name) && !isGranted(claim));
   // Liveness has no verdict if a constraint cuts off states.
-  const open = others.filter(
-    ({ status, reason }) => status === "undecided" && (hasStopped || reason?.includes("others continue outside")),
-  );
+  const open = others.filter((claim) => claim.status === "undecided" && (hasStopped || isUnrefutedInside(claim)));
   const implied = others.filter((claim) => claim.kind !== "deadlock" && !open.includes(claim)).map(({ name }) => name);
   const expectations = [
     ...chosen.expectations,

@@ -1,3 +1,4 @@
+import { causeOf, withCause } from "../../base/cause.js";
 import { isOverlap } from "../../engine/memory/buffers.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult, Status, Trace } from "../../engine/result.js";
@@ -58,6 +59,10 @@ export function grantHolds(evidence: Evidence): Granted | Withheld {
   const reason = findGap(evidence);
   if (reason !== undefined) return { status: "undecided", reason };
   const within = "assumed" in evidence ? evidence.assumed : [];
+  if (evidence.of === "behaviours" && within.length > 0) {
+    const outside = `no behaviour inside ${within.join(" and ")} violates it, but others continue outside`;
+    return withCause({ status: "undecided", reason: outside }, "behaviours outside");
+  }
   return { status: within.length === 0 ? "holds" : "holds within", within } as Granted;
 }
 
@@ -72,16 +77,12 @@ function findGap(evidence: Evidence): string | undefined {
   if (!evidence.hasInitialState) return `there is no initial state${constraints && ` inside ${constraints}`}`;
   const unverified = evidence.reductions.find(({ isVerified }) => !isVerified);
   if (unverified !== undefined) return `the ${unverified.name} reduction was not verified`;
-  if (of === "behaviours" && assumed.length > 0)
-    return `${NONE_INSIDE} ${constraints} violates it, but others continue outside`;
   return undefined;
 }
 
-const NONE_INSIDE = "no behaviour inside";
-
 /** True if all behaviours inside the constraints were checked, and satisfy the claim. */
-export function isUnrefutedInside(claim: Pick<ClaimResult, "status" | "reason">): boolean {
-  return isGranted(claim) || (claim.status === "undecided" && claim.reason?.startsWith(NONE_INSIDE) === true);
+export function isUnrefutedInside(claim: Pick<ClaimResult, "status">): boolean {
+  return isGranted(claim) || (claim.status === "undecided" && causeOf(claim) === "behaviours outside");
 }
 
 function findGapOfImage({ found, position, isPreserved, isEndless }: Image): string | undefined {

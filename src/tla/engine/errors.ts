@@ -1,3 +1,4 @@
+import { withCause } from "../../base/cause.js";
 import { UNKNOWN_TLA_CLAIM } from "../../base/claims.js";
 import { type Diagnostic, error, joinCode, type Note, suggestionHint, warning } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
@@ -11,9 +12,9 @@ const LEVELS = ["a constant", "a state predicate", "an action", "a temporal form
 const FORM = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`";
 
 export function wrongLevel({ name, expr, span }: Named, section: string, found: number, most: number): Diagnostic {
-  return error("E1001", expr.span, `\`${section}\` needs ${LEVELS[most]}, but \`${name}\` is ${LEVELS[found]}`, {
-    notes: [{ message: `\`${name}\` is defined here`, span }],
-  });
+  const message = `\`${section}\` needs ${LEVELS[most]}, but \`${name}\` is ${LEVELS[found]}`;
+  const refusal = error("E1001", expr.span, message, { notes: [{ message: `\`${name}\` is defined here`, span }] });
+  return section === "INVARIANT" ? withCause(refusal, "level of invariant") : refusal;
 }
 
 export function unknownClaim(name: string, { names }: Spec): Diagnostic {
@@ -40,9 +41,9 @@ export function secondNext(span: Span, first: Span): Diagnostic {
 }
 
 export function invariantInSpecification(span: Span): Diagnostic {
-  return error("E1002", span, "a specification cannot have a conjunct `[]P` with a state predicate `P`", {
-    hint: "conjoin `P` to the initial predicate, and `P'` to the next-state action",
-  });
+  const message = "a specification cannot have a conjunct `[]P` with a state predicate `P`";
+  const hint = "conjoin `P` to the initial predicate, and `P'` to the next-state action";
+  return withCause(error("E1002", span, message, { hint }), "invariant in specification");
 }
 
 /** `what` is in backquotes. */

@@ -1,3 +1,4 @@
+import { causeOf } from "../../base/cause.js";
 import { type Diagnostic, isError } from "../../base/diagnostic.js";
 import { tlcStatusOf } from "../modules/index.js";
 import { TLC_STATUS_OF_REFUSALS } from "../temporal/tlc-status.js";
@@ -17,8 +18,8 @@ const STATUSES: Readonly<Record<string, number>> = {
 /** Returns TLC's exit status for the diagnostics of a compilation without a model. */
 export function statusOfRefusal(diagnostics: readonly Diagnostic[]): number {
   const first = diagnostics.find(isError);
-  if (first?.code === "E1001" && first.message.startsWith("`INVARIANT`")) return 76;
-  if (first?.code === "E1002" && first.message.includes("`[]P`")) return 255;
+  if (causeOf(first) === "level of invariant") return 76;
+  if (causeOf(first) === "invariant in specification") return 255;
   // Data that is refused or cannot be read.
   if (/^E(07|144)/.test(first?.code ?? "")) return 255;
   return STATUSES[first?.code ?? ""] ?? tlcStatusOf(diagnostics);

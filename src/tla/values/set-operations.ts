@@ -1,3 +1,4 @@
+import { withCause } from "../../base/cause.js";
 import { explicit, force, forEachBriefly, isEnumerable, partsOfUnion, requireSet } from "./enumerate.js";
 import { domainOf, valueAt } from "./functions.js";
 import type { Heap } from "./heap.js";
@@ -147,11 +148,10 @@ function containsLazyFunction(h: Heap, set: Value, f: Value): boolean {
 /** A model value without a type is in no described set. For a value of any other kind the answer is open. */
 function otherKind(h: Heap, set: Value, item: Value): false {
   if (h.header(item) === (MODEL | HAS_MODEL)) return false;
-  throw new ValueError(
-    "type",
-    `cannot decide whether ${describe(h, item)} is in ${brief(h, set)}, whose elements are of another kind`,
-    `use values of one kind, or a model value in place of ${brief(h, item)}`,
-  );
+  const question = `whether ${describe(h, item)} is in ${brief(h, set)}`;
+  const message = `cannot decide ${question}, whose elements are of another kind`;
+  const hint = `use values of one kind, or a model value in place of ${brief(h, item)}`;
+  throw withCause(new ValueError("type", message, hint), "mixed membership");
 }
 
 /** `a \subseteq b` */

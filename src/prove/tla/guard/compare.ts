@@ -1,4 +1,5 @@
 import { cached } from "../../../base/cached.js";
+import { causeOf } from "../../../base/cause.js";
 import { present } from "../../../base/present.js";
 import { notationOf } from "../../../engine/notation.js";
 import type { Fault } from "../../../engine/transition-system.js";
@@ -196,7 +197,7 @@ export class Comparer {
   #noteError(name: string, fault: Fault, sample: Sample | undefined): void {
     const isReachable = sample?.isReachable ?? true;
     // A drawn state can mix the fields of two kinds of record. No proof covers the errors of such sets.
-    if (!isReachable && fault.kind === "type" && fault.message.startsWith("cannot compare")) return;
+    if (!isReachable && causeOf(fault) === "mixed comparison") return;
     if (!isLimit(fault))
       this.#report(`a check meets an error in ${sample ? `\`${name}\`` : name} (${fault.message})`, sample);
     if (fault.kind !== "overflow" && isReachable) this.coverage.open.add(name);

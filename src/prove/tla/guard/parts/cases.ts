@@ -1,3 +1,4 @@
+import { causeOf } from "../../../../base/cause.js";
 import { present } from "../../../../base/present.js";
 import { brief, cardinality, fromBoolean, isStorable, UNSET, type Value } from "../../../../tla/values/index.js";
 import type { StepPart, TranslatedPart, ValuePart } from "../../translate/parts/parts.js";
@@ -110,8 +111,9 @@ export class Cases {
 
   #onlyTheirs(failure: Failure, ours: string): Finding {
     const { kind, message } = failure;
+    const cause = causeOf(failure);
     // A sample can mix the fields of two kinds of record. No proof covers the errors of such sets.
-    if (kind === "overflow" || (kind === "type" && /^cannot (compare|decide)/.test(message))) return "open";
+    if (kind === "overflow" || cause === "mixed comparison" || cause === "mixed membership") return "open";
     if (isLimit(failure)) return "costly";
     if (kind !== "assert" && this.part.hasUnread()) return "unread";
     return { difference: `${ours} for the prover, but the evaluator meets an error (${message})` };

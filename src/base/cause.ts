@@ -1,0 +1,23 @@
+/*
+ * A cause tells apart diagnostics of one code, faults of one kind, or verdicts of one status, so that no decision reads
+ * their words. Its key is a symbol. A spread keeps it, but JSON, a checkpoint and a message to another thread drop it.
+ * So only the thread that has made an object may ask for its cause.
+ */
+
+export type Cause =
+  | "level of invariant" // `INVARIANT` names an action or a temporal formula
+  | "invariant in specification"
+  | "mixed comparison" // `1 = "a"`
+  | "mixed membership" // `"a" \in Nat`
+  | "behaviours outside"; // only a behaviour that leaves the constraints could violate the claim
+
+const CAUSE = Symbol("cause");
+
+/** Marks a new object, and returns it. */
+export function withCause<T extends object>(made: T, cause: Cause | undefined): T {
+  return cause === undefined ? made : Object.assign(made, { [CAUSE]: cause });
+}
+
+export function causeOf(marked: object | undefined): Cause | undefined {
+  return (marked as { readonly [CAUSE]?: Cause } | undefined)?.[CAUSE];
+}
