@@ -9,6 +9,10 @@ export type Cause =
   | "invariant in specification"
   | "mixed comparison" // `1 = "a"`
   | "mixed membership" // `"a" \in Nat`
+  | "limit of checker" // a constant is too large, or its recursion too deep
+  | "large formula"
+  | "open choice" // a `CHOOSE` may lack a unique candidate
+  | "other choice" // any other doubt about a `CHOOSE`
   | "behaviours outside"; // only a behaviour that leaves the constraints could violate the claim
 
 const CAUSE = Symbol("cause");

@@ -1,3 +1,4 @@
+import { causeOf } from "../base/cause.js";
 import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import { briefText, keyText } from "../engine/datum-text.js";
@@ -44,10 +45,7 @@ export function runTest({ lab, compileTest }: AnsweredLab, name: string, values:
   const compilation = withinWork(CASE_WORK, () => compileTest(values));
   const model = compilation?.model;
   if (model === undefined) {
-    // The diagnostic for an error in a constant has only the message of the fault.
-    const error = compilation?.diagnostics.find(
-      (d) => d.code === CONSTANT_FAULT && !/more than \d|limit of/.test(d.message),
-    );
+    const error = compilation?.diagnostics.find((d) => d.code === CONSTANT_FAULT && causeOf(d) !== "limit of checker");
     return error ? { status: "failed", cause: error.message, state: [] } : { status: "undecided" };
   }
   const found = withinWork(CASE_WORK, () => findFailure(model, name)) ?? "undecided";

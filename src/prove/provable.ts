@@ -1,7 +1,7 @@
+import { causeOf } from "../base/cause.js";
 import type { Model } from "../steps/model.js";
 import { choiceOf } from "../steps/model.js";
 import { DEFAULT_ROOM, encode } from "./encode/encode.js";
-import { TOO_LARGE } from "./encode/errors.js";
 import { BAGS, Unencodable } from "./encode/system.js";
 import { Problem } from "./problem.js";
 
@@ -34,7 +34,7 @@ function isEncodable(trial: () => unknown): boolean {
     trial();
     return true;
   } catch (error) {
-    if (error instanceof Unencodable) return error.diagnostic.message.endsWith(TOO_LARGE);
+    if (error instanceof Unencodable) return causeOf(error.diagnostic) === "large formula";
     throw error;
   }
 }

@@ -1,10 +1,13 @@
+import { type Cause, withCause } from "../../base/cause.js";
 import type { Source, Span } from "../../base/source.js";
 import { Unencodable } from "./system.js";
 
 /** Refuses a construct. The innermost `locate` around the call adds the place. */
-export function refuse(construct: string, hint?: string): never {
+export function refuse(construct: string, hint?: string, cause?: Cause): never {
   const message = `\`prove\` cannot encode ${construct}`;
-  throw new Unencodable({ code: "E1301", severity: "error", message, notes: [], ...(hint && { hint }) });
+  throw new Unencodable(
+    withCause({ code: "E1301", severity: "error", message, notes: [], ...(hint && { hint }) }, cause),
+  );
 }
 
 export function refuseUnlisted(
@@ -22,10 +25,9 @@ export function refuseOrder(): never {
   );
 }
 
-export const TOO_LARGE = "this, because its formula is too large";
-
 export function refuseTooLarge(): never {
-  return refuse(TOO_LARGE, "use smaller constants; the proof then says nothing about larger ones");
+  const hint = "use smaller constants; the proof then says nothing about larger ones";
+  return refuse("this, because its formula is too large", hint, "large formula");
 }
 
 export function locate<T>(span: Span, source: Source, run: () => T): T {

@@ -3,13 +3,14 @@
  * behaviours. The second covers every choice. The third takes TLC's choice: it can find a violation, or a reason.
  */
 
+import { causeOf } from "../../base/cause.js";
 import { withCheapCompiling } from "../../wasm/size-limits.js";
 import { Deadline } from "../deadline.js";
 import type { ProofOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
 import { searchBriefly } from "../refute/refute.js";
 import type { ProofResult, ProofVerdict } from "../result.js";
-import { type Choices, OPEN_CHOICE } from "./translate/translation.js";
+import type { Choices } from "./translate/translation.js";
 import { type TranslatedProof, worstOf } from "./translated-proof.js";
 import { nameOf, TRUE_AS_CHECKED } from "./wording.js";
 
@@ -24,7 +25,7 @@ type Prepare = (choices: Choices, claims?: readonly string[]) => Attempt;
 const SEARCH_SECONDS = 1;
 
 const isOpen = ({ status }: ProofVerdict): boolean => status === "undecided";
-export const hasSeveral = ({ refusal }: ProofVerdict): boolean => refusal?.message.endsWith(OPEN_CHOICE) === true;
+export const hasSeveral = ({ refusal }: ProofVerdict): boolean => causeOf(refusal) === "open choice";
 const verdictsOf = ({ claims, errors }: ProofResult): readonly ProofVerdict[] => [...claims, errors];
 const hasProof = (result: ProofResult): boolean => verdictsOf(result).some(({ status }) => status === "proved");
 const scopeOf = ({ constants, derived, every, scope, basis }: ProofResult): string =>

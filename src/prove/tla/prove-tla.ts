@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { causeOf } from "../../base/cause.js";
 import { present } from "../../base/present.js";
 import type { SpecInput } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
@@ -196,7 +197,8 @@ function resultOf(found: ProofResult, task: Task): ProofResult {
   const { proof, search } = task;
   const restated = restate(found, task);
   if (search === undefined) return restated;
-  const isAtChoice = ({ refusal }: ProofVerdict): boolean => refusal?.message.includes("`CHOOSE`") === true;
+  const isAtChoice = ({ refusal }: ProofVerdict): boolean =>
+    causeOf(refusal) === "open choice" || causeOf(refusal) === "other choice";
   // The search covers every choice.
   const choosing = [...restated.claims, { ...restated.errors, name: ERRORS }]
     .filter(isAtChoice)

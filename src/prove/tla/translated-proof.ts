@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { withCause } from "../../base/cause.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Model } from "../../steps/model.js";
@@ -202,10 +203,13 @@ export class TranslatedProof {
     if (replayed.status === "fails" || verdict.fault === undefined) return replayed;
     const sites = sitesAround(verdict.fault.fault.span, this.translation);
     const site = sites.find(({ doubt }) => doubt !== undefined) ?? sites[0];
-    const hint = [OPEN_CHOICE, LARGE_CHOICE].includes(site?.doubt ?? "")
+    const doubt = site?.doubt ?? "a value that this expression has in some run";
+    const hint = [OPEN_CHOICE, LARGE_CHOICE].includes(doubt)
       ? "if any candidate will do, take it with `\\E`, or `with`"
       : undefined;
-    return refusedVerdict(cannotTake(site?.doubt ?? "a value that this expression has in some run", site?.span, hint));
+    const refusal = cannotTake(doubt, site?.span, hint);
+    if (![OPEN_CHOICE, LARGE_CHOICE, ANY_CHOICE].includes(doubt)) return refusedVerdict(refusal);
+    return refusedVerdict(withCause(refusal, doubt === OPEN_CHOICE ? "open choice" : "other choice"));
   }
 }
 

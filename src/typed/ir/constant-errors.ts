@@ -1,3 +1,4 @@
+import { withCause } from "../../base/cause.js";
 import { type Diagnostic, error, joinList } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 
@@ -22,6 +23,7 @@ export function assumptionFails(span: Span, values: readonly string[]): Diagnost
 
 export const CONSTANT_FAULT = "E0653";
 
-export function constantFaults(span: Span, fault: string): Diagnostic {
-  return error(CONSTANT_FAULT, span, `this cannot be evaluated: ${fault}`);
+export function constantFaults({ kind, span, message }: { kind: string; span: Span; message: string }): Diagnostic {
+  const found = error(CONSTANT_FAULT, span, `this cannot be evaluated: ${message}`);
+  return kind === "limit" || kind === "recursion" || kind === "overflow" ? withCause(found, "limit of checker") : found;
 }

@@ -55,7 +55,7 @@ export function evaluateConstants(model: Model, given?: GivenConstants): readonl
   return catchFault(
     () =>
       (given ? abstractProgramOf({ ...given, abstract: model }, programOf(given.model)) : programOf(model)).constants,
-    ({ span, message }) => constantFaults(span, message),
+    constantFaults,
   );
 }
 
@@ -96,7 +96,7 @@ export function examineRefinements(model: Model): readonly Diagnostic[] {
     if (wrong.length > 0) return wrong;
     return catchFault(
       () => missingMembers(refinement, program).slice(0, 1),
-      ({ span, message }) => [{ ...constantFaults(span, message), source: refinement.abstract.source }],
+      (fault) => [{ ...constantFaults(fault), source: refinement.abstract.source }],
     );
   });
 }

@@ -23,7 +23,7 @@ export function examineConstants(model: Model): readonly Diagnostic[] {
       .filter(({ condition }) => !holds(condition, frame))
       .map(({ condition, span }) => assumptionFails(span, constantsIn(condition, program)));
   } catch (error) {
-    if (error instanceof EvaluationFault) return [constantFaults(error.fault.span, error.fault.message)];
+    if (error instanceof EvaluationFault) return [constantFaults(error.fault)];
     throw error;
   }
 }
