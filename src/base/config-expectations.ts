@@ -1,7 +1,7 @@
 /* The comments of a TLA+ configuration that say what a test expects: `\* @everystep fails Mutex in 4 steps`. */
 import { CallError } from "./call-error.js";
 import type { ChosenModel, Expectation, ExpectedProof } from "./claims.js";
-import { suggestionHint } from "./diagnostic.js";
+import { error, type Hint, suggestionHint } from "./diagnostic.js";
 import type { Source, Span } from "./source.js";
 import { editDistance } from "./suggest.js";
 
@@ -102,8 +102,8 @@ export function namedModuleIn(text: string): Word | undefined {
   return named && { ...named, text: /\.tla$/i.test(named.text) ? named.text : `${named.text}.tla` };
 }
 
-export function wrongExpectation(source: Source, span: Span, message: string, hint?: string): CallError {
-  return new CallError({ code: "E0772", severity: "error", message, notes: [], source, span, ...(hint && { hint }) });
+export function wrongExpectation(source: Source, span: Span, message: string, hint?: Hint): CallError {
+  return new CallError({ ...error("E0772", span, message, { hint }), source });
 }
 
 /**

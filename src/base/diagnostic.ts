@@ -1,3 +1,4 @@
+import type { Correction, CorrectionKind } from "./correction.js";
 import type { Source, Span } from "./source.js";
 import { describeLookAlike, suggest } from "./suggest.js";
 
@@ -33,14 +34,44 @@ export interface Diagnostic {
   readonly hint?: string;
 }
 
+/** The words of a hint, with the edit that they name if an editor can make it. */
+export type Hint = string | { readonly text: string; readonly correction: Correction };
+
+export function correcting(text: string, kind: CorrectionKind, code?: string): Hint {
+  return { text, correction: { kind, code } };
+}
+
+export function hintText(hint: Hint | undefined): string | undefined {
+  return typeof hint === "object" ? hint.text : hint;
+}
+
+/** A spread keeps this key. JSON and a message to another thread drop it. */
+const CORRECTIONS = Symbol("corrections");
+
+type Correctable = Diagnostic & { readonly [CORRECTIONS]?: readonly Correction[] };
+
+/** The likeliest comes first. */
+export function correctionsOf(diagnostic: Correctable): readonly Correction[] {
+  return diagnostic[CORRECTIONS] ?? [];
+}
+
+/** Replaces the hint of a diagnostic, and all its corrections. */
+export function withAdvice(diagnostic: Correctable, { hint, correction }: Omit<Extra, "notes">): Diagnostic {
+  const { [CORRECTIONS]: _, ...rest } = diagnostic;
+  const text = hintText(hint);
+  const all = [...(typeof hint === "object" ? [hint.correction] : []), ...(correction ? [correction] : [])];
+  return { ...rest, ...(text !== undefined && { hint: text }), ...(all.length > 0 && { [CORRECTIONS]: all }) };
+}
+
 export interface Extra {
-  readonly hint?: string | undefined;
+  readonly hint?: Hint | undefined;
+  /** The edit that the message names. */
+  readonly correction?: Correction | undefined;
   readonly notes?: readonly Note[];
 }
 
 export function error(code: string, span: Span, message: string, extra: Extra = {}): Diagnostic {
-  const hint = extra.hint === undefined ? {} : { hint: extra.hint };
-  return { code, severity: "error", message, span, notes: extra.notes ?? [], ...hint };
+  return withAdvice({ code, severity: "error", message, span, notes: extra.notes ?? [] }, extra);
 }
 
 export function warning(code: string, span: Span, message: string, extra: Extra = {}): Diagnostic {
@@ -51,14 +82,14 @@ export function warning(code: string, span: Span, message: string, extra: Extra 
  * Returns "did you mean `x`?", or undefined without a name. If `written` only looks like the name, it adds the letters
  * that differ.
  */
-export function didYouMean(name: string | undefined, written = name): string | undefined {
+export function didYouMean(name: string | undefined, written = name): Hint | undefined {
   if (name === undefined || written === undefined) return undefined;
   const letters = describeLookAlike(written, name);
-  return `did you mean \`${name}\`?${letters === undefined ? "" : ` ${letters}`}`;
+  return correcting(`did you mean \`${name}\`?${letters === undefined ? "" : ` ${letters}`}`, "respell", name);
 }
 
 /** Returns "did you mean `x`?" if one of the known names is similar to the written one. */
-export function suggestionHint(written: string, known: Iterable<string>): string | undefined {
+export function suggestionHint(written: string, known: Iterable<string>): Hint | undefined {
   return didYouMean(suggest(written, known), written);
 }
 

@@ -1,4 +1,4 @@
-import { didYouMean } from "../base/diagnostic.js";
+import { didYouMean, hintText } from "../base/diagnostic.js";
 import { limits } from "../base/limits.js";
 import { suggest } from "../base/suggest.js";
 import { type CallError, callError } from "../node/errors.js";
@@ -22,7 +22,8 @@ export function listSome(texts: readonly string[]): string {
 export function hintFor(name: string, names: Iterable<string>): string {
   const known = [...new Set(names)];
   const likely = known.find((each) => each.endsWith(`.${name}`)) ?? suggest(truncate(name, 200), known);
-  return didYouMean(likely) ?? (known.length === 0 ? "there are none" : `known are ${listSome(known.map(quote))}`);
+  const hint = hintText(didYouMean(likely));
+  return hint ?? (known.length === 0 ? "there are none" : `known are ${listSome(known.map(quote))}`);
 }
 
 export function emptyLog(path: string): CallError {

@@ -1,4 +1,4 @@
-import { type Diagnostic, error, joinCode, suggestionHint } from "../base/diagnostic.js";
+import { type Diagnostic, error, hintText, joinCode, suggestionHint } from "../base/diagnostic.js";
 import type { Span } from "../base/source.js";
 
 /* E080x: errors of a lab. E081x: errors of an answer. */
@@ -50,7 +50,7 @@ export function brokenHandout(span: Span, cause: string): Diagnostic {
 
 export function missingDeclaration(heading: string, name: string, declared: Iterable<string>): Diagnostic {
   const message = `the answer does not declare \`${heading}\``;
-  const similar = suggestionHint(name, declared)?.replace("did you mean", "is it misspelt as");
+  const similar = hintText(suggestionHint(name, declared))?.replace("did you mean", "is it misspelt as");
   return { code: "E0810", severity: "error", message, notes: [], ...(similar && { hint: similar }) };
 }
 

@@ -1,6 +1,6 @@
 import { formatCommand } from "../base/advised-command.js";
 import { CallError, callError, FILE_NOT_FOUND } from "../base/call-error.js";
-import { type Diagnostic, didYouMean, joinCode } from "../base/diagnostic.js";
+import { type Diagnostic, didYouMean, hintText, joinCode } from "../base/diagnostic.js";
 import { NOT_UTF8 } from "../base/source.js";
 import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
@@ -29,7 +29,7 @@ export function withoutLogin(text: string): string {
 
 /** `likely`: a similar file that exists. */
 export function fileNotFound(path: string, likely: string | undefined): CallError {
-  return callError(FILE_NOT_FOUND, `there is no file \`${withoutLogin(path)}\``, didYouMean(likely));
+  return callError(FILE_NOT_FOUND, `there is no file \`${withoutLogin(path)}\``, hintText(didYouMean(likely)));
 }
 
 /** `module`: a TLA+ file in the folder, if it has no `.steps` spec. */

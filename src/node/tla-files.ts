@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
 import { FILE_NOT_FOUND } from "../base/call-error.js";
 import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
-import { didYouMean, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
+import { didYouMean, hintText, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
 import { withMemoryObserver } from "../base/memory-observer.js";
 import { Source } from "../base/source.js";
 import { suggest } from "../base/suggest.js";
@@ -191,7 +191,7 @@ function mayMeanOtherConfig(module: string, { claims = [], constants = {} }: Spe
 
 function likelyConfig(path: string): string | undefined {
   const likely = suggest(basename(path), filesBeside(path, ".cfg"));
-  return didYouMean(likely ? join(dirname(path), likely) : findInPackage(path));
+  return hintText(didYouMean(likely ? join(dirname(path), likely) : findInPackage(path)));
 }
 
 /** As in TLC, the ending of a configuration can be left out, and one that is not here can be beside the module. */

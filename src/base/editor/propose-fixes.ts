@@ -1,11 +1,11 @@
-import type { Diagnostic } from "../diagnostic.js";
+import type { Correction, CorrectionKind } from "../correction.js";
+import { correctionsOf, type Diagnostic } from "../diagnostic.js";
 import type { Source, Span } from "../source.js";
 import { SAME_MEANING } from "./same-meaning.js";
 
 /*
- * Reads the edit that a diagnostic names in its message, hint or note, in either language. These
- * edits are candidates: `removesError` tests them. A fix keeps the meaning in every context, so code in a hint becomes
- * a fix only if a rule here knows its kind.
+ * Builds the edits for the corrections of a diagnostic, in either language. These edits are candidates: `removesError`
+ * tests them. A fix keeps the meaning in every context, so each rule looks at the text around the diagnostic.
  */
 
 export interface Fix {
@@ -22,28 +22,40 @@ interface Place extends Span {
   readonly after: string;
 }
 
-const RULES = [
-  replaceCode,
-  addKeyword,
+/** A correction at the place of its diagnostic. `noted` has the spans of the notes. */
+interface Task extends Place, Correction {
+  readonly code: string;
+  readonly noted: readonly Span[];
+}
+
+const RULES: Readonly<Record<CorrectionKind, (task: Task, source: Source) => readonly Fix[]>> = {
+  replace: replaceCode,
+  respell: replaceCode,
+  retype: replaceCode,
   increment,
-  insertCommas,
-  insertSign,
-  closeBracket,
-  addBraces,
-  removeMarked,
-  removeParentheses,
-  changeBrackets,
-  removeQuotes,
-  rangeOverType,
-  declareAsVar,
-  extendModule,
-];
+  prepend: addKeyword,
+  append: insertSign,
+  commas: insertCommas,
+  close: closeBracket,
+  braces: addBraces,
+  remove: removeMarked,
+  uncall: removeParentheses,
+  index: changeBrackets,
+  unquote: removeQuotes,
+  range: rangeOverType,
+  var: declareAsVar,
+  extend: extendModule,
+  import: addExtends,
+};
 
 /** Returns the edits that may correct a diagnostic, the likeliest first. `source` is the file that has its span. */
 export function proposeFixes(diagnostic: Diagnostic, source: Source): readonly Fix[] {
-  if (diagnostic.span === undefined || diagnostic.hint?.startsWith("`//` begins a comment")) return [];
+  if (diagnostic.span === undefined) return [];
   const place = placeOf(diagnostic.span, source);
-  return RULES.flatMap((rule) => rule(diagnostic, place, source)).filter((fix) => !isInComment(fix, place, source));
+  const noted = diagnostic.notes.flatMap(({ span }) => span ?? []);
+  return correctionsOf(diagnostic)
+    .flatMap(({ kind, code = "" }) => RULES[kind]({ ...place, kind, code, noted }, source))
+    .filter((fix) => !isInComment(fix, place, source));
 }
 
 /** True if a fix inserts a bracket that a comment holds, as in `(N // 2) + 1`. */
@@ -74,44 +86,30 @@ function insertion(title: string, offset: number, text: string): Fix {
   return { title, span: { start: offset, end: offset }, text };
 }
 
-const PROPOSALS = [
-  /^did you mean `([^`…]+)`/,
-  /^(?:(?:for|to) [^`;]+, )?write (?:this type as )?`([^`…]+)`/,
-  /with `([^`…]+)`, not with /,
-  /; compare with `([^`]+)`$/,
-  /^expected `(==|\\in)`, found `(?:=|:=|in)`/,
-  /^comments start with `([^`]+)`/,
-];
-
-function replaceCode(diagnostic: Diagnostic, place: Place, source: Source): readonly Fix[] {
-  const { hint = "", message } = diagnostic;
-  const [proposed] = [hint, message].flatMap((text) => PROPOSALS.flatMap((each) => each.exec(text)?.[1] ?? []));
-  if (proposed === undefined) return [];
-  // In `when p` and `type T = a | b`, the rest stays as it is.
-  const code = proposed.replace(/^(\w+) p$/, "$1").replace(/^type \w+ = /, "");
-  if (!isSameMeaning(code, diagnostic, place) || isAmbiguous(code, place, source)) return [];
-  const { start, end, before, after } = place;
+function replaceCode(task: Task, source: Source): readonly Fix[] {
+  if (!isSameMeaning(task) || isAmbiguous(task, source)) return [];
+  const { code, start, end, before, after } = task;
   const text = gapBetween(before, code) + code + gapBetween(code, after);
   return [{ title: `Replace with \`${code}\``, span: { start, end }, text }];
 }
 
 const NAME = /^\\?[\p{L}\p{M}\p{N}_]+$/u;
 
-function isSameMeaning(text: string, { message, hint = "" }: Diagnostic, { before, marked, after }: Place): boolean {
+function isSameMeaning({ kind, code: text, before, marked, after }: Task): boolean {
   if (SAME_MEANING.get(text)?.includes(marked) || text.toLowerCase() === marked.toLowerCase()) return true;
-  if (/^(write this type|variants are separated|a record type)/.test(message)) {
+  if (kind === "retype") {
     const mayNeedParentheses = /->.*(->|\?$)|\bof\b.*(->|\?$)/.test(text) || /^\s*[?[|]/.test(after);
     return !mayNeedParentheses;
   }
   const isForEachKey = text.replace(/^\[\w+ in [^:]+: /, "[:") === `[:${marked}]`;
   const isElement = text === `{${marked}}` && /(\bunion|\\)\s*$/.test(before);
-  const isRespelt = hint.startsWith("did you mean") && NAME.test(text);
+  const isRespelt = kind === "respell" && NAME.test(text);
   const isQualified = text.replace(/^\w+[.!]/, "") === marked;
   return isForEachKey || isElement || (NAME.test(marked) && (isRespelt || isQualified || text === "_"));
 }
 
 /** True if the neighbours of a sign suggest another meaning. */
-function isAmbiguous(code: string, { start, before, marked, after }: Place, source: Source): boolean {
+function isAmbiguous({ code, start, before, marked, after }: Task, source: Source): boolean {
   // `--n` and `a # b` are code.
   if (code === "//") return marked !== "\\*" && (before.trim() !== "" || !/^\s+\S+\s+\p{L}/u.test(after));
   // An item of a list ends the one above it.
@@ -124,42 +122,36 @@ function isAmbiguous(code: string, { start, before, marked, after }: Place, sour
   return after.startsWith("+") || (condition >= 0 && before.search(/\S/) > condition);
 }
 
-/** `N = 3`. A claim without its keyword can be of any kind. */
-function addKeyword({ hint = "" }: Diagnostic, { start, marked }: Place): readonly Fix[] {
-  const [, word, name] = /^(?:did you mean|for a constant, write) `(const|type|var|def|channel) (\w+)/.exec(hint) ?? [];
-  return name === marked ? [insertion(`Insert \`${word}\``, start, `${word} `)] : [];
+function addKeyword({ code, start }: Task): readonly Fix[] {
+  return [insertion(`Insert \`${code}\``, start, `${code} `)];
 }
 
 /** `n++` as a whole statement. */
-function increment({ message }: Diagnostic, { start, end, after }: Place): readonly Fix[] {
-  const [, sign] = /^there is no `([+-])\1`$/.exec(message) ?? [];
-  if (sign === undefined || !/^(\s*($|[;}])| {2}\p{L})/u.test(codeOf(after))) return [];
-  return [{ title: `Replace with \`${sign}= 1\``, span: { start, end }, text: ` ${sign}= 1` }];
+function increment({ code, start, end, after }: Task): readonly Fix[] {
+  if (!/^(\s*($|[;}])| {2}\p{L})/u.test(codeOf(after))) return [];
+  return [{ title: `Replace with \`${code} 1\``, span: { start, end }, text: ` ${code} 1` }];
 }
 
 /** The notes have the further arms of a `match` that lack their comma. */
-function insertCommas({ message, notes }: Diagnostic, { start }: Place, source: Source): readonly Fix[] {
-  const gaps = notes.flatMap(({ span }) => span?.start ?? []);
+function insertCommas({ start, noted }: Task, source: Source): readonly Fix[] {
+  const gaps = noted.map((span) => span.start);
   const end = gaps.at(-1);
-  if (end === undefined || !message.startsWith("`,` is missing")) return [];
+  const first = insertion("Insert `,`", start, ",");
+  if (end === undefined) return [first];
   const arms = gaps.map((gap, at) => source.text.slice(gaps[at - 1] ?? start, gap));
-  return [{ title: "Insert each missing `,`", span: { start, end }, text: `,${arms.join(",")},` }];
+  return [{ title: "Insert each missing `,`", span: { start, end }, text: `,${arms.join(",")},` }, first];
 }
 
-function insertSign({ message }: Diagnostic, { start, end, marked, after }: Place): readonly Fix[] {
-  const [, expected] = /^expected `(:|THEN)`, found `\w/.exec(message) ?? [];
-  if (expected !== undefined) return [insertion(`Insert \`${expected}\``, start, `${expected} `)];
+function insertSign({ code: sign, end, after }: Task): readonly Fix[] {
   // A missing operator, `:=` or `when` is only one of several that would fit.
-  const [, sign] = /^`([:,;=]|then|do|of|to|from|in|at|with|says|steps)` is missing/.exec(message) ?? [];
-  if (sign === undefined || (marked !== "" && !message.endsWith(`after \`${marked}\``))) return [];
+  if (!/^([:,;=]|then|do|of|to|from|in|at|with|says|steps)$/.test(sign)) return [];
   const text = /^[:,;]$/.test(sign) ? sign : ` ${sign}`;
   return [insertion(`Insert \`${sign}\``, end, text + gapBetween(text, after))];
 }
 
-function closeBracket({ notes: [note] }: Diagnostic, opener: Place, source: Source): readonly Fix[] {
-  const [, closer] = /^a `(.)` is missing, most likely here/.exec(note?.message ?? "") ?? [];
-  if (closer === undefined || note?.span === undefined) return [];
-  const { start, before, after } = placeOf(note.span, source);
+function closeBracket({ code: closer, noted: [gap], ...opener }: Task, source: Source): readonly Fix[] {
+  if (gap === undefined) return [];
+  const { start, before, after } = placeOf(gap, source);
   const line = source.lineOf(start);
   // In `(a + b * c`, the bracket can close after any operand.
   const isOneOperand = /^[\w.[\]]*$/.test(source.text.slice(opener.end, start).replace(/.*,\s*/, ""));
@@ -184,8 +176,8 @@ function codeOf(line: string): string {
   return line.replace(/\/\/.*/, "").trimEnd();
 }
 
-function addBraces({ message }: Diagnostic, { start, before, marked, after }: Place, source: Source): readonly Fix[] {
-  if (!message.includes(" need braces: ") || marked !== "") return [];
+function addBraces({ start, before, marked, after }: Task, source: Source): readonly Fix[] {
+  if (marked !== "") return [];
   const body = codeOf(after);
   const isClosed = body.split("}").length > body.split("{").length;
   if (body === "" || isClosed) return [insertion("Insert `{`", start, " {")];
@@ -200,11 +192,7 @@ function addBraces({ message }: Diagnostic, { start, before, marked, after }: Pl
   return [{ title: `Put braces around \`${body.trim()}\``, span, text: ` { ${body.trim()} }` }];
 }
 
-const REMOVAL = /^(leave it out|remove it|(leave out|remove) this `[^`]+`)($|[:;])|`}` has no opening bracket$/;
-
-function removeMarked({ hint = "", message }: Diagnostic, place: Place): readonly Fix[] {
-  const { start, end, before, marked, after } = place;
-  if (!REMOVAL.test(hint) && !REMOVAL.test(message)) return [];
+function removeMarked({ start, end, before, marked, after }: Task): readonly Fix[] {
   // A mark may be the stroke that negates a sign, as in text from a PDF.
   if (/\p{M}/u.test(marked)) return [];
   // Without these, a choice becomes a sequence, and a statement ignores the result that it waits for.
@@ -215,45 +203,46 @@ function removeMarked({ hint = "", message }: Diagnostic, place: Place): readonl
   return [{ title, span: { start, end: end + blanks }, text: "" }];
 }
 
-function removeParentheses({ message }: Diagnostic, { end, marked }: Place): readonly Fix[] {
+function removeParentheses({ end, marked }: Task): readonly Fix[] {
   const [empty] = /\s*\(\s*\)$/.exec(marked) ?? [];
-  if (empty === undefined || !message.endsWith("write it without parentheses")) return [];
+  if (empty === undefined) return [];
   return [{ title: "Remove `()`", span: { start: end - empty.length, end }, text: "" }];
 }
 
-function changeBrackets({ message }: Diagnostic, { start, end, marked }: Place): readonly Fix[] {
-  if (!message.includes("write square brackets") || !/^\(.*\)$/.test(marked)) return [];
+function changeBrackets({ start, end, marked }: Task): readonly Fix[] {
+  if (!/^\(.*\)$/.test(marked)) return [];
   const text = `[${marked.slice(1, -1)}]`;
   return [{ title: `Replace with \`${text}\``, span: { start, end }, text }];
 }
 
-function removeQuotes({ message }: Diagnostic, { start, end, marked }: Place): readonly Fix[] {
+function removeQuotes({ start, end, marked }: Task): readonly Fix[] {
   const [, text] = /^"(\w+)"$/.exec(marked) ?? [];
-  const isRefused = /without quotes$|no strings as values$/.test(message);
-  return isRefused && text ? [{ title: `Replace with \`${text}\``, span: { start, end }, text }] : [];
+  return text ? [{ title: `Replace with \`${text}\``, span: { start, end }, text }] : [];
 }
 
 /** `P(i: Node)` becomes `P(i in Node)`. */
-function rangeOverType({ hint }: Diagnostic, { end, marked, after }: Place): readonly Fix[] {
+function rangeOverType({ end, after }: Task): readonly Fix[] {
   const [colon] = /^\s*:\s*/.exec(after) ?? [];
-  if (colon === undefined || !hint?.startsWith(`write \`${marked} in S\`, with a type`)) return [];
+  if (colon === undefined) return [];
   return [{ title: "Replace `:` with `in`", span: { start: end, end: end + colon.length }, text: " in " }];
 }
 
-function declareAsVar({ hint, notes: [note] }: Diagnostic, _: Place, source: Source): readonly Fix[] {
-  if (!hint?.includes("in place of `let`") || note?.span === undefined) return [];
-  const { start, before, marked } = placeOf(note.span, source);
+function declareAsVar({ noted: [name] }: Task, source: Source): readonly Fix[] {
+  if (name === undefined) return [];
+  const { start, before, marked } = placeOf(name, source);
   const [keyword] = /\blet\s+$/.exec(before) ?? [];
   if (keyword === undefined) return [];
   const span = { start: start - keyword.length, end: start };
   return [{ title: `Declare \`${marked}\` with \`var\``, span, text: "var " }];
 }
 
-function extendModule({ hint = "" }: Diagnostic, _: Place, source: Source): readonly Fix[] {
-  const [, name] = /^add `(\w+)` to `EXTENDS`/.exec(hint) ?? [];
+function extendModule({ code }: Task, source: Source): readonly Fix[] {
   const list = /^[ \t]*EXTENDS\s+\w+(\s*,\s*\w+)*/m.exec(source.text);
-  if (name && list) return [insertion(`Add \`${name}\` to \`EXTENDS\``, list.index + list[0].length, `, ${name}`)];
-  const [, line] = /^add `(EXTENDS \w+)`/.exec(hint) ?? [];
+  return list ? [insertion(`Add \`${code}\` to \`EXTENDS\``, list.index + list[0].length, `, ${code}`)] : [];
+}
+
+function addExtends({ code }: Task, source: Source): readonly Fix[] {
+  const line = `EXTENDS ${code}`;
   const head = /----\s*MODULE.*/.exec(source.text);
-  return line && head ? [insertion(`Add \`${line}\``, head.index + head[0].length, lineBreakOf(source) + line)] : [];
+  return head ? [insertion(`Add \`${line}\``, head.index + head[0].length, lineBreakOf(source) + line)] : [];
 }

@@ -1,4 +1,4 @@
-import { type Diagnostic, suggestionHint } from "../../base/diagnostic.js";
+import { type Diagnostic, hintText, suggestionHint } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { CANNOT_VARY } from "../../steps/errors/proofs.js";
 
@@ -29,6 +29,6 @@ function onlyInSteps(what: string): string {
 }
 
 export function unknownConstant(name: string, known: readonly string[]): Diagnostic {
-  const hint = suggestionHint(name, known) ?? "`--every` takes a name that `CONSTANT` declares";
+  const hint = hintText(suggestionHint(name, known)) ?? "`--every` takes a name that `CONSTANT` declares";
   return refusal(CANNOT_VARY, `the module has no constant \`${name}\``, undefined, hint);
 }

@@ -1,4 +1,4 @@
-import { type Diagnostic, error, warning } from "../../base/diagnostic.js";
+import { type Diagnostic, didYouMean, error, warning } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import { characterAt, type Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
@@ -154,7 +154,7 @@ export function unknownMember(
   const similar = suggest(name.text, members);
   const isPlace = isProcedure || procedure.labelIndices.has(name.text);
   return error("E0206", name.span, message, {
-    hint: isPlace ? `write \`${lineOf(process)} at ${path}\`` : similar && `did you mean \`${similar}\`?`,
+    hint: isPlace ? `write \`${lineOf(process)} at ${path}\`` : didYouMean(similar),
   });
 }
 
@@ -187,7 +187,7 @@ export function unknownPath(path: ast.Name, process: ProcessSymbol, called: read
     inCalls.find((each) => `.${each}`.endsWith(`.${last}`)) ??
     suggest(path.text, [...process.labels.map(({ text }) => text), ...inCalls]);
   return error("E0205", path.span, `\`${path.text}\` is neither a label nor a call of \`${process.name}\``, {
-    hint: similar && `did you mean \`${similar}\`?`,
+    hint: didYouMean(similar),
   });
 }
 

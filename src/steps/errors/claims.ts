@@ -1,4 +1,4 @@
-import { type Diagnostic, error, joinCode, suggestionHint, warning } from "../../base/diagnostic.js";
+import { type Diagnostic, error, joinCode, suggestionHint, warning, withAdvice } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type AnySymbol, declarationNote, describeKind, firstNote } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -188,7 +188,7 @@ export function unknownModel(name: string, models: readonly string[]): Diagnosti
   const known = models.length === 0 ? "this spec has no models" : `its models are ${joinCode(models)}`;
   const hint = suggestionHint(name, models);
   const message = `there is no model \`${name}\`: ${known}`;
-  return { code: "E0650", severity: "error", message, notes: [], ...(hint === undefined ? {} : { hint }) };
+  return withAdvice({ code: "E0650", severity: "error", message, notes: [] }, { hint });
 }
 
 /** `others`: the other models of the spec. */

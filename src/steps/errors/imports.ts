@@ -1,4 +1,12 @@
-import { type Diagnostic, didYouMean, error, suggestionHint, warning } from "../../base/diagnostic.js";
+import {
+  correcting,
+  type Diagnostic,
+  didYouMean,
+  error,
+  type Hint,
+  suggestionHint,
+  warning,
+} from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { Withheld } from "../modules/exports.js";
 import {
@@ -119,16 +127,17 @@ export function differentFieldOrder(span: Span, first: Span, file: string, order
 
 export function hiddenVariant(span: Span, name: string, variant: HiddenVariant): Diagnostic {
   return error("E0222", span, `the variant \`${name}\` is not in scope, so this name would match every value`, {
-    hint: `${howToName(variant)}. For any value, write \`_\``,
+    hint: howToName(variant, "For any value, write `_`"),
   });
 }
 
 export function nameOfHiddenVariant(span: Span, name: string, variant: HiddenVariant): Diagnostic {
   return warning("W0105", span, `\`${name}\` is a new name that matches every value, not the variant \`${name}\``, {
-    hint: `${howToName(variant)}. For any value, choose another name`,
+    hint: howToName(variant, "For any value, choose another name"),
   });
 }
 
-function howToName({ written, file }: HiddenVariant): string {
-  return written === undefined ? `for the variant, import \`${file}\`` : `for the variant, write \`${written}\``;
+function howToName({ written, file }: HiddenVariant, otherwise: string): Hint {
+  if (written === undefined) return `for the variant, import \`${file}\`. ${otherwise}`;
+  return correcting(`for the variant, write \`${written}\`. ${otherwise}`, "replace", written);
 }

@@ -1,4 +1,12 @@
-import { type Diagnostic, didYouMean, error, joinCode, suggestionHint } from "../../base/diagnostic.js";
+import {
+  correcting,
+  type Diagnostic,
+  didYouMean,
+  error,
+  type Hint,
+  joinCode,
+  suggestionHint,
+} from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { builtins } from "../names/builtin-names.js";
@@ -65,7 +73,7 @@ export function nameShadows(
 }
 
 /** `advice`: the meaning of this name in other languages, and its equivalent here. */
-export function unknownName(span: Span, name: string, suggestion: string | undefined, advice?: string): Diagnostic {
+export function unknownName(span: Span, name: string, suggestion: string | undefined, advice?: Hint): Diagnostic {
   return error(UNKNOWN_NAME, span, `\`${name}\` is not declared here`, {
     hint: advice ?? didYouMean(suggestion, name),
   });
@@ -112,7 +120,7 @@ export function unknownLabel(label: ast.Name, process: Routine, owner: Routine |
   return error("E0205", label.span, `\`${label.text}\` is not a label of \`${process.name}\``, { hint });
 }
 
-function labelsHint(label: ast.Name, process: Routine): string | undefined {
+function labelsHint(label: ast.Name, process: Routine): Hint | undefined {
   if (/^(crash(ed)?|down|dead)$/.test(label.text))
     return "give a crashed process a label, as in `on crash { …  down: goto L }`, and use `down` here";
   const labels = [...process.labels.map(({ text }) => text), ...(process.kind === "process" ? ["done"] : [])];
@@ -271,7 +279,7 @@ export function notAssignable(span: Span, symbol: AnySymbol): Diagnostic {
   });
 }
 
-function assignHint(symbol: AnySymbol): string | undefined {
+function assignHint(symbol: AnySymbol): Hint | undefined {
   switch (symbol.kind) {
     case "const":
       return `to change it, declare it as a variable: \`var ${symbol.name}: T = …\``;
@@ -280,7 +288,10 @@ function assignHint(symbol: AnySymbol): string | undefined {
     case "definition":
       return "a definition is computed from variables: assign those";
     case "binding":
-      return `to change it, write \`var ${symbol.name} = …\` in place of \`let\`, or copy it to a new \`var\``;
+      return correcting(
+        `to change it, write \`var ${symbol.name} = …\` in place of \`let\`, or copy it to a new \`var\``,
+        "var",
+      );
     case "macro":
       return "it is used as a statement, and changes the variables that it assigns";
     case "type":
@@ -302,7 +313,7 @@ export function assignedFromOutside(span: Span, process: ProcessSymbol, local: s
   });
 }
 
-export function notAProcess(span: Span, text: string, suggestion: string | undefined): Diagnostic {
+export function notAProcess(span: Span, text: string, suggestion: Hint | undefined): Diagnostic {
   return error("E0214", span, `\`at\` needs a process on its left, and ${text} is not one`, {
     hint:
       suggestion === undefined ? "for a process declared as `process P(i in S)`, write `P(i) at label`" : suggestion,
@@ -350,7 +361,7 @@ export function unknownStep(name: ast.Name, suggestion: string | undefined, symb
 /** An unused new name that is more likely a misspelt variant. */
 export function almostVariant(span: Span, name: string, variant: string): Diagnostic {
   return error("E0222", span, `\`${name}\` is not a variant, so it would match every value`, {
-    hint: `did you mean \`${variant}\`? For any value write \`_\``,
+    hint: correcting(`did you mean \`${variant}\`? For any value write \`_\``, "respell", variant),
   });
 }
 

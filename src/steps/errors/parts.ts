@@ -1,4 +1,4 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, error } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { firstNote } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -21,7 +21,7 @@ export function includedTwice({ text, span }: File, first: Span): Diagnostic {
   return error("E0241", span, `\`${text}\` is included twice`, { notes: firstNote(first), hint: ONE_NAMESPACE });
 }
 
-const ONE_NAMESPACE = "remove this `include`: each file of a spec sees the names of all others";
+const ONE_NAMESPACE = correcting("remove this `include`: each file of a spec sees the names of all others", "remove");
 
 /** `spec`: the path of the spec, from the folder of the file. */
 export function notAPart({ text, span }: File, spec: string): Diagnostic {

@@ -1,4 +1,4 @@
-import { type Diagnostic, error, suggestionHint } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, error, suggestionHint } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type AnySymbol, declarationNote, describeKind, firstNote } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -54,7 +54,8 @@ export function rankedTwice({ text, span }: ast.Name, first: ast.Name): Diagnost
 }
 
 export function provedDeadlock(span: Span): Diagnostic {
-  return error("E0601", span, "there is no claim `deadlock`", { hint: "write `no deadlock`" });
+  const hint = correcting("write `no deadlock`", "replace", "no deadlock");
+  return error("E0601", span, "there is no claim `deadlock`", { hint });
 }
 
 export function claimNamedDeadlock(span: Span, claim: AnySymbol): Diagnostic {

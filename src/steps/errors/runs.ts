@@ -1,4 +1,12 @@
-import { type Diagnostic, error, joinCode, suggestionHint } from "../../base/diagnostic.js";
+import {
+  correcting,
+  type Diagnostic,
+  error,
+  type Hint,
+  joinCode,
+  suggestionHint,
+  withAdvice,
+} from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { firstNote } from "../names/symbols.js";
@@ -11,7 +19,7 @@ const WORDS = ["expect", "refused", "fails", "lose"];
 /** A hint lists no more names than this. */
 const MAX_LISTED = 12;
 
-function choiceHint(written: string, known: readonly string[], otherwise: string): string {
+function choiceHint(written: string, known: readonly string[], otherwise: Hint): Hint {
   const names = [...new Set(known)];
   const list = `${joinCode(names.slice(0, MAX_LISTED))}${names.length > MAX_LISTED ? ", among others" : ""}`;
   return (
@@ -52,7 +60,7 @@ export function unknownPartOfStep(
   known: readonly string[],
 ): Diagnostic {
   return error("E0661", span, `\`${step}\` has no ${part} \`${text}\``, {
-    hint: choiceHint(text, known, "leave it out"),
+    hint: choiceHint(text, known, correcting("leave it out", "remove")),
   });
 }
 
@@ -82,7 +90,8 @@ export function notASafetyClaim({ text, span }: Name, isDeclared: boolean, claim
 
 export function unknownRun(name: string, runs: readonly string[]): Diagnostic {
   const hint = choiceHint(name, runs, "declare it in a .steps spec: `run NAME { … }`");
-  return { code: "E0664", severity: "error", message: `there is no run \`${name}\``, notes: [], hint };
+  const message = `there is no run \`${name}\``;
+  return withAdvice({ code: "E0664", severity: "error", message, notes: [] }, { hint });
 }
 
 export function runOfOtherModel(name: string, model: string): Diagnostic {

@@ -1,4 +1,12 @@
-import { type Diagnostic, error, joinCode, joinList, type Note, suggestionHint } from "../../base/diagnostic.js";
+import {
+  type Diagnostic,
+  error,
+  type Hint,
+  joinCode,
+  joinList,
+  type Note,
+  suggestionHint,
+} from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type AnySymbol, declarationNote } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -7,7 +15,7 @@ import { boundText, quote, shortText } from "./quote-expression.js";
 /* E03xx: types. `is` and `has` are descriptions of types: "a set of Proc". */
 
 /** "`x` is a set of Proc, but `+` adds ints" */
-export function mismatch(e: ast.Expr, is: string, but: string, hint?: string): Diagnostic {
+export function mismatch(e: ast.Expr, is: string, but: string, hint?: Hint): Diagnostic {
   return error("E0301", e.span, `${quote(e)} is ${is}, but ${but}`, { hint });
 }
 
@@ -106,7 +114,7 @@ export function notFinite(span: Span, what: string, type: string, reason: string
   return error("E0308", span, `${what} needs a finite type, and ${type} is not finite${reason}`, { hint });
 }
 
-export function noneNotPossible(span: Span, but: string, hint?: string): Diagnostic {
+export function noneNotPossible(span: Span, but: string, hint?: Hint): Diagnostic {
   return error("E0309", span, `\`none\` is not possible here: ${but}`, {
     hint: hint ?? "for a value that can be missing, declare the type `T?`",
   });

@@ -1,4 +1,4 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { type Diagnostic, didYouMean, error, type Hint } from "../../base/diagnostic.js";
 import { suggest } from "../../base/suggest.js";
 import type { AnySymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -18,9 +18,9 @@ function hintForDeclared(text: string, { kind }: AnySymbol): string {
   return `to compare two values, write \`== ${text}\``;
 }
 
-function hintForUnknown(text: string, variants: readonly string[]): string {
-  const similar = suggest(text, variants);
-  if (similar !== undefined) return `did you mean \`${similar}\`?`;
+function hintForUnknown(text: string, variants: readonly string[]): Hint {
+  const similar = didYouMean(suggest(text, variants));
+  if (similar !== undefined) return similar;
   if (text === "empty") return "write `== []` for a sequence or a channel, and `== {}` for a set";
   if (/^(none|null|nil)$/i.test(text)) return "write `== none`";
   if (/^(true|false)$/i.test(text)) return `write \`== ${text.toLowerCase()}\``;

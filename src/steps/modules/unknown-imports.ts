@@ -1,4 +1,4 @@
-import { type Diagnostic, suggestionHint } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, type Hint, suggestionHint, withAdvice } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import { relativePath } from "../../base/sources/paths.js";
 import { notImported } from "../errors/imports.js";
@@ -16,8 +16,8 @@ export function explainUnknown(diagnostic: Diagnostic, parts: readonly Part[], s
   const user = parts.find(({ module }) => isIn(span, module.spec)) ?? parts.at(-1);
   const written = source.slice(span).normalize();
   if (user === undefined || (user.names.has(written) && !user.exports.withheld.has(written))) return diagnostic;
-  const withHint = (hint: string | undefined): Diagnostic =>
-    hint === undefined ? diagnostic : { ...diagnostic, hint };
+  const withHint = (hint: Hint | undefined): Diagnostic =>
+    hint === undefined ? diagnostic : withAdvice(diagnostic, { hint });
   const own = user === parts.at(-1) ? undefined : user.exports.withheld.get(written);
   if (own !== undefined) return notImported(span, written, user.module.path, own);
   if (user.names.has(written)) return diagnostic;
@@ -36,7 +36,8 @@ export function explainUnknown(diagnostic: Diagnostic, parts: readonly Part[], s
   }
   const hasName = (part: Part): boolean => part.names.has(name) && !part.exports.withheld.has(name);
   const nearby = direct.find(({ part }) => hasName(part))?.declaration;
-  if (nearby !== undefined) return withHint(`write \`${nearby.alias ? `${nearby.alias.text}.` : ""}${name}\``);
+  const meant = nearby?.alias ? `${nearby.alias.text}.${name}` : name;
+  if (nearby !== undefined) return withHint(correcting(`write \`${meant}\``, "replace", meant));
   const aliased = direct.find(({ declaration }) => declaration.alias?.text === written)?.declaration;
   if (aliased && source.fileAt(aliased.span.start).start !== source.fileAt(span.start).start)
     return withHint(`each file that writes \`${written}.name\` needs the line \`import … as ${written}\``);

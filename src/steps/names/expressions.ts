@@ -1,3 +1,4 @@
+import { didYouMean, type Hint } from "../../base/diagnostic.js";
 import { observeMemory } from "../../base/memory-observer.js";
 import { suggest } from "../../base/suggest.js";
 import { procedureAsProcess } from "../errors/calls.js";
@@ -261,13 +262,13 @@ function reportNoProcess(r: NameResolver, context: NameContext, at: ast.ExprNode
   r.report(notAProcess(e.span, quote(e), hint));
 }
 
-function suggestProcess(name: string, processes: readonly ProcessSymbol[]): string | undefined {
+function suggestProcess(name: string, processes: readonly ProcessSymbol[]): Hint | undefined {
   const found = suggest(
     name,
     processes.map((p) => p.name),
   );
   const process = processes.find((p) => p.name === found);
-  return process === undefined ? undefined : `did you mean \`${processUse(process)}\`?`;
+  return didYouMean(process && processUse(process));
 }
 
 function resolveBinary(r: NameResolver, context: NameContext, e: ast.ExprNode<"binary">): void {

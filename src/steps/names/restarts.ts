@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { type Diagnostic, withAdvice } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
 import { crashAdvice, restartHint } from "../syntax/restart-advice.js";
@@ -27,7 +27,9 @@ export function joinRestartErrors(r: NameResolver, source: Source): readonly Dia
       d.kind === "action"
         ? restartHint(body, process.name, start)
         : `${macroHint}. For a crash, remove the macro and its uses, and ${crashAdvice(body, process.name, start)}`;
-    found = found.filter((each) => !others.includes(each)).map((each) => (each === first ? { ...each, hint } : each));
+    found = found
+      .filter((each) => !others.includes(each))
+      .map((each) => (each === first ? withAdvice(each, { hint }) : each));
   }
   return found;
 }

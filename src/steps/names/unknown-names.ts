@@ -1,10 +1,11 @@
+import { correcting, type Hint } from "../../base/diagnostic.js";
 import { isInside } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import { bareLocal, notAValue, UNKNOWN_NAME, unknownName } from "../errors/names.js";
 import { boundText, shortText } from "../errors/quote-expression.js";
 import { outsideVariantTest } from "../errors/variant-tests.js";
 import type * as ast from "../syntax/ast.js";
-import { INSTEAD_OF_NEXT } from "../syntax/errors.js";
+import { INSTEAD_OF_CALL, INSTEAD_OF_NEXT } from "../syntax/errors.js";
 import { declarationStatements, declarationsOf, expressionsIn, namesIn } from "../syntax/visit.js";
 import { builtinNamed, builtins, FLUSHED } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
@@ -135,10 +136,11 @@ function parameterHint(r: NameResolver, context: NameContext, name: string): str
 }
 
 /** Returns what to write for a name of other languages. */
-function valueHint(name: string): string | undefined {
-  if (/^(null|nil|undefined)$/i.test(name)) return "for a missing value, write `none`, and declare the type as `T?`";
+function valueHint(name: string): Hint | undefined {
+  if (/^(null|nil|undefined)$/i.test(name))
+    return correcting("for a missing value, write `none`, and declare the type as `T?`", "replace", "none");
   if (name === "taken") return "`taken` needs an action or a process after it: `taken A(p, _)`";
-  if (["await", "call"].includes(name)) return "leave it out: a call runs the procedure until it returns";
+  if (["await", "call"].includes(name)) return INSTEAD_OF_CALL;
   if (name === "timeout") return "a timeout is a branch that can be taken at any time: `either { … } or timeout { … }`";
   if (["Nat", "Int"].includes(name)) return "a set of numbers must be finite: write a range, such as `0..9`";
   return ["self", "pid", "_pid", "this"].includes(name)

@@ -1,4 +1,4 @@
-import { type Diagnostic, didYouMean, error } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, didYouMean, type Extra, error } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { formatCodePoint } from "../../base/suggest.js";
@@ -99,7 +99,7 @@ const INVISIBLE: Readonly<Record<string, string>> = {
 export function invisibleCharacter(span: Span, text: string): Diagnostic {
   const name = INVISIBLE[text] ?? "a mark for the direction or layout of text";
   return error("E0106", span, `there is an invisible character here: ${name} (${formatCodePoint(text)})`, {
-    hint: "remove it; `everystep fmt FILE` removes all of them",
+    hint: correcting("remove it; `everystep fmt FILE` removes all of them", "remove"),
   });
 }
 
@@ -154,7 +154,8 @@ export function foreignComment(span: Span, text: string, operator?: string): Dia
   const hint = operator
     ? `to continue the line above, write ${quote(operator)}; for a comment, \`//\``
     : "comments start with `//`";
-  return error("E0110", span, `${quote(text)} does not start a comment`, { hint });
+  const message = `${quote(text)} does not start a comment`;
+  return error("E0110", span, message, { hint, correction: { kind: "replace", code: operator ?? "//" } });
 }
 
 const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
@@ -166,11 +167,13 @@ export function closerOf(opener: string): string {
 export function unclosedBracket(span: Span, opener: string, expected: Span): Diagnostic {
   return error("E0111", span, `this ${quote(opener)} is never closed`, {
     notes: [{ message: `a ${quote(closerOf(opener))} is missing, most likely here`, span: expected }],
+    correction: { kind: "close", code: closerOf(opener) },
   });
 }
 
 export function strayBracket(span: Span, closer: string): Diagnostic {
-  return error("E0112", span, `this ${quote(closer)} has no opening bracket`);
+  const message = `this ${quote(closer)} has no opening bracket`;
+  return error("E0112", span, message, { correction: closer === "}" ? { kind: "remove" } : undefined });
 }
 
 /** These begin statements, and can also be names. */
@@ -223,7 +226,11 @@ export const READS_NEW_VALUE =
 
 /** A symbol of mathematics or of another language; `replacement`: its nearest form here. */
 export function foreignSymbol(span: Span, text: string, replacement: string): Diagnostic {
-  return error("E0107", span, `write ${quote(replacement)}, not ${quote(text)}`, { hint: DIFFERENCES.get(text) });
+  const message = `write ${quote(replacement)}, not ${quote(text)}`;
+  return error("E0107", span, message, {
+    hint: DIFFERENCES.get(text),
+    correction: { kind: "replace", code: replacement },
+  });
 }
 
 /** A `!` beside a comparison. */
@@ -272,7 +279,8 @@ export function nestedJunction(span: Span, sign: string): Diagnostic {
 export function statementJunction(span: Span, sign: string, replacement: string): Diagnostic {
   if (replacement !== "") return { ...foreignSymbol(span, sign, replacement), hint: READS_NEW_VALUE };
   const hint = sign === "\\/" ? "for a choice between steps, write `either { … } or { … }`" : undefined;
-  return error("E0107", span, `leave out this ${quote(sign)}: a step is a list of statements`, { hint });
+  const message = `leave out this ${quote(sign)}: a step is a list of statements`;
+  return error("E0107", span, message, { hint, correction: { kind: "remove" } });
 }
 
 /** `x := 1 || y := x` of PlusCal. */
@@ -332,7 +340,8 @@ export function foreignDefine(span: Span): Diagnostic {
 
 /** `f(&x)`. */
 export function foreignAddress(span: Span): Diagnostic {
-  return error("E0107", span, "leave out this `&`: a `var` parameter takes the variable itself");
+  const message = "leave out this `&`: a `var` parameter takes the variable itself";
+  return error("E0107", span, message, { correction: { kind: "remove" } });
 }
 
 /** `c ! m`. */
@@ -350,6 +359,8 @@ export function foreignPower(span: Span): Diagnostic {
 export const INSTEAD_OF_STRINGS =
   "for names, declare `type Colour = red | green`. For a path or a text, use a `seq of` such values";
 
+export const INSTEAD_OF_CALL = correcting("leave it out: a call runs the procedure until it returns", "remove");
+
 export const INSTEAD_OF_NEXT = "a prime means the value after a step: write `step invariant Name: p'`";
 
 export function unknownDeclaration(span: Span, word: string, suggestion: string | undefined): Diagnostic {
@@ -358,11 +369,14 @@ export function unknownDeclaration(span: Span, word: string, suggestion: string 
 
 /** `word`: the keyword of the declaration that was probably meant. */
 export function declarationWithoutWord(span: Span, name: string, word: string): Diagnostic {
+  // A claim without its keyword can be of any kind.
+  const isCertain = ["const", "type", "var", "def", "channel"].includes(word) && /^\w+$/.test(name);
   return error("E0134", span, `no declaration begins with ${quote(name)}`, {
     hint:
       word === "const"
         ? `for a constant, write \`const ${name} = …\`; for a variable, \`var ${name}: T = …\``
         : didYouMean(`${word} ${name}`),
+    correction: isCertain ? { kind: "prepend", code: word } : undefined,
   });
 }
 
@@ -399,7 +413,8 @@ export function exitOutsideLoop({ kind, span }: Statement): Diagnostic {
 
 /** `f()` for a name that the parser could not tell from an imported procedure. */
 export function emptyParentheses(span: Span, name: string): Diagnostic {
-  return error("E0131", span, `${quote(name)} has no parameters: write it without parentheses`);
+  const message = `${quote(name)} has no parameters: write it without parentheses`;
+  return error("E0131", span, message, { correction: { kind: "uncall" } });
 }
 
 export function declarationInside(span: Span, word: string): Diagnostic {
@@ -428,18 +443,19 @@ export function incompleteMessage(span: Span, word: string): Diagnostic {
 }
 
 /** What the language would allow at `span`. `found`: the text there, or undefined at the end of a construct. */
-export function expected(span: Span, what: readonly string[], found: string | undefined): Diagnostic {
+export function expected(span: Span, what: readonly string[], found: string | undefined, extra?: Extra): Diagnostic {
   const wanted = what.length === 0 ? "something more" : what.join(" or ");
   if (found === undefined) return error("E0113", span, `incomplete: ${wanted} is missing at the end`);
-  return error(
-    "E0113",
-    span,
-    what.length === 0 ? `${found} is not allowed here` : `expected ${wanted}, found ${found}`,
-  );
+  const message = what.length === 0 ? `${found} is not allowed here` : `expected ${wanted}, found ${found}`;
+  return error("E0113", span, message, extra);
 }
 
 export function missing(span: Span, what: string, where: string): Diagnostic {
   return error("E0114", span, `${what} is missing ${where}`);
+}
+
+export function missingSign(gap: Span, sign: string, where: string): Diagnostic {
+  return error("E0114", gap, `${quote(sign)} is missing ${where}`, { correction: { kind: "append", code: sign } });
 }
 
 /** `sign`: the token directly before the gap. */
@@ -449,12 +465,14 @@ export function missingAfter({ end }: Span, sign: string): Diagnostic {
 }
 
 export function missingBraces(span: Span, word: string): Diagnostic {
-  return error("E0115", span, `the statements after ${quote(word)} need braces: \`{ … }\``);
+  const message = `the statements after ${quote(word)} need braces: \`{ … }\``;
+  return error("E0115", span, message, { correction: { kind: "braces" } });
 }
 
 /** `owner`: "action Up". */
 export function missingBody(span: Span, owner: string): Diagnostic {
-  return error("E0115", span, `the statements of ${quote(owner)} need braces: a \`{\` is missing`);
+  const message = `the statements of ${quote(owner)} need braces: a \`{\` is missing`;
+  return error("E0115", span, message, { correction: { kind: "braces" } });
 }
 
 export function closedRun(span: Span): Diagnostic {

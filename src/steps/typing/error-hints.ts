@@ -1,3 +1,4 @@
+import { correcting, type Hint } from "../../base/diagnostic.js";
 import { shortText, targetText } from "../errors/quote-expression.js";
 import type * as ast from "../syntax/ast.js";
 import { patternText } from "../syntax/print/expressions.js";
@@ -54,7 +55,7 @@ export function sequenceAsSetHint(_: Inference, e: ast.Expr, type: Type): string
 }
 
 /** Returns a hint that converts a value of the one type to the other, if there is a conversion. */
-export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected: Type): string | undefined {
+export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected: Type): Hint | undefined {
   const given = t.types.nonOptional(actual);
   const needed = t.types.nonOptional(expected);
   const text = shortText(e) ?? "…";
@@ -99,7 +100,7 @@ function withoutBrackets(text: string): string {
 }
 
 /** Returns a hint for a single value where a function is needed, or a function of functions. */
-export function sameValueHint(t: Inference, e: ast.Expr, given: Type, needed: Type): string | undefined {
+export function sameValueHint(t: Inference, e: ast.Expr, given: Type, needed: Type): Hint | undefined {
   const literal = (type: Type, taken: IsTaken): string | undefined => {
     if (type.kind !== "function" || whyInfinite(t, type.key) !== undefined) return undefined;
     const [key, value, name] = [t.types.prune(type.key), t.types.prune(type.value), freeName(KEY_NAMES, taken)];
@@ -109,7 +110,7 @@ export function sameValueHint(t: Inference, e: ast.Expr, given: Type, needed: Ty
     return inner && `[${isSetByName(t, key) ? `${name} in ${t.describe.text(key)}` : "_"}: ${inner}]`;
   };
   const text = literal(needed, isTaken(t));
-  return text && `for a function with this value for each key, write \`${text}\``;
+  return text && correcting(`for a function with this value for each key, write \`${text}\``, "replace", text);
 }
 
 /** True if the text of a finite type is also the set of its values. */
@@ -117,14 +118,15 @@ function isSetByName(t: Inference, type: Type): boolean {
   return t.describe.aliases.has(type) || ["bool", "range", "variants", "symmetric"].includes(type.kind);
 }
 
-function toSetHint(t: Inference, e: ast.Expr, given: Type, of: Type, text: string): string | undefined {
+function toSetHint(t: Inference, e: ast.Expr, given: Type, of: Type, text: string): Hint | undefined {
   if (isMadeOfTypes(t, e)) return `to use a type as the set of its values, give it a name: \`type T = ${text}\``;
   if (e.kind === "seq") return `for a set, write \`{${withoutBrackets(text)}}\``;
   if (given.kind === "seq") return `for the set of its elements, write \`range(${text})\``;
   if (given.kind === "function")
     return `for the set of its keys, write \`domain(${text})\`; for the set of its values, \`range(${text})\``;
   if (isNumeric(given) && t.types.prune(of).kind === "unknown") return `for the numbers up to it, write \`1..${text}\``;
-  return t.types.unify(given, of) ? `for a set with one element, write \`{${text}}\`` : undefined;
+  if (!t.types.unify(given, of)) return undefined;
+  return correcting(`for a set with one element, write \`{${text}}\``, "replace", `{${text}}`);
 }
 
 /** True for `(A, B)`, `{p: A, q: B}` with names of types, which are probably meant as a type. */

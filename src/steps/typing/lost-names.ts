@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { type Diagnostic, withAdvice } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { withFix } from "../errors/fixes.js";
 import { UNKNOWN_NAME } from "../errors/names.js";
@@ -24,10 +24,8 @@ export function lostNameErrors(t: Inference): readonly Diagnostic[] {
     const writer = repairWriterOf(t);
     // The use may mean the name of any branch.
     const shared = error.code === UNKNOWN_NAME ? symbols.find((each) => !writer.isUnique(each)) : undefined;
-    const withHint = (changes: readonly string[]): Diagnostic => ({
-      ...error,
-      hint: `only a local keeps its value: ${joinChanges(changes)}`,
-    });
+    const withHint = (changes: readonly string[]): Diagnostic =>
+      withAdvice(error, { hint: `only a local keeps its value: ${joinChanges(changes)}` });
     if (shared !== undefined) {
       const local = writer.localText(shared.name, t.bindingType.get(shared));
       return withHint([declareText([local], body), `assign it wherever \`${shared.name}\` is bound`]);

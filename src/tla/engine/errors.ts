@@ -1,6 +1,14 @@
 import { withCause } from "../../base/cause.js";
 import { UNKNOWN_TLA_CLAIM } from "../../base/claims.js";
-import { type Diagnostic, error, joinCode, type Note, suggestionHint, warning } from "../../base/diagnostic.js";
+import {
+  type Diagnostic,
+  error,
+  joinCode,
+  type Note,
+  suggestionHint,
+  warning,
+  withAdvice,
+} from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import { notationOf } from "../../engine/notation.js";
 import type { Fault } from "../../engine/transition-system.js";
@@ -20,7 +28,8 @@ export function wrongLevel({ name, expr, span }: Named, section: string, found: 
 export function unknownClaim(name: string, { names }: Spec): Diagnostic {
   const definitions = [...names].flatMap(([each, { kind }]) => (kind === "definition" ? [each] : []));
   const hint = suggestionHint(name, [...definitions, "deadlock"]) ?? "name a definition of the module, or `deadlock`";
-  return { code: UNKNOWN_TLA_CLAIM, severity: "error", message: `the spec has no claim \`${name}\``, notes: [], hint };
+  const message = `the spec has no claim \`${name}\``;
+  return withAdvice({ code: UNKNOWN_TLA_CLAIM, severity: "error", message, notes: [] }, { hint });
 }
 
 export function actionAsConjunct(span: Span, name: string): Diagnostic {

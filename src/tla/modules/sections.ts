@@ -1,4 +1,4 @@
-import { suggestionHint } from "../../base/diagnostic.js";
+import { type Hint, suggestionHint } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { Declaration, Definition, Named, Spec } from "../core.js";
 import type * as ast from "../syntax/ast.js";
@@ -129,7 +129,7 @@ function findDefinition(context: Context, section: string, name: ast.Name): Defi
   return undefined;
 }
 
-function hintFor({ module }: Context, text: string): string | undefined {
+function hintFor({ module }: Context, text: string): Hint | undefined {
   if (text === "TRUE" || text === "FALSE") return "a configuration lists names of definitions, not expressions";
   const names = module.definitions.map(({ name }) => name);
   const member = names.find((name) => name.endsWith(`!${text}`));

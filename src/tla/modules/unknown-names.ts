@@ -1,4 +1,4 @@
-import { type Extra, suggestionHint } from "../../base/diagnostic.js";
+import { correcting, didYouMean, type Extra, type Hint, suggestionHint } from "../../base/diagnostic.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";
@@ -12,17 +12,17 @@ const COMMON_MODULES = "Naturals Integers Sequences FiniteSets TLC Bags Function
 );
 
 /** What users of other languages write. */
-const HABITS: ReadonlyMap<string, string> = new Map([
-  ["true", "write `TRUE`"],
-  ["false", "write `FALSE`"],
-  ["True", "write `TRUE`"],
-  ["False", "write `FALSE`"],
+const HABITS: ReadonlyMap<string, Hint> = new Map([
+  ["true", correcting("write `TRUE`", "replace", "TRUE")],
+  ["false", correcting("write `FALSE`", "replace", "FALSE")],
+  ["True", correcting("write `TRUE`", "replace", "TRUE")],
+  ["False", correcting("write `FALSE`", "replace", "FALSE")],
   ["Bool", "write `BOOLEAN`"],
-  ["Boolean", "write `BOOLEAN`"],
-  ["String", "write `STRING`"],
-  ["&&", "write `/\\` for a conjunction"],
+  ["Boolean", correcting("write `BOOLEAN`", "replace", "BOOLEAN")],
+  ["String", correcting("write `STRING`", "replace", "STRING")],
+  ["&&", correcting("write `/\\` for a conjunction", "replace", "/\\")],
   ["&", "write `/\\` for a conjunction"],
-  ["||", "write `\\/` for a disjunction"],
+  ["||", correcting("write `\\/` for a disjunction", "replace", "\\/")],
   ["|", "write `\\/` for a disjunction"],
   [":=", "an action gives a variable its next value with `x' = e`"],
   ["/", "write `\\div` to divide integers and round down, or `\\` for the difference of sets"],
@@ -61,7 +61,7 @@ export function reportUnknownMember({ module, problems }: Context, instance: Ins
   if (instance.isIncomplete) return;
   const prefix = `${instance.name}!`;
   const other = [...module.instantiated].find((each) => each.name === instance.module);
-  const hint = (): string | undefined => {
+  const hint = (): Hint | undefined => {
     if (other?.locals.has(name.text)) return `it is \`LOCAL\` in \`${instance.module}\``;
     if (other?.names.has(name.text)) return "an instance replaces constants and variables, so use what replaces it";
     const members = visibleNames(module).filter((each) => each.startsWith(prefix));
@@ -95,7 +95,7 @@ function findDeclaration({ units }: Context, text: string): ast.Name | undefined
   return undefined;
 }
 
-function hintFor({ module }: Context, text: string, isInstance: boolean): string | undefined {
+function hintFor({ module }: Context, text: string, isInstance: boolean): Hint | undefined {
   const names = visibleNames(module);
   if (isInstance) {
     const instances = names.filter((name) => module.find(name)?.kind === "instance");
@@ -103,13 +103,13 @@ function hintFor({ module }: Context, text: string, isInstance: boolean): string
   }
   const library = COMMON_MODULES.find((each) => isDefinedIn(each, text));
   if (library !== undefined) {
-    const hasList = module.syntax.extends.length > 0;
-    return hasList ? `add \`${library}\` to \`EXTENDS\`` : `add \`EXTENDS ${library}\` below the module's first line`;
+    if (module.syntax.extends.length > 0) return correcting(`add \`${library}\` to \`EXTENDS\``, "extend", library);
+    return correcting(`add \`EXTENDS ${library}\` below the module's first line`, "import", library);
   }
   const hider = [...module.extended, ...module.instantiated].find(({ locals }) => locals.has(text));
   if (hider !== undefined) return `it is \`LOCAL\` in \`${hider.name}\``;
   const member = names.find((name) => name.endsWith(`!${text}`));
-  if (member !== undefined) return `did you mean \`${member}\`?`;
+  if (member !== undefined) return didYouMean(member);
   if (HABITS.has(text) || !/^\w/.test(text)) return HABITS.get(text);
   const words = names.filter((name) => /^\w+$/.test(name));
   return suggestionHint(text, words) ?? `declare or define it above, or write \`"${text}"\` for a string`;

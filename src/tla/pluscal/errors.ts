@@ -1,5 +1,5 @@
 /* The reasons to refuse an algorithm. */
-import { type Diagnostic, error, type Note, suggestionHint, warning } from "../../base/diagnostic.js";
+import { type Diagnostic, error, type Hint, type Note, suggestionHint, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type Named, type Statement, Unreadable } from "./tree.js";
 
@@ -16,7 +16,7 @@ function macroNotes({ macroCall }: Statement): Note[] {
   return macroCall === undefined ? [] : [{ message: "the macro is called here", span: macroCall }];
 }
 
-export function syntaxError(span: Span, message: string, hint: string): Diagnostic {
+export function syntaxError(span: Span, message: string, hint: Hint): Diagnostic {
   return error("E1401", span, message, { hint });
 }
 

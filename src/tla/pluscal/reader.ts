@@ -1,5 +1,5 @@
 /* Reads an algorithm in either syntax, and expands its macros. It stops at the first error. */
-import type { Note } from "../../base/diagnostic.js";
+import { correcting, type Note } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { bindBody } from "./binders.js";
 import { assignedBoundName, misplaced, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
@@ -205,7 +205,7 @@ export class Reader {
   }
 
   #failWithoutStatement(): never {
-    const hint = this.words.at(";") ? "remove this `;`" : "to do nothing, write `skip`";
+    const hint = this.words.at(";") ? correcting("remove this `;`", "remove") : "to do nothing, write `skip`";
     return this.words.fail("a statement", hint);
   }
 

@@ -1,4 +1,6 @@
 /* The tokens of an algorithm. */
+
+import { correcting, type Hint } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { endOfComment } from "../syntax/lexer.js";
 import { SPELLINGS } from "../syntax/operators.js";
@@ -138,7 +140,7 @@ export class Words {
     return this.at("") ? "the end of the comment" : `\`${this.peek()}\``;
   }
 
-  fail(expected: string, hint: string): never {
+  fail(expected: string, hint: Hint): never {
     return refuse(syntaxError(this.span, `expected ${expected}, but found ${this.#found}`, hint));
   }
 
@@ -152,7 +154,7 @@ export class Words {
       back = above - this.#index;
     }
     const { text, span } = this.#token(this.peek(back) === ":" ? back - 2 : back);
-    const hint = "`;` separates statements and declarations, also after the end of a block";
+    const hint = correcting("`;` separates statements and declarations, also after the end of a block", "append", ";");
     return refuse(syntaxError(span, `\`;\` is missing after \`${text}\``, hint));
   }
 

@@ -2,7 +2,7 @@
  * A Pratt parser (Pratt, "Top down operator precedence", 1973) in which each operator has a range of precedence.
  * Two operators whose ranges overlap need parentheses, unless they are the same and associative.
  */
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Arm, Bound, Expression, Name, Selector } from "./ast.js";
 import { parseBraces, parseBrackets, parseKey, parseTuple } from "./brackets.js";
@@ -239,7 +239,8 @@ function parseSelector(cursor: Cursor): Selector {
   const bang = cursor.next();
   const { kind, token } = cursor;
   if (kind === "=" && !(cursor.peek(1).kind === "(" && cursor.peek(1).start === token.end)) {
-    throw syntaxError({ start: bang.start, end: token.end }, "`!=` is no operator", { hint: "write `#` or `/=`" });
+    const hint = correcting("write `#` or `/=`", "replace", "#");
+    throw syntaxError({ start: bang.start, end: token.end }, "`!=` is no operator", { hint });
   }
   if (kind === "(") return { kind: "operands", operands: parseOperands(cursor), span: cursor.from(token) };
   if (kind === "number") return { kind: "position", position: numberValue(cursor.next()), span: cursor.from(token) };

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, type Hint } from "../../base/diagnostic.js";
 import { observeMemory } from "../../base/memory-observer.js";
 import { findSwallowedLine, SOFT_BREAK } from "../../base/soft-breaks.js";
 import { type Span, UNDECODABLE } from "../../base/source.js";
@@ -219,16 +219,17 @@ class Lexer {
     }
   }
 
-  #refuse(at: number, length: number, message: string, hint: string | undefined): Refusal {
+  #refuse(at: number, length: number, message: string, hint: Hint | undefined): Refusal {
     return syntaxError({ start: this.start + at, end: this.start + at + length }, message, { hint });
   }
 }
 
-function characterHint(character: string): string | undefined {
-  if (character === ";") return "remove it: white space separates definitions and entries, and `/\\` joins conditions";
+function characterHint(character: string): Hint | undefined {
+  if (character === ";")
+    return correcting("remove it: white space separates definitions and entries, and `/\\` joins conditions", "remove");
   if (character === "?") return "write a conditional as `IF c THEN a ELSE b`";
   if (/[`“”„‘’]/.test(character)) return "write strings in straight double quotes, and a prime as `'`";
-  if (/[−–—]/.test(character)) return "write `-`";
+  if (/[−–—]/.test(character)) return correcting("write `-`", "replace", "-");
   if (/\s/.test(character)) return "replace it by an ordinary space";
   return /\p{L}/u.test(character) ? "names consist of ASCII letters, digits and `_`" : undefined;
 }

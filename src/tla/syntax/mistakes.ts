@@ -1,6 +1,8 @@
 /* Messages for a token that the grammar does not allow, with a hint for each typical mistake. */
+
+import type { Correction } from "../../base/correction.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
-import { didYouMean, type Note, warning } from "../../base/diagnostic.js";
+import { correcting, didYouMean, type Hint, type Note, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import type { Cursor } from "./cursor.js";
@@ -59,12 +61,20 @@ export function unexpected(cursor: Cursor, expected: string, opening?: Token): R
   const hint = hintFor(cursor, expected);
   const isMissing = token.isFirstInLine && cursor.index > 0 && (opening !== undefined || expected === EXPRESSION);
   const span = isMissing && hint === undefined ? { start: previous.end, end: previous.end } : token;
-  const found = isMissing && isDefinitionAt(cursor, 0) ? "a definition" : describe(token);
+  const isDefinition = isMissing && isDefinitionAt(cursor, 0);
+  const found = isDefinition ? "a definition" : describe(token);
   const isStray = expected === UNIT && (!token.isFirstInLine || token.column > 1);
   const message = isStray
     ? `${found} cannot follow ${describe(previous)} here`
     : `expected ${expected}, found ${found}`;
-  return syntaxError(span, message, { hint: hint ?? missingHint(expected), notes });
+  const correction = isDefinition ? undefined : correctionFor(token, expected.replaceAll("`", ""));
+  return syntaxError(span, message, { hint: hint ?? missingHint(expected), notes, correction });
+}
+
+/** `code`: the token that was expected. */
+function correctionFor({ text }: Token, code: string): Correction | undefined {
+  if (code === "==" || code === "\\in") return { kind: "replace", code };
+  return (code === ":" || code === "THEN") && /^\w/.test(text) ? { kind: "prepend", code } : undefined;
 }
 
 /** True if the next token seems meant as a part of the current definition. */
@@ -103,14 +113,14 @@ function missingHint(expected: string): string | undefined {
   return undefined;
 }
 
-function hintFor(cursor: Cursor, expected: string): string | undefined {
+function hintFor(cursor: Cursor, expected: string): Hint | undefined {
   const { token } = cursor;
   const { kind } = token;
   const previous = cursor.peek(-1);
   const following = cursor.peek(1);
   if (kind === "!" && following.kind === "=") return "write `#` or `/=` for inequality";
   if (kind === "=" && previous.kind === "!") return "write `#` or `/=` for inequality";
-  if (kind === "==") return "`==` starts a definition; compare with `=`";
+  if (kind === "==") return correcting("`==` starts a definition; compare with `=`", "replace", "=");
   if (expected === "`==`" && INFIX.has(kind) && previous.isFirstInLine && previous.column > 1) {
     return "start the line with `/\\` or `\\/` to continue a formula, or write `==` for a definition";
   }
@@ -147,7 +157,7 @@ function hintFor(cursor: Cursor, expected: string): string | undefined {
 }
 
 /** Looks for a keyword in the wrong case or of another language, at the next token or the one before it. */
-function keywordHint(cursor: Cursor, expected: string): string | undefined {
+function keywordHint(cursor: Cursor, expected: string): Hint | undefined {
   const { token } = cursor;
   const previous = cursor.peek(-1);
   if (isDefinitionAt(cursor, 0)) return undefined;

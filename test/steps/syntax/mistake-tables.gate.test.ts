@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { error } from "../../../src/base/diagnostic.js";
+import { proposeFixes } from "../../../src/base/editor/propose-fixes.js";
 import { Source } from "../../../src/base/source.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
 import { rules } from "../../../src/steps/syntax/recovery/choose-repairs.js";
@@ -27,6 +29,13 @@ describe("phrases of other languages", () => {
     expect(mistakes.length).toBeGreaterThan(200);
     const examples = mistakes.map(({ example }) => example);
     expect(examples.filter((example, index) => examples.indexOf(example) !== index)).toEqual([]);
+  });
+
+  test("each correction has a known kind", () => {
+    for (const { code, correction, example } of mistakes) {
+      const found = error(code, { start: 0, end: 0 }, "", { correction });
+      expect(() => proposeFixes(found, new Source("", "")), example).not.toThrow();
+    }
   });
 
   test.each(mistakes)("$example", (mistake) => {

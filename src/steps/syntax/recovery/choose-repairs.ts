@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../../base/diagnostic.js";
+import { correctionsOf, type Diagnostic } from "../../../base/diagnostic.js";
 import * as errors from "../errors.js";
 import { lineEnd, lineStart, type Token } from "../tokens.js";
 import { missingSigns, reportExpected } from "./expected-phrases.js";
@@ -129,9 +129,11 @@ function isCertain(found: Diagnostic, passed: string): boolean {
 const RECOGNISED = "E0103 E0107 E0110 E0122 E0123 E0124 E0127 E0131 E0135 E0140 E0147 E0154 E0155".split(" ");
 
 /** True if the repair for this error is only one of several that the author may have meant. */
-export function isGuess({ code, message, hint }: Diagnostic): boolean {
+export function isGuess(found: Diagnostic): boolean {
+  const { code, hint } = found;
+  const isSemicolon = correctionsOf(found).some((each) => each.kind === "remove" && each.code === ";");
   const namesPhrase = hint !== undefined && ["E0113", "E0115", "E0134", "E0138", "E0150"].includes(code);
-  return !RECOGNISED.includes(code) && !namesPhrase && message !== "remove this `;`";
+  return !RECOGNISED.includes(code) && !namesPhrase && !isSemicolon;
 }
 
 /** Applies repairs until parsing gets to another line or none helps. */

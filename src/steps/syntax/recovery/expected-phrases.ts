@@ -46,13 +46,13 @@ export function missingSigns(failure: ParseFailure): readonly Repair[] {
   }));
   if (failure.token.text !== "subset") return repairs;
   const { end } = failure.token.span;
-  const diagnostic = errors.missing({ start: end, end }, "`of`", "after `subset`");
+  const diagnostic = errors.missingSign({ start: end, end }, "of", "after `subset`");
   return [{ diagnostic, edits: [insert(end, " of ")] }, ...repairs];
 }
 
 function missingPart(failure: ParseFailure, text: string): Diagnostic {
   const where = failure.before.kind === "end" ? "here" : `after ${describeToken(failure.before)}`;
-  return errors.missing(failure.gap, `\`${text}\``, where);
+  return errors.missingSign(failure.gap, text, where);
 }
 
 /** Sample phrases for kinds of phrases. The first that fits determines what was expected. */
@@ -98,26 +98,28 @@ export function reportExpected(failure: ParseFailure, draft: Draft): Diagnostic 
   const offset = failure.gap.end;
   const isAllowed = (phrase: string): boolean => draft.reach([insert(offset, ` ${phrase} `)]) > offset;
   const kind = SAMPLE_PHRASES.find(([phrase]) => isAllowed(phrase));
-  const wanted =
-    kind === undefined
-      ? firstTwo(POSSIBLE_WORDS, (word) => isExpected(word, failure) && isAllowed(word))
-      : [kindAfter(failure, kind[1])];
+  const words = kind ? [] : firstTwo(POSSIBLE_WORDS, (word) => isExpected(word, failure) && isAllowed(word));
+  const wanted = kind ? [kindAfter(failure, kind[1])] : words.map((word) => `\`${word}\``);
+  const only = words.length === 1 ? words[0] : undefined;
   if (failure.token.kind === "end") return errors.expected(failure.gap, wanted, undefined);
   const isWithinLine = kind?.[1] === "a declaration" && !failure.isFirstOnLine(0);
   if ((wanted.length === 0 || isWithinLine) && isAllowed("=="))
     return errors.missing(failure.gap, "an operator", `before ${describeToken(failure.token)}`);
   const isOnNextLine =
     failure.before.kind !== "end" && failure.text.slice(failure.gap.end, failure.token.span.start).includes("\n");
+  if (isOnNextLine && only !== undefined) return missingPart(failure, only);
   if (isOnNextLine && kind?.[1] !== "a statement" && kind?.[1] !== "a declaration" && wanted.length > 0)
     return errors.missing(failure.gap, wanted.join(" or "), `after ${describeToken(failure.before)}`);
-  return errors.expected(failure.token.span, wanted, describeToken(failure.token));
+  const lacksColon = only === ":" && /^\w/.test(failure.token.text);
+  const correction = lacksColon ? ({ kind: "prepend", code: only } as const) : undefined;
+  return errors.expected(failure.token.span, wanted, describeToken(failure.token), { correction });
 }
 
-/** Returns the first two allowed words in backquotes, and tests no more than necessary. */
+/** Returns the first two allowed words, and tests no more than necessary. */
 function firstTwo(words: readonly string[], isAllowed: (word: string) => boolean): readonly string[] {
   const found: string[] = [];
   for (const word of words) {
-    if (isAllowed(word)) found.push(`\`${word}\``);
+    if (isAllowed(word)) found.push(word);
     if (found.length === 2) break;
   }
   return found;

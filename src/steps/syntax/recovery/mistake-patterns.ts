@@ -1,3 +1,4 @@
+import type { Correction, CorrectionKind } from "../../../base/correction.js";
 import { type Diagnostic, error } from "../../../base/diagnostic.js";
 import type { Span } from "../../../base/source.js";
 import { isReserved } from "../errors.js";
@@ -8,7 +9,7 @@ import type { Edit } from "./repaired-text.js";
 /*
  * A small language for phrases that people write by mistake, mostly those of other languages. A row of a table is
  *
- *     phrase # replacement # example # CODE message # hint
+ *     phrase # replacement # example # CODE message # hint ⇒ correction
  *
  * Blanks separate the parts of the phrase:
  *
@@ -24,7 +25,8 @@ import type { Edit } from "./repaired-text.js";
  *     «…»               the message is about this part of the phrase
  *
  * After ` ‖ ` the replacement has other texts to try, which no message shows. In the message, `$0` is the part in
- * question, and `$ours` the replacement or its part in `«…»`. A row without a message has the usual one of its code.
+ * question, and `$ours` the replacement or its part in `«…»`. A row without a message has the usual one of its code,
+ * and the usual correction. A correction is a `CorrectionKind`, followed by its code unless that is `$ours`.
  */
 
 /** A parsed row. */
@@ -35,6 +37,7 @@ export interface CommonMistake {
   readonly code: string;
   readonly message: string;
   readonly hint: string | undefined;
+  readonly correction: Correction | undefined;
 }
 
 const MESSAGES: Readonly<Record<string, string>> = {
@@ -47,11 +50,17 @@ const MESSAGES: Readonly<Record<string, string>> = {
   E0147: "write this type as `$ours`",
 };
 
+const CORRECTIONS: Readonly<Record<string, string>> = { E0107: "replace", E0122: "replace :", E0147: "retype" };
+
 export function parseMistake(row: string): CommonMistake {
-  const [phrase = "", replacement = "", example = "", error = "E0107", hint] = row.split(" # ");
+  const [fields = "", edit] = row.split(" ⇒ ");
+  const [phrase = "", replacement = "", example = "", error = "E0107", hint] = fields.split(" # ");
   const code = error.slice(0, 5);
   const message = error.slice(6) || (MESSAGES[code] ?? "");
-  return { pattern: parsePattern(phrase), replacements: replacement.split(" ‖ "), example, code, message, hint };
+  const [kind, ...words] = (edit ?? CORRECTIONS[error])?.split(" ") ?? [];
+  const correction = kind ? { kind: kind as CorrectionKind, code: words.join(" ") } : undefined;
+  const replacements = replacement.split(" ‖ ");
+  return { pattern: parsePattern(phrase), replacements, example, code, message, hint, correction };
 }
 
 interface PatternPart {
@@ -255,7 +264,7 @@ class MatchedPhrase {
     readonly starts: readonly number[],
   ) {}
 
-  diagnostic({ replacements: [ours = ""], code, message, hint }: CommonMistake): Diagnostic {
+  diagnostic({ replacements: [ours = ""], code, message, hint, correction }: CommonMistake): Diagnostic {
     const [from, to] = this.pattern.shown;
     const next = this.failure.at((this.starts[from] ?? 0) - this.failure.index).span.start;
     const isBelow = from === to && this.failure.slice({ start: this.#span(from, to).end, end: next }).includes("\n");
@@ -268,7 +277,8 @@ class MatchedPhrase {
       this.#fill(text.replace("$ours", () => wanted)).replace("$0", () =>
         this.failure.slice(span).replace(/\s+/g, " "),
       );
-    return error(code, span, fill(message), { hint: hint === undefined ? undefined : fill(hint) });
+    const filled = correction && { ...correction, code: fill(correction.code || "$ours") };
+    return error(code, span, fill(message), { hint: hint && fill(hint), correction: filled });
   }
 
   /** Replaces the phrase. Pieces that are repeated in order stay, so that later errors in them have their position. */

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../../base/diagnostic.js";
+import { type Diagnostic, withAdvice } from "../../../base/diagnostic.js";
 import { findSwallowedLine, SOFT_BREAK } from "../../../base/soft-breaks.js";
 import type { Source, Span } from "../../../base/source.js";
 import { isReserved } from "../errors.js";
@@ -22,7 +22,8 @@ export function withDivisionHints(found: readonly Diagnostic[], text: string): r
     const followsNumber = last && mayEndNumber(last) && last.span.end > lineStart(text, span.start);
     return followsNumber && next ? [{ start: last.span.end, end: next.span.start }] : [];
   });
-  return found.map((each) => (gaps.some((gap) => isCausedBy(gap, each, text)) ? { ...each, hint: HINT } : each));
+  const isCaused = (each: Diagnostic): boolean => gaps.some((gap) => isCausedBy(gap, each, text));
+  return found.map((each) => (isCaused(each) ? withAdvice(each, { hint: HINT }) : each));
 }
 
 function mayEndNumber({ kind, text }: Token): boolean {

@@ -28,7 +28,7 @@ export const CRASHES: readonly string[] = [
     "or with `on crash { goto done }` to stop",
 
   '$w=either/or «$n=""» { # $w $n { # either { skip } or "timeout" { skip } # ' +
-    "E0140 write the name of a branch without quotes # write `$w $n { … }`",
+    "E0140 write the name of a branch without quotes # write `$w $n { … }` ⇒ unquote",
   '$w=either/or «""» { # $w { # either { skip } or "no reply" { skip } # ' +
     "E0114 `says` is missing before the sentence of this branch # write `$w says $0 { … }`",
   "^ $w=either/or $n «:» { # $w $n { # either { skip } or timeout: { skip } # " +

@@ -31,7 +31,7 @@ export const DECLARATIONS: readonly string[] = [
   "^ «! $c $w=holds/fails» # $w $c # model M { I fails } # E0146 the result comes before the claim # write `$ours`",
   "let $x «: $t…» = # let $x = # let x: T = 1 # E0129 `let` has no type: Everystep infers it",
 
-  "$f «( )» # $f # def f() = 1 # E0131 `$f` has no parameters: write it without parentheses",
+  "$f «( )» # $f # def f() = 1 # E0131 `$f` has no parameters: write it without parentheses ⇒ uncall",
   "$w=action/process $a «» ! $p… $z={/says # $w $a($p) $z # action Up x in S { n := 1 } # " +
     "E0114 `(` is missing after `$a`",
   "process $p ( $i «=» $e… ) # process $p($i in {$e}) # process P(i = 3) { skip } # " +
@@ -40,7 +40,7 @@ export const DECLARATIONS: readonly string[] = [
     "E0129 a process has one parameter # " +
     "declare `type Pair = (A, B)`, write `process $p(pair in Pair)`, and in a step `let (a, b) = pair`",
   "$w=action/process/fairness/show $a… ( $p… «$x» : # $w $a($p $x in # action Up(x: S) { n := x } # " +
-    "E0133 the parameter `$x` needs a set to range over # write `$x in S`, with a type or a set for `S`",
+    "E0133 the parameter `$x` needs a set to range over # write `$x in S`, with a type or a set for `S` ⇒ range",
   "$w=action/process/fairness/show $a… ( $p… «$x» $z=)/, # $w $a($p $x in x$z # action Up(x) { n := x } # " +
     "E0133 the parameter `$x` needs a set to range over # write `$x in S`, with a type or a set for `S`",
   "$w=pick/for «$x» { # $w $x in x { # pick x { n := x } # E0133 `$x` needs a set to range over # write `$x in S`",
@@ -48,7 +48,7 @@ export const DECLARATIONS: readonly string[] = [
   "«$x» in # $x: # def f(x in S) = x # " +
     "E0133 the parameter `$x` of a definition has a type, not a set # write `$x: T`, or `$x` alone",
 
-  "$f «( $i… )» := # $f[$i] := # f(1) := 2 # E0141 for an element of `$f`, write square brackets: `$f[…]`",
+  "$f «( $i… )» := # $f[$i] := # f(1) := 2 # E0141 for an element of `$f`, write square brackets: `$f[…]` ⇒ index",
   "$p ( $i… ) . $x # x # P(1).x := 2 # " +
     "E0142 a process can assign only its own local variables, by their plain names # " +
     "inside the process, write `$x := …`; if other processes write it too, declare it as a `var` of the spec",
@@ -89,7 +89,7 @@ export const BODIES: readonly string[] = [
     "E0114 the file of the spec `$a` is missing # " +
     'write `refines $a from "file.steps" with { … }`, with an expression for each variable of `$a`',
   'refines $a from "" «» { # refines $a from "a.steps" with { # refines A from "a.steps" { n = m } # ' +
-    "E0114 `with` is missing before `{`",
+    "E0114 `with` is missing before `{` ⇒ append with",
   "model $m «:» $e⋮ # model $m { $e } # model Small: holds I # " +
     "E0115 the model `$m` needs braces # write `{ holds I }` with the claims to check",
   "model $m «» ! # model $m { } # model Small # " +
@@ -110,18 +110,18 @@ export const BODIES: readonly string[] = [
 
   // Separators
   "spec $n «:» # spec $n # spec S: # E0116 there is no `:` after `$n`",
-  "«,» ! ) # ) # n := (1,) # E0116 remove this `,`: a tuple has two parts or more",
-  "«,» $z=x/]/} # $z # model M { holds I, } # E0116 remove this `,`",
+  "«,» ! ) # ) # n := (1,) # E0116 remove this `,`: a tuple has two parts or more ⇒ remove",
+  "«,» $z=x/]/} # $z # model M { holds I, } # E0116 remove this `,` ⇒ remove",
   "! ; # , # type R = {a: int; b: int} # E0116 fields are separated by `,`",
   "! ;/, #  # action A { n := 1 }, # " +
-    "E0116 remove this `$0` # declarations need no separators; between statements, `;` is optional",
+    "E0116 remove this `$0` # declarations need no separators; between statements, `;` is optional ⇒ remove $0",
 
   "$w=action/process $a «:» $b⋮ # $w $a { $b } # action Up:\n  n := 1 # " +
     "E0115 the statements of `$w $a` need braces: a `{` is missing",
   "$w=if/while/for/pick/either/else $c… «:» { # $w $c { # if n == 1: { n := 2 } # E0116 there is no `:` after `$w …`",
   "$w=if/while/for/pick/either/else $c… «:» $b… # $w $c { $b } # if n == 1: n := 2 # " +
     "E0115 the statements after `$w` need braces: `{ … }`",
-  "$p=x/) «» done # $p at done # invariant I: P(1) done # E0114 `at` is missing before `done`",
+  "$p=x/) «» done # $p at done # invariant I: P(1) done # E0114 `at` is missing before `done` ⇒ append at",
   "^ «» $c… { # if $c { # n == 1 { n := 2 } # E0114 `if` is missing before this condition",
   "for «( $i… = … )» # for x in x # for (i = 0; i < 3; i++) { n := 1 } # " +
     "E0135 `for` has no counter: it iterates over a set, in order # write `for $i in a..b { … }`, which includes b",

@@ -101,9 +101,9 @@ export const PHRASES: readonly string[] = [
   "$q=forall/exists $x in $s→ «=>» $p… # $q $x in $s: $p # invariant I: forall x in S => x < 2 # E0122",
   "^^ type $t = «[ $f : $b… ]» # type $t = {$f: $b} ‖ type $t = {x: int} # type M = [at: int] # " +
     "E0147 a record type has braces # " +
-    "write `{$f: $b}`; for several kinds of messages, `type Message = Ask(at: 0..9) | Ok`",
+    "write `{$f: $b}`; for several kinds of messages, `type Message = Ask(at: 0..9) | Ok` ⇒ retype {$f: $b}",
   "$w=var/channel $x… $c=:/of/-> «[ $f : $t… ]» # $w $x $c {$f: $t} # var m: [at: S] = {at: 1} # " +
-    "E0147 a record type has braces # write `{$f: $t}`",
+    "E0147 a record type has braces # write `{$f: $t}` ⇒ retype {$f: $t}",
   "[ x/1 | ~-> ⋮ ] # x # n := [a |-> 1, b |-> 2] # " +
     "E0124 there is no `|->` # write a record like `{a: 1, b: 2}`, and a function like `[a: 1, b: 2]`",
   '{ 1/""/true/false : ⋮ } # x # n := {1: true, 2: false} # ' +
@@ -126,9 +126,9 @@ export const PHRASES: readonly string[] = [
   "«$o=fifo/lossy/duplicating» channel # channel # fifo channel d of T max 1 # " +
     "E0134 no declaration begins with `$o` # write it after the type of the messages: `channel c of T, $o`",
   "channel $c… «» ! $o=fifo/lossy/duplicating # channel $c, $o # channel d of T max 1 fifo # " +
-    "E0114 `,` is missing before `$o`",
+    "E0114 `,` is missing before `$o` ⇒ append ,",
   "channel $c… «» fair ! lossy # channel $c, fair lossy # channel d of T max 1 fair lossy # " +
-    "E0114 `,` is missing before `fair lossy`",
+    "E0114 `,` is missing before `fair lossy` ⇒ append ,",
   "channel $c… , «fair - lossy» # channel $c, «fair lossy» # channel d of T, fair-lossy",
   "channel $c… , «fair» ¶ # channel $c, «fair lossy» # channel d of T, fair",
   "channel $c : $k… «->» $v… # channel $c: $k «of» $v # channel d: S -> T max 1",
@@ -138,7 +138,8 @@ export const PHRASES: readonly string[] = [
   "$w=action/process/def «$c [ $k… ]» # $w «$c($k)» # action Up[x in S] { n := 1 }",
   "^ $c «?» # $c := # c ? n # E0124 `?` does not receive a message # write `receive m from c`",
   "^ $c [ $k… ] «?» # $c := # d[1] ? n # E0124 `?` does not receive a message # write `receive m from c`",
-  "$w=to/from $c «( $k… )» # $w $c[$k] # send 1 to d(2) # E0141 for an element of `$c`, write square brackets: `$c[…]`",
+  "$w=to/from $c «( $k… )» # $w $c[$k] # send 1 to d(2) # " +
+    "E0141 for an element of `$c`, write square brackets: `$c[…]` ⇒ index",
 
   // Methods
   "$c→ «. $m=send ( $a… )» # send $a to $c ‖ x # d[1].send(2) # E0124 # write `$ours`",
@@ -174,8 +175,8 @@ export const PHRASES: readonly string[] = [
   "$x→ «++ ~=» [ $e… ] # $x := $x ++ [$e] # q ++= [1] # E0124 there is no `$0` # write `$ours`",
   "$x→ «$o=* ~=» $e‥ # $x := $x $o ($e) # when n < 3  n *= 2 # E0124 there is no `$0` # write `$ours`",
   "$x→ «* ~=» # $x := $x * # n *=\n2 # E0124 there is no `$0` # write `$ours (…)`",
-  "$x→ «++» # $x := $x + 1 # f[1]++ # E0124 there is no `$0` # write `$ours`",
-  "$x→ «--» # $x := $x - 1 # f[1]-- # E0124 there is no `$0` # write `$ours`",
+  "$x→ «++» # $x := $x + 1 # f[1]++ # E0124 there is no `$0` # write `$ours` ⇒ increment +=",
+  "$x→ «--» # $x := $x - 1 # f[1]-- # E0124 there is no `$0` # write `$ours` ⇒ increment -=",
   "^ «$x , $y» := $f ( $a… ) # let ($x, $y) = $f($a) # n, m := f(1) # " +
     "E0129 an assignment can have only one variable on its left # to name the parts of a tuple, write `$ours`",
   "^ «( $x , $y )» := $f ( $a… ) # let (first, second) = $f($a)  $x := first  $y := second # (n, m) := f(1) # " +

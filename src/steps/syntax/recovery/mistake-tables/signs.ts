@@ -30,11 +30,11 @@ export const SIGNS: readonly string[] = [
   "| ~-> # : # r := {a |-> 1}",
   "- ~-> # ~> # property F: n == 1 --> n == 2",
 
-  "! =/:= # == # when n = 1 # E0122 compare values with `==`, not with `$0`",
+  "! =/:= # == # when n = 1 # E0122 compare values with `==`, not with `$0` ⇒ replace",
   "! == # := # n == 1 # E0122 a comparison is not a statement # " +
     "to continue a condition, put `and` before it; to wait for it, `when`; to check it, `assert`. Only `:=` assigns",
-  "! =/: # := # n = 1 # E0122 assign a variable with `:=`, not with `$0`",
-  "! :=/==/: # = # def f == 1 # E0122 declare with `=`, not with `$0`",
+  "! =/: # := # n = 1 # E0122 assign a variable with `:=`, not with `$0` ⇒ replace",
+  "! :=/==/: # = # def f == 1 # E0122 declare with `=`, not with `$0` ⇒ replace",
   "$w=invariant/property/reachable/possible/constraint $x «==» # $w $x: # invariant I == n < 4 # " +
     "E0122 # if `$x` begins the condition, put a name before it: `$w Name: $x == …`",
   "! =/:=/== # : # invariant I = n < 4 # E0122",
@@ -42,7 +42,7 @@ export const SIGNS: readonly string[] = [
   "[ $a… «_ : $d…» , $b… ] # [$a $b, _: $d] # f := [_: 0, 1: 2] # " +
     "E0113 the entry for all other keys must come last # move `$0` to the end, before the `]`",
   "$m ( $a… «var» $x # $m($a $x # n := max(var n, 1) # " +
-    "E0113 an argument has no `var` # leave it out: only the declaration of the parameter has `var`",
+    "E0113 an argument has no `var` # leave it out: only the declaration of the parameter has `var` ⇒ remove",
   "! -> # => # invariant I: n == 1 -> n < 2 # E0123 for implication, write `=>`; `->` is for types of functions",
   "! => # -> # var f: S => T = [x in S: 1] # E0123 for the type of a function, write `->`; `=>` is implication",
   "! ->/=> # : # n := match n { 1 => 2, _: 3 } # E0122",
@@ -63,9 +63,9 @@ export const SIGNS: readonly string[] = [
   "$w=spec/const/type/var/def/action/process/channel/invariant/property/reachable/show/model/let «$a ~- ~x» # " +
     "$w x # action Go-Up { n := 1 } # E0118",
   "«$a ~- ~x» := # x := # n-m := 1 # E0118",
-  '^^ spec «""» # spec x # spec "S" # E0140 write the name of a spec without quotes',
-  'at «$l=""» # at $l # invariant I: P(1) at "a" # E0140 write a label without quotes # write `at $l`',
-  `"" # x # n := "a" # E0140 Everystep has no strings as values # ${INSTEAD_OF_STRINGS}`,
+  '^^ spec «""» # spec x # spec "S" # E0140 write the name of a spec without quotes ⇒ unquote',
+  'at «$l=""» # at $l # invariant I: P(1) at "a" # E0140 write a label without quotes # write `at $l` ⇒ unquote',
+  `"" # x # n := "a" # E0140 Everystep has no strings as values # ${INSTEAD_OF_STRINGS} ⇒ unquote`,
   "says «' ⋮ '» # says \"\" # action A says 'up' { n := 1 } # " +
     'E0108 a string needs straight quotes `"` # ' +
     "`everystep fmt FILE` replaces other quotes",

@@ -92,8 +92,8 @@ export const STATEMENTS: readonly string[] = [
   "«const» ! $x =/:= # let $x = # skip  const x = 1 # E0137 `const` cannot be declared among statements # " +
     "for a value within one step, write `let $x = …`",
   "var $x «» $t=x/int/bool ¶ # var $x: $t = 0 # var x int # E0114 `:` is missing before the type # " +
-    "write `var $x: $t = …`, with an initial value",
-  "var $x «:=» # var $x = # skip  var x := 1 # E0122 declare with `=`, not with `$0`",
+    "write `var $x: $t = …`, with an initial value ⇒ append :",
+  "var $x «:=» # var $x = # skip  var x := 1 # E0122 declare with `=`, not with `$0` ⇒ replace =",
   "$w=break/continue & «$l» ¶ # $w # while true { break outer } # " +
     "E0113 `$w` takes no label: it applies to the innermost loop # to leave several loops, jump with `goto`",
   "^ «pass/noop/nothing» ¶ # skip # pass",

@@ -13,11 +13,11 @@ export const VARIANTS: readonly string[] = [
   "^^ type $t… $v «( $a→ , $b… )» # type $t $v(field: $a) # type M = Vote(S, bool) | Ack # " +
     "E0149 each field of the variant `$v` needs a name # put a name before each type: `$v(a: $a, b: …)`",
   "^^ type $t = «enum { $v=x , $w… }» # type $t = «$v | $w|» # type C = enum { red, green } # " +
-    "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
+    "E0147 variants are separated by `|` # write `type $t = $v | $w|` ⇒ retype",
   "^^ type $t = «{ $v=x , $w… }» # type $t = «$v | $w|» # type C = {red, green} # " +
-    "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
+    "E0147 variants are separated by `|` # write `type $t = $v | $w|` ⇒ retype",
   "^^ type $t = «$v , $w…» # type $t = «$v | $w|» # type C = red, green # " +
-    "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
+    "E0147 variants are separated by `|` # write `type $t = $v | $w|` ⇒ retype",
   "$t :: $v # $v # c := C::red # E0149 write a variant without its type: `$v`",
   "$v «{ $f : $a… }» # $v($f: $a) ‖ $v($a) # type M = Req {n: int} # E0149 write the fields of `$v` in parentheses",
   "^^ type $t… $v «( $a… )» # type $t $v(field: $a) # type M = Req(S) | Ack # " +

@@ -12,7 +12,7 @@ export const WORDS: readonly string[] = [
   "«active [ $n… ] proctype» # process # active [3] proctype P { skip } # " +
     "E0135 # every declared process runs: write `process P { … }`, or `process P(i in 1..$n) { … }` for several",
   "active #  # active process P { skip } # E0135 # every declared process runs: write `process P(i in S) { … }`",
-  "await/wait # when # await n == 1 # E0135 # to wait for a condition, write `when p`",
+  "await/wait # when # await n == 1 # E0135 # to wait for a condition, write `when p` ⇒ replace",
   "guard/require # when # guard n == 1 # E0135 # to guard a step, write `when p`; if p must hold, `assert p`",
   "function/fn/fun/func/define # def # function f(x) = 1 # E0135 # for a definition, write `def f(x) = e`",
   "macro/inline # def # macro M(v) { n := v } # " +
@@ -41,7 +41,7 @@ export const WORDS: readonly string[] = [
     "for a temporal property, write `property F: formula`",
   "assertion/safety # invariant # assertion I: n < 4 # E0135 # for a claim about every state, write `invariant I: p`",
   "chan # channel # chan d of T max 1 # E0135 # for a channel, write `channel c of T`",
-  "elif/elsif/elseif # else if # if n == 1 { skip } elif n == 2 { skip } # E0135 # write `else if`",
+  "elif/elsif/elseif # else if # if n == 1 { skip } elif n == 2 { skip } # E0135 # write `else if` ⇒ replace",
   "foreach # for # foreach x in S { skip } # E0135 # to iterate over a set, write `for x in S { … }`",
   "switch # match # switch n { _: { skip } } # E0135 # " +
     "to distinguish cases, write `match e { red: { … }, _: { … } }`",
@@ -58,7 +58,8 @@ export const WORDS: readonly string[] = [
   // Words that begin a statement or a declaration
   "^^ def $f… : «return» # def $f = # def f(x): return x # " +
     "E0135 a definition is one expression, without `return` # write `$ours …`",
-  "= «return» # = # def f(x) = return x # E0135 a definition is one expression, without `return` # leave it out",
+  "= «return» # = # def f(x) = return x # E0135 a definition is one expression, without `return` # " +
+    "leave it out ⇒ remove",
   "«end $w=if/while/with/either/process/algorithm/macro/procedure/define» #  # if n == 1 { skip } end if # " +
     "E0135 # a block ends with `}`",
   "«print» $e… # skip # print n # " +
@@ -72,8 +73,9 @@ export const WORDS: readonly string[] = [
   "^^ «extends» … #  # EXTENDS Naturals # E0135 # " +
     'numbers, sets and sequences are built in: leave this line out. For a file of your own, write `import "a.steps"`',
   "«unchanged» $e… # true ‖ skip # UNCHANGED n # E0135 # " +
-    "leave it out: a variable keeps its value unless a step assigns it",
-  "«call» $e… # skip # call f(1) # " + "E0135 # leave it out: the name of a procedure or a macro begins the statement",
+    "leave it out: a variable keeps its value unless a step assigns it ⇒ remove",
+  "«call» $e… # skip # call f(1) # E0135 # " +
+    "leave it out: the name of a procedure or a macro begins the statement ⇒ remove",
 
   "«next» ! $p=x/not/forall/exists # $p # property F: next n == 1 # " +
     `E0114 there is no temporal operator \`$0\` # ${INSTEAD_OF_NEXT}`,

@@ -73,6 +73,7 @@ function missingCommas(gaps: readonly Span[]): Diagnostic {
   return error("E0114", present(first), "`,` is missing after `}`", {
     notes: others.map((span) => ({ message: "it is missing here too", span })),
     hint: "commas separate the arms of a `match`, even if they are blocks",
+    correction: { kind: "commas" },
   });
 }
 

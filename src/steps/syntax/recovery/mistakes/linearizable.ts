@@ -1,4 +1,4 @@
-import { error } from "../../../../base/diagnostic.js";
+import { correcting, error } from "../../../../base/diagnostic.js";
 import { suggest } from "../../../../base/suggest.js";
 import * as errors from "../../errors.js";
 import { findOpenBracket } from "../../tokens.js";
@@ -69,7 +69,8 @@ function inArms(failure: ParseFailure): readonly Repair[] {
   if (before.kind === "word" && ["{", ","].includes(earlier.text)) {
     const edits = [insert(gap.end, "()")];
     if (before.text === "pending" && text === "max") return [{ ...bound, edits: [...edits, ...bound.edits] }];
-    const comma = error("E0113", earlier.span, "a `,` separates arms, not clauses", { hint: "remove it" });
+    const hint = correcting("remove it", "remove");
+    const comma = error("E0113", earlier.span, "a `,` separates arms, not clauses", { hint });
     return [
       { diagnostic: errors.missing(gap, "`(…)`", `after \`${before.text}\``), edits },
       ...(earlier.text === "," ? [{ diagnostic: comma, edits: [remove(earlier.span)] }] : []),
@@ -82,7 +83,7 @@ function inArms(failure: ParseFailure): readonly Repair[] {
   if (meant !== undefined && !(meant === "pick" && after.text === "("))
     return [{ diagnostic: errors.foreignSymbol(span, text, meant), edits: [replace(span, meant)] }];
   if (token.kind === "word" && ["(", "."].includes(after.text))
-    return [{ diagnostic: errors.missing(gap, "`,`", "between two arms"), edits: [insert(gap.end, ",")] }];
+    return [{ diagnostic: errors.missingSign(gap, ",", "between two arms"), edits: [insert(gap.end, ",")] }];
   if (text === ";") return [{ diagnostic: errors.foreignSymbol(span, text, ","), edits: [replace(span, ",")] }];
   const isAfterHead = text === "=" && failure.lastIndexOf(CLAUSES) < failure.lastIndexOf(["{", ","]);
   return isAfterHead || [":", ":=", "->", "=>", "{"].includes(text)

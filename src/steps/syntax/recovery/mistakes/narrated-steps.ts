@@ -1,4 +1,5 @@
 import { error } from "../../../../base/diagnostic.js";
+import { missingSign } from "../../errors.js";
 import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
 
 /** `A(p) says "…"` and `A: "…"` in a narration, and `marks` or `by` outside one. */
@@ -30,7 +31,7 @@ export function narratedSteps(failure: ParseFailure): readonly Repair[] {
     });
     return [{ diagnostic, edits: [remove(span)] }];
   }
-  const diagnostic = error("E0114", gap, `\`says\` is missing after \`${before.text}\``);
+  const diagnostic = missingSign(gap, "says", `after \`${before.text}\``);
   if (token.kind === "string") return [{ diagnostic, edits: [insert(gap.end, " says ")] }];
   return token.text === ":" && after.kind === "string" ? [{ diagnostic, edits: [replace(token.span, " says ")] }] : [];
 }

@@ -1,6 +1,6 @@
-import { type Diagnostic, didYouMean, error } from "../../../../base/diagnostic.js";
+import { type Diagnostic, didYouMean, error, type Hint } from "../../../../base/diagnostic.js";
 import { suggest } from "../../../../base/suggest.js";
-import { declarationInside, isReserved } from "../../errors.js";
+import { declarationInside, INSTEAD_OF_CALL, isReserved } from "../../errors.js";
 import { nestingOf } from "../../tokens.js";
 import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
 import { type ProcedureHead, procedureHeads } from "../procedure-heads.js";
@@ -164,7 +164,8 @@ export function foreignCalls(failure: ParseFailure): readonly Repair[] {
     if (!failure.declaredNames.has(`${text}()`) || failure.depthAt(at) === 0) return [];
     // With `:` for the sign, this would parse too, as a label.
     if (at === 1 && before.text === "=") {
-      const diagnostic = error("E0122", before.span, "assign a variable with `:=`, not with `=`");
+      const message = "assign a variable with `:=`, not with `=`";
+      const diagnostic = error("E0122", before.span, message, { correction: { kind: "replace", code: ":=" } });
       return [{ diagnostic, edits: [replace(before.span, ":=")] }];
     }
     const hint = failure.declaredNames.has(before.text) ? undefined : CALL_HINTS.get(before.text);
@@ -193,8 +194,8 @@ export function namedArguments(failure: ParseFailure): readonly Repair[] {
   return [{ diagnostic, edits: [remove(span)] }];
 }
 
-const CALL_HINTS: ReadonlyMap<string, string> = new Map([
-  ...["call", "await", "do"].map((word) => [word, "leave it out: a call runs the procedure until it returns"] as const),
+const CALL_HINTS: ReadonlyMap<string, Hint> = new Map<string, Hint>([
+  ...["call", "await", "do"].map((word) => [word, INSTEAD_OF_CALL] as const),
   ...["go", "spawn", "run"].map(
     (word) =>
       [word, "to run it concurrently, declare a process that calls it. To wait for it, leave this word out"] as const,

@@ -39,7 +39,8 @@ export function progressLines(failure: ParseFailure): readonly Repair[] {
         : errors.misspeltWord(token.span, token.text, meant);
     return [replace(token.span, meant ?? "decreases"), remove(rest)].map((edit) => ({ diagnostic, edits: [edit] }));
   }
-  const colon = { diagnostic: errors.missing(gap, "`:`", `after \`${before.text}\``), edits: [insert(gap.end, ": ")] };
+  const place = `after \`${before.text}\``;
+  const colon = { diagnostic: errors.missingSign(gap, ":", place), edits: [insert(gap.end, ": ")] };
   const lacksBinders = word === before && token.text !== "(" && (word.text === "least" || after.text === "in");
   if (!lacksBinders) return [...missingItem(failure), colon];
   const diagnostic = error("E0114", gap, `a name and its set, in parentheses, are missing after \`${word.text}\``, {

@@ -1,4 +1,4 @@
-import { error } from "../../../../base/diagnostic.js";
+import { didYouMean, error } from "../../../../base/diagnostic.js";
 import { suggest } from "../../../../base/suggest.js";
 import { isReserved } from "../../errors.js";
 import { lineStart, nestingOf, type Token } from "../../tokens.js";
@@ -44,7 +44,7 @@ export function runLines(failure: ParseFailure): readonly Repair[] {
       ? "`_` stands for a whole argument or message; for any `Ask`, write `lose road: Ask`"
       : meant === undefined || meant === first.text
         ? LINES
-        : `did you mean \`${meant}\`?`;
+        : didYouMean(meant);
   return [{ diagnostic: error("E0113", span, "this is not a line of a run", { hint }), edits: [replace(span, " x ")] }];
 }
 
