@@ -1,6 +1,6 @@
 /*
- * A cause tells apart diagnostics of one code, faults of one kind, or verdicts of one status, so that no decision reads
- * their words. Its key is a symbol. A spread keeps it, but JSON, a checkpoint and a message to another thread drop it.
+ * A cause tells apart diagnostics of one code, or faults of one kind, so that no decision reads their words. Its key
+ * is a symbol. A spread keeps it, but JSON, a checkpoint and a message to another thread drop it.
  * So only the thread that has made an object may ask for its cause.
  */
 
@@ -12,8 +12,7 @@ export type Cause =
   | "limit of checker" // a constant is too large, or its recursion too deep
   | "large formula"
   | "open choice" // a `CHOOSE` may lack a unique candidate
-  | "other choice" // any other doubt about a `CHOOSE`
-  | "behaviours outside"; // only a behaviour that leaves the constraints could violate the claim
+  | "other choice"; // any other doubt about a `CHOOSE`
 
 const CAUSE = Symbol("cause");
 

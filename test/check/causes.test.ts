@@ -40,7 +40,7 @@ it.each([
 it("a property is unrefuted inside the constraints only after a complete search, whatever its reason", async () => {
   const model = present(compileWith("<>(x = 9)", "SPECIFICATION Spec PROPERTY F").model);
   const results = [await check(model), await check(model, { maxStates: 1 })];
-  const claims = results.map((each) => ({ ...present(each.claims.at(-1)), reason: "" }));
+  const claims = results.map((each) => ({ ...structuredClone(present(each.claims.at(-1))), reason: "" }));
   expect(claims.map(({ status }) => status)).toEqual(["undecided", "undecided"]);
   expect(claims.map(isUnrefutedInside)).toEqual([true, false]);
 });

@@ -1,4 +1,3 @@
-import { causeOf, withCause } from "../../base/cause.js";
 import { isOverlap } from "../../engine/memory/buffers.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult, Status, Trace } from "../../engine/result.js";
@@ -20,6 +19,7 @@ export interface Granted {
 export interface Withheld {
   readonly status: "undecided";
   readonly reason: string;
+  readonly isUnrefutedInside?: true;
 }
 
 /** What a check without a violation has covered. */
@@ -61,7 +61,7 @@ export function grantHolds(evidence: Evidence): Granted | Withheld {
   const within = "assumed" in evidence ? evidence.assumed : [];
   if (evidence.of === "behaviours" && within.length > 0) {
     const outside = `no behaviour inside ${within.join(" and ")} violates it, but others continue outside`;
-    return withCause({ status: "undecided", reason: outside }, "behaviours outside");
+    return { status: "undecided", reason: outside, isUnrefutedInside: true };
   }
   return { status: within.length === 0 ? "holds" : "holds within", within } as Granted;
 }
@@ -81,8 +81,8 @@ function findGap(evidence: Evidence): string | undefined {
 }
 
 /** True if all behaviours inside the constraints were checked, and satisfy the claim. */
-export function isUnrefutedInside(claim: Pick<ClaimResult, "status">): boolean {
-  return isGranted(claim) || (claim.status === "undecided" && causeOf(claim) === "behaviours outside");
+export function isUnrefutedInside(claim: ClaimResult): boolean {
+  return isGranted(claim) || (claim.status === "undecided" && claim.isUnrefutedInside === true);
 }
 
 function findGapOfImage({ found, position, isPreserved, isEndless }: Image): string | undefined {

@@ -101,7 +101,7 @@ interface At {
   readonly at: SpanJson | undefined;
 }
 
-export interface ClaimJson extends Omit<ClaimResult, "span" | "trace" | "choices">, At {
+export interface ClaimJson extends Omit<ClaimResult, "span" | "trace" | "choices" | "isUnrefutedInside">, At {
   readonly trace: TraceJson | undefined;
   readonly choices: ChoicesJson | undefined;
 }
@@ -221,7 +221,7 @@ function toClaimsAndFaults(
   source: Source | undefined,
 ): Pick<CheckDocument, "claims" | "faults"> {
   return {
-    claims: result.claims.map(({ span, trace, choices, ...claim }) => ({
+    claims: result.claims.map(({ span, trace, choices, isUnrefutedInside, ...claim }) => ({
       ...claim,
       at: positionOf(span, source),
       trace: trace && toTraceJson(trace),
