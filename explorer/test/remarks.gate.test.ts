@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
 import { withRemarks } from "../../src/engine/remark.js";
+import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { ProofTable } from "../../src/prove/table/result.js";
 import { inventRemark, STRICT_STATUSES } from "../../test/support/invented-remarks.js";
 import { headlineOf } from "../proof/headline.js";
@@ -18,7 +19,7 @@ it.each(levels)("a check and its HTML report show an unknown remark of the level
   for (const claims of [["Low"], []]) {
     const remark = inventRemark(level, claims);
     const result = withRemarks(await check(await modelOf(spec)), [remark]);
-    const report = await checkSpec({ spec, result }, context);
+    const report = await checkSpec({ spec, result: toReleasedCheck(result) }, context);
     if (report.errors !== undefined) throw new Error("the spec has errors");
     const listed = [...report.findings, ...report.notes].map(({ message }) => message);
     expect([report.headline, ...report.assumed, ...listed].join()).toContain(remark.message);
@@ -34,7 +35,8 @@ it.each(levels)("a proof table shows an unknown remark of the level %s", (level)
     every: undefined,
     columns: [],
     rows: [{ kind: "written", name: "Low", formula: "x < 2", span: undefined, cells: [] }],
-    smallSearch: { constants: [], states: 2, findings: [], notes: [], ownRemarks: [remark] },
+    smallSearch: { constants: [], states: 2, remarks: [remark] },
+    remarks: [],
   };
   expect(headlineOf(table, () => false)).toMatchObject({
     tone: isWarning(level) ? "warn" : "good",

@@ -80,7 +80,8 @@ export class Secrets {
   /** Returns the sentence of a finding. */
   finding(finding: Finding): string {
     if (!this.#covers(finding)) return formatFinding(finding);
-    return `${"claim" in finding ? finding.claim : "a hidden part of the lab"} has the finding "${withKind(finding).kind}"`;
+    const subject = "claim" in finding ? finding.claim : "a hidden part of the lab";
+    return `${subject} has the finding "${withKind(finding).kind}"`;
   }
 
   /** Returns the sentence of a remark. Its message can quote any declaration but a model, wherever its span is. */

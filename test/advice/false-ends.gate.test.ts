@@ -1,8 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../src/check/check.js";
 import { endVariant } from "../../src/doubts/false-ends/false-ends.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
 import { modelOf } from "../support/spec.js";
 

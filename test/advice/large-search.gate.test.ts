@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/check/check.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { compile } from "../../src/steps/compile.js";
@@ -177,7 +178,7 @@ it("a variable is not blamed for growing a few times", async () => {
     [200, true],
   ] as const) {
     const { model, result } = await run(files, { maxStates });
-    expect(result.notes?.[0]?.kind).toBe("variable grows");
+    expect(toReleasedFields(result).notes?.[0]?.kind).toBe("variable grows");
     expect(JSON.stringify(listAdvice(result, model)).includes("log keeps growing")).toBe(isBlamed);
   }
 });

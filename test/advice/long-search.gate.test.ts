@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check, checkThenWalk } from "../../src/check/check.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { inTimeSlices } from "../../src/engine/time-slices.js";
 import { adviseOnSize, describeGrowth, describeInterim } from "../../src/report/advice/large-search.js";
 import { modelOf } from "../support/spec.js";
@@ -31,7 +32,7 @@ describe("a long search", () => {
     expect(said).toMatch(/^A random run breaks Small/);
     expect(result).toMatchObject({ status: "fails", cut: { kind: "interrupted" } });
     expect(result.claims[1]?.trace?.states).toHaveLength(31);
-    expect(result.notes).toBeUndefined();
+    expect(toReleasedFields(result).notes).toBeUndefined();
   });
 
   it("keeps its own result if it ends", async () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { fromReleased, toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { RenumberingAttempt } from "../../src/engine/result.js";
 import { adviseOnSize, describeInterim } from "../../src/report/advice/large-search.js";
 import { compile } from "../../src/steps/compile.js";
@@ -155,7 +156,10 @@ invariant One: not (leads(1) and leads(2) and term[1] == term[2])`;
       { ...grows, name: "votes", message: "has reached 9 elements" },
       { ...grows, name: "term", message: "has reached a size of 9" },
     ];
-    const advice = adviseOnSize({ ...result, notes, renumberingAttempt: undefined }, model).join("\n");
+    const advice = adviseOnSize(
+      fromReleased({ ...toReleasedCheck(result), notes, renumberingAttempt: undefined }),
+      model,
+    ).join("\n");
     const line = present(/`(constraint .*?)`/.exec(advice) ?? undefined)[1];
     expect(line).toBe("constraint Small: forall s in S: term[s] <= 3");
     expect((await search(steps(election(true, "constraint Few: size(votes) <= 3")))).claims[1]?.status).toBe(

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check, compile } from "../../src/index.js";
+import { check } from "../../src/check/check.js";
+import { compile } from "../../src/index.js";
 import { strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
@@ -96,7 +97,7 @@ it("keeps the doubts and bounds of a claim that holds after a deadlock", async (
   const claims = "constraint Few: n < 6\ninvariant Empty: n > 9 => isOff";
   const { result } = await run(modelOf(counter(9, claims)));
   expect(result.claims[1]).toMatchObject({ status: "holds within", within: ["Few"] });
-  expect(result.findings.map(({ kind }) => kind)).toContain("cut off by a constraint");
+  expect(toReleasedFields(result).findings.map(({ kind }) => kind)).toContain("cut off by a constraint");
 });
 
 it("decides only the selected claims after a deadlock", async () => {

@@ -6,6 +6,7 @@ import { checkClaims, type InternalOptions } from "../../src/check/check.js";
 import { listUnmet } from "../../src/check/expectations.js";
 import { splitVariants } from "../../src/doubts/atomicity/split-variants.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
+import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import { type CheckResult, check, compile } from "../../src/index.js";
 import { needsCheck } from "../../src/prove/findings-stage.js";
 import { Problem } from "../../src/prove/problem.js";
@@ -164,19 +165,21 @@ describe("a claim that depends on an atomic step", () => {
     const model = modelOf(counter(`a: ${step}`, "var m: int = 0  model large with N = 12 {}"));
     const first = await checkClaims(model);
     const cuts: (string | undefined)[] = [];
-    const { ownRemarks, ...result } = await checkWithCaveats(
-      model,
-      limits,
-      async () => first,
-      async (variant, options) => {
-        const found = await checkClaims(variant, options);
-        cuts.push(found.cut?.kind);
-        return found;
-      },
+    const { ownRemarks, ...result } = toReleasedCheck(
+      await checkWithCaveats(
+        model,
+        limits,
+        async () => first,
+        async (variant, options) => {
+          const found = await checkClaims(variant, options);
+          cuts.push(found.cut?.kind);
+          return found;
+        },
+      ),
     );
     expect(cuts).toEqual([kind]);
     expect(ownRemarks).toMatchObject([{ code }]);
-    expect({ ...result, seconds: 0 }).toEqual({ ...first, seconds: 0 });
+    expect({ ...result, seconds: 0 }).toEqual({ ...toReleasedCheck(first), seconds: 0 });
   });
 });
 

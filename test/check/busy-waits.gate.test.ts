@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { checkWithCaveats } from "../../src/check/caveats.js";
 import { type CheckOptions, check, checkClaims } from "../../src/check/check.js";
+import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
@@ -113,7 +114,7 @@ const RIGHT: readonly (readonly [name: string, text: string])[] = [
 const SEARCHES: readonly CheckOptions[] = [{ engine: "reference", symmetry: false }, { reduce: true }];
 
 async function remarksOn(text: string, options?: CheckOptions) {
-  const { ownRemarks = [], status } = await check(modelOf(`spec S\n${text}`), options);
+  const { ownRemarks = [], status } = toReleasedCheck(await check(modelOf(`spec S\n${text}`), options));
   expect(status).not.toBe("fails");
   return ownRemarks.filter(({ code }) => code.startsWith("busy wait"));
 }
@@ -135,14 +136,16 @@ describe("a deadlock of busy waits", () => {
 
   it("has a trace, and qualifies the line of the claim", async () => {
     const result = await check(modelOf(`spec S\n${flags(SPIN)}`));
-    const remark = result.ownRemarks?.find(({ code }) => code === "busy wait");
+    const remark = toReleasedFields(result).ownRemarks?.find(({ code }) => code === "busy wait");
     expect(remark?.evidence?.claims[0]?.trace?.states.map(({ step }) => step?.to)).toEqual([undefined, "wait", "wait"]);
     const lines = formatClaimLines(result, { expectedToFail: new Set(), isSelectedByName: false }, plain);
     expect(lines).toEqual(["  ! no deadlock   holds, but a busy wait never ends"]);
   });
 
   it("is found after a search on a cluster", async () => {
-    const { ownRemarks } = await checkOnLocalCluster(() => modelOf(`spec S\n${flags(SPIN)}`), {}, { partitions: 2 });
+    const { ownRemarks } = toReleasedFields(
+      await checkOnLocalCluster(() => modelOf(`spec S\n${flags(SPIN)}`), {}, { partitions: 2 }),
+    );
     expect(ownRemarks).toMatchObject([{ code: "busy wait" }]);
   });
 
@@ -190,13 +193,13 @@ process P(i in 1..12) {
     const { result, searches } = await laterSearchesOf(relay(TWO_WAYS), { reduce: true });
     expect(result.counts.states).toBeLessThan(200);
     expect(searches).toMatchObject([{ engine: { name: "generated" }, counts: { states: 100_000 } }]);
-    expect(result.ownRemarks).toMatchObject([{ code: "busy wait undecided" }]);
+    expect(toReleasedFields(result).ownRemarks).toMatchObject([{ code: "busy wait undecided" }]);
   });
 
   it("is none if each step has led to a new state", async () => {
     const { result, searches } = await laterSearchesOf(relay("skip"), { reduce: true });
     expect(searches).toEqual([]);
-    expect(result.ownRemarks ?? []).toEqual([]);
+    expect(toReleasedFields(result).ownRemarks ?? []).toEqual([]);
   });
 
   it("is none without a wait loop, unless the search has seen a standstill", async () => {

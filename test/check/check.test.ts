@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type CheckOptions, checkWith, type Progress } from "../../src/check/check.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { useCountingClock } from "../support/clock.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
@@ -194,7 +195,7 @@ describe("constraints", () => {
     expect(result.status).toBe("holds");
     expect(result.constraints.map(({ name, outside }) => [name, outside])).toEqual([["Small", 1]]);
     expect(result.constraints[0]?.example?.states.map(({ values }) => values)).toEqual([[1], [2], [4]]);
-    expect(result.findings).toEqual([
+    expect(toReleasedFields(result).findings).toEqual([
       { kind: "cut off by a constraint", name: "Small", outside: 1, span: { start: 4, end: 8 } },
     ]);
   });

@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkClaims } from "../../src/check/check.js";
+import { listRemarks } from "../../src/engine/remark.js";
+import { fromReleased, toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import { type CheckOptions, type CheckResult, check, compile } from "../../src/index.js";
-import { adviseOnCrashes, describeCrashCaveat } from "../../src/report/advice/crashes.js";
+import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { useSmallBatches } from "../support/small-batches.js";
 
@@ -16,7 +18,8 @@ function modelOf(text: string, abstract = ABSTRACT) {
   return model ?? expect.fail(`${text}\n${diagnostics.map(({ message }) => message).join("\n")}`);
 }
 
-const sentencesOf = ({ crashCaveats = [] }: CheckResult) => crashCaveats.map(describeCrashCaveat).join(" ");
+const caveatsOf = ({ crashCaveats }: CheckResult) => listRemarks("caveat", fromReleased({ crashCaveats }));
+const sentencesOf = (result: CheckResult) => caveatsOf(result).map(describeCrashCaveat).join(" ");
 const remark = async (text: string, options?: CheckOptions) => sentencesOf(await check(modelOf(text), options));
 
 const HEAD = "spec S\nvar acked: bool = false\nvar lost: bool = false\n";
@@ -126,12 +129,12 @@ describe("caveats about crashes", () => {
       expect([result.status, sentencesOf(result)]).toEqual(["holds", sentence]);
       const { crashCaveats, ...rest } = result;
       const ownRemarks = result.ownRemarks?.filter(({ code }) => code === "busy wait");
-      expect(rest).toEqual({ ...(await checkClaims(model)), seconds: result.seconds, ownRemarks });
+      expect(rest).toEqual({ ...toReleasedCheck(await checkClaims(model)), seconds: result.seconds, ownRemarks });
       expect(JSON.stringify(crashCaveats)).not.toContain("may crash");
       for (const options of [{ engine: "reference" }, { reduce: true }] as const)
         expect(sentencesOf(await check(model, options))).toBe(sentence);
 
-      const caveat = present(crashCaveats?.[0]);
+      const caveat = present(caveatsOf(result)[0]);
       const repair = present(adviseOnCrashes(caveat, model.source)[0]?.repair);
       const repaired = await check(modelOf(applyRepair(HEAD + spec, repair)), { engine: "reference", continue: true });
       const failed = repaired.claims.filter(({ status }) => status === "fails");

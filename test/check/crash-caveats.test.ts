@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/check/check.js";
 import { crashVariant } from "../../src/doubts/crashes/variants.js";
-import { check } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
 import { modelOf } from "../support/spec.js";

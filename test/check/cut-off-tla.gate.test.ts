@@ -18,7 +18,7 @@ function tlaModel(body: string, entries = "", onPrint?: (text: string) => void):
 
 function listGrowing(result: CheckResult): string {
   return listShownNotes(result)
-    .flatMap(({ kind, name }) => (kind === "variable grows" ? name : []))
+    .flatMap(({ code, name }) => (code === "variable grows" ? name : []))
     .join(" ");
 }
 

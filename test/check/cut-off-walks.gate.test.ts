@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check, checkThenWalk, type InternalOptions, type Progress } from "../../src/check/check.js";
+import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
@@ -38,8 +39,10 @@ describe("walks after a cut-off", () => {
   it("drop the remark on a broadcast if they find a failure", async () => {
     const model = specWith(`channel c: 1..2 of bool  invariant Small: n < 30
       process P { a: for j in 1..2 { send true to c[j] }  on crash { goto done } }`);
-    expect((await check(model, LIMIT)).ownRemarks).toMatchObject([{ code: "no crash within broadcast" }]);
-    const { status, ownRemarks } = await checkThenWalk(model, LIMIT);
+    expect(toReleasedFields(await check(model, LIMIT)).ownRemarks).toMatchObject([
+      { code: "no crash within broadcast" },
+    ]);
+    const { status, ownRemarks } = toReleasedCheck(await checkThenWalk(model, LIMIT));
     expect([status, ownRemarks]).toEqual(["fails", undefined]);
   });
 
@@ -107,7 +110,7 @@ describe("walks after a cut-off", () => {
       var n: 0..30 = 0
       action Tell(p in 1..4, a in 1..4) { when ${guard}  n := (n + 1) mod 31  send Hello(a, 1) to inbox[p] }
       done when true`);
-    const { notes = [] } = await checkThenWalk(model, LIMIT);
+    const { notes = [] } = toReleasedFields(await checkThenWalk(model, LIMIT));
     expect(notes.map(({ message }) => message)).toEqual(messages);
   });
 
@@ -129,8 +132,8 @@ describe("walks after a cut-off", () => {
     const text = `${DEEP.source.text}\n/// The story.\nmodel deep { fails Small in 30 steps }`;
     const model = modelOf(text, "deep");
     const result = await checkThenWalk(model, LIMIT);
-    expect(formatReport(result, { model })).not.toContain("The story.");
-    expect(formatReport({ ...result, walks: undefined }, { model })).toContain("The story.");
+    expect(formatReport(toReleasedCheck(result), { model })).not.toContain("The story.");
+    expect(formatReport(toReleasedCheck({ ...result, walks: undefined }), { model })).toContain("The story.");
   });
 
   it("stop at an interrupt, with the result of the search", async () => {

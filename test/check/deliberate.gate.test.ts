@@ -6,6 +6,7 @@ import { present } from "../../src/base/present.js";
 import { check, checkThenWalk } from "../../src/check/check.js";
 import { simulate } from "../../src/check/simulate.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { compileAnyFile } from "../../src/node/compile-file.js";
 import { formatSimulation } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
@@ -17,7 +18,7 @@ import { modelOf } from "../support/spec.js";
 
 /** Returns the names in the findings, then those in the notes in parentheses. */
 async function reported(model: Outline): Promise<string> {
-  const { findings, notes = [], status } = await check(model, { engine: "reference" });
+  const { findings, notes = [], status } = toReleasedCheck(await check(model, { engine: "reference" }));
   expect(status).toBe("holds");
   const names = findings.map((each) => ("name" in each ? each.name : each.claim));
   return [...names, ...notes.map(({ name }) => `(${name})`)].join(" ");
@@ -138,7 +139,7 @@ describe("an action of TLA+", () => {
       tla(`${DECLARED} VARIABLE x Init == x = 0 ${steps} P == <>(x = 1)`),
       `${CONSTANTS} PROPERTY P`,
     );
-    expect(await check(model)).toMatchObject({ status: "fails", findings });
+    expect(toReleasedCheck(await check(model))).toMatchObject({ status: "fails", findings });
   });
 
   it.each([
@@ -213,7 +214,7 @@ describe("a definition that is not checked", () => {
 
 it("the verdict names a view, which stays a finding", async () => {
   const result = await check(moduleOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2", "VIEW V"));
-  expect(result.findings).toMatchObject([{ kind: "view assumed" }]);
+  expect(toReleasedFields(result).findings).toMatchObject([{ kind: "view assumed" }]);
   expect(formatCheck(result, REPORT)).toContain("was visited, up to the `VIEW` V.");
   expect(formatCheck(result, REPORT)).not.toContain("Findings");
   expect(formatCheck(result, { ...REPORT, strict: true })).toContain("Findings");

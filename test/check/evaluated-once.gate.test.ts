@@ -1,6 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../src/check/check.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import { type CheckResult, check } from "../../src/index.js";
 import { FunctionContext } from "../../src/typed/compiler/context/function-context.js";
 import { interpretedWork } from "../../src/typed/interpreter/semantics/work.js";
 import { modelOf } from "../support/spec.js";

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { type CheckOptions, checkWith } from "../../src/check/check.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 
 async function findings(drawn: DrawnModel, options: CheckOptions = {}) {
-  const { findings } = await checkWith(engineOf(drawn), modelOf(drawn), options);
+  const { findings } = toReleasedFields(await checkWith(engineOf(drawn), modelOf(drawn), options));
   return findings.map(({ kind, ...about }) => [kind, "name" in about ? about.name : `${about.claim}: ${about.text}`]);
 }
 

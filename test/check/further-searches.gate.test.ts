@@ -5,6 +5,7 @@ import { checkClaims, type InternalOptions } from "../../src/check/check.js";
 import type { Check } from "../../src/check/options.js";
 import { withoutNeedlessLabels } from "../../src/doubts/shared/needed-labels.js";
 import { findUndoneChanges } from "../../src/doubts/unseen-changes/undone-changes.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { Model } from "../../src/steps/model.js";
 import { compileSpec } from "../support/models.js";
 import { modelOf } from "../support/spec.js";
@@ -25,7 +26,8 @@ async function checkAndCount(model: Model, onVariant = () => {}) {
   const result = await checkWithCaveats(model, {}, (options) => checkClaims(model, options), checkVariant);
   return {
     named: (start: string) => searches.filter(({ name }) => name.startsWith(start)),
-    messages: (code: string) => (result.ownRemarks ?? []).flatMap((each) => (each.code === code ? each.message : [])),
+    messages: (code: string) =>
+      (toReleasedFields(result).ownRemarks ?? []).flatMap((each) => (each.code === code ? each.message : [])),
   };
 }
 

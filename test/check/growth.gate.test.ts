@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { check } from "../../src/index.js";
 import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 

@@ -4,6 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check, type InternalOptions } from "../../src/check/check.js";
 import { TemporalClaims } from "../../src/check/temporal/claims.js";
+import { type ReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { checkFile } from "../../src/node/check-file.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
@@ -81,7 +82,10 @@ describe("a later search that does not finish", () => {
 
   it("is only a caveat if it is about crashes", async () => {
     const result = await check(modelOf(store("")), interruptingLater());
-    expect([result.crashCaveats?.[0]?.undecided?.cut?.kind, strictOf(result)]).toEqual(["interrupted", "holds"]);
+    expect([toReleasedFields(result).crashCaveats?.[0]?.undecided?.cut?.kind, strictOf(result)]).toEqual([
+      "interrupted",
+      "holds",
+    ]);
   });
 });
 
@@ -129,7 +133,7 @@ describe("a check in slices", () => {
     writeFileSync(path, text);
     const { result: whole } = await checkFile(path, { workers: 1 });
     useCountingClock(10);
-    const slices: CheckResult[] = [];
+    const slices: ReleasedCheck[] = [];
     do slices.push((await checkFile(path, { workers: 1, checkpoint, seconds: 1.5, onNotice() {} })).result);
     while (existsSync(checkpoint) && slices.length < 50);
     expect({ ...slices.pop(), seconds: 0 }).toEqual({ ...whole, seconds: 0 });

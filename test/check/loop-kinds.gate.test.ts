@@ -1,13 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
+import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
 import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 
-function remarksIn({ status, ownRemarks = [] }: CheckResult) {
+function remarksIn(result: CheckResult) {
+  const { status, ownRemarks = [] } = toReleasedCheck(result);
   expect(status).toBe("holds");
   return ownRemarks.filter(({ code }) => /busy wait|loop may hang/.test(code));
 }

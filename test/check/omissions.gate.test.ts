@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
+import { listOmissions } from "../../src/check/ask-doubts.js";
 import { check } from "../../src/check/check.js";
 import { simulate } from "../../src/check/simulate.js";
-import { languageOf } from "../../src/languages.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { formatVerdict } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
@@ -30,7 +31,7 @@ function tlaModel(root: string, config: string, base = BASE) {
 
 function omitted(root: string, config = "", base = BASE): string {
   const model = tlaModel(root, `INIT Init NEXT Next ${config}`, base);
-  return present(languageOf(model).omissions?.(model))
+  return listOmissions(model)
     .map(({ name }) => name)
     .join(" ");
 }
@@ -100,7 +101,10 @@ describe("a headline", () => {
   it("names a predicate of TLA+, which is no finding", async () => {
     const result = await check(tlaModel("EXTENDS Base A == x < 1", "SPECIFICATION Spec"));
     expect(formatHeadline(result, plain)).toBe(`${HOLDS} No invariant or property was checked. Not checked: A.`);
-    expect(result).toMatchObject({ findings: [], notes: [{ kind: "predicate not checked", entry: "INVARIANT A" }] });
+    expect(toReleasedFields(result)).toMatchObject({
+      findings: [],
+      notes: [{ kind: "predicate not checked", entry: "INVARIANT A" }],
+    });
   });
 
   it("of a simulation also names what it cannot decide", async () => {

@@ -6,7 +6,7 @@ import type { CheckResult } from "../../src/engine/result.js";
 import { modelOf } from "../support/spec.js";
 
 const COUNTER = "spec Counter  var n: int = 0  action Up { n += 1 }";
-const GROWS: CheckNote = { kind: "variable grows", name: "n", span: { start: 0, end: 0 }, message: "n grows" };
+const GROWS: CheckNote = { code: "variable grows", name: "n", span: { start: 0, end: 0 }, message: "n grows" };
 
 interface Scene {
   readonly isEndless?: boolean;

@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-import { type CheckOptions, check } from "../../src/check/check.js";
-import { simulate } from "../../src/check/simulate.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import { type CheckOptions, type CheckResult, check, simulate } from "../../src/index.js";
 import { modelOf } from "../support/spec.js";
 
 const spec = (...lines: string[]) => modelOf(`spec S\n${lines.join("\n")}`);

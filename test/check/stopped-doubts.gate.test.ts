@@ -5,6 +5,7 @@ import { check, checkClaims, type InternalOptions } from "../../src/check/check.
 import { isUnfinished } from "../../src/check/outcome/unfinished.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { REMARKS } from "../../src/engine/remark.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
@@ -94,9 +95,9 @@ async function stopIn(search: number, text: string, states: number) {
 /** The first needs two checks, a search that draws has no checkpoints, and the last needs no further search. */
 const WITHOUT_ROW = ["finding in other version", "random sample", "swallowed disjunct"];
 
-it("each doubt that needs a search has a row", () => {
-  const codes = Object.entries(REMARKS).flatMap(([code, { level, basis }]) =>
-    level === "doubt" && basis !== "text" ? [code] : [],
+it("each worded doubt that needs a search has a row", () => {
+  const codes = Object.entries(REMARKS).flatMap(([code, row]) =>
+    !("form" in row) && row.level === "doubt" && row.basis !== "text" ? [code] : [],
   );
   expect(codes.filter((code) => !DOUBTS.some(([known]) => known === code))).toEqual(WITHOUT_ROW);
 });
@@ -143,6 +144,6 @@ describe("a standstill in a large model", () => {
       process P { a: either { unused := 7  goto w } or { skip }
         b: pick k in 8..110000 { unused := k }
         w: while unused == 0 or ${isStuck} { skip } }`);
-    expect(((await check(model)).ownRemarks ?? []).map(({ code }) => code)).toEqual(codes);
+    expect((toReleasedFields(await check(model)).ownRemarks ?? []).map(({ code }) => code)).toEqual(codes);
   });
 });

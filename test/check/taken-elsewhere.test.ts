@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
 import { withoutTakenElsewhere } from "../../src/check/further/taken-elsewhere.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { modelOf } from "../support/spec.js";
 
 const modelWith = (max: number) =>
@@ -16,6 +17,8 @@ it.each([
   [[1, 2], []],
 ])("beside models with the bounds %j, the untaken steps are %j", async (bounds, names) => {
   const others = bounds.map((max) => () => modelWith(max));
-  const { findings } = await withoutTakenElsewhere(await check(modelWith(0)), [() => undefined, ...others], {});
+  const { findings } = toReleasedFields(
+    await withoutTakenElsewhere(await check(modelWith(0)), [() => undefined, ...others], {}),
+  );
   expect(findings.filter(({ kind }) => kind === "step never taken")).toMatchObject(names.map((name) => ({ name })));
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/index.js";
 import { moduleOf, notesOf } from "../support/branch-notes.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";

@@ -4,6 +4,7 @@ import { gzipSync } from "node:zlib";
 import { Packr } from "msgpackr";
 import { describe, expect, it } from "vitest";
 import { Source } from "../../src/base/source.js";
+import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import { loadRun, saveRun } from "../../src/node/saved-run.js";
 import { everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
@@ -21,11 +22,11 @@ const everything = result({
   faults: [
     { fault: { message: "m", kind: "range", span, parts: [] }, during: "A", step: step("A", []), trace: mutexTrace },
   ],
-  findings: [
-    { kind: "step never taken", name: "A", span },
-    { kind: "always over an empty set", claim: "I", text: "t", span },
-    { kind: "no claim depends on", what: "constant", name: "N", span },
-    { kind: "cut off by a constraint", name: "C", outside: 3, span },
+  remarks: [
+    { code: "step never taken", name: "A", span },
+    { code: "always over an empty set", claim: "I", text: "t", span },
+    { code: "no claim depends on", what: "constant", name: "N", span },
+    { code: "cut off by a constraint", name: "C", outside: 3, span },
   ],
   constraints: [{ name: "C", outside: 3, example: mutexTrace }],
   engine: { name: "generated", refused: undefined },
@@ -33,9 +34,11 @@ const everything = result({
   symmetry: { types: ["RM"], permutations: 6, unreduced: undefined },
 });
 
+const generals = toReleasedCheck(generalsResult);
+
 function saved(): string {
   const path = join(temporaryFolder(), "a.run");
-  saveRun(path, { result: generalsResult, source });
+  saveRun(path, { result: generals, source });
   return path;
 }
 
@@ -50,9 +53,9 @@ function packed(content: unknown): string {
 describe("a saved run", () => {
   it("is the same when it is loaded", () => {
     const path = join(temporaryFolder(), "a.run");
-    saveRun(path, { result: everything, source });
+    saveRun(path, { result: toReleasedCheck(everything), source });
     const loaded = loadRun(path);
-    expect(loaded.result).toEqual(everything);
+    expect(loaded.result).toEqual(toReleasedCheck(everything));
     expect([loaded.source.name, loaded.source.text]).toEqual([source.name, source.text]);
   });
 
@@ -74,7 +77,7 @@ describe("a saved run", () => {
 
   it("may have no behaviour to show", () => {
     const path = join(temporaryFolder(), "a.run");
-    saveRun(path, { result: result(), source });
+    saveRun(path, { result: toReleasedCheck(result()), source });
     expect(everystep(["trace", path]).status).toBe(0);
     const { status, stderr } = everystep(["trace", path, "-f", "itf"]);
     expect([status, stderr.split("\n")[0]]).toEqual([2, `error E0723: the run \`${path}\` has no trace to show`]);
@@ -98,7 +101,7 @@ describe("a saved run", () => {
 
   it("is shown when a later release has added members", () => {
     const claims = generalsResult.claims.map((each) => ({ ...each, more: { set: [1] } }));
-    const path = packed({ result: { ...generalsResult, claims, more: 1 }, source: { name: "a", text: "b" }, more: [] });
+    const path = packed({ result: { ...generals, claims, more: 1 }, source: { name: "a", text: "b" }, more: [] });
     expect(everystep(["trace", path]).stdout).toBe(everystep(["trace", saved()]).stdout);
     expect(everystep(["trace", path, "--format", "json"]).status).toBe(0);
   });
@@ -117,19 +120,15 @@ describe("a saved run", () => {
   });
 
   it.each([
-    ["a status", { ...generalsResult, status: "fine" }, "result.status"],
-    ["a count", { ...generalsResult, counts: { ...generalsResult.counts, states: -1 } }, "result.counts.states"],
-    ["a value", { ...generalsResult, constants: [{ name: "N", value: { set: [1.5] } }] }, "result.constants[0].value"],
-    [
-      "a value of two kinds",
-      { ...generalsResult, constants: [{ name: "N", value: { set: [], variant: 1 } }] },
-      "result",
-    ],
-    ["a claim", { ...generalsResult, claims: [claim("a", "holds"), { name: "b" }] }, "result.claims[1].kind"],
+    ["a status", { ...generals, status: "fine" }, "result.status"],
+    ["a count", { ...generals, counts: { ...generalsResult.counts, states: -1 } }, "result.counts.states"],
+    ["a value", { ...generals, constants: [{ name: "N", value: { set: [1.5] } }] }, "result.constants[0].value"],
+    ["a value of two kinds", { ...generals, constants: [{ name: "N", value: { set: [], variant: 1 } }] }, "result"],
+    ["a claim", { ...generals, claims: [claim("a", "holds"), { name: "b" }] }, "result.claims[1].kind"],
     [
       "a state with too few values",
       {
-        ...generalsResult,
+        ...generals,
         claims: [
           claim("a", "fails", { trace: { ...mutexTrace, states: [{ step: undefined, values: [], shows: [] }] } }),
         ],

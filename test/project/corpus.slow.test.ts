@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { listUnmet, unreducedOptions } from "../../src/check/expectations.js";
+import { fromReleased } from "../../src/engine/remarks/released-fields.js";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
 import { applyStrict, listTestRemarks, listUnaccepted } from "../../src/report/remarks/of-tests.js";
 import type { Model } from "../../src/steps/model.js";
@@ -53,7 +54,7 @@ async function expectAsWritten(model: Model, whole: CheckResult): Promise<void> 
   const options = unreducedOptions(whole, chosen);
   const unreduced = options && (await check(model, { continue: true, ...options }));
   expect(listUnmet(whole, chosen, unreduced)).toEqual([]);
-  const remarks = listUnaccepted(listTestRemarks(whole, model.source), model.source.slice(chosen.span));
+  const remarks = listUnaccepted(listTestRemarks(fromReleased(whole), model.source), model.source.slice(chosen.span));
   expect(applyStrict(remarks).failures).toEqual([]);
 }
 

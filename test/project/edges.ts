@@ -261,7 +261,7 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
 
-  /** Others import only the four lists, which imports.gate.test.ts checks. A doubt reaches a search through its context. */
+  /** Others import only the four lists. A doubt reaches a search through its context. */
   "doubts/of-steps": {
     also: ["doubts"],
     folders: [

@@ -2,6 +2,8 @@ import { describe, expect, it } from "vitest";
 import { findEndingProcesses } from "../../src/doubts/crashes/exits.js";
 import { lastLabelRepair } from "../../src/doubts/crashes/repairs.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
+import type { HasRemarks } from "../../src/engine/remark.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
@@ -27,6 +29,12 @@ ${rest}`;
 
 const WOULD = "A crash after the last statement would";
 
+function sentencesOf(result: HasRemarks): string[] | undefined {
+  return toReleasedFields(result).crashCaveats?.map(({ kind, ...rest }) =>
+    describeCrashCaveat({ code: kind, ...rest }),
+  );
+}
+
 describe("a proof of a spec whose processes end and can crash", () => {
   it.each([
     ["lost := acked", undefined, [`${WOULD} break Kept.`]],
@@ -39,20 +47,20 @@ describe("a proof of a spec whose processes end and can crash", () => {
       seconds: AMPLE_SECONDS,
       isInductionOnly: true,
     });
-    expect([result.status, result.crashCaveats?.map(describeCrashCaveat)]).toEqual(["proved", sentences]);
+    expect([result.status, sentencesOf(result)]).toEqual(["proved", sentences]);
   });
 
   it("places an assertion in the text as written", async () => {
     const text = specOf("assert not acked", "");
     const result = await prove({ text }, solver, { seconds: AMPLE_SECONDS, isInductionOnly: true });
-    const span = result.crashCaveats?.[0]?.faults[0]?.fault.span;
+    const span = toReleasedFields(result).crashCaveats?.[0]?.faults[0]?.fault.span;
     expect(text.slice(span?.start, span?.end)).toMatch(/^(assert )?not acked$/);
   });
 
   it("has the caveat in its table", async () => {
     const text = specOf("lost := acked", "invariant Kept: not lost and forall i in 1..N: P(i).acked => P(i) at done");
     const table = await proofTable({ text }, solver, { seconds: AMPLE_SECONDS });
-    expect([table.status, table.crashCaveats?.map(describeCrashCaveat)]).toEqual(["proved", [`${WOULD} break Kept.`]]);
+    expect([table.status, sentencesOf(table)]).toEqual(["proved", [`${WOULD} break Kept.`]]);
   });
 });
 
@@ -79,7 +87,7 @@ progress Ends {
   ])("with `%s` and the ranking `%s`", async (crash, ranking, sentences) => {
     const options = { claims: ["Ends", "deadlock"], seconds: AMPLE_SECONDS, isInductionOnly: true };
     const result = await prove({ text: withArgument(crash, ranking) }, solver, options);
-    expect([result.status, result.crashCaveats?.map(describeCrashCaveat)]).toEqual(["proved", sentences]);
+    expect([result.status, sentencesOf(result)]).toEqual(["proved", sentences]);
   });
 
   it.each([

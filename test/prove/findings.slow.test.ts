@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { ProverOptions } from "../../src/prove/options.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
@@ -16,7 +17,8 @@ useSmallBatches();
 
 const solver = await testSolver();
 const limits = { seconds: AMPLE_SECONDS, spareSeconds: 0.1 };
-const kindsOf = (result: ProofResult | undefined) => result?.smallSearch?.findings.map(({ kind }) => kind) ?? [];
+const kindsOf = (result: ProofResult | undefined) =>
+  result?.smallSearch ? toReleasedFields(result.smallSearch).findings.map(({ kind }) => kind) : [];
 
 const BLOCK = "progress Served { helpful: P(i) }";
 const specOf = (away: string, rest = BLOCK): string => `spec S  const N = 2

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { check, compile } from "../../src/index.js";
+import { check } from "../../src/check/check.js";
+import { compile } from "../../src/index.js";
 import { formatBlocked, formatBlockedLines } from "../../src/report/blocked-steps.js";
 import { formatJson } from "../../src/report/formats/json.js";
 import { formatMermaid } from "../../src/report/formats/mermaid.js";

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { check, compile, type Model } from "../../src/index.js";
+import { check } from "../../src/check/check.js";
+import { compile, type Model } from "../../src/index.js";
 import { findSurprises, formatSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { plain } from "../../src/report/style.js";
 

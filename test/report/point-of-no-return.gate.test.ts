@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type CheckOptions, type CheckResult, check, compile } from "../../src/index.js";
+import { type CheckOptions, check } from "../../src/check/check.js";
+import type { CheckResult } from "../../src/engine/result.js";
+import { compile } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
 

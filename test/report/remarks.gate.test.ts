@@ -7,6 +7,12 @@ import { joinResults } from "../../src/check/monitor/join-results.js";
 import { withoutRemarksOn, withRemarksOfOther } from "../../src/check/outcome/carry-remarks.js";
 import { status } from "../../src/cli/exit-status.js";
 import { withRemarks } from "../../src/engine/remark.js";
+import {
+  fromReleased,
+  toReleasedCheck,
+  toReleasedFields,
+  toReleasedSimulation,
+} from "../../src/engine/remarks/released-fields.js";
 import { check, compile, formatReport, remarksOf, simulate } from "../../src/index.js";
 import { type Run, saveRun } from "../../src/node/saved-run.js";
 import { formatInduction } from "../../src/report/induction.js";
@@ -21,7 +27,7 @@ import { violations } from "../support/schema.js";
 async function checkFlip(claim: string) {
   const text = `spec Flip\nvar x: 0..2 = 0\naction Flip { x := 1 - x }\ninvariant Low: ${claim}\n`;
   const model = present(compile(text, { name: "flip.steps" }).model);
-  return { model, source: model.source, result: await check(model, { engine: "reference" }) };
+  return { model, source: model.source, result: fromReleased(await check(model, { engine: "reference" })) };
 }
 
 function save(run: Run): string {
@@ -36,12 +42,13 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented remark of the level 
   const remark = inventRemark(level, ["Low"]);
   const { span: _, ...inJson } = remark;
   const result = withRemarks(clean, [remark]);
+  const released = toReleasedCheck(result);
 
   it("is in the reports of a check and of induction", () => {
-    expect(remarksOf(result)).toEqual([remark]);
-    expect(formatReport(result, { model })).toContain(remark.message);
+    expect(remarksOf(released)).toEqual([remark]);
+    expect(formatReport(released, { model })).toContain(remark.message);
     expect(formatInduction(result, present(result.claims[1]), { style: plain, source })).toContain(remark.message);
-    const document = JSON.parse(formatReport(result, { model, format: "json" }));
+    const document = JSON.parse(formatReport(released, { model, format: "json" }));
     expect(document).toMatchObject({ status: "holds", findings: [], remarks: [inJson] });
     expect(violations("check", document)).toEqual([]);
   });
@@ -55,13 +62,14 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented remark of the level 
   });
 
   it("is in the reports of a simulation", async () => {
-    const runs = withRemarks(await simulate(model, { runs: 1, steps: 2, seed: 1, engine: "reference" }), [remark]);
+    const walked = fromReleased(await simulate(model, { runs: 1, steps: 2, seed: 1, engine: "reference" }));
+    const runs = toReleasedSimulation(withRemarks(walked, [remark]));
     expect(formatReport(runs, { model })).toContain(remark.message);
     expect(JSON.parse(formatReport(runs, { format: "json" })).remarks).toEqual([inJson]);
   });
 
   it("is in a saved run", async () => {
-    expect((await traceInProcess(save({ result, source }), [])).stdout).toContain(remark.message);
+    expect((await traceInProcess(save({ result: released, source }), [])).stdout).toContain(remark.message);
   });
 });
 
@@ -73,19 +81,19 @@ describe("remarks", () => {
 
   it("include the warnings of a saved run", async () => {
     const warnings = ["W0104", "W0101"].map((code) => ({ code, message: "look" }));
-    const { stdout } = await traceInProcess(save({ result: clean, source, warnings }), []);
+    const { stdout } = await traceInProcess(save({ result: toReleasedCheck(clean), source, warnings }), []);
     expect(stdout).toContain("in doubt because of the warning W0104.");
   });
 
   it("print no control characters", () => {
     const remarks = inventRemarks(["Low"]).map((each) => ({ ...each, message: "\u001b[2J" }));
-    const result = withRemarks(clean, remarks);
+    const result = toReleasedCheck(withRemarks(clean, remarks));
     expect([formatReport(result), ...remarksOf(result).map(({ message }) => message)].join()).not.toContain("\u001b");
   });
 
   it("of two searches are joined", () => {
     const [first, later] = [withRemarks(clean, inventRemarks(["A"])), withRemarks(clean, inventRemarks(["Low"]))];
-    expect(joinResults(first, later).ownRemarks).toEqual(inventRemarks(["A", "Low"]));
+    expect(toReleasedFields(joinResults(first, later)).ownRemarks).toEqual(inventRemarks(["A", "Low"]));
     expect(withoutRemarksOn("A", joinResults(first, later))).toEqual(later);
     expect(withoutRemarksOn("A", first)).toEqual(clean);
   });
@@ -95,7 +103,9 @@ describe("remarks", () => {
     const renewed = { compilation: {}, files: [], excusedFaults: [] };
     const versions = { seconds: undefined, check: async () => present(results.shift()) };
     const { result } = await checkBothVersions<object>({ renewed }, versions);
-    expect(remarksOf(result)).toMatchObject([{ level: "open", message: expect.stringContaining("in the algorithm") }]);
+    expect(remarksOf(toReleasedCheck(result))).toMatchObject([
+      { level: "open", message: expect.stringContaining("in the algorithm") },
+    ]);
   });
 
   it("name a finding that only the algorithm has", async () => {
@@ -135,7 +145,7 @@ describe("evidence", () => {
   it("of a variant is shown, but never replayed on the spec", async () => {
     const { claims, faults } = (await checkFlip("x < 1")).result;
     const evidence = { claims, faults, premise: "at full moon" };
-    const result = withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]);
+    const result = toReleasedCheck(withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]));
     expect(formatReport(result)).toContain("At full moon, this would happen.\nLow fails");
     expect(formatReport(result, { format: "mermaid" })).toContain("at full moon, Low fails");
     expect(() => formatReport(result, { model, format: "svg" })).toThrow("only of an edited copy");
@@ -145,7 +155,7 @@ describe("evidence", () => {
   it("with a damaged trace is refused", async () => {
     const failed = present((await checkFlip("x < 1")).result.claims[1]);
     const evidence = { claims: [{ ...failed, trace: { ...present(failed.trace), variables: [] } }], faults: [] };
-    const result = withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]);
+    const result = toReleasedCheck(withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]));
     expect((await traceInProcess(save({ result, source }), [])).stderr).toContain("ownRemarks[0]");
   });
 

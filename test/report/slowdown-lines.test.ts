@@ -7,7 +7,7 @@ it("names each cause once, when the search has become slow", () => {
   const model = modelOf("spec S  action A { skip }");
   const written: string[] = [];
   const lines = new SlowdownLines(({ name }) => written.push(name));
-  const add = (name: string) => lines.add({ kind: "search slowed", name, message: "", span: NO_PLACE }, model);
+  const add = (name: string) => lines.add({ code: "search slowed", name, message: "", span: NO_PLACE }, model);
   add("printing");
   add("workers");
   lines.advanceTo(1);

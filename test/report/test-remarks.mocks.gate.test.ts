@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
+import { check } from "../../src/check/check.js";
 import * as supervised from "../../src/cli/supervisor/supervised-check.js";
 import * as terminal from "../../src/cli/terminal.js";
 import { runTest, type TestCommand } from "../../src/cli/test.js";
 import { type Remark, withRemarks } from "../../src/engine/remark.js";
-import { check } from "../../src/index.js";
 import * as versions from "../../src/node/prove-versions.js";
 import { folderWith } from "../cli/specs.js";
 import { inventRemark, STRICT_STATUSES } from "../support/invented-remarks.js";
@@ -67,7 +67,7 @@ async function expectRemark(files: Files, message: string, isShown: boolean, sta
 
 function stubProof(more: Partial<versions.ProvedVersion["result"]>): void {
   const claims = [{ name: "Low", kind: "invariant", status: "proved" }];
-  const result = { claims, errors: { status: "proved" }, ...more };
+  const result = { claims, errors: { status: "proved" }, remarks: [], ...more };
   vi.spyOn(replaceableIn(versions), "proveVersions").mockImplementation(
     async ({ model }) => ({ result, source: model?.source }) as unknown as versions.ProvedVersion,
   );
@@ -83,7 +83,7 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented %s", (level, status)
   });
 
   test("reaches the test of a proof", async () => {
-    stubProof({ ownRemarks: [remark] });
+    stubProof({ remarks: [remark] });
     await expectRemark(steps("proved Low"), remark.message, isShown, status);
   });
 
@@ -135,8 +135,8 @@ test("a doubt outweighs an open question", async () => {
 });
 
 test("a claim that is empty at the prover's size is in doubt, unless the model's own search tests it", async () => {
-  const finding = { kind: "true of every behaviour", claim: "Low", text: "", span: { start: 0, end: 1 } } as const;
-  stubProof({ smallSearch: { constants: [{ name: "N", value: 1 }], states: 1, findings: [finding], notes: [] } });
+  const finding = { code: "true of every behaviour", claim: "Low", text: "", span: { start: 0, end: 1 } } as const;
+  stubProof({ smallSearch: { constants: [{ name: "N", value: 1 }], states: 1, remarks: [finding] } });
   await expectRemark(steps("proved Low"), "at N = 1, Low is always true", true, 1);
   await expectRemark(steps("holds Low  proved Low"), "Low is always true", false, 0);
 });

@@ -267,8 +267,8 @@ Symmetry reduction of RM is off, because F follows too many values at once: the 
   });
 
   it("says what --strict makes of findings", () => {
-    const findings = [{ kind: "step never taken" as const, name: "Read", span: at("A") }];
-    expect(formatCheck(result({ findings }), { ...options, strict: true })).toMatch(
+    const remarks = [{ code: "step never taken" as const, name: "Read", span: at("A") }];
+    expect(formatCheck(result({ remarks }), { ...options, strict: true })).toMatch(
       /\nStrict: 1 finding counts as a failure\.\n$/,
     );
   });
@@ -278,14 +278,14 @@ describe("findings", () => {
   it("are sentences with their places, and an example of what a constraint cut off", () => {
     const text = formatCheck(
       result({
-        findings: [
-          { kind: "step never taken", name: "Read", span: at("action") },
-          { kind: "label never reached", name: "P.Li4", span: at("action") },
-          { kind: "step changes nothing", name: "A", span: at("action") },
-          { kind: "left side never true", claim: "Together", text: "road ==\n  []", span: at("x + 1") },
-          { kind: "always over an empty set", claim: "I", text: "forall i in S: p", span: at("x + 1") },
-          { kind: "no claim depends on", what: "variable", name: "x", span: at("var") },
-          { kind: "cut off by a constraint", name: "Bound", outside: 12, span: at("spec") },
+        remarks: [
+          { code: "step never taken", name: "Read", span: at("action") },
+          { code: "label never reached", name: "P.Li4", span: at("action") },
+          { code: "step changes nothing", name: "A", span: at("action") },
+          { code: "left side never true", claim: "Together", text: "road ==\n  []", span: at("x + 1") },
+          { code: "always over an empty set", claim: "I", text: "forall i in S: p", span: at("x + 1") },
+          { code: "no claim depends on", what: "variable", name: "x", span: at("var") },
+          { code: "cut off by a constraint", name: "Bound", outside: 12, span: at("spec") },
         ],
         constraints: [{ name: "Bound", outside: 12, example: mutexTrace }],
       }),

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type CheckOptions, type CheckResult, check, compile, Source } from "../../src/index.js";
+import { type CheckOptions, check } from "../../src/check/check.js";
+import type { CheckResult } from "../../src/engine/result.js";
+import { compile, Source } from "../../src/index.js";
 import { formatItf } from "../../src/report/formats/itf.js";
 import { formatJson } from "../../src/report/formats/json.js";
 import { formatMermaid } from "../../src/report/formats/mermaid.js";

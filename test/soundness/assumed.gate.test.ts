@@ -1,7 +1,10 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { type CheckOptions, check, type InternalOptions } from "../../src/check/check.js";
-import { type CheckResult, compile, formatReport } from "../../src/index.js";
+import { remarksOnAssumed } from "../../src/engine/assumed.js";
+import { fromReleased, toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import type { CheckResult } from "../../src/engine/result.js";
+import { compile, formatReport } from "../../src/index.js";
 import { formatAssumedLines } from "../../src/report/advice/assumed.js";
 import { formatInduction } from "../../src/report/induction.js";
 import { plain } from "../../src/report/style.js";
@@ -23,8 +26,8 @@ afterEach(() => vi.restoreAllMocks());
 
 const SEEDS = Array.from({ length: Number(process.env.SPECS ?? 25) }, (_, seed) => seed);
 
-function namedIn({ assumes }: CheckResult): string[] {
-  return assumes?.mailboxes?.map(({ channel }) => channel) ?? [];
+function namedIn(result: CheckResult): string[] {
+  return toReleasedFields(result).assumes?.mailboxes?.map(({ channel }) => channel) ?? [];
 }
 
 describe("a full mailbox", () => {
@@ -50,7 +53,7 @@ describe("a full mailbox", () => {
     [`${FLOOD}  invariant I: len(d) <= 1`, ["d"], { reduce: true }],
     ["fair action A { either { send true to d } or { skip } }  property L: eventually d != []", ["d"]],
   ])("in `%s` is one of %j", async (text, named, options = {}) => {
-    expect(namedIn(await sameResults(modelOf(HEAD + text), options))).toEqual(named);
+    expect(namedIn(fromReleased(await sameResults(modelOf(HEAD + text), options)))).toEqual(named);
   });
 
   test("is named beside an inductive claim, whose steps start in unreachable states too", async () => {
@@ -70,7 +73,7 @@ describe("a full mailbox", () => {
         action Write { primary := not primary  send primary to updates }
         action Apply { receive v from updates  replica := v }
         invariant Converged: updates == [] => replica == primary`);
-    expect(formatReport(await check(specOf(1)))).toContain(
+    expect(formatReport(toReleasedCheck(await check(specOf(1))))).toContain(
       "\nAssumes that senders wait while updates (max 1) is full. If real senders do not, `max` can hide a bug.\n",
     );
     expect((await check(specOf(2))).status).toBe("fails");
@@ -96,14 +99,14 @@ describe("a full mailbox", () => {
 
   test.each(SEEDS)("is named exactly if more room adds steps: seed %i", async (seed) => {
     const make = () => modelOf(randomSpec(seed));
-    const { counts, assumes } = await check(make(), { symmetry: false });
+    const { counts, assumes } = toReleasedCheck(await check(make(), { symmetry: false }));
     const expected: string[] = [];
     for (const channel of CHANNELS) {
       const larger = await check(modelOf(randomSpec(seed, channel)), { symmetry: false });
       if (larger.counts.steps !== counts.steps) expected.push(channel.charAt(0));
     }
     const result = await sameResults(make());
-    expect(namedIn(result)).toEqual(expected);
+    expect(namedIn(fromReleased(result))).toEqual(expected);
     expect(result.assumes).toEqual(assumes);
     if (seed % 5 === 0) expect(namedIn(await checkOnLocalCluster(make, {}, { partitions: 3 }))).toEqual(expected);
   });
@@ -163,17 +166,18 @@ describe("a full mailbox", () => {
     const options: InternalOptions = { keeper: { due: () => false, keep }, isSavedAtEnd: true };
     const whole = await check(model, options);
     const resumed = await check(model, { from: restored(present(all[0])) });
-    expect([namedIn(resumed), resumed.findings]).toEqual([["c"], whole.findings]);
+    expect([namedIn(resumed), toReleasedFields(resumed).findings]).toEqual([["c"], toReleasedFields(whole).findings]);
   });
 });
 
 test("the verdict names a constraint, even if no claim is checked", async () => {
   const model = moduleOf("VARIABLE x  Init == x = 0  Next == x' = x + 1  C == x < 2", "CONSTRAINT C");
-  expect(formatReport(await check(model))).toContain("Holds within C: every reachable state inside");
+  expect(formatReport(toReleasedCheck(await check(model)))).toContain("Holds within C: every reachable state inside");
 });
 
 describe("the fairness", () => {
-  const fairnessIn = ({ assumes }: CheckResult) => assumes?.fairness?.map((each) => Object.values(each).join(" "));
+  const fairnessIn = (result: CheckResult) =>
+    toReleasedFields(result).assumes?.fairness?.map((each) => Object.values(each).join(" "));
   const SPEC = `spec S  var x: bool = false  done when true
     fair action A(i in 1..3) { either ok { x := true } or { when x } }
     process P(i in 1..2) { a: skip }\n`;
@@ -189,7 +193,7 @@ describe("the fairness", () => {
     ["property Safe: always (x => always x)", undefined],
     ["always possible X: x", undefined],
   ])("of `%s` is %j", async (text, expected) => {
-    expect(fairnessIn(await sameResults(modelOf(SPEC + text), { continue: true }))).toEqual(expected);
+    expect(fairnessIn(fromReleased(await sameResults(modelOf(SPEC + text), { continue: true })))).toEqual(expected);
   });
 
   test.each([
@@ -226,10 +230,11 @@ describe("the fairness", () => {
   test("is shortened from the weak end", () => {
     const weak = Array.from({ length: 9 }, (_, at) => ({ strength: "weak", name: `Step${at}` }) as const);
     const fairness = [...weak, { strength: "strong", name: "Worker.ok" } as const];
-    expect(formatAssumedLines({ fairness })).toEqual([
+    const remarks = remarksOnAssumed({ fairness });
+    expect(formatAssumedLines({ remarks })).toEqual([
       "Liveness assumes strong fairness of Worker.ok, and weak fairness of Step0, Step1 and 7 more. " +
         "The real system must eventually take these steps.",
     ]);
-    expect(formatAssumedLines({ fairness }, true)[0]).toContain("Step7 and Step8.");
+    expect(formatAssumedLines({ remarks }, true)[0]).toContain("Step7 and Step8.");
   });
 });

@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { type CheckOptions, check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { checkSwitched } from "../check/lowered/both.js";
 import { modelOf } from "../tla/random/compare-lowered.js";
@@ -15,7 +16,8 @@ export function moduleOf(body: string, config = "", countsWitnesses = false): Ou
 }
 
 /** Returns the notes on branches, each after its line. */
-export function notesIn({ notes = [] }: CheckResult, { source }: Outline): readonly string[] {
+export function notesIn(result: CheckResult, { source }: Outline): readonly string[] {
+  const { notes = [] } = toReleasedFields(result);
   return notes
     .filter(({ kind }) => kind === "branch never taken")
     .map(({ span, message }) => `${source.lineOf(span.start)}: ${message}`);

@@ -122,7 +122,7 @@ export const result = (more: Partial<CheckResult> = {}): CheckResult => ({
   seconds: 0.421,
   claims: [claim("deadlock", "holds", { kind: "deadlock" }), claim("MutualExclusion", "holds")],
   faults: [],
-  findings: [],
+  remarks: [],
   constraints: [],
   engine: { name: "generated", refused: undefined },
   spilled: 0,

@@ -2,6 +2,7 @@ import { expect } from "vitest";
 import { type CheckOptions, checkRealStates } from "../../src/check/check.js";
 import { graphClaims, selectClaims } from "../../src/check/select-claims.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../src/engine/result.js";
 import { type ClusterSetup, checkOnLocalCluster } from "./local-cluster.js";
 
@@ -107,8 +108,10 @@ function factsOf(result: CheckResult, { onGraph, whole }: Local) {
       .filter((fault) => !isAtDecision(fault, result) && !ofGraph.some((name) => fault.during.endsWith(` ${name}`)))
       .map(({ fault: { span }, trace }) => `${span.start} ${span.end} after ${trace.states.length}`)
       .sort(),
-    findings: result.findings
-      .filter((finding) => !("claim" in finding && ofGraph.includes(finding.claim)) && !/fair/.test(finding.kind))
+    findings: toReleasedFields(result)
+      .findings.filter(
+        (finding) => !("claim" in finding && ofGraph.includes(finding.claim)) && !/fair/.test(finding.kind),
+      )
       .map(({ kind, span }) => `${kind} ${span?.start}`),
     constraints: constraints.map(({ name, outside, example }) => [name, outside, example?.states.length]),
   };

@@ -1,8 +1,8 @@
 import { type AnyRemark, isOfForm, type Remark } from "../remark.js";
 
 /**
- * Joins the remarks of two searches of one spec. The first list keeps its order, and gains what is new in the later one.
- * Remarks that differ only in their claims become one, with the claims of both.
+ * Joins the remarks of two searches of one spec. The first list keeps its order, and gains what is new in the later
+ * one. Remarks that differ only in their claims become one, with the claims of both.
  */
 export function joinRemarks(first: readonly AnyRemark[], later: readonly AnyRemark[]): AnyRemark[] {
   const merged = first.map((known) => {

@@ -14,7 +14,7 @@ import type { CallCaveat, CheckResult, CheckVerdicts, CrashCaveat } from "../res
 import type { SimulationResult } from "../simulation-result.js";
 
 /*
- * The library, JSON, saved runs and checkpoints have six fields in place of `remarks`. This file makes these fields, and
+ * The library, JSON, saved runs and checkpoints have six fields in place of `remarks`. This file makes them, and
  * reads them back. Their kinds are frozen, because a release refuses a saved run with an unknown one.
  */
 

@@ -5,6 +5,7 @@ import { loweringBudget } from "../../../src/check/lowered/budget.js";
 import { LoweredFailure } from "../../../src/check/lowered/guard.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
 import { TOO_DOUBTFUL, TOO_LARGE, Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { formatJson } from "../../../src/report/formats/json.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
@@ -69,7 +70,7 @@ describe("a search", () => {
   test("has the same findings about claims, whichever search meets their premises", async () => {
     const config = `${OPEN} INVARIANTS MetEarly MetLate Unmet`;
     expect(await move(config)).toBeUndefined();
-    const findings = JSON.stringify((await check(grid(config))).findings);
+    const findings = JSON.stringify(toReleasedFields(await check(grid(config))).findings);
     expect(["MetEarly", "MetLate", "Unmet"].filter((name) => findings.includes(name))).toEqual(["Unmet"]);
   });
 

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../tla/packed/modules.js";
 import { checkForced } from "./both.js";
@@ -77,19 +78,21 @@ test.each<[string, Trap, successors: number]>([
 const WARNS = "x = 100 => [<<1>> EXCEPT ![2] = 1] = <<1>>";
 
 test.each([`[]<>(${WARNS})`, `<>[][${WARNS}]_x`])("lowering keeps the warning of a constant in %s", async (formula) => {
-  const { findings } = await checkTrap({ definitions: `P == ${formula}`, config: "PROPERTY P" });
+  const { findings } = toReleasedFields(await checkTrap({ definitions: `P == ${formula}`, config: "PROPERTY P" }));
   expect(findings.map(({ kind }) => kind)).toContain("update outside domain");
 });
 
 test.each(["{y} \\in Chosen", "y = Named[x % 2]"])("lowering notices that %s breaks a SYMMETRY", async (invariant) => {
-  const { findings } = await checkTrap({
-    definitions: String.raw`CONSTANTS a, b, P
+  const { findings } = toReleasedFields(
+    await checkTrap({
+      definitions: String.raw`CONSTANTS a, b, P
       Symmetry == Permutations(P)
       Chosen == {s \in SUBSET P : (CHOOSE p \in P : TRUE) \in s}
       Named == [n \in Nat |-> a]`,
-    initial: "y \\in P /\\ Cardinality(Chosen) = 2",
-    invariant,
-    config: "CONSTANTS a = a b = b P = {a, b} SYMMETRY Symmetry",
-  });
+      initial: "y \\in P /\\ Cardinality(Chosen) = 2",
+      invariant,
+      config: "CONSTANTS a = a b = b P = {a, b} SYMMETRY Symmetry",
+    }),
+  );
   expect(findings.map(({ kind }) => kind)).toEqual(["symmetry broken"]);
 });

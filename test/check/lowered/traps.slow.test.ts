@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../tla/packed/modules.js";
 import { checkForced } from "./both.js";
@@ -59,8 +60,8 @@ test.each<[string, Trap, outcome: string, states: number, isLowered: boolean]>([
     Next == x < 5000 /\\ (${guard}) /\\ x' = x + 1 /\\ y' = ${next}
     Inv == ${invariant}`;
   const config = `INVARIANT Inv CHECK_DEADLOCK ${checksDeadlock ? "TRUE" : "FALSE"}`;
-  const { claims, faults, findings, counts, engine } = await checkForced(() =>
-    modelOf(body, config, { countsWitnesses: trap.countsWitnesses }),
+  const { claims, faults, findings, counts, engine } = toReleasedCheck(
+    await checkForced(() => modelOf(body, config, { countsWitnesses: trap.countsWitnesses })),
   );
   const failed = claims.filter(({ status }) => status === "fails").map(({ name }) => name);
   const found = [...failed, ...faults.map(({ fault }) => fault.kind), ...findings.map(({ kind }) => kind)];

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { check, type InternalOptions } from "../../../src/check/check.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { modelOf } from "../../support/spec.js";
 
 /** The writer gets three ahead, and then waits. With a cap of 2, that gap could shrink for ever. */
@@ -75,5 +76,7 @@ test("a check that is stopped in the finer variant is unfinished", async () => {
     },
   };
   const result = await check(modelOf(BATCHES + BOUND), options);
-  expect(result.ownRemarks).toContainEqual(expect.objectContaining({ level: "open", claims: ["GoesOn"] }));
+  expect(toReleasedFields(result).ownRemarks).toContainEqual(
+    expect.objectContaining({ level: "open", claims: ["GoesOn"] }),
+  );
 });

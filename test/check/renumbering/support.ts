@@ -1,5 +1,7 @@
 import { present } from "../../../src/base/present.js";
-import { type CheckResult, compile } from "../../../src/index.js";
+import { type ReleasedCheck, toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { compile } from "../../../src/index.js";
 import { remarksOf } from "../../../src/report/remarks/remarks.js";
 import { textOf } from "../../support/models.js";
 
@@ -13,6 +15,6 @@ export function codesOf(result: CheckResult): string[] {
   return remarksOf(result).map(({ code }) => code);
 }
 
-export function timeless(result: CheckResult): CheckResult {
-  return { ...result, seconds: 0 };
+export function timeless(result: CheckResult): ReleasedCheck {
+  return { ...toReleasedCheck(result), seconds: 0 };
 }

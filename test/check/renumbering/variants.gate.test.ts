@@ -3,6 +3,7 @@ import { check, type InternalOptions } from "../../../src/check/check.js";
 import { startClock } from "../../../src/check/progress.js";
 import { Attempts } from "../../../src/check/renumbering/attempts.js";
 import { takeDue } from "../../../src/check/renumbering/schedule.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { formatGrowth } from "../../../src/report/remarks/renumbering.js";
 import { textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
@@ -50,7 +51,7 @@ test("a later variant decides a property that a constraint leaves open", async (
 });
 
 test("a coarser variant erases no finding", async () => {
-  const { findings } = await check(specNamed("order_finding"), BOUNDED);
+  const { findings } = toReleasedFields(await check(specNamed("order_finding"), BOUNDED));
   expect(findings).toMatchObject([{ kind: "step never taken", name: "Hurry" }]);
   expect(codesOf(await check(specNamed("order_spin"), BOUNDED))).toContain("busy wait");
 });

@@ -1,12 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { type CheckResult, check as checkModel, compile } from "../../../src/index.js";
 import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";
 import { sameResults } from "../../support/same-results.js";
 import { modelOf as modelOfText } from "../../support/spec.js";
 
 const check = (drawn: DrawnModel, options: CheckOptions = {}): Promise<CheckResult> =>
-  checkWith(engineOf(drawn), modelOf(drawn), options);
+  checkWith(engineOf(drawn), modelOf(drawn), options).then(toReleasedCheck);
 
 const told = ({ claims }: CheckResult) =>
   claims.slice(1).map(({ name, status, reason, trace, within }) => ({

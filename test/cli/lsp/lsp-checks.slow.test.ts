@@ -2,9 +2,11 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { CodeActionRequest, CodeLensRequest, ExecuteCommandRequest } from "vscode-languageserver-protocol/node";
+import { check } from "../../../src/check/check.js";
 import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
 import { reportOf } from "../../../src/cli/lsp/report.js";
-import { check, compile } from "../../../src/index.js";
+import { replaceRemarks } from "../../../src/engine/remark.js";
+import { compile } from "../../../src/index.js";
 import { Editor, positionOf } from "../../support/editor.js";
 import { temporaryFolder } from "../../support/files.js";
 import { writeFiles } from "../../support/imports.js";
@@ -181,7 +183,7 @@ it("shows an unknown remark of each level at its place", async () => {
   if (model === undefined) throw new Error("the spec has errors");
   const ownRemarks = inventRemarks(["Low"], { start: 8, end: 11 });
   const spec = { file: "s.steps", text, files: {}, model: undefined, constants: {} };
-  const { diagnostics } = reportOf({ ...(await check(model)), ownRemarks }, model, spec, "file:///s");
+  const { diagnostics } = reportOf(replaceRemarks("worded", await check(model), ownRemarks), model, spec, "file:///s");
   const range = { start: positionOf(text, "var") };
   expect(diagnostics).toMatchObject(
     ownRemarks.map(({ level, message }) => ({ message, range, severity: ["doubt", "open"].includes(level) ? 2 : 3 })),

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { compile, simulate } from "../../../src/index.js";
+import { simulate } from "../../../src/check/simulate.js";
+import { compile } from "../../../src/index.js";
 import { type Box, overlaps } from "../../../src/pictures/geometry.js";
 import { placeLetters, wayOf } from "../../../src/pictures/scene/roads.js";
 import { drawScene, type Scene, sceneOf, stageOf } from "../../../src/pictures/scene/scene.js";

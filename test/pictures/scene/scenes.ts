@@ -1,6 +1,7 @@
 import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { check, compile } from "../../../src/index.js";
+import { compile } from "../../../src/index.js";
 import { sceneOf } from "../../../src/pictures/scene/scene.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { causality, compile, formatReport } from "../../../src/index.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
@@ -13,8 +14,8 @@ async function failureOf(compiled: { readonly model: Outline | undefined }) {
   const figure = present(figureOf(result));
   const { causality: drawn, bands = [], facts = [] } = storyOf(figure.trace, model, figure);
   return {
-    full: formatReport(result, { model, full: true }),
-    text: formatReport(result, { model }),
+    full: formatReport(toReleasedCheck(result), { model, full: true }),
+    text: formatReport(toReleasedCheck(result), { model }),
     plainColumns: causality(figure.trace, model).columns,
     columns: drawn.columns,
     red: bands.flatMap(({ column, isFault }) => (isFault ? present(drawn.columns[column]) : [])),

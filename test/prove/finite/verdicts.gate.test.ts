@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { toReleasedProof } from "../../../src/engine/remarks/released-fields.js";
 import type { ProverOptions } from "../../../src/prove/options.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { prove } from "../../../src/prove/prove.js";
@@ -67,8 +68,11 @@ describe("a finite spec", () => {
       process P { var acked: bool = false  a: acked := true  on crash { lost := acked  goto a } }`;
     const known: ProofResult[] = [];
     const result = await proofOf(spec, { spareSeconds: 0, onProgress: (each) => known.push(each.result) });
-    expect(result).toMatchObject({ claims: [{ method: "search" }], crashCaveats: [{ claims: [{ name: "Kept" }] }] });
-    expect(known.find(({ status }) => status === "proved")?.crashCaveats).toHaveLength(1);
+    expect(toReleasedProof(result)).toMatchObject({
+      claims: [{ method: "search" }],
+      crashCaveats: [{ claims: [{ name: "Kept" }] }],
+    });
+    expect(known.map(toReleasedProof).find(({ status }) => status === "proved")?.crashCaveats).toHaveLength(1);
   });
 });
 

@@ -30,10 +30,10 @@ describe("JSON", () => {
     faults: [
       { fault: { message: "m", kind: "range", span, parts: [] }, during: "A", step: step("A", []), trace: mutexTrace },
     ],
-    findings: [
-      { kind: "left side never true", claim: "I", text: "x", span },
-      { kind: "no claim depends on", what: "channel", name: "c", span },
-      { kind: "cut off by a constraint", name: "C", outside: 3, span },
+    remarks: [
+      { code: "left side never true", claim: "I", text: "x", span },
+      { code: "no claim depends on", what: "channel", name: "c", span },
+      { code: "cut off by a constraint", name: "C", outside: 3, span },
     ],
     constraints: [{ name: "C", outside: 3, example: mutexTrace }],
     claims: [claim("I", "holds within", { within: ["C"], span, doc: "d", reason: "r" })],

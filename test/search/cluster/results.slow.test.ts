@@ -4,6 +4,7 @@ import type { CheckOptions } from "../../../src/check/check.js";
 import { WITHOUT_GRAPH } from "../../../src/check/cluster-search.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/steps/compile.js";
 import { compileTla } from "../../../src/tla/index.js";
@@ -200,7 +201,7 @@ Counted == TLCGet("distinct") = 0`;
   test("has the warnings of the workers among its findings", async () => {
     const body =
       "VARIABLES x, f\nInit == x = 1 /\\ f = <<0, 0>>\nNext == x' = (x % 3) + 1 /\\ f' = [f EXCEPT ![x] = 1]";
-    expect((await same(tla(body, ""))).findings).toMatchObject([{ kind: "update outside domain" }]);
+    expect(toReleasedFields(await same(tla(body, ""))).findings).toMatchObject([{ kind: "update outside domain" }]);
   });
 
   test.each([true, false])("leaves a search up to a false SYMMETRY at once (continue: %s)", async (mayContinue) => {
@@ -235,7 +236,7 @@ Counted == TLCGet("distinct") = 0`;
   ])("reports a random constant only if it is read: at x = %i", async (x, codes) => {
     const next = `Next == x' = (x + 1) % 4 /\\ (x = ${x} => N > 0)`;
     const model = tla(`VARIABLE x\nN == RandomElement(1..9)\nInit == x = 0\n${next}`, "");
-    const { ownRemarks = [] } = await checkOnLocalCluster(model, {}, { partitions: 2 });
+    const { ownRemarks = [] } = toReleasedFields(await checkOnLocalCluster(model, {}, { partitions: 2 }));
     expect(ownRemarks.map(({ code }) => code)).toEqual(codes);
   });
 

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check, checkWith, type Progress } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { formatReport } from "../../../src/index.js";
 import { languageOf } from "../../../src/languages.js";
@@ -123,7 +124,7 @@ test.each([
   expect(shown[0]?.states).toBeGreaterThan(0);
   expect(shown[0]?.states).toBeLessThan(states);
   expect(result).toMatchObject({ status: "incomplete", isCutAmongInitial: true, counts: { initial: states } });
-  const report = formatReport(result);
+  const report = formatReport(toReleasedCheck(result));
   const count = states.toLocaleString("en-US");
   expect(report).toContain(heading);
   expect(report).toMatch(/undecided: .*not every state was visited/);

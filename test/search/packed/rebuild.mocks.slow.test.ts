@@ -76,7 +76,7 @@ async function run(
     const search = new CompiledSearch(engine, generated, { ...limits, ...bounds, stop, sizes: batch, shards: 3 });
     return { search, engine: { name: "generated", refused: undefined } };
   });
-  return { result: { ...result, seconds: 0, spilled: 0 }, saved };
+  return { result: { ...result, standstill: undefined, seconds: 0, spilled: 0 }, saved };
 }
 
 /** Returns whether the search was interrupted. Fails unless it resumes to the same result. */

@@ -39,7 +39,7 @@ async function found(model: Model, options: CheckOptions, workers: number): Prom
     return { search, engine: { name: "generated", refused: undefined } };
   });
   threads.end();
-  return { ...result, seconds: 0, threads: threads.started };
+  return { ...result, standstill: undefined, seconds: 0, threads: threads.started };
 }
 
 async function same(model: Model, options: CheckOptions, among: readonly number[]): Promise<number> {

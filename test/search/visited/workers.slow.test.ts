@@ -2,6 +2,7 @@ import { closeSync, openSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import type { PackedSearch } from "../../../src/search/packed/search.js";
@@ -65,7 +66,11 @@ async function checked(options: CheckOptions, packed: Omit<PackedOptions, "from"
     const search = new CompiledSearch(engine, compiled, { ...limits, ...packed, sizes });
     return { search, engine: { name: "generated", refused: undefined } };
   });
-  return JSON.stringify(result, (key, value) => (key === "seconds" || key === "spilled" ? undefined : value), 1);
+  return JSON.stringify(
+    toReleasedCheck(result),
+    (key, value) => (key === "seconds" || key === "spilled" ? undefined : value),
+    1,
+  );
 }
 
 test.each([{}, { continue: true }, { maxStates: 333 }])("counts and traces stay the same: %o", async (options) => {

@@ -4,6 +4,7 @@ import { parseAst } from "vite";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { compareExpectations } from "../../../src/check/expectations.js";
+import { listRemarks } from "../../../src/engine/remark.js";
 import { runErrors } from "../../../src/explore/runs/follow.js";
 import { createStepper } from "../../../src/explore/stepper.js";
 import { formatFinding } from "../../../src/report/findings.js";
@@ -107,12 +108,15 @@ async function messagesAbout(files: string): Promise<{ all: string[]; failures: 
   ];
   const unmet = model.chosen ? compareExpectations(result, model.chosen).map(({ message }) => message ?? "") : [];
   const advice = [
-    ...(result.ownRemarks ?? []).flatMap(
+    ...listRemarks("worded", result).flatMap(
       ({ repair, code, message }) => repair?.advice ?? (code === "program reads a ghost" ? message : []),
     ),
     ...result.claims.flatMap(({ name, trace }) => (trace && steps.adviceOnViolation?.(model, name, trace)) ?? []),
   ];
-  return { all: [...said, ...failures, ...result.findings.map(formatFinding), ...advice, ...unmet], failures };
+  return {
+    all: [...said, ...failures, ...listRemarks("finding", result).map(formatFinding), ...advice, ...unmet],
+    failures,
+  };
 }
 
 /** Returns a pattern for the texts that have these parts in this order. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/index.js";
 import { modelOf } from "../../support/spec.js";
 
 async function remarksOf(statement: string, claim: string): Promise<readonly string[]> {

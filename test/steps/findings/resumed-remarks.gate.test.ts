@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/index.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { modelOf } from "../../support/spec.js";

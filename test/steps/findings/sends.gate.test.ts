@@ -1,7 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
-import { compile, remarksOf } from "../../../src/index.js";
+import { check, compile, remarksOf, simulate } from "../../../src/index.js";
 import { modelOf } from "../../support/spec.js";
 
 const BROADCAST = "no crash within broadcast";

@@ -3,6 +3,8 @@ import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions, type Progress } from "../../../src/check/check.js";
 import { ForcedBranches } from "../../../src/check/temporal/forced-branches.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { listRemarks } from "../../../src/engine/remark.js";
+import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { compile } from "../../../src/index.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { useSmallBatches } from "../../support/small-batches.js";
@@ -20,10 +22,10 @@ const HEAD = "spec T\nvar x: 0..2 = 0\nvar flag: bool = true\nproperty Set: even
 /** Requires that `Set` holds, and that both engines find the same. */
 async function branchesIn(declarations: string, options: InternalOptions = {}): Promise<string[]> {
   const model = modelOf(HEAD + declarations);
-  const { status, findings, notes } = await check(model, { ...options, engine: "reference" });
+  const { status, findings, notes } = toReleasedCheck(await check(model, { ...options, engine: "reference" }));
   expect(status).toBe("holds");
   const compiled = await check(model, { ...options, engine: "generated" });
-  expect([compiled.findings, compiled.notes]).toEqual([findings, notes]);
+  expect([toReleasedFields(compiled).findings, toReleasedFields(compiled).notes]).toEqual([findings, notes]);
   return findings.flatMap((each) =>
     each.kind === "fair branch only stutters" ? `${each.name} ${model.source.slice(each.span)}` : [],
   );
@@ -110,7 +112,7 @@ describe("a branch of a fair step that only stutters", () => {
 
   it("is found in a part of the states", async () => {
     const model = modelOf(`${HEAD}${retry(CALL)}var n: int = 0\naction Count { n += 1 }`);
-    const { findings } = await check(model, { maxStates: 50 });
+    const { findings } = toReleasedFields(await check(model, { maxStates: 50 }));
     expect(findings).toMatchObject([{ name: "C.rpc.call", claims: ["Set"] }]);
   });
 
@@ -131,7 +133,7 @@ describe("a branch of a fair step that only stutters", () => {
     const options: InternalOptions = { engine, isSupervised: true, onProgress, signal: controller.signal };
     const ownRemarks = [{ code: "variant unfinished", level: "open", claims: ["Set"] }];
     const result = await check(modelOf(HEAD + process(STAY)), options);
-    expect(result).toMatchObject({ status: "holds", cut: undefined, ownRemarks });
+    expect(toReleasedCheck(result)).toMatchObject({ status: "holds", cut: undefined, ownRemarks });
   });
 
   it("is left undecided if the compiled engine refuses", async () => {
@@ -140,7 +142,7 @@ describe("a branch of a fair step that only stutters", () => {
     });
     onTestFinished(() => find.mockRestore());
     const ownRemarks = [{ code: "forced branch undecided", level: "caveat", claims: ["Set"] }];
-    expect(await check(modelOf(HEAD + process(STAY)))).toMatchObject({ status: "holds", ownRemarks });
+    expect(toReleasedCheck(await check(modelOf(HEAD + process(STAY))))).toMatchObject({ status: "holds", ownRemarks });
   });
 
   it.each([true, false])("is found for a refinement, with symmetry %s", async (symmetry) => {
@@ -148,7 +150,7 @@ describe("a branch of a fair step that only stutters", () => {
     const steps = `type Id = symmetric 2\nfair process P(i in Id) { a: ${STAY}  b: x := 1 }`;
     const { model } = compile(`${HEAD}${steps}\nrefines Goal from "goal.steps" with { x = x }`, { read });
     for (const engine of ["reference", "generated"] as const) {
-      const { findings } = await check(present(model), { engine, symmetry });
+      const { findings } = toReleasedFields(await check(present(model), { engine, symmetry }));
       expect(findings.at(-1)).toMatchObject({ name: "P.a", claims: ["Set", "Goal"] });
     }
   });
@@ -165,13 +167,13 @@ fair process P(i in 0..1) {
 property Served: forall i in 0..1: P(i) at wait ~> P(i) at cs
 `;
     const outcomeOf = async (text: string) => {
-      const { claims, findings } = await check(modelOf(text), { continue: true });
-      return { served: claims.at(-1)?.status, findings };
+      const result = await check(modelOf(text), { continue: true });
+      return { served: result.claims.at(-1)?.status, findings: listRemarks("finding", result) };
     };
     const { served, findings } = await outcomeOf(alternation);
     const instead = "fairness weak(i in 0..1): P(i) when not P(i) at away";
     expect(served).toBe("holds");
-    expect(findings).toMatchObject([{ kind: "fair branch only stutters", name: "P.away", instead }]);
+    expect(findings).toMatchObject([{ code: "fair branch only stutters", name: "P.away", instead }]);
     expect(formatFinding(present(findings[0]))).toContain("without which Served would fail");
     for (const repaired of [
       alternation.replace("goto away }", "goto done }"),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/index.js";
 import { modelOf } from "../../support/spec.js";
 
 /** A design with a constant `Bug`, up to its arm that chooses. `twin` is that arm for one value. */

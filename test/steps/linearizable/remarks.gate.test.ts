@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
-import { check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { check, simulate } from "../../../src/index.js";
 import { modelOf } from "../../support/spec.js";
 
 async function outcomeOf(text: string): Promise<string[]> {

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
+import { listRemarks } from "../../../src/engine/remark.js";
+import { fromReleased } from "../../../src/engine/remarks/released-fields.js";
 import { completeTrace } from "../../../src/explore/complete-trace.js";
 import { executedText } from "../../../src/explore/executed-text.js";
 import { tabulate } from "../../../src/explore/tabulate.js";
@@ -214,7 +216,8 @@ it("reports a written label once, and only if no call takes it", async () => {
     fair process Q { var k: int = 0  a: for j in {1, 3} { f(1) }  idle()  if k == 1 { k := 2 } }
     invariant I: x < 5
     property Ends: eventually P at done`);
-  const { findings, notes = [] } = await check(model, { engine: "reference" });
+  const result = fromReleased(await check(model, { engine: "reference" }));
+  const [findings, notes] = [listRemarks("finding", result), listRemarks("note", result)];
   expect([...findings.map(formatFinding), ...notes.map(({ message }) => message)]).toMatchInlineSnapshot(`
     [
       "label f.never is never reached",

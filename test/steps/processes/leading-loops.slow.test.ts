@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Source } from "../../../src/base/source.js";
-import { type CheckOptions, check, compile, createLanguageService, format } from "../../../src/index.js";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import { compile, createLanguageService, format } from "../../../src/index.js";
 import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { problemsIn } from "../../support/problems.js";
 import { useSmallBatches } from "../../support/small-batches.js";

@@ -5,6 +5,7 @@ import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { simulate } from "../../../src/check/simulate.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { SimulationResult } from "../../../src/engine/simulation-result.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
@@ -160,7 +161,7 @@ function brief(outcome: Outcome | SimulationResult): string {
 }
 
 function plain(result: CheckResult): unknown {
-  return { ...result, seconds: 0, engine: undefined, spilled: 0 };
+  return { ...toReleasedCheck(result), seconds: 0, engine: undefined, spilled: 0 };
 }
 
 interface Difference {

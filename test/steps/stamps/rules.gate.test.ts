@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { check, checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check.js";
+import { check } from "../../../src/index.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";
 import { type Stamps, stampVariant } from "../../../src/steps/stamps/stamps.js";

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { moduleOf } from "../../support/branch-notes.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
@@ -76,14 +77,16 @@ test.each([1])("verdicts and findings of random claims are true, with seed %i", 
   const results = [reference];
   for (const how of ["OFF", "FORCE"] as const)
     results.push(await checkSwitched(how, moduleOf(body, config), { continue: true }));
-  for (const result of results) expect(result.findings).toEqual(reference.findings);
-  expect(reference.findings.length).toBeGreaterThan(10);
+  for (const result of results) expect(toReleasedFields(result).findings).toEqual(toReleasedFields(reference).findings);
+  expect(toReleasedFields(reference).findings.length).toBeGreaterThan(10);
 
   for (const { name, text, isOfStep, premise, isMet, holds } of claims) {
     const isTrue = (isOfStep ? REACHABLE.slice(0, -1) : REACHABLE).every(holds);
     for (const result of results)
       expect(result.claims.find((each) => each.name === name)?.status === "holds", text).toBe(isTrue);
-    const findings = reference.findings.flatMap((each) => ("claim" in each && each.claim === name ? each : []));
+    const findings = toReleasedFields(reference).findings.flatMap((each) =>
+      "claim" in each && each.claim === name ? each : [],
+    );
     if (!REACHABLE.some(isMet)) expect(findings, text).toHaveLength(1);
     for (const finding of findings) {
       expect(REACHABLE.every(holds), text).toBe(true);

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type CheckOptions, check } from "../../../src/check/check.js";
+import { listRemarks } from "../../../src/engine/remark.js";
+import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
@@ -23,9 +25,10 @@ From(k) == n >= k => n < 3
 `;
 
 /** Findings start with `!`, and notes with `-`. */
-function remarksIn({ findings, notes = [] }: CheckResult): string[] {
+function remarksIn(result: CheckResult): string[] {
+  const { notes = [] } = toReleasedFields(result);
   return [
-    ...findings.flatMap((each) => ("claim" in each ? `! ${formatFinding(each)}` : [])),
+    ...listRemarks("finding", result).flatMap((each) => ("claim" in each ? `! ${formatFinding(each)}` : [])),
     ...notes.flatMap(({ weakness, message }) => (weakness === undefined ? [] : `- ${message}`)),
   ];
 }
@@ -166,7 +169,7 @@ test("stuttering steps and states without a guard tell right claims from empty o
   const config = claims.map(([claim], at) => `${claim.startsWith("[]") ? "PROPERTY" : "INVARIANT"} C${at}`).join(" ");
   const remarks = await remarksOf(text, config);
   expect(remarks.filter((each) => each.startsWith("-"))).toEqual([]);
-  const { status, findings } = await check(moduleOf(text, config));
+  const { status, findings } = toReleasedCheck(await check(moduleOf(text, config)));
   const kindsOf = (name: string) =>
     findings.flatMap((each) => ("claim" in each && each.claim === name ? each.kind : []));
   expect([status, claims.map(([claim], at) => [claim, ...kindsOf(`C${at}`)])]).toEqual(["holds", claims]);
@@ -194,7 +197,10 @@ describe("no finding", () => {
     async (action) => {
       const body = `VARIABLE x Init == x = 1 Next == x = 1 /\\ x' = 28 C == [][${action}]_x`;
       for (const engine of ["reference", "generated"] as const)
-        expect(await check(moduleOf(body, "PROPERTY C"), { engine })).toMatchObject({ status: "holds", findings: [] });
+        expect(toReleasedCheck(await check(moduleOf(body, "PROPERTY C"), { engine }))).toMatchObject({
+          status: "holds",
+          findings: [],
+        });
     },
   );
 
@@ -244,7 +250,9 @@ test.each([
     Lose == n = 7 /\ lost' = TRUE /\ UNCHANGED n
     Next == Count \/ Lose
     C == ${claim}`;
-  const { findings, notes = [] } = await check(moduleOf(body, "INVARIANT C"), { engine: "reference" });
+  const { findings, notes = [] } = toReleasedFields(
+    await check(moduleOf(body, "INVARIANT C"), { engine: "reference" }),
+  );
   expect([...findings, ...notes].flatMap((each) => ("name" in each ? each.name : []))).toEqual(names);
 });
 

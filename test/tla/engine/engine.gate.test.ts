@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import type { Datum } from "../../../src/engine/datum.js";
 import { notationOf } from "../../../src/engine/notation.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import type { CheckResult, Explanation, Trace } from "../../../src/engine/result.js";
+import type { Explanation, Trace } from "../../../src/engine/result.js";
 import type { Part } from "../../../src/engine/transition-system.js";
+import { type CheckResult, check } from "../../../src/index.js";
 import { languageOf } from "../../../src/languages.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/index.js";
 import { moduleOf } from "../../support/branch-notes.js";
 
 /** Returns whether a claim about `v` gets a note, and whether `Step` is reported as changing nothing by mistake. */

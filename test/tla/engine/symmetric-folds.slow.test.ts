@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";
@@ -45,7 +46,7 @@ function eventsOf(definitions: string, memoises: boolean): number {
 async function slowdowns(model: Outline, given: InternalOptions = {}): Promise<string[]> {
   const messages: string[] = [];
   const options: InternalOptions = { ...given, onSlowdown: ({ message }) => messages.push(message) };
-  const { notes = [] } = await check(model, options);
+  const { notes = [] } = toReleasedFields(await check(model, options));
   expect(notes.map(({ kind }) => kind)).not.toContain("search slowed");
   return messages;
 }
@@ -95,7 +96,8 @@ describe("a fold under SYMMETRY", () => {
     expect(all.status).toBe("fails");
     expect(result.claims.map(({ status }) => status)).toEqual(all.claims.map(({ status }) => status));
     // An error in a representative is real, whatever its images give.
-    if (!/div|000/.test(definitions)) expect(result.findings.map(({ kind }) => kind)).toContain("symmetry broken");
+    if (!/div|000/.test(definitions))
+      expect(toReleasedFields(result).findings.map(({ kind }) => kind)).toContain("symmetry broken");
   });
 });
 

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { fromReleased } from "../../../src/engine/remarks/released-fields.js";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict.js";
@@ -52,7 +53,7 @@ test.each([
   const result = await run({ text, next, config: QUIET }, { maxStates: 500 });
   expect(result.status).toBe("incomplete");
   expect((result.ownRemarks ?? []).map(({ message }) => message)).toEqual(messages);
-  expect(formatHeadline(result, plain).includes("record 3")).toBe(messages.length > 0);
+  expect(formatHeadline(fromReleased(result), plain).includes("record 3")).toBe(messages.length > 0);
 });
 
 describe("a rejected log", () => {
@@ -165,6 +166,6 @@ test.each<[string, RegExp, Case]>([
   ],
 ])("a spec that stops the search, with %s", async (_, headline, given) => {
   const result = await run({ ...given, text: GOOD, config: `${given.config} CONSTRAINT Stop` }, { seconds: 600 });
-  expect(formatHeadline(result, plain)).toMatch(headline);
+  expect(formatHeadline(fromReleased(result), plain)).toMatch(headline);
   expect(result.cut).toMatchObject({ kind: "interrupted", isBySpec: true });
 });

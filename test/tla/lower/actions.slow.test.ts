@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { checkForced } from "../../check/lowered/both.js";
 import { useSmallBatches } from "../../support/small-batches.js";
@@ -61,7 +62,7 @@ test.each([
 
 test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", async () => {
   const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
-  const { engine, counts, findings } = await checkForced(() => modelOf(body, ""));
+  const { engine, counts, findings } = toReleasedCheck(await checkForced(() => modelOf(body, "")));
   expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
   expect(findings).toMatchObject([{ unassigned: ["y"] }]);
 });

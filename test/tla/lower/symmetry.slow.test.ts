@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
@@ -83,7 +84,7 @@ describe("the verification of a lowered SYMMETRY", () => {
   ];
   for (const [name, definitions, config = ""] of BREAKING)
     test(`finds it broken by ${name}`, async () => {
-      const { findings } = await checkLowered(counters(`${ALONE} ${definitions}`), config);
+      const { findings } = toReleasedFields(await checkLowered(counters(`${ALONE} ${definitions}`), config));
       expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
     });
 });

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { checkSwitched } from "../../check/lowered/both.js";
@@ -60,7 +61,7 @@ test.each(["PrintT(x)", ...OTHERS])("%s is compiled and lowered if it never runs
       lowering,
     );
     expect(result.engine).toEqual({ name: "generated", isLowered: lowering && true });
-    expect(result.notes?.map(({ kind }) => kind) ?? []).not.toContain("search slowed");
+    expect(toReleasedFields(result).notes?.map(({ kind }) => kind) ?? []).not.toContain("search slowed");
   }
 });
 
@@ -103,7 +104,7 @@ test("the loss is reported before the interpreter searches, with the call that h
     step: `(${at(7, "TLCSet(1, 0)")}) /\\ ${at(2, "TLCSet(2, x) /\\ PrintT(TLCGet(2))")}`,
   });
   const options: InternalOptions = { onSlowdown: ({ span }) => lines.push(model.source.slice(span)) };
-  const { notes } = await check(model, options);
+  const { notes } = toReleasedFields(await check(model, options));
   expect(lines.slice(0, 2)).toEqual(["TLCSet(2, x)", "2"]);
   expect(notes?.at(-1)).toMatchObject({ kind: "search slowed", message: expect.stringContaining("`TLCSet(2, x)`") });
 });

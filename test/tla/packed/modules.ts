@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
 import { diskIfForced } from "../../support/forced-archive.js";
@@ -22,8 +23,9 @@ export function modelOf(body: string, config: string, options: Partial<CompileTl
 
 /** A result without what depends on the engine or the machine. */
 export function comparable(result: CheckResult): unknown {
-  const notes = result.notes?.filter(({ name }) => name !== "interpreter") ?? [];
-  return { ...result, notes, seconds: 0, engine: undefined, spilled: undefined };
+  const released = toReleasedCheck(result);
+  const notes = released.notes?.filter(({ name }) => name !== "interpreter") ?? [];
+  return { ...released, notes, seconds: 0, engine: undefined, spilled: undefined };
 }
 
 /** Checks a model with both searches, and returns their common result. */

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { BLOCK } from "../../../src/search/graph/batch-code.js";
 import { GraphWorkers } from "../../../src/search/graph/workers.js";
 import { stepLogSizes } from "../../../src/search/packed/step-log.js";
@@ -103,7 +104,7 @@ test("a warning is reported if only the second worker on the graph meets it", as
   onTestFinished(() => expand.mockRestore());
   // Workers help with the graph only after the search.
   const atEnd = { isTemporalAtEnd: true };
-  const { findings } = await withThreads((workers) => check(model, { ...workers, ...atEnd }));
+  const { findings } = toReleasedFields(await withThreads((workers) => check(model, { ...workers, ...atEnd })));
   expect(expand).toHaveBeenCalled();
   expect(findings).toContainEqual(expect.objectContaining({ unassigned: ["y"] }));
 });

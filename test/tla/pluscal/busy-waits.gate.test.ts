@@ -1,8 +1,10 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check, checkClaims, type InternalOptions } from "../../../src/check/check.js";
-import { languageOf } from "../../../src/languages.js";
+import { busyWaitVariant } from "../../../src/doubts/busy-waits/tla/doubt.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
+import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();
@@ -35,7 +37,7 @@ Deep == TLCGet("stats").diameter > 1
 }
 
 async function remarksOn(text: string, size: number, options?: CheckOptions, more?: Partial<CompileTlaOptions>) {
-  const { status, ownRemarks = [] } = await check(compile(text, size, more), options);
+  const { status, ownRemarks = [] } = toReleasedCheck(await check(compile(text, size, more), options));
   expect(status).not.toBe("fails");
   return ownRemarks;
 }
@@ -71,7 +73,7 @@ it.each([
   ["a spin after a free exit", "n: either { skip } or { goto Done }; a: while (go) { skip }; goto n", true],
 ])("the text shows whether a process with %s can spin", (_, code, maySpin) => {
   const model = compile(`process (P \\in 1..2) { ${code} }`, 1);
-  expect(languageOf(model).busyWaitVariant?.(model) !== undefined).toBe(maySpin);
+  expect(busyWaitVariant(model as TlaModel) !== undefined).toBe(maySpin);
 });
 
 it.each([
@@ -101,7 +103,7 @@ it.each([
   vi.stubEnv("EVERYSTEP_FORCE", "lowering");
   onTestFinished(() => void vi.unstubAllEnvs());
   const model = compile(swap(release), 1);
-  const variant = present(languageOf(model).busyWaitVariant?.(model));
+  const variant = present(busyWaitVariant(model as TlaModel));
   const options: InternalOptions = { isVariant: true, continue: true };
   expect(await checkClaims(variant.model, options)).toMatchObject({ status, engine: { isLowered: true } });
 });

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
+import { listRemarks } from "../../../src/engine/remark.js";
+import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { checkSwitched } from "../../check/lowered/both.js";
@@ -48,7 +50,8 @@ P == ${claim}`;
   });
 }
 
-function omissionsIn({ findings }: CheckResult): string[] {
+function omissionsIn(result: CheckResult): string[] {
+  const { findings } = toReleasedFields(result);
   return findings.flatMap((each) => ("unassigned" in each ? `${each.name}: ${each.unassigned}` : []));
 }
 
@@ -74,20 +77,23 @@ test.each<[Case, ...string[]]>([
   expect(reference.faults).toEqual([]);
   expect(omissionsIn(reference)).toEqual(expected);
   for (const how of ["OFF", "FORCE"] as const) {
-    const { status, findings } = await checkSwitched(how, served(given), {});
-    expect({ status, findings }, how).toEqual({ status: reference.status, findings: reference.findings });
+    const { status, findings } = toReleasedCheck(await checkSwitched(how, served(given), {}));
+    expect({ status, findings }, how).toEqual({
+      status: reference.status,
+      findings: toReleasedFields(reference).findings,
+    });
   }
   const { faults } = await check(served(given, true));
   expect(faults.map(({ fault }) => fault.kind)).toEqual(expected.length > 0 ? ["unassigned"] : []);
 });
 
 test("the verdict stays, and the repair of the finding shows the violation", async () => {
-  const { status, findings } = await check(served({ fair: "WF_vars(Ask)" }));
-  expect(status).toBe("holds");
-  expect(findings.map(formatFinding)).toEqual([
+  const result = await check(served({ fair: "WF_vars(Ask)" }));
+  expect(result.status).toBe("holds");
+  expect(listRemarks("finding", result).map(formatFinding)).toEqual([
     expect.stringMatching(/^`Ask` gives `s'` no value.*`\/\\ UNCHANGED s`/),
   ]);
-  expect(await check(served({ fair: "WF_vars(Ask /\\ UNCHANGED s)" }))).toMatchObject({
+  expect(toReleasedCheck(await check(served({ fair: "WF_vars(Ask /\\ UNCHANGED s)" })))).toMatchObject({
     status: "fails",
     findings: [],
   });

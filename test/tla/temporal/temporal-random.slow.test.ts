@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/index.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { randomTemporalModel } from "./random-temporal.js";

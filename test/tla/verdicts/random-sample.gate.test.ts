@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
+import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict.js";
 import { compileTla } from "../../../src/tla/index.js";
@@ -45,7 +46,10 @@ describe.each([undefined, "reference"] as const)("a check with the engine %s", (
     [{ units: `Post == ${DRAW} > 0`, config: "POSTCONDITION Post" }, ["Post"]],
   ])("calls %j a sample", async (parts, claims) => {
     const result = await check(modelOf(parts), { engine });
-    expect(result).toMatchObject({ status: "holds", ownRemarks: [{ code: "random sample", level: "doubt", claims }] });
+    expect(toReleasedCheck(result)).toMatchObject({
+      status: "holds",
+      ownRemarks: [{ code: "random sample", level: "doubt", claims }],
+    });
     expect(formatHeadline(result, plain)).toMatch(/^Holds, but in doubt.*one sample/);
   });
 
@@ -59,7 +63,7 @@ describe.each([undefined, "reference"] as const)("a check with the engine %s", (
     { next: "x' \\in UNION (RandomSetOfSubsets(2, 3, 1..3) \\cup RandomSetOfSubsets(2, 0, 1..3))" },
     { next: `x' = ${DRAW}`, claim: "x = 0" },
   ])("has no remark on %j", async (parts) => {
-    expect((await check(modelOf(parts), { engine })).ownRemarks).toBeUndefined();
+    expect(toReleasedFields(await check(modelOf(parts), { engine })).ownRemarks).toBeUndefined();
   });
 });
 
@@ -68,11 +72,11 @@ it("a draw counts if only the graph for liveness needs it", async () => {
   const model = modelOf({ units, next: "x' = (x + 1) % 90", config: "PROPERTY Live" });
   // A profiled search records no steps.
   const result = await check(model, { onProfile: () => {} });
-  expect(result).toMatchObject({ engine: { name: "generated" }, ownRemarks: [{ claims: ["Live"] }] });
+  expect(toReleasedCheck(result)).toMatchObject({ engine: { name: "generated" }, ownRemarks: [{ claims: ["Live"] }] });
 });
 
 it("the rules of TLC have no remark", async () => {
-  expect((await check(modelOf({ init: `x = ${DRAW}` }, true))).ownRemarks).toBeUndefined();
+  expect(toReleasedFields(await check(modelOf({ init: `x = ${DRAW}` }, true))).ownRemarks).toBeUndefined();
 });
 
 it("a deadlock names the guard that its draw has made false", async () => {
@@ -91,7 +95,7 @@ it.each<[Parts, string[]]>([
   [{ units: `K == 2\nASSUME TLCSet(1, ${DRAW}) /\\ TLCSet(K, 0)`, next: "x' = TLCGet(K)" }, []],
   [{ units: `ASSUME \\A k \\in 1..2 : TLCSet(k, ${DRAW})`, next: `x' = TLCGet("level") % 2` }, []],
 ])("a simulation says whether all runs share the sample of %j", async (parts, codes) => {
-  const { ownRemarks = [] } = await simulate(modelOf(parts), { runs: 1, engine: "reference" });
+  const { ownRemarks = [] } = toReleasedFields(await simulate(modelOf(parts), { runs: 1, engine: "reference" }));
   expect(ownRemarks.map(({ code }) => code)).toEqual(codes);
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import { type CheckOptions, check } from "../../../src/index.js";
 import { compileTla } from "../../../src/tla/index.js";
 
 const { raw } = String;

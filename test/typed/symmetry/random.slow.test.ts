@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../../src/check/check.js";
-import type { CheckResult } from "../../../src/engine/result.js";
+import { type CheckResult, check } from "../../../src/index.js";
 import { BreadthFirst } from "../../../src/search/breadth-first.js";
 import { OrbitSystem, type Representative } from "../../../src/search/orbit-system.js";
 import { compile } from "../../../src/steps/compile.js";

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type CheckOptions, check } from "../../../src/check/check.js";
 import type { Datum } from "../../../src/engine/datum.js";
-import type { CheckResult, Trace } from "../../../src/engine/result.js";
-import { compile } from "../../../src/index.js";
+import type { Trace } from "../../../src/engine/result.js";
+import { type CheckOptions, type CheckResult, check, compile } from "../../../src/index.js";
 import { readerFor, textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { compareExpectations, unreducedOptions } from "../../../src/check/expectations.js";
+import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";
@@ -24,7 +25,8 @@ function modelOf(text: string, abstract = "", name?: string): Model {
 }
 
 /** Returns what does not depend on the reduction. */
-function verdictOf({ status, claims, counts, faults, findings }: CheckResult) {
+function verdictOf(result: CheckResult) {
+  const { status, claims, counts, faults, findings } = toReleasedCheck(result);
   return {
     status,
     claims: claims.map((claim) => [

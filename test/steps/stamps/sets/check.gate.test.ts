@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { toReleasedCheck } from "../../../../src/engine/remarks/released-fields.js";
 import { describeAttempt, formatVariant } from "../../../../src/report/remarks/renumbering.js";
 import { checkUpTo, readSpec, statusesOf } from "./traps.js";
 
@@ -21,15 +22,16 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
   });
 
   test("does not say that a step which only receives changes nothing", async () => {
-    const { status, renumbering, findings } = await checkUpTo(
-      `${BLOWUP}action Drop { receive _ from answers }`,
-      10_000,
+    const { status, renumbering, findings } = toReleasedCheck(
+      await checkUpTo(`${BLOWUP}action Drop { receive _ from answers }`, 10_000),
     );
     expect([status, renumbering?.counts.states, findings]).toEqual(["holds", 97, []]);
   });
 
   test("says that a step without messages changes nothing", async () => {
-    const { renumbering, findings } = await checkUpTo(`${BLOWUP}action Idle { asked := asked }`, Infinity);
+    const { renumbering, findings } = toReleasedCheck(
+      await checkUpTo(`${BLOWUP}action Idle { asked := asked }`, Infinity),
+    );
     expect([renumbering?.variant, findings]).toMatchObject(["sets", [{ kind: "step changes nothing", name: "Idle" }]]);
   });
 

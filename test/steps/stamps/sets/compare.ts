@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { checkClaims } from "../../../../src/check/check.js";
 import type { Outline } from "../../../../src/engine/outline.js";
+import { toReleasedFields } from "../../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../../src/engine/result.js";
 import { compile } from "../../../../src/steps/compile.js";
 import type { Model } from "../../../../src/steps/model.js";
@@ -32,7 +33,8 @@ export function failuresOf({ claims, faults, exact }: CheckResult): readonly str
   return [...claims.flatMap(({ name, status }) => (status === "fails" ? name : [])), ...(faults[0] ? ["error"] : [])];
 }
 
-function listUntaken({ findings }: CheckResult): readonly string[] {
+function listUntaken(result: CheckResult): readonly string[] {
+  const { findings } = toReleasedFields(result);
   return findings.flatMap((each) => (each.kind === "step never taken" ? each.name : []));
 }
 
