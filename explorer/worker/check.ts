@@ -3,7 +3,7 @@ import { present } from "../../src/base/present.js";
 import type { Source, Span } from "../../src/base/source.js";
 import { checkBothVersions } from "../../src/check/both-versions.js";
 import type { Progress } from "../../src/check/check.js";
-import { checkThenWalk } from "../../src/check/check.js";
+import { check as checkModel } from "../../src/check/check.js";
 import { selectClaims } from "../../src/check/select-claims.js";
 import { type CheckNote, isGrowth } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
@@ -185,7 +185,7 @@ export async function checkSpec(
     ? { result: fromReleased(saved), compilation: compiled }
     : await checkBothVersions(compiled, {
         seconds: limit,
-        check: (each, rest) => checkThenWalk(present(each.model), { ...options, seconds: rest }),
+        check: (each, rest) => checkModel(present(each.model), { ...options, hasRandomRuns: true, seconds: rest }),
       });
   const [model, source] = [present(compilation.model), compilation.source];
   const isOfOther = !saved && (compilation !== compiled) !== (spec.isRenewed === true);

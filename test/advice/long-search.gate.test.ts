@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { check, checkThenWalk } from "../../src/check/check.js";
+import { check } from "../../src/check/check.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { inTimeSlices } from "../../src/engine/time-slices.js";
 import { adviseOnSize, describeGrowth, describeInterim } from "../../src/report/advice/large-search.js";
+import { checkThenWalk } from "../support/random-runs.js";
 import { modelOf } from "../support/spec.js";
 
 /** Depth 12 has over two million states. */

@@ -5,6 +5,7 @@ import { listRemarks } from "../../src/engine/remark.js";
 import { fromReleased, toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import { type CheckOptions, type CheckResult, check, compile } from "../../src/index.js";
 import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
+import { offerRepair } from "../../src/report/advice/repairs.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { useSmallBatches } from "../support/small-batches.js";
 
@@ -135,7 +136,7 @@ describe("caveats about crashes", () => {
         expect(sentencesOf(await check(model, options))).toBe(sentence);
 
       const caveat = present(caveatsOf(result)[0]);
-      const repair = present(adviseOnCrashes(caveat, model.source)[0]?.repair);
+      const repair = present(offerRepair(caveat, model.source)[0]?.repair);
       const repaired = await check(modelOf(applyRepair(HEAD + spec, repair)), { engine: "reference", continue: true });
       const failed = repaired.claims.filter(({ status }) => status === "fails");
       expect(failed.map(({ name }) => name)).toEqual(caveat.claims.map(({ name }) => name));

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check, checkThenWalk } from "../../src/check/check.js";
+import { check } from "../../src/check/check.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { formatProfile } from "../../src/report/profile.js";
 import { plain } from "../../src/report/style.js";
@@ -10,6 +10,7 @@ import { compile } from "../../src/steps/compile.js";
 import { compileTla } from "../../src/tla/index.js";
 import { everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
+import { checkThenWalk } from "../support/random-runs.js";
 
 function history(invariant: string) {
   const module = `---- MODULE M ----\nEXTENDS Naturals, Sequences\nVARIABLE h

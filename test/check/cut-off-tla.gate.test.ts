@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check, checkThenWalk } from "../../src/check/check.js";
+import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { listShownNotes } from "../../src/report/unchecked-claims.js";
 import { compileTla } from "../../src/tla/compile.js";
+import { checkThenWalk } from "../support/random-runs.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 

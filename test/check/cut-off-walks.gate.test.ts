@@ -1,12 +1,13 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check, checkThenWalk, type InternalOptions, type Progress } from "../../src/check/check.js";
+import { check, type InternalOptions, type Progress } from "../../src/check/check.js";
 import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
+import { checkThenWalk } from "../support/random-runs.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/present.js";
-import { check, checkThenWalk } from "../../src/check/check.js";
+import { check } from "../../src/check/check.js";
 import { simulate } from "../../src/check/simulate.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
@@ -14,6 +14,7 @@ import { formatCheck } from "../../src/report/text.js";
 import { compileTla } from "../../src/tla/compile.js";
 import { rewriteModule } from "../../src/tla/pluscal/rewrite.js";
 import { moduleOf } from "../support/branch-notes.js";
+import { checkThenWalk } from "../support/random-runs.js";
 import { modelOf } from "../support/spec.js";
 
 /** Returns the names in the findings, then those in the notes in parentheses. */

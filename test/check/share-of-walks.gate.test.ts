@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { check, checkThenWalk, type InternalOptions } from "../../src/check/check.js";
+import { check, type InternalOptions } from "../../src/check/check.js";
 import { type Batch, watchSearch } from "../../src/check/cut-off/long-search.js";
 import type { CheckNote } from "../../src/engine/note.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { checkThenWalk } from "../support/random-runs.js";
 import { modelOf } from "../support/spec.js";
 
 const COUNTER = "spec Counter  var n: int = 0  action Up { n += 1 }";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check, checkThenWalk, type InternalOptions } from "../../../src/check/check.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
 import type { Pause } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
@@ -9,6 +9,7 @@ import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { useCountingClock } from "../../support/clock.js";
 import { textOf } from "../../support/models.js";
+import { checkThenWalk } from "../../support/random-runs.js";
 import { modelOf } from "../../support/spec.js";
 
 const SHOP = `spec Shop

@@ -4,6 +4,7 @@ import { parseAst } from "vite";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { compareExpectations } from "../../../src/check/expectations.js";
+import { memory } from "../../../src/doubts/memory/doubt.js";
 import { listRemarks } from "../../../src/engine/remark.js";
 import { runErrors } from "../../../src/explore/runs/follow.js";
 import { createStepper } from "../../../src/explore/stepper.js";
@@ -111,7 +112,7 @@ async function messagesAbout(files: string): Promise<{ all: string[]; failures: 
     ...listRemarks("worded", result).flatMap(
       ({ repair, code, message }) => repair?.advice ?? (code === "program reads a ghost" ? message : []),
     ),
-    ...result.claims.flatMap(({ name, trace }) => (trace && steps.adviceOnViolation?.(model, name, trace)) ?? []),
+    ...result.claims.flatMap(({ name, trace }) => (trace && memory.adviseOnViolation?.(model, name, trace)) ?? []),
   ];
   return {
     all: [...said, ...failures, ...listRemarks("finding", result).map(formatFinding), ...advice, ...unmet],

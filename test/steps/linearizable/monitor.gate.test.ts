@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check, checkThenWalk } from "../../../src/check/check.js";
+import { type CheckOptions, check } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
 import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult, Trace } from "../../../src/engine/result.js";
@@ -11,6 +11,7 @@ import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.j
 import { interpret } from "../../../src/steps/engine.js";
 import { type Model, withDeadlockAllowed } from "../../../src/steps/model.js";
 import { checkOnLocalCluster } from "../../support/local-cluster.js";
+import { checkThenWalk } from "../../support/random-runs.js";
 import { modelOf } from "../../support/spec.js";
 
 const fileModel = (name: string, model: string) => modelOf(readFileSync(new URL(name, import.meta.url), "utf8"), model);

@@ -132,6 +132,11 @@ describe("SYMMETRY", () => {
     }
   });
 
+  test("is found to be broken with `reduce` too", async () => {
+    const model = modelOf(withSymmetry(`${ANY} Inv == n[b] < 3`), config);
+    expect(kinds(await check(model, { reduce: true }))).toContain("symmetry broken");
+  });
+
   test("is found to be broken by a claim about steps, and by a constraint", async () => {
     const body = withSymmetry(`${ANY} Inv == TRUE Still == [][n'[b] < 3]_n Low == n[b] < 2`);
     for (const more of ["PROPERTY Still", "CONSTRAINT Low"])

@@ -1,0 +1,42 @@
+import { expect, it } from "vitest";
+import type { Finding } from "../../../src/engine/finding.js";
+import { type AnyRemark, type Caveat, remarkOn } from "../../../src/engine/remark.js";
+import { joinRemarks, listNew } from "../../../src/engine/remarks/join.js";
+
+const at = (start: number) => ({ start, end: start + 1 });
+const onGhost = (claims: string[], start = 1, message = "reads g") =>
+  remarkOn("program reads a ghost", { claims, span: at(start), message });
+const untaken = (name: string): Finding => ({ code: "step never taken", name, span: at(1) });
+
+it("keeps the order of the first list, and appends only what is new", () => {
+  const [a, b, c] = [untaken("A"), untaken("B"), untaken("C")];
+  expect(joinRemarks([b, a], [a, c, b])).toEqual([b, a, c]);
+});
+
+it("makes one remark of two that differ only in their claims", () => {
+  expect(joinRemarks([onGhost(["A"])], [onGhost(["B", "A"])])).toEqual([onGhost(["A", "B"])]);
+});
+
+it("keeps a remark on a further claim, and two that the later list has on the same claims", () => {
+  const later = [onGhost(["B"], 2), onGhost(["B"], 3)];
+  expect(joinRemarks([onGhost(["A"])], later)).toEqual([onGhost(["A"]), ...later]);
+});
+
+it("takes an unreached label for the untaken step that it is under a constraint", () => {
+  expect(listNew([{ code: "label never reached", name: "A", span: at(1) }], [untaken("A")])).toEqual([]);
+});
+
+it("does not take a hidden race for an untaken step, or a note for the remark with its trace", () => {
+  const about = { name: "A", span: at(1), message: "a race" };
+  const later: AnyRemark[] = [
+    { code: "hidden race", hiddenFrom: ["I"], ...about },
+    remarkOn("possible hidden race", { claims: ["A"], span: at(1), message: "a race" }),
+  ];
+  expect(listNew(later, [untaken("A"), { code: "possible hidden race", ...about }])).toEqual(later);
+});
+
+it("keeps one caveat of each code", () => {
+  const crash: Caveat = { code: "crash at done", claims: [], faults: [] };
+  const call: Caveat = { ...crash, code: "label at a call" };
+  expect(joinRemarks([crash], [{ ...crash, size: "N = 2" }, call])).toEqual([crash, call]);
+});

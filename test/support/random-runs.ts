@@ -1,0 +1,8 @@
+import { check, type InternalOptions } from "../../src/check/check.js";
+import type { Outline } from "../../src/engine/outline.js";
+import type { CheckResult } from "../../src/engine/result.js";
+
+/** Checks with random runs, as the command and the page do. */
+export function checkThenWalk(model: Outline, options: InternalOptions = {}): Promise<CheckResult> {
+  return check(model, { ...options, hasRandomRuns: true });
+}
