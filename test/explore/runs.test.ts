@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { Source } from "../../src/base/source.js";
-import { runErrors } from "../../src/explore/runs/follow.js";
 import { compile, createStepper, type Followed } from "../../src/index.js";
 import { formatStep } from "../../src/report/step.js";
 import { format } from "../../src/steps/syntax/print.js";
+import { runErrors } from "../support/run-errors.js";
 
 function stepperOf(text: string, model?: string) {
   const compiled = compile(text, { model });

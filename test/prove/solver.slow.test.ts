@@ -1,7 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { withSession } from "../../src/prove/solver/session.js";
-import { compileTerms } from "../../src/prove/terms/evaluate.js";
 import { standaloneQuery } from "../../src/prove/terms/smt-lib.js";
 import {
   add,
@@ -25,6 +24,7 @@ import {
   sum,
   type Term,
 } from "../../src/prove/terms/term.js";
+import { compileTerms } from "../support/compile-terms.js";
 import { seeded } from "../support/mutations.js";
 import { numeral, RandomTerms } from "./random-terms.js";
 import { lacksZ3, testSolver } from "./support.js";

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SolverError, withSession } from "../../src/prove/solver/session.js";
 import { z3Solver } from "../../src/prove/solver/z3-session.js";
-import { compileTerms } from "../../src/prove/terms/evaluate.js";
 import { standaloneQuery } from "../../src/prove/terms/smt-lib.js";
 import {
   add,
@@ -15,6 +14,7 @@ import {
   substitute,
   type Term,
 } from "../../src/prove/terms/term.js";
+import { compileTerms } from "../support/compile-terms.js";
 
 describe("terms", () => {
   const x = intVariable("x", 0, 5);

@@ -6,10 +6,11 @@ import type { Truth } from "../../src/engine/transition-system.js";
 import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
 import { compileModel } from "../../src/typed/compiler/compile.js";
-import { layoutOf, pack } from "../../src/typed/compiler/layout/state-layout.js";
+import { layoutOf } from "../../src/typed/compiler/layout/state-layout.js";
 import type { State } from "../../src/typed/interpreter/semantics/frame.js";
 import { programOf } from "../../src/typed/interpreter/semantics/program.js";
 import { Module } from "../../src/wasm/module-builder.js";
+import { pack } from "./pack-state.js";
 
 /** What both engines report about a model, state by state, as text: a branch is `transition:words`, an error `transition:!`. */
 interface Account {

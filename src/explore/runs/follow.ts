@@ -1,14 +1,11 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
 import { forbiddenDeadlock } from "../../check/point-of-no-return.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { CallBranch, Calls } from "../../engine/calls.js";
 import type { Engine } from "../../engine/engine.js";
-import type { Outline } from "../../engine/outline.js";
 import type { RunLine } from "../../engine/runs/run.js";
 import type { Signal } from "../../engine/time-slices.js";
-import { languageOf } from "../../languages.js";
 import { PossibleStates, TooManyStates } from "../../search/possible-states.js";
 import { findNearest } from "../find-nearest.js";
 import * as misfits from "./misfits.js";
@@ -27,15 +24,6 @@ export type Outcome<S> =
   | { readonly path: Path<S>; readonly states: number }
   /** `line` is undefined if the run has none. */
   | { readonly misfit: misfits.Misfit<S>; readonly line: RunLine<S> | undefined };
-
-/** Returns the mistakes in the runs of a model that show without a step. */
-export function runErrors(model: Outline): readonly Diagnostic[] {
-  const { runs } = languageOf(model);
-  return (runs?.declared(model) ?? []).flatMap((run) => {
-    const compiled = present(runs).compile(model, run);
-    return "diagnostics" in compiled ? compiled.diagnostics : [];
-  });
-}
 
 export async function followLines<S>(
   engine: Engine<S>,

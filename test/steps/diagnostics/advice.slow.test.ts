@@ -6,7 +6,6 @@ import { check } from "../../../src/check/check.js";
 import { compareExpectations } from "../../../src/check/expectations.js";
 import { memory } from "../../../src/doubts/memory/doubt.js";
 import { listRemarks } from "../../../src/engine/remark.js";
-import { runErrors } from "../../../src/explore/runs/follow.js";
 import { createStepper } from "../../../src/explore/stepper.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { compile } from "../../../src/steps/compile.js";
@@ -23,6 +22,7 @@ import { TYPES, VARIANTS } from "../../../src/steps/syntax/recovery/mistake-tabl
 import { WORDS } from "../../../src/steps/syntax/recovery/mistake-tables/words.js";
 import { root } from "../../support/command.js";
 import { projectFiles } from "../../support/files.js";
+import { runErrors } from "../../support/run-errors.js";
 
 /*
  * Following a hint works. A row of advice.txt is

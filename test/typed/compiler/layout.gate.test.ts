@@ -4,10 +4,11 @@ import { check } from "../../../src/index.js";
 import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { describeLayout, unpackValues } from "../../../src/typed/compiler/layout/decode-states.js";
-import { layoutOf, pack } from "../../../src/typed/compiler/layout/state-layout.js";
+import { layoutOf } from "../../../src/typed/compiler/layout/state-layout.js";
 import { widthOf } from "../../../src/typed/compiler/layout/value-encoding.js";
 import { State } from "../../../src/typed/interpreter/semantics/frame.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { pack } from "../../support/pack-state.js";
 import { modelOf } from "../../support/spec.js";
 
 const declared = (text: string): Model => modelOf(`spec T\n${text}\naction A { skip }\ninvariant I: true`);

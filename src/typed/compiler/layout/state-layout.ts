@@ -8,7 +8,7 @@ import { membersOf, type Program } from "../../program/program.js";
 import { withBoundsFor } from "../../values/bounded-types.js";
 import { hasType, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
-import { hasInterned, imageOf, isOrdered, isWide, toWholeWords, widthOf, wordsOfImage } from "./value-encoding.js";
+import { hasInterned, isOrdered, isWide, toWholeWords, widthOf } from "./value-encoding.js";
 
 /*
  * The layout of a state. A state is `words` 32-bit words in memory, least significant byte first. Each variable has the
@@ -157,17 +157,6 @@ function mailboxType({ key, message, max, order, lossy }: Channel): Type {
   const isFlat = (!ORDERS[order].isSorted && !lossy) || isOrdered(message);
   const mailbox: Type = { kind: "seq", of: message, max: isFlat ? max : undefined };
   return key === undefined ? mailbox : { kind: "function", key, value: mailbox };
-}
-
-/** Packs the values of `Model.variables`. Without `nodes`, returns the words of the whole state. */
-export function pack(values: readonly Value[], layout: Layout, nodes?: Nodes): Uint32Array {
-  let image = 0n;
-  layout.slots.forEach(({ type, bit }, slot) => {
-    if (isScratch({ type, bit }, layout)) return;
-    image |= imageOf(present(values[slot]), type, nodes) << BigInt(bit);
-  });
-  const whole = wordsOfImage(image, layout.words);
-  return nodes === undefined ? whole : packChunks(whole, layout, nodes, new Uint32Array(layout.packed));
 }
 
 /** Writes the packed form of a whole state. Returns `to`. */

@@ -1,0 +1,16 @@
+import { present } from "../../src/base/present.js";
+import type { Nodes } from "../../src/engine/abi/stored-layout.js";
+import { isScratch, type Layout, packChunks } from "../../src/typed/compiler/layout/state-layout.js";
+import { imageOf, wordsOfImage } from "../../src/typed/compiler/layout/value-encoding.js";
+import type { Value } from "../../src/typed/values/value.js";
+
+/** Packs the values of `Model.variables`. Without `nodes`, returns the words of the whole state. */
+export function pack(values: readonly Value[], layout: Layout, nodes?: Nodes): Uint32Array {
+  let image = 0n;
+  layout.slots.forEach(({ type, bit }, slot) => {
+    if (isScratch({ type, bit }, layout)) return;
+    image |= imageOf(present(values[slot]), type, nodes) << BigInt(bit);
+  });
+  const whole = wordsOfImage(image, layout.words);
+  return nodes === undefined ? whole : packChunks(whole, layout, nodes, new Uint32Array(layout.packed));
+}
