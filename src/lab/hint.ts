@@ -15,8 +15,6 @@ import { HintBuilder, type HintInput, type Topic } from "./hint-builder.js";
 import type { Hint } from "./lab.js";
 import { findReshapedProcess, isAnsweredClaim, Side } from "./side.js";
 
-export type { HintInput } from "./hint-builder.js";
-
 /**
  * Finds a run that shows why a model does not give the expected result with an answer. If the check found no run, the
  * solution is checked, and its run is followed as far as the answer allows it. If that is not possible, the hint has

@@ -113,8 +113,8 @@ export function listChoices({ bindings, messages }: TraceStep): readonly NamedVa
 }
 
 /** Formats the `says` sentence of a step: ` — 1 writes to 2`. */
-export function formatSentence({ says }: TraceStep, paint = (text: string): string => text): string {
-  return says === undefined ? "" : ` — ${paint(sanitize(says))}`;
+export function formatSentence({ says }: TraceStep): string {
+  return says === undefined ? "" : ` — ${sanitize(says)}`;
 }
 
 /** `1 writes to 2 — Send(1, 2)`. `choices` follow the name. */

@@ -54,10 +54,6 @@ export class Avoidance<S> {
     this.#store = new VisitedSet(system);
   }
 
-  get states(): number {
-    return this.#store.size;
-  }
-
   /** Returns the verdict so far. */
   of(state: S): Avoidable {
     return VERDICTS[this.#verdict(this.#number(state))];

@@ -27,11 +27,11 @@ describe("the call graph", () => {
     expect(components).toEqual([[3, 4], [0, 1, 2], [6]]);
   });
 
-  it("lists the bindings of a component, and what it reaches", () => {
+  it("lists the members of a component, and what it reaches", () => {
     const model = modelOf(`spec S ${VIA_G}  def g(m) = let k = h(m): f(k)  def h(i) = i  invariant I: f(1) == 0`);
-    const { members, bindings, reached } = present(callGraphOf(model).components[0]);
+    const { members, reached } = present(callGraphOf(model).components[0]);
     const names = (indices: readonly number[]) => indices.map((index) => model.definitions[index]?.name).join("");
-    expect([names(members), names(reached), bindings.map(({ name }) => name).join("")]).toEqual(["fg", "fgh", "nmk"]);
+    expect([names(members), names(reached)]).toEqual(["fg", "fgh"]);
   });
 
   it("is followed for accesses, without the facts of the first call", () => {

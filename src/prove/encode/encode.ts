@@ -7,13 +7,13 @@ import { all, and, implies, intVariable, le, type Term, type Variable } from "..
 import { equal, equalLists } from "./compare.js";
 import { Decoder, lift } from "./concrete.js";
 import { locate, refuse } from "./errors.js";
-import { evaluate, evaluateTerm } from "./expressions.js";
+import { evaluateTerm } from "./expressions.js";
 import { initialBranches } from "./initial.js";
 import { arbitraryValue } from "./layout.js";
 import { boundedOverflowsOf } from "./overflows.js";
 import { holds } from "./quantifiers.js";
 import { refines } from "./refinement.js";
-import { bind, isFaultless, isolateCondition, joinedFaults, newScope, type Scope } from "./scope.js";
+import { bind, isFaultless, isolateCondition, newScope, type Scope } from "./scope.js";
 import { Spec } from "./spec.js";
 import { assignmentOf, freshState, withinRoom } from "./states.js";
 import { stepsFrom } from "./steps.js";
@@ -43,8 +43,6 @@ class EncodedModel implements System {
   readonly constants: ReadonlyMap<string, Variable>;
   readonly usesRoom: boolean;
   readonly assumptions: Term;
-  readonly declaredAssumptions: Term;
-  readonly boundConditions: readonly Term[];
   readonly #universe: Universe;
   readonly #specs = new WeakMap<Model, Spec>();
   readonly #assumptionFaults: readonly SymbolicFault[];
@@ -76,13 +74,13 @@ class EncodedModel implements System {
       ),
     );
     this.#assumptionFaults = assumed.flatMap(({ faults }) => faults);
-    this.declaredAssumptions = all([
+    const declaredAssumptions = all([
       ...order.sorted(symbolic).map(({ name, type }) => universe.fits(universe.bound(name), type)),
       ...assumed.map(({ result, faults }) => implies(isFaultless(faults), result)),
     ]);
     const conditions = order.sorted(model.proof?.conditions ?? []);
-    this.boundConditions = conditions.map(({ low, high }) => le(universe.bound(low), universe.bound(high)));
-    this.assumptions = and(this.declaredAssumptions, ...this.boundConditions);
+    const boundConditions = conditions.map(({ low, high }) => le(universe.bound(low), universe.bound(high)));
+    this.assumptions = and(declaredAssumptions, ...boundConditions);
   }
 
   get hasUnlistedLoop(): boolean {
@@ -143,11 +141,6 @@ class EncodedModel implements System {
         return faults;
       },
     };
-  }
-
-  evaluate(expr: Expr, state: SymbolicState, surroundings?: Surroundings) {
-    const scope = this.#scopeOf(state, surroundings);
-    return { value: evaluate(expr, scope), faults: joinedFaults(scope.faults) };
   }
 
   freshValue(type: Type) {

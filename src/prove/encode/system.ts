@@ -125,11 +125,10 @@ export interface System {
   readonly hasUnlistedLoop: boolean;
   /** The variables for the constants of `--every`, by name. */
   readonly constants: ReadonlyMap<string, Variable>;
-  /** The `assume`s, and the types of those constants. Errors in constants are faults of `initial`. */
-  readonly declaredAssumptions: Term;
-  /** One for each of `Model.proof.conditions`, in any order. */
-  readonly boundConditions: readonly Term[];
-  /** The declared assumptions and the bound conditions. */
+  /**
+   * The `assume`s, the types of those constants, and `Model.proof.conditions`. Errors in constants are faults of
+   * `initial`.
+   */
   readonly assumptions: Term;
   /** Makes an arbitrary state. `name` is part of the names of its unknowns. */
   freshState(name: string): FreshState;
@@ -147,11 +146,6 @@ export interface System {
    */
   claim(index: number, state: SymbolicState, next?: SymbolicState): Condition;
   condition(expr: Expr, state: SymbolicState, surroundings?: Surroundings): Condition;
-  evaluate(
-    expr: Expr,
-    state: SymbolicState,
-    surroundings?: Surroundings,
-  ): { readonly value: SymbolicValue; readonly faults: readonly SymbolicFault[] };
   /** Makes an arbitrary value, and the condition that it belongs to the type. */
   freshValue(type: Type): {
     readonly value: SymbolicValue;

@@ -16,7 +16,7 @@ import { type Bound, cheapest, distinct, isNumber, type Term } from "./term.js";
 import { faultTerms, quorumTerms, type Threshold, thresholdsOf } from "./thresholds.js";
 import { writtenExpressions, writtenTerms } from "./written.js";
 
-export type { Atom, Binder, Scope, Vocabulary } from "./atom.js";
+export type { Atom, Scope, Vocabulary } from "./atom.js";
 
 /*
  * Makes the atoms of which lemmas consist. Each scope gets terms from the types of the variables and from the text of

@@ -22,8 +22,6 @@ export interface LoweredCode {
   readonly cells: readonly Cell[];
   /** By variable. */
   readonly places: readonly Place[];
-  /** Holds `Identity.dropped`. */
-  readonly dropped: Cell;
   readonly program: Program;
   readonly layout: Layout;
   /** The number of expressions in each action. */
@@ -49,7 +47,7 @@ export function lowerCode(
   maxNodes: number,
   met: readonly number[] = [],
 ): LoweredCode {
-  const { machine, cells, places, dropped } = spec;
+  const { machine, cells, places } = spec;
   const writer = new Writer(span, maxNodes);
   const predicate = (terms: readonly Term[], isChanging = false): Expr => {
     const unrolled = spec.predicate(terms, isChanging);
@@ -115,7 +113,6 @@ export function lowerCode(
     machine,
     cells,
     places,
-    dropped,
     program,
     layout: layoutOf(program),
     sizes,

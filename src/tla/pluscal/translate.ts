@@ -16,7 +16,6 @@ import { allStatements, type Program, type Routine, Unreadable } from "./tree.js
 import { KEYWORD } from "./words.js";
 import { type Origin, Writer } from "./writer.js";
 
-export type { Origin };
 export type TranslateOptions = PlusCalOptions;
 
 const LINE_WIDTH = 78;

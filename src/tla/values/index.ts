@@ -48,7 +48,6 @@ export { FALSE, MAX_SET_SIZE, TRUE, UNSET, type Value } from "./nodes.js";
 export { clashes, compare, equal } from "./order.js";
 export { Permutation, permute, symmetryGroup } from "./permute.js";
 export {
-  describe,
   expected,
   fromBoolean,
   fromInteger,
@@ -67,5 +66,5 @@ export {
 } from "./scalars.js";
 export { contains, difference, intersection, isSubset, union, unionAll } from "./set-operations.js";
 export { elementAt, elementsOf, indexIn, setOf, sizeOf, sortedSetOf } from "./sets.js";
-export { brief, isRecord, show } from "./show.js";
+export { brief, show } from "./show.js";
 export { ValueError } from "./value-error.js";

@@ -24,7 +24,7 @@ import {
   type Value,
 } from "./value.js";
 
-export { isSparse, MAX_DENSE_KEYS, sizeOf };
+export { isSparse, sizeOf };
 
 /*
  * Enumerates the values of a finite type in canonical order without holding all of them. A quantifier over a type of

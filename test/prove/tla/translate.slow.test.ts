@@ -114,15 +114,15 @@ describe("a translation", () => {
   });
 
   test.each([
-    ["N \\in Nat", "TRUE", 0, true],
-    ["N \\in Nat \\ {0}", "TRUE", 1, true],
-    ["{N} \\subseteq Nat", "TRUE", 0, true],
-    ["N > -3", "TRUE", -2, true],
-    ["N \\in Int", "TRUE", 1, false],
-    ["N \\in Nat", "[k \\in 1..N |-> {}] # x", 1, false],
-  ])("under %s and with the claim %s starts at %i", (assumption, claim, least, isLeastAssumed) => {
+    ["N \\in Nat", "TRUE", 0],
+    ["N \\in Nat \\ {0}", "TRUE", 1],
+    ["{N} \\subseteq Nat", "TRUE", 0],
+    ["N > -3", "TRUE", -2],
+    ["N \\in Int", "TRUE", 1],
+    ["N \\in Nat", "[k \\in 1..N |-> {}] # x", 1],
+  ])("under %s and with the claim %s starts at %i", (assumption, claim, least) => {
     const { constants } = translated(claiming(claim, `ASSUME ${assumption}`), ["N"]).translation;
-    expect(constants).toMatchObject([{ name: "N", least, isLeastAssumed }]);
+    expect(constants).toMatchObject([{ name: "N", least }]);
   });
 
   test.each([2, 300])("takes no model value for what lies outside the domain 1..%i", async (size) => {

@@ -56,7 +56,6 @@ export function settleLeastValues(constants: Constants, assumptions: readonly Te
   // One bound can follow from another.
   for (const term of [...assumptions, ...assumptions]) attempt(() => raiseLeast(constants, term));
   for (const each of constants.integers.values()) {
-    each.assumed = each.least;
     if (each.least === -Infinity) each.least = Math.min(1, each.sample);
   }
 }

@@ -30,8 +30,6 @@ const SAMPLE_CUT = 3;
 export interface SymbolicInteger extends Unknown {
   readonly name: string;
   readonly sample: number;
-  /** The least value that the `ASSUME`s allow is at least this. */
-  assumed: number;
 }
 
 /** Without an inclusion, the configuration shows the sort, and the verdict states that as a condition. */
@@ -145,8 +143,7 @@ export class Constants implements Globals {
     const largest = Math.max(1, ...[...this.numberSets.values()].flatMap(({ sample }) => sample));
     const constants = [
       ...[...this.integers.values()].map(
-        ({ name, id, sample, least, assumed }) =>
-          ({ kind: "integer", name, id, sample, least, isLeastAssumed: least === assumed }) as const,
+        ({ name, id, sample, least }) => ({ kind: "integer", name, id, sample, least }) as const,
       ),
       ...this.sorts.flatMap(({ name, size: id, elements }) =>
         id ? [{ kind: "size", name, id, sample: elements.length } as const] : [],
@@ -298,7 +295,6 @@ export class Constants implements Globals {
       id: draft.global("c", name),
       sample,
       least: -Infinity,
-      assumed: -Infinity,
       mayStartAtOne: sample > 0,
     };
     this.integers.set(declaration, integer);

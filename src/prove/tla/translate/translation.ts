@@ -81,8 +81,6 @@ export type SymbolicConstant = { readonly name: string; readonly id: string } & 
       readonly sample: number;
       /** The proof covers no smaller value. */
       readonly least: number;
-      /** False if the `ASSUME`s may allow a smaller one. */
-      readonly isLeastAssumed: boolean;
     }
   /** The size of the `Sort` with this name, from 1. */
   | { readonly kind: "size"; readonly sample: number }

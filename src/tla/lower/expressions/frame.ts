@@ -10,10 +10,10 @@ import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf, primed } from "../../evaluate/unfold.js";
 import { UNSET } from "../../values/index.js";
 import { ALWAYS, type Guarded, NEVER, type Node } from "../terms/index.js";
-import { forced, isLazy, membersOf, truthOf } from "../values/access.js";
+import { forced, isLazy, truthOf } from "../values/access.js";
 import { equal } from "../values/equality.js";
 import type { Attempt, Run } from "../values/run.js";
-import { type Members, NOTHING, type Symbolic } from "../values/symbolic.js";
+import { NOTHING, type Symbolic } from "../values/symbolic.js";
 import { scopesOf } from "./binders.js";
 import { Keys, type SymbolicCell } from "./keys.js";
 import { computed } from "./operators.js";
@@ -99,10 +99,6 @@ export class Frame {
 
   truth(term: Term): Node {
     return truthOf(this.run, this.unforced(term));
-  }
-
-  members(term: Term): Members {
-    return membersOf(this.run, this.unforced(term));
   }
 
   /** Returns the scopes of a body, the first binder fastest. Making one can fail. */

@@ -18,8 +18,6 @@ export function isCall(expr: Expr): expr is Call {
 export interface Component {
   /** Indices into `Model.definitions`. */
   readonly members: readonly number[];
-  /** The parameters of the members and the names that their bodies bind. A recursive call binds them again. */
-  readonly bindings: readonly Binding[];
   /** The members, and all definitions that they call directly or indirectly. */
   readonly reached: readonly number[];
 }
@@ -59,7 +57,7 @@ function buildCallGraph(definitions: readonly Definition[]): CallGraph {
     // Iteration over a set includes the elements added meanwhile.
     const reached = new Set(members);
     for (const index of reached) for (const callee of callees[index] ?? []) reached.add(callee);
-    return { members, bindings: at(members).flatMap(bindingsIn), reached: [...reached] };
+    return { members, reached: [...reached] };
   });
   const belowRecursion = new Set<Expr>();
   for (const { body } of at(new Set(components.flatMap(({ reached }) => reached))))
