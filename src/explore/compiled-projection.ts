@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { CompiledSearch } from "../check/compiled-search.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
@@ -88,9 +89,7 @@ export async function projectCompiled(
   const examples = new Map<string, TraceStep>();
   const exampleOf = ({ from, branch, transition, actor }: ViewChange): TraceStep => {
     const key = `${transition} ${actor}`;
-    const known = examples.get(key) ?? engine.describeStep(present(search.path(from).at(-1)).state, branch);
-    examples.set(key, known);
-    return known;
+    return cached(examples, key, () => engine.describeStep(present(search.path(from).at(-1)).state, branch));
   };
   for (const change of steps.values()) {
     const [from, to] = [nodeOf.get(change.before), nodeOf.get(change.after)];

@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { ClaimKind } from "../base/claims.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
@@ -350,9 +351,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   }
 
   #stateOf(state: StepperState): S {
-    const known = this.#states.get(state) ?? this.#engine.stateOf(state.values);
-    this.#states.set(state, known);
-    return known;
+    return cached(this.#states, state, () => this.#engine.stateOf(state.values));
   }
 
   #describePath(path: Path<S>): { readonly start: StepperState; readonly steps: readonly StepperStep[] } {

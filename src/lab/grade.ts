@@ -259,9 +259,7 @@ class Grading {
 const solutions = new WeakMap<Lab, Compiler>();
 
 function solutionOf(lab: Lab): Compiler {
-  const compiler = solutions.get(lab) ?? createTreeCompiler(lab.spec, lab.source, lab.read);
-  solutions.set(lab, compiler);
-  return compiler;
+  return cached(solutions, lab, () => createTreeCompiler(lab.spec, lab.source, lab.read));
 }
 
 function invalid(diagnostics: readonly Diagnostic[]): Verdict {

@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { Formula, Formulas, Literal } from "../engine/ltl.js";
 
 /*
@@ -55,9 +56,7 @@ export function automatonOf(formula: Formula, formulas: Formulas, maxEffort = Nu
   const numbersOf = (obligations: readonly Formula[]): number[] =>
     coverOf(obligations, formulas, spend).map((branch) => {
       const key = keyOf(branch);
-      const number = known.get(key) ?? alternatives.push(branch) - 1;
-      known.set(key, number);
-      return number;
+      return cached(known, key, () => alternatives.push(branch) - 1);
     });
   const covers = new Map<string, readonly number[]>();
   const initial = numbersOf([formula]);
@@ -65,8 +64,7 @@ export function automatonOf(formula: Formula, formulas: Formulas, maxEffort = Nu
   for (let at = 0; at < alternatives.length; at++) {
     const branch = alternatives[at];
     if (branch === undefined) break;
-    const next = covers.get(branch.next.join()) ?? numbersOf(branch.next);
-    covers.set(branch.next.join(), next);
+    const next = cached(covers, branch.next.join(), () => numbersOf(branch.next));
     const literals = branch.literals.map((each) => literalOf(each, formulas));
     nodes.push({
       states: literals.filter(({ about }) => about === "state"),

@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { Formula, Formulas } from "../engine/ltl.js";
 import { isOfStates } from "./persistence.js";
 
@@ -70,9 +71,7 @@ function beginOrbit(formula: Formula, atoms: readonly number[], permuteAtom: Act
   const numbers = new Map([[atoms.join(), 0]]);
   const permuteInstance = memoize((instance, permutation) => {
     const images = (instances[instance] ?? []).map((atom) => permuteAtom(atom, permutation));
-    const number = numbers.get(images.join()) ?? instances.push(images) - 1;
-    numbers.set(images.join(), number);
-    return number;
+    return cached(numbers, images.join(), () => instances.push(images) - 1);
   });
   return { formula, atoms, instances, permuteInstance };
 }

@@ -89,8 +89,7 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
       const { line, column } = changed.position(mutant.focus.start);
       const code = truncate(sanitize(changed.line(line).trim()), MAX_CODE);
       const place = `${sanitize(changed.name)}:${line}`;
-      const block = lines.get(place) ?? [`${style.place(place)}: ${code}`];
-      lines.set(place, block);
+      const block = cached(lines, place, () => [`${style.place(place)}: ${code}`]);
       block.push(
         `  ${style.faint(`column ${column}:`)} ${style.strong(sanitize(mutant.description))} (${sanitize(note)})`,
       );

@@ -1,3 +1,4 @@
+import { cached } from "../cached.js";
 import { CallError, exceedsMemory, FILE_NOT_FOUND } from "../call-error.js";
 import type { Span } from "../source.js";
 import { resolvePath } from "./paths.js";
@@ -60,9 +61,7 @@ export function importGraph<R extends Reference>(
   const fileAt = (path: string, content: () => Pick<GraphFile, "text" | "problem">) => {
     const name = resolvePath(root.name, path);
     const key = files?.identify?.(path) ?? name;
-    const file = found.get(key) ?? { key, path, name, ...content(), edges: [] };
-    found.set(key, file);
-    return file;
+    return cached(found, key, () => ({ key, path, name, ...content(), edges: [] }));
   };
   const found = new Map<string, GraphFile<R> & { readonly edges: Edge<R>[] }>();
   const rootPath = resolvePath("", root.path ?? root.name.replace(/^.*[/\\]/s, ""));

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
 import { isOverlapping, isWithin } from "../../report/steps/places.js";
 import { formatDatum } from "../../report/values.js";
@@ -189,11 +190,9 @@ class VariableUses {
 
   #record(use: Use): void {
     const { kind, variable, key } = use.access;
-    const parts = this.#last.get(variable) ?? new Map<string | undefined, LastUses>();
-    this.#last.set(variable, parts);
+    const parts = cached(this.#last, variable, () => new Map<string | undefined, LastUses>());
     if (kind === "write" && key === undefined) parts.clear();
-    const last: LastUses = parts.get(key) ?? { write: undefined, reads: new Map(), messages: [] };
-    parts.set(key, last);
+    const last = cached(parts, key, (): LastUses => ({ write: undefined, reads: new Map(), messages: [] }));
     if (kind === "read") last.reads.set(use.column, use);
     else if (kind === "message") last.messages.push(use);
     else {

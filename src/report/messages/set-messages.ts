@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { type End, hasWord, isNameOfData, type WordGroup } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
@@ -270,15 +271,13 @@ class StepReader {
     if (step.kind !== "action" || this.#participantsIn(step).length > 0) return false;
     // A receiver that ignores a stale message has read its own state.
     if (step.actor !== undefined || (step.variables?.length ?? 0) > 1) return false;
-    const isIdle =
-      this.#isIdle.get(step.name) ??
+    return cached(this.#isIdle, step.name, () =>
       this.#moves.every(
         (move, at) =>
           move.step.name !== step.name ||
           (this.#changesNothingElse(move) && !this.#changes[at]?.some(({ count }) => count > 0)),
-      );
-    this.#isIdle.set(step.name, isIdle);
-    return isIdle;
+      ),
+    );
   }
 
   #changesNothingElse({ before, after }: Move): boolean {

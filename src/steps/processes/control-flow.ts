@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { labelNeverReached, statementNeverReached } from "../errors/warnings.js";
 import type { Control, Routine } from "../names/symbols.js";
@@ -182,19 +183,13 @@ export function controlFlowOf(process: Routine["declaration"], control: Control)
   followSteps<string>(process, control, {
     start: (label) => label,
     transfer: (label, statement) => {
-      entryOf(statements, label).add(statement);
+      cached(statements, label, () => new Set()).add(statement);
       return label;
     },
-    arrive: (label, end) => entryOf(next, label).add(end),
+    arrive: (label, end) => cached(next, label, () => new Set()).add(end),
     key: (label) => label,
   });
   return { next, statements };
-}
-
-function entryOf<T>(map: Map<string, Set<T>>, key: string): Set<T> {
-  const found = map.get(key) ?? new Set<T>();
-  map.set(key, found);
-  return found;
 }
 
 function reachableLabels(flow: ControlFlow): ReadonlySet<string> {

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import { armNeverTaken, notHandled } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
@@ -84,9 +85,7 @@ function findUncovered(t: Inference, rows: readonly Row[], types: readonly Type[
 /** Returns the rows that begin with a pattern of the same constructor. */
 function groupOf(pattern: ast.Pattern, groups: Map<string, Row[]>): Row[] {
   const name = constructorName(pattern);
-  const group = groups.get(name) ?? [];
-  groups.set(name, group);
-  return group;
+  return cached(groups, name, () => []);
 }
 
 /** True if some value matches `row` and none of `rows`. */

@@ -121,9 +121,7 @@ export function splitNext(
     const owner = action.path.length > 1 ? action : named({ ...action, term: withoutExists(action.term) });
     const [{ name }, span] = [owner, wholeSpan(owner, evaluator)];
     const key = `${name} ${span.start}`;
-    const transition = numbers.get(key) ?? transitions.push({ kind: "action", name, span }) - 1;
-    numbers.set(key, transition);
-    return transition;
+    return cached(numbers, key, () => transitions.push({ kind: "action", name, span }) - 1);
   };
   const ofTemplates = new Map<object, { readonly transition: number; readonly isShared: boolean }>();
   const instances = found.map((action, at) => {

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
@@ -56,11 +57,7 @@ export function engineOf(
       positions: (state) => steps.processes.positions(state),
     },
     calls: () => callsOf(machine, steps, (other) => engineOf({ ...model, machine: other }, claims, temporal)),
-    query: (text, kind) => {
-      const query = queries.get(`${kind} ${text}`) ?? compileQuery(machine, text, kind);
-      queries.set(`${kind} ${text}`, query);
-      return query;
-    },
+    query: (text, kind) => cached(queries, `${kind} ${text}`, () => compileQuery(machine, text, kind)),
     explain: (claim, state, isPassed) => explainClaim(machine, claim, state, undefined, isPassed),
     blocked: (state) => steps.blocked(state),
     whyNoInitialState: () => steps.blockedAtStart(),

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { correcting, didYouMean, type Extra, type Hint, suggestionHint } from "../../base/diagnostic.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
@@ -88,8 +89,7 @@ const declared = new WeakMap<readonly ast.Unit[], ReadonlyMap<string, ast.Name>>
 
 function findDeclaration({ units }: Context, text: string): ast.Name | undefined {
   for (const list of units) {
-    const names = declared.get(list) ?? new Map(list.flatMap(namesOf).map((name) => [name.text, name]));
-    declared.set(list, names);
+    const names = cached(declared, list, () => new Map(list.flatMap(namesOf).map((name) => [name.text, name])));
     if (names.has(text)) return names.get(text);
   }
   return undefined;
@@ -118,12 +118,10 @@ function hintFor({ module }: Context, text: string, isInstance: boolean): Hint |
 const exportsOf = new Map<string, ReadonlySet<string>>();
 
 function isDefinedIn(library: string, text: string): boolean {
-  let names = exportsOf.get(library);
-  if (names === undefined) {
+  const names = cached(exportsOf, library, () => {
     const units = parseModules(libraryModule(library) ?? "", 0).modules[0]?.units ?? [];
     const exported = units.filter((unit) => !("isLocal" in unit && unit.isLocal));
-    names = new Set(exported.flatMap(namesOf).map((name) => name.text));
-    exportsOf.set(library, names);
-  }
+    return new Set(exported.flatMap(namesOf).map((name) => name.text));
+  });
   return names.has(text);
 }

@@ -136,9 +136,7 @@ function isActionCall(call: Expr): boolean {
 }
 
 function isAction(body: Expr): boolean {
-  const hasPrime = actionBodies.get(body) ?? [...outsideEnabled(body)].some(isAboutNextState);
-  actionBodies.set(body, hasPrime);
-  return hasPrime;
+  return cached(actionBodies, body, () => [...outsideEnabled(body)].some(isAboutNextState));
 }
 
 function outsideEnabled(root: Expr): ReadonlySet<Expr> {

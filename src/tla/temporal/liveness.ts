@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Formulas } from "../../engine/ltl.js";
 import type { Antecedent, Assumption, Conjunct } from "../../engine/temporal.js";
 import { namedValues, parametersOf } from "../engine/explain/parts.js";
@@ -69,7 +70,5 @@ const ofMachines = new WeakMap<Machine, Liveness>();
 
 /** Translates the temporal formulas of a machine, once. Throws `Refusal` if one cannot be checked. */
 export function livenessOf(machine: Machine): Liveness {
-  const liveness = ofMachines.get(machine) ?? new Liveness(machine);
-  ofMachines.set(machine, liveness);
-  return liveness;
+  return cached(ofMachines, machine, () => new Liveness(machine));
 }

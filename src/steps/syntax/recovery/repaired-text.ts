@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { isOverlapping, type Span } from "../../../base/source.js";
 import grammar from "../grammar.js";
@@ -137,9 +138,7 @@ export class Draft {
    */
   reach(edits: readonly Edit[]): number {
     const key = JSON.stringify(edits);
-    const reach = this.#reached.get(key) ?? this.#reach(edits);
-    this.#reached.set(key, reach);
-    return reach;
+    return cached(this.#reached, key, () => this.#reach(edits));
   }
 
   #reach(edits: readonly Edit[]): number {

@@ -288,9 +288,7 @@ export class StepDescriber {
 
   #nodeOf(instance: number): Node {
     const { evaluator, instances } = this.#machine;
-    const node = this.#nodes.get(instance) ?? new Node(evaluator, present(instances[instance]).term);
-    this.#nodes.set(instance, node);
-    return node;
+    return cached(this.#nodes, instance, () => new Node(evaluator, present(instances[instance]).term));
   }
 
   #whole(): NamedAction {

@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { CallError } from "../../../base/call-error.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr, ExprNode, Name } from "../../core.js";
@@ -110,9 +111,7 @@ export class Node {
   }
 
   #kept(key: Expr | string, term: Term): Node {
-    const node = this.#parts.get(key) ?? new Node(this.evaluator, term);
-    this.#parts.set(key, node);
-    return node;
+    return cached(this.#parts, key, () => new Node(this.evaluator, term));
   }
 }
 

@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
@@ -148,13 +149,10 @@ interface Comparisons {
 const comparisons = new WeakMap<Node, Comparisons>();
 
 function comparisonsOf(test: Node): Comparisons {
-  let known = comparisons.get(test);
-  if (known === undefined) {
+  return cached(comparisons, test, () => {
     const [plain, negated] = [rangesOf(test, false), rangesOf(test, true)];
-    known = negated.size < plain.size ? negated : plain;
-    comparisons.set(test, known);
-  }
-  return known;
+    return negated.size < plain.size ? negated : plain;
+  });
 }
 
 function rangesOf({ first: subject, mask }: Node, isNegated: boolean): Comparisons {
