@@ -1,5 +1,6 @@
 import { causeOf } from "../base/cause.js";
 import { present } from "../base/present.js";
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Datum } from "../engine/datum.js";
 import { briefText, keyText } from "../engine/datum-text.js";
 import { EvaluationFault, type Fault, type FaultKind } from "../engine/transition-system.js";
@@ -126,12 +127,9 @@ function describeFailure(lab: Lab, model: Model, { fault, statement, frame }: Fa
 }
 
 function valueText(expr: Expr, frame: Frame): string | undefined {
-  try {
-    return withinWork(PART_WORK, () => briefText(toDatum(evaluate(expr, frame.copy())), MAX_VALUE_LENGTH));
-  } catch (error) {
-    if (error instanceof EvaluationFault || error instanceof UnboundName) return undefined;
-    throw error;
-  }
+  return unlessThrown([EvaluationFault, UnboundName], () =>
+    withinWork(PART_WORK, () => briefText(toDatum(evaluate(expr, frame.copy())), MAX_VALUE_LENGTH)),
+  );
 }
 
 /** Of a function, lists only the entries that the test has changed. */

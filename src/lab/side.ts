@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Trace, TraceState } from "../engine/result.js";
@@ -104,12 +105,10 @@ export class Side {
   }
 
   #anyState(other: Side, values: readonly Datum[]): PathState<State> | undefined {
-    try {
-      return { state: this.engine.stateOf(this.valuesFrom(other, values)), branch: 0 };
-    } catch (error) {
-      if (error instanceof RangeError) return undefined;
-      throw error;
-    }
+    return unlessThrown([RangeError], () => ({
+      state: this.engine.stateOf(this.valuesFrom(other, values)),
+      branch: 0,
+    }));
   }
 }
 

@@ -1,3 +1,4 @@
+import { attempt } from "../../node/attempt.js";
 import { readJson } from "../../search/cluster/files.js";
 import { type Store, StoreError } from "../../search/cluster/store.js";
 import { RUN_FILE } from "./run-files.js";
@@ -48,10 +49,5 @@ async function isIntact(store: Store, name: string): Promise<boolean> {
 }
 
 function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return attempt(() => JSON.parse(text)) !== undefined;
 }

@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Explanation, Trace, TraceVariable } from "../../engine/result.js";
@@ -88,12 +89,7 @@ export function findCauses(
 
 /** A mixture of two states can be no state at all, or one in which the claim has an error. */
 export function attempt<T>(evaluate: () => T): T | undefined {
-  try {
-    return evaluate();
-  } catch (error) {
-    if (error instanceof RangeError || error instanceof EvaluationFault) return undefined;
-    throw error;
-  }
+  return unlessThrown([RangeError, EvaluationFault], evaluate);
 }
 
 /** Returns the cells of all variables, the most recently changed first. */

@@ -5,6 +5,7 @@
  */
 
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Unknown } from "../encode/system.js";
 import { countOf } from "../terms/count.js";
 import type { FunctionSymbol, Term, TermNode, Variable } from "../terms/term.js";
@@ -146,12 +147,7 @@ class Uncountable extends Error {}
  * rewritten.
  */
 export function withDefinitions(formula: Term, definitions: ReadonlyMap<Unknown, Definition>): Term | undefined {
-  try {
-    return rewrite(formula, definitions);
-  } catch (error) {
-    if (error instanceof Uncountable) return undefined;
-    throw error;
-  }
+  return unlessThrown([Uncountable], () => rewrite(formula, definitions));
 }
 
 function rewrite(formula: Term, definitions: ReadonlyMap<Unknown, Definition>): Term {

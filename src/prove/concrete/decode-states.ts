@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import type { SymbolicState, System } from "../encode/system.js";
 import type { Solution } from "../solver/session.js";
@@ -11,10 +12,5 @@ export function decodeStates(
   integers: readonly number[],
 ): State[] | undefined {
   const valuation = { evaluate: (term: Term) => solution.value(term), integers };
-  try {
-    return states.map((state) => new State(system.decodeState(state, valuation)));
-  } catch (error) {
-    if (error instanceof RangeError) return undefined;
-    throw error;
-  }
+  return unlessThrown([RangeError], () => states.map((state) => new State(system.decodeState(state, valuation))));
 }

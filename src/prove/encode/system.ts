@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source, Span } from "../../base/source.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { FaultKind } from "../../engine/transition-system.js";
 import type { Expr, Model, Type } from "../../typed/ir/ir.js";
 import type { Value } from "../../typed/values/value.js";
@@ -165,10 +166,5 @@ export interface System {
 }
 
 export function unlessRefused<Result>(run: () => Result): Result | undefined {
-  try {
-    return run();
-  } catch (error) {
-    if (error instanceof Unencodable) return undefined;
-    throw error;
-  }
+  return unlessThrown([Unencodable], run);
 }

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { compileConditions } from "../../steps/compile-queries.js";
 import type { Model } from "../../steps/model.js";
 import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-program.js";
@@ -132,15 +133,12 @@ export class ConjectureEncoder {
       if ("operator" in unknown) return branches === undefined ? [] : [solution.value(unknown)];
       return solution.entries(unknown).flatMap(({ keys }) => keys);
     });
-    try {
-      return system.decodeState(branches?.next ?? before, {
+    return unlessThrown([RangeError], () =>
+      system.decodeState(branches?.next ?? before, {
         evaluate: (term) => solution.value(term),
         integers: [...new Set(integers)].filter((value) => typeof value !== "boolean"),
-      });
-    } catch (error) {
-      if (error instanceof RangeError) return undefined;
-      throw error;
-    }
+      }),
+    );
   }
 
   /**

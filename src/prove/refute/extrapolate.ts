@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Engine } from "../../engine/engine.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 
@@ -20,12 +21,7 @@ export function extrapolate(
   return near.flatMap((rounds) => {
     const numbers = lines.map(({ start, slope }) => start + rounds * slope);
     const values = JSON.parse(first.shape, (_, part) => (typeof part === "number" ? numbers.shift() : part));
-    try {
-      return [engine.stateOf(values)];
-    } catch (error) {
-      if (error instanceof RangeError) return [];
-      throw error;
-    }
+    return unlessThrown([RangeError], () => [engine.stateOf(values)]) ?? [];
   });
 }
 

@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { type Property, type TemporalSemantics, TooManyCases } from "../../../engine/temporal.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import { first, uniform } from "../../../search/walk/policies.js";
@@ -44,12 +45,9 @@ export class FairWalks {
   search(paths: readonly (readonly State[])[], deadline: Deadline): ProofVerdict | undefined {
     if (paths.length === 0) return undefined;
     const nodes = (SECOND * (deadline.secondsLeft + SPARE_SECONDS)) / PRICES.interpretedNode;
-    try {
-      return withinWork(nodes, () => this.#searchInBatches(paths, deadline));
-    } catch (error) {
-      if (error instanceof TooManyCases || error instanceof EvaluationFault) return undefined;
-      throw error;
-    }
+    return unlessThrown([TooManyCases, EvaluationFault], () =>
+      withinWork(nodes, () => this.#searchInBatches(paths, deadline)),
+    );
   }
 
   #searchInBatches(paths: readonly (readonly State[])[], deadline: Deadline): ProofVerdict | undefined {

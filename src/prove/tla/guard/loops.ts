@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../../tla/core.js";
 import type { Enumerator } from "../../../tla/evaluate/walks/enumerators.js";
@@ -25,12 +26,7 @@ const NODES_PER_VISIT = 2;
 
 /** Returns undefined after an error of the spec. */
 export function attempt<T>(run: () => T): T | undefined {
-  try {
-    return run();
-  } catch (error) {
-    if (error instanceof values.ValueError || error instanceof EvaluationFault) return undefined;
-    throw error;
-  }
+  return unlessThrown([values.ValueError, EvaluationFault], run);
 }
 
 /** Runs the loops of the evaluator with counted work. They list `Nat` and `Int` up to a cut. Membership has none. */

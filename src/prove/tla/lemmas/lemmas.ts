@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Spec, SpecInput } from "../../../tla/core.js";
 import { conjunctsOf } from "../../find/format-invariant.js";
 import { type NominalParts, Problem, type VocabularyLimits } from "../../problem.js";
@@ -27,14 +28,9 @@ export function tlaFormulas(formulas: readonly string[], spec: Spec, translation
   const defined = textsOf(spec.input).match(/\b\w+(?=\s*(?:\([^()]*\)\s*)?==\s*INSTANCE)/g) ?? [];
   const taken = new Set([...spec.names.keys(), ...defined]);
   return formulas.map((_, at) => {
-    try {
-      return new Printer(model, values, taken).lemma(
-        present(model.claims.find(({ name }) => name === stem + at)?.predicate),
-      );
-    } catch (error) {
-      if (error instanceof Unprintable) return undefined;
-      throw error;
-    }
+    return unlessThrown([Unprintable], () =>
+      new Printer(model, values, taken).lemma(present(model.claims.find(({ name }) => name === stem + at)?.predicate)),
+    );
   });
 }
 

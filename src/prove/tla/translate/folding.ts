@@ -1,6 +1,7 @@
 import { cached } from "../../../base/cached.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Datum } from "../../../engine/datum.js";
-import { catchFault } from "../../../engine/transition-system.js";
+import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr, Name } from "../../../tla/core.js";
 import { Machine } from "../../../tla/engine/machine.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
@@ -34,15 +35,9 @@ export class Folder {
       (body, instance): Expr => ({ kind: "instance", instance, body, span }),
       term.expr,
     );
-    try {
-      return catchFault(
-        () => this.#valueOf(toDatum(heap, evaluator.value(evaluator.term(expr))())),
-        () => undefined,
-      );
-    } catch (error) {
-      if (error instanceof ValueError) return undefined;
-      throw error;
-    }
+    return unlessThrown([EvaluationFault, ValueError], () =>
+      this.#valueOf(toDatum(heap, evaluator.value(evaluator.term(expr))())),
+    );
   }
 
   /** False if the term depends on a state, a bound name, a symbolic constant, or a choice that TLA+ leaves open. */

@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Block, Expr, NamedBranch, Statement, Template } from "../../ir/ir.js";
 import { blocksOf, hasPart } from "../../ir/visit.js";
@@ -97,12 +98,7 @@ function constantValueOf(expr: Expr, step: Frame): Value | undefined {
 }
 
 function tryEvaluate(expr: Expr, frame: Frame): Value | undefined {
-  try {
-    return evaluate(expr, frame);
-  } catch (error) {
-    if (error instanceof EvaluationFault || error instanceof UnboundName) return undefined;
-    throw error;
-  }
+  return unlessThrown([EvaluationFault, UnboundName], () => evaluate(expr, frame));
 }
 
 function isEmpty(value: Value): boolean {

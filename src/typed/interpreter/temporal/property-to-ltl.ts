@@ -1,6 +1,7 @@
 import { Map as ImmutableMap } from "immutable";
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { type Formula, Formulas } from "../../../engine/ltl.js";
 import {
   type Antecedent,
@@ -40,12 +41,7 @@ export function propertyOf(predicate: Expr, program: Program): Property<State> {
 }
 
 export function finestPropertyOf(predicate: Expr, program: Program): Property<State> | undefined {
-  try {
-    return new PropertyTranslator(program, true).property(predicate);
-  } catch (error) {
-    if (error instanceof TooManyCases || error instanceof EvaluationFault) return undefined;
-    throw error;
-  }
+  return unlessThrown([TooManyCases, EvaluationFault], () => new PropertyTranslator(program, true).property(predicate));
 }
 
 class PropertyTranslator {
