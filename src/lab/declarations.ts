@@ -1,3 +1,4 @@
+import { closureOf } from "../base/closure.js";
 import { isOverlapping, type Source, type Span } from "../base/source.js";
 import type { AnySymbol, ResolvedSpec } from "../steps/names/symbols.js";
 import type { Declaration, Name } from "../steps/syntax/ast.js";
@@ -70,16 +71,9 @@ export function declarationOf({ symbol }: Use): Declaration {
   return symbol.kind === "variant" ? symbol.type : symbol.declaration;
 }
 
-/** Returns the declarations that can be reached from `roots`, with these. */
-export function reachedFrom(roots: Iterable<Declaration>, next: (d: Declaration) => Iterable<Declaration>) {
-  const reached = new Set(roots);
-  for (const d of reached) for (const each of next(d)) reached.add(each);
-  return reached;
-}
-
 /** Returns the declarations of a lab, without hidden narration and the hidden helpers that only its solution uses. */
 export function keptDeclarations({ spec, hidden, exercises, resolved, tests }: Lab): ReadonlySet<Declaration> {
-  return reachedFrom(
+  return closureOf(
     [...spec.declarations.filter((d) => !(hidden.includes(d) && (isHelper(d) || d.kind === "narration"))), ...tests],
     (d) => (exercises.some(({ declaration }) => declaration === d) ? [] : usesIn(d, resolved).map(declarationOf)),
   );

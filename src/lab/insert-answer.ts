@@ -1,3 +1,4 @@
+import { closureOf } from "../base/closure.js";
 import { type Diagnostic, inExcerpt, isError } from "../base/diagnostic.js";
 import { isInside, isOverlapping, Source, type Span } from "../base/source.js";
 import { type Compilation, type Compiler, createTreeCompiler } from "../steps/compile.js";
@@ -19,7 +20,6 @@ import {
   keptDeclarations,
   namesOf,
   type Replacement,
-  reachedFrom,
   replaceSpans,
   solutionNarration,
   usesIn,
@@ -180,7 +180,7 @@ function forbiddenUses(lab: Lab, resolved: ResolvedSpec, isWritten: (d: Declarat
   return lab.exercises.flatMap(({ name, uses }) => {
     if (uses === undefined) return [];
     const roots = resolved.spec.declarations.filter((d) => answerNamesOf(d)[0]?.text === name.text);
-    const reached = reachedFrom(roots, (d) => usesIn(d, resolved).map(declarationOf).filter(isFollowed));
+    const reached = closureOf(roots, (d) => usesIn(d, resolved).map(declarationOf).filter(isFollowed));
     const forbidden = [...reached]
       .flatMap((d) => usesIn(d, resolved))
       .filter((use) => !uses.includes(use.symbol.name))

@@ -1,3 +1,4 @@
+import { closureOf } from "../base/closure.js";
 import { type Diagnostic, inExcerpt } from "../base/diagnostic.js";
 import { Source, type Span } from "../base/source.js";
 import type { Declaration, Parameter } from "../steps/syntax/ast.js";
@@ -5,16 +6,7 @@ import { importedMacros, macrosIn } from "../steps/syntax/grammar.js";
 import { parse } from "../steps/syntax/parse.js";
 import { scan } from "../steps/syntax/tokens.js";
 import { changedCalls, changedExits } from "./builtin-calls.js";
-import {
-  answerNamesOf,
-  asksForProof,
-  headingOf,
-  isHelper,
-  isInvariant,
-  namesOf,
-  reachedFrom,
-  wordsIn,
-} from "./declarations.js";
+import { answerNamesOf, asksForProof, headingOf, isHelper, isInvariant, namesOf, wordsIn } from "./declarations.js";
 import * as errors from "./errors.js";
 import { importedNames } from "./hidden-imports.js";
 import type { Answerable, Exercise, Lab } from "./lab.js";
@@ -70,7 +62,7 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   });
   const written = lab.exercises.flatMap(({ name }) => named(name.text));
   const lemmas = asksForProof(lab) ? [...own].filter(isInvariant) : [];
-  const reached = reachedFrom([...written, ...lemmas], ({ span }) => {
+  const reached = closureOf([...written, ...lemmas], ({ span }) => {
     const words = new Set(wordsIn(source, span));
     return [...own].filter((d) => isHelper(d) && namesOf(d).some(({ text }) => words.has(text)));
   });

@@ -1,3 +1,4 @@
+import { closureOf } from "../../base/closure.js";
 import type { Deadline } from "../deadline.js";
 import type { Answer, Session } from "../solver/session.js";
 import { and, not, some, type Term } from "../terms/term.js";
@@ -58,9 +59,7 @@ export class ProofGraph {
   }
 
   closureOf(roots: readonly Conjecture[]): Conjecture[] {
-    const closure = new Set(roots);
-    for (const member of closure) for (const needed of this.#supports.get(member) ?? []) closure.add(needed);
-    return [...closure];
+    return [...closureOf(roots, (member) => this.#supports.get(member))];
   }
 
   /** Plain Houdini: removes conjectures until the rest is inductive. At the deadline, only the proved ones stay. */

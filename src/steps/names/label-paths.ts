@@ -1,3 +1,4 @@
+import { closureOf } from "../../base/closure.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { labelBeforeCall, unknownPath } from "../errors/calls.js";
 import type * as ast from "../syntax/ast.js";
@@ -30,10 +31,7 @@ export interface PathEnd<Node> {
 
 /** Returns the nodes with all that they call, directly or not. */
 export function withCallees<Node>(nodes: Iterable<Node>, graph: CallGraph<Node>): readonly Node[] {
-  const all = new Set(nodes);
-  // Iteration over a set includes the elements added meanwhile.
-  for (const node of all) for (const call of graph.routineOf(node).calls) all.add(graph.calleeOf(node, call));
-  return [...all];
+  return [...closureOf(nodes, (node) => graph.routineOf(node).calls.map((call) => graph.calleeOf(node, call)))];
 }
 
 export function proceduresBelow(routine: Routine): readonly ProcedureSymbol[] {

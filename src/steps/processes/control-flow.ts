@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { closureOf } from "../../base/closure.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { labelNeverReached, statementNeverReached } from "../errors/warnings.js";
 import type { Control, Routine } from "../names/symbols.js";
@@ -193,10 +194,7 @@ export function controlFlowOf(process: Routine["declaration"], control: Control)
 }
 
 function reachableLabels(flow: ControlFlow): ReadonlySet<string> {
-  const found = new Set([ENTRY, CRASH]);
-  // Iteration over a set includes the elements added meanwhile.
-  for (const label of found) for (const next of flow.next.get(label) ?? []) found.add(next);
-  return found;
+  return closureOf([ENTRY, CRASH], (label) => flow.next.get(label));
 }
 
 export function findUnreachable(process: Routine["declaration"], control: Control): readonly Diagnostic[] {

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
+import { closureOf } from "../../base/closure.js";
 import { present } from "../../base/present.js";
 import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -89,10 +90,7 @@ function mayFill(index: number, { channels, constraints, definitions, actions, p
 function isInLoop(label: number, { labels }: Process): boolean {
   const targetsOf = (at: number) =>
     statementsIn(present(labels[at]).body).flatMap((each) => (each.kind === "goto" ? each.label : []));
-  const reached = new Set(targetsOf(label));
-  // Iteration over a set includes the elements added meanwhile.
-  for (const at of reached) for (const target of targetsOf(at)) reached.add(target);
-  return reached.has(label);
+  return closureOf(targetsOf(label), targetsOf).has(label);
 }
 
 class Filling {

@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { closureOf } from "../../base/closure.js";
 import type { Expr, ExprNode, Spec } from "../core.js";
 import { armsOf } from "./arms.js";
 import { childrenOf } from "./children.js";
@@ -61,8 +62,7 @@ function rootsOf({ specification, init, next }: Spec): readonly Expr[] {
 }
 
 function testsOf(spec: Spec): ReadonlyMap<Expr, Expr> {
-  const formulas = new Set(rootsOf(spec));
-  for (const expr of formulas) for (const inner of formulasIn(expr)) formulas.add(inner);
+  const formulas = closureOf(rootsOf(spec), formulasIn);
   const statements = [...formulas].filter((expr) => isStatement(expr, spec));
   return new Map(statements.map((expr) => [expr, testOf(expr)]));
 }
@@ -75,11 +75,7 @@ function assertingOf(spec: Spec): Asserting {
   const addUses = (partsOf: (expr: Expr) => readonly (Expr | undefined)[]): void => {
     for (const expr of reached) for (const inner of partsOf(expr)) cached(users, inner, (): Expr[] => []).push(expr);
   };
-  const around = (exprs: readonly Expr[]): ReadonlySet<Expr> => {
-    const found = new Set(exprs);
-    for (const expr of found) for (const user of users.get(expr) ?? []) found.add(user);
-    return found;
-  };
+  const around = (exprs: readonly Expr[]): ReadonlySet<Expr> => closureOf(exprs, (expr) => users.get(expr));
   addUses((expr) => [...childrenOf(expr), bodyOf(expr)]);
   const assertions = around(natives);
   const meanings = meaningsIn(reached);
@@ -139,8 +135,7 @@ function isStatement(expr: Expr, { source }: Spec): expr is Choice {
 
 /** True for `Assert(…)`, also under another name. */
 function isAssertion(expr: Expr): boolean {
-  const chain = new Set([expr]);
-  for (const each of chain) chain.add(bodyOf(each) ?? each);
+  const chain = closureOf([expr], (each) => [bodyOf(each) ?? each]);
   return [...chain].some((each) => each.kind === "native" && each.name === "Assert");
 }
 

@@ -1,3 +1,4 @@
+import { closureOf } from "../../base/closure.js";
 import type { Expr } from "../core.js";
 import { childrenOf } from "./children.js";
 
@@ -7,13 +8,13 @@ export function bodyOf(expr: Expr): Expr | undefined {
   return (expr.target.kind === "definition" ? expr.target : expr.target.definition)?.body;
 }
 
+/** Returns the expressions directly inside one, and the body of the definition that it names. */
+export function partsOf(expr: Expr): readonly Expr[] {
+  const body = bodyOf(expr);
+  return body === undefined ? childrenOf(expr) : [...childrenOf(expr), body];
+}
+
 /** Returns all expressions inside the given ones and inside the definitions that they reach. */
 export function reachedFrom(roots: readonly Expr[]): ReadonlySet<Expr> {
-  const reached = new Set(roots);
-  for (const expr of reached) {
-    for (const child of childrenOf(expr)) reached.add(child);
-    const body = bodyOf(expr);
-    if (body !== undefined) reached.add(body);
-  }
-  return reached;
+  return closureOf(roots, partsOf);
 }

@@ -1,6 +1,8 @@
 import { cached } from "../../base/cached.js";
+import { closureOf } from "../../base/closure.js";
 import type { Definition, Expr, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
+import { partsOf } from "../evaluate/reach.js";
 
 /** A definition that the initial predicate or the next-state action uses. */
 export interface Target {
@@ -48,18 +50,11 @@ export function hasAssertions(spec: Spec): boolean {
 
 /** Returns the expressions of the initial predicate and the steps, without the values of constants. */
 function systemOf({ specification, init, next }: Spec): ReadonlySet<Expr> {
-  const reached = new Set([specification, init, next].flatMap((each) => each?.expr ?? []));
-  for (const expr of reached) {
+  const roots = [specification, init, next].flatMap((each) => each?.expr ?? []);
+  return closureOf(roots, (expr) => {
     const isValue = expr.kind === "call" && expr.target.kind === "constant" && expr.args.length === 0;
-    if (isValue || isLiveness(expr) || isAssertion(expr)) continue;
-    for (const part of partsOf(expr)) reached.add(part);
-  }
-  return reached;
-}
-
-function partsOf(expr: Expr): readonly Expr[] {
-  const body = bodyOf(expr);
-  return body === undefined ? childrenOf(expr) : [...childrenOf(expr), body];
+    return isValue || isLiveness(expr) || isAssertion(expr) ? [] : partsOf(expr);
+  });
 }
 
 function isLiveness(expr: Expr): boolean {
@@ -80,12 +75,9 @@ function isAsWritten({ isInLet, body, span }: Definition, { source }: Spec): boo
 
 /** Returns the expressions in the text of one. */
 function writtenIn(root: Expr): ReadonlySet<Expr> {
-  const written = new Set([root]);
-  for (const expr of written) {
-    for (const child of childrenOf(expr)) written.add(child);
-    if (expr.kind === "let") for (const { body } of expr.definitions) written.add(body);
-  }
-  return written;
+  return closureOf([root], (expr) =>
+    expr.kind === "let" ? [...childrenOf(expr), ...expr.definitions.map(({ body }) => body)] : childrenOf(expr),
+  );
 }
 
 /**
@@ -140,10 +132,7 @@ function isAction(body: Expr): boolean {
 }
 
 function outsideEnabled(root: Expr): ReadonlySet<Expr> {
-  const reached = new Set([root]);
-  for (const expr of reached)
-    if (expr.kind !== "unary" || expr.operator !== "enabled") for (const part of partsOf(expr)) reached.add(part);
-  return reached;
+  return closureOf([root], (expr) => (expr.kind === "unary" && expr.operator === "enabled" ? [] : partsOf(expr)));
 }
 
 function isAboutNextState(expr: Expr): boolean {

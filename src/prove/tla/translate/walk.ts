@@ -1,3 +1,4 @@
+import { closureOf } from "../../../base/closure.js";
 import { make } from "./code.js";
 import type { Code, Node } from "./node.js";
 
@@ -11,9 +12,7 @@ function childrenOf(node: Node): readonly Code[] {
 
 /** Returns the nodes of some trees, a shared one only once. */
 export function nodesOf(...roots: readonly Code[]): ReadonlySet<Code> {
-  const nodes = new Set(roots);
-  for (const node of nodes) for (const child of childrenOf(node)) nodes.add(child);
-  return nodes;
+  return closureOf(roots, childrenOf);
 }
 
 /** Returns the names that a pattern binds. Patterns do not nest. */

@@ -1,3 +1,4 @@
+import { closureOf } from "../../../base/closure.js";
 import type { Binding, Definition, Expr, ExprNode, Pattern } from "../ir.js";
 import { eachBinding, eachExpr } from "../visit.js";
 import { cyclicComponents } from "./components.js";
@@ -54,9 +55,7 @@ function buildCallGraph(definitions: readonly Definition[]): CallGraph {
     return called;
   });
   const components = cyclicComponents([...definitions.keys()], (index) => callees[index] ?? []).map((members) => {
-    // Iteration over a set includes the elements added meanwhile.
-    const reached = new Set(members);
-    for (const index of reached) for (const callee of callees[index] ?? []) reached.add(callee);
+    const reached = closureOf(members, (index) => callees[index]);
     return { members, reached: [...reached] };
   });
   const belowRecursion = new Set<Expr>();
