@@ -2,7 +2,7 @@ import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import type { Process, Type } from "../../typed/ir/ir.js";
-import { eachStatement } from "../../typed/ir/visit.js";
+import { targetsIn } from "../../typed/program/program.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { Sort } from "./flow.js";
 import { abbreviationsOf, localName } from "./names.js";
@@ -52,10 +52,7 @@ export function variantText(name: string, fields: readonly string[]): string {
 
 /** Returns the first label, and those that a step goes to. */
 function targetsOf({ labels }: Process): ReadonlySet<number> {
-  const targets = new Set([0]);
-  for (const { body } of labels)
-    eachStatement(body, { statement: (each) => each.kind === "goto" && targets.add(each.label) });
-  return targets;
+  return new Set([0, ...labels.flatMap(({ body }) => targetsIn(body))]);
 }
 
 class Places {

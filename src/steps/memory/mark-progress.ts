@@ -3,9 +3,10 @@ import { present } from "../../base/present.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, Statement } from "../../typed/ir/ir.js";
 import { withParts } from "../../typed/ir/visit.js";
+import { statementsIn } from "../../typed/program/program.js";
 import { BOOL } from "../lower/context.js";
 import type { Model } from "../model.js";
-import { labelAt, statementsWith, stepNameOf } from "./refusals/steps.js";
+import { labelAt, stepNameOf } from "./refusals/steps.js";
 import type { LabelPlace } from "./settings.js";
 
 /*
@@ -18,7 +19,7 @@ export function markProgress(model: Model, original: Model, splitSteps: readonly
   const arms = [...(model.arms ?? [])];
   const armsByName = new Map<string, number>();
   for (const step of splitSteps) {
-    const statements = statementsWith(withoutCrash(labelAt(step, original).body), () => true);
+    const statements = statementsIn(withoutCrash(labelAt(step, original).body));
     const maySpin = statements.some((each) => each.kind === "goto" && each.label === step.label);
     const mayWait = statements.some(({ kind }) => ["when", "pick", "send", "receive"].includes(kind));
     // A new element of a loop is progress too, but looks like the replay of an old one.

@@ -13,13 +13,13 @@ import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Process } from "../../typed/ir/ir.js";
-import { slotsWrittenIn } from "../../typed/program/program.js";
+import { slotsWrittenIn, targetsIn } from "../../typed/program/program.js";
 import { magnitudeOf } from "../../typed/values/domain.js";
 import type { Value } from "../../typed/values/value.js";
 import type { Model } from "../model.js";
 import { isFullyExpanded, type PrivateLabel, runsAloneAt } from "./conditions.js";
 import { type End, MailboxEnds } from "./mailbox-ends.js";
-import { PrivateSteps, targetsIn } from "./private-steps.js";
+import { PrivateSteps } from "./private-steps.js";
 
 /** The labels at which processes may run alone, by process. */
 type Plan = readonly (readonly PrivateLabel[])[];

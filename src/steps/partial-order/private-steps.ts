@@ -9,7 +9,7 @@ import {
   type StateAccess,
 } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process } from "../../typed/ir/ir.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { targetsIn } from "../../typed/program/program.js";
 
 interface Use extends StateAccess {
   /** True for a local or the label of the running member. */
@@ -93,8 +93,4 @@ export class PrivateSteps {
   #isLabel(slot: number): boolean {
     return this.#model.variables[slot]?.role.kind === "pc";
   }
-}
-
-export function targetsIn(body: Block): readonly number[] {
-  return statementsIn(body).flatMap((each) => (each.kind === "goto" ? [each.label] : []));
 }

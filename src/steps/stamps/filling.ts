@@ -7,7 +7,7 @@ import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { countWork } from "../../typed/interpreter/semantics/work.js";
 import type { Block, Channel, Process } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { statementsIn, targetsIn } from "../../typed/program/program.js";
 import {
   asSequence,
   denseFunction,
@@ -88,8 +88,7 @@ function mayFill(index: number, { channels, constraints, definitions, actions, p
 }
 
 function isInLoop(label: number, { labels }: Process): boolean {
-  const targetsOf = (at: number) =>
-    statementsIn(present(labels[at]).body).flatMap((each) => (each.kind === "goto" ? each.label : []));
+  const targetsOf = (at: number) => targetsIn(present(labels[at]).body);
   return closureOf(targetsOf(label), targetsOf).has(label);
 }
 

@@ -2,8 +2,7 @@ import { cached } from "../../base/cached.js";
 import { type ArmSet, hasArm, wordsFor } from "../../engine/arms.js";
 import { withoutCrash } from "../ir/crashes.js";
 import type { Block, Fairness, Model, Statement, StepReference } from "../ir/ir.js";
-import { eachStatement } from "../ir/visit.js";
-import type { Program } from "./program.js";
+import { type Program, statementsIn } from "./program.js";
 
 /*
  * Fairness can force a branch only if a step with fairness stutters. A search records in one bit whether any has. That
@@ -53,13 +52,7 @@ function mayBranch(body: Block): boolean {
 }
 
 function hasStatement(body: Block, isWanted: (statement: Statement) => boolean): boolean {
-  let isFound = false;
-  eachStatement(withoutCrash(body), {
-    statement: (each) => {
-      isFound ||= isWanted(each);
-    },
-  });
-  return isFound;
+  return statementsIn(withoutCrash(body)).some(isWanted);
 }
 
 const mailboxWords = new WeakMap<Model, number>();

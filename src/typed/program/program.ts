@@ -49,6 +49,11 @@ export function statementsIn(block: Block): readonly Statement[] {
   return statements;
 }
 
+/** Returns the label of each `goto` in a block. */
+export function targetsIn(body: Block): readonly number[] {
+  return statementsIn(body).flatMap((each) => (each.kind === "goto" ? [each.label] : []));
+}
+
 /** Returns the slots of the variables and channels that a block may change. */
 export function slotsWrittenIn(block: Block, model: Model): readonly number[] {
   return statementsIn(block).flatMap((statement) => changesOf(statement, model).map(({ slot }) => slot));

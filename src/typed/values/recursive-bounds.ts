@@ -4,6 +4,7 @@ import { callGraphOf } from "../ir/analysis/call-graph.js";
 import { componentsOf, type Expr, type ExprNode, mapComponents, type Type } from "../ir/ir.js";
 import { eachChild } from "../ir/visit.js";
 import { isEmptyType, isSameType, join, range, widen, withBounds } from "./bounded-types.js";
+import { childrenOf } from "./evaluation-rules.js";
 import type { Typing, TypingContext } from "./infer-bounds.js";
 
 /*
@@ -143,13 +144,7 @@ class Inference {
 const recursiveParts = new WeakMap<Expr, boolean>();
 
 function hasRecursiveCall(expr: Expr): boolean {
-  return cached(recursiveParts, expr, () => {
-    let isFound = expr.kind === "recursiveCall";
-    eachChild(expr, (child) => {
-      isFound ||= hasRecursiveCall(child);
-    });
-    return isFound;
-  });
+  return cached(recursiveParts, expr, () => expr.kind === "recursiveCall" || childrenOf(expr).some(hasRecursiveCall));
 }
 
 /** Returns the type from which a result grows. It has no empty part, because names of such parts get wide bounds. */

@@ -5,6 +5,7 @@ import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Claim, Expr, Model, Statement } from "../../../typed/ir/ir.js";
 import { hasPart } from "../../../typed/ir/visit.js";
+import { statementsIn } from "../../../typed/program/program.js";
 import {
   fairnessOfSplitStep,
   linearizableWhenSafe,
@@ -12,7 +13,7 @@ import {
   usesSteps,
 } from "../../errors/memory-refusals.js";
 import type { LabelPlace, MemorySettings } from "../settings.js";
-import { labelAt, statementsWith, stepNameOf } from "./steps.js";
+import { labelAt, stepNameOf } from "./steps.js";
 
 function findPart(expr: Expr | undefined, model: Model, isSought: (part: Expr) => boolean): Expr | undefined {
   const found: Expr[] = [];
@@ -56,7 +57,7 @@ export function findRefusedPredicates(model: Model, settings: MemorySettings): r
 /** @param isSplit false for a whole step whose write reaches memory in a later step */
 export function findRefusedFairness(step: LabelPlace, isSplit: boolean, model: Model): readonly Diagnostic[] {
   const has = (isSought: (statement: Statement) => boolean): boolean =>
-    statementsWith(withoutCrash(labelAt(step, model).body), isSought).length > 0;
+    statementsIn(withoutCrash(labelAt(step, model).body)).some(isSought);
   const hasBranch = (path: string): boolean =>
     has((each) => each.kind === "either" && (each.names ?? []).some((branch) => branch?.path === path));
   const hasWait = isSplit && has(({ kind }) => kind === "when");
