@@ -1,4 +1,5 @@
 import type { StateGraph } from "../explore/state-graph.js";
+import type { Point } from "./geometry.js";
 import { formatPixels, type GraphLayout, type LayoutEngine } from "./graph-svg.js";
 
 /*
@@ -10,11 +11,6 @@ const SIZE = 32;
 
 /** By default, a graph of more single states is drawn as dots, so that it fits a screen. */
 export const MAX_LABELLED = 20;
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 export interface Dot extends Point {
   readonly radius: number;

@@ -1,5 +1,6 @@
 import type { GraphEdge, GraphNode, StateGraph } from "../explore/state-graph.js";
 import { escapeXml, widthOf } from "../report/printable-text.js";
+import type { Point } from "./geometry.js";
 import { emphasisOf, formatEdgeLines, formatNodeLines, shortestFailure } from "./graph-text.js";
 
 /*
@@ -21,11 +22,6 @@ interface LayoutGraph {
   graph(): { readonly width?: number; readonly height?: number };
   node(name: string): Point & { readonly width: number; readonly height: number };
   edge(from: string, to: string, name: string): Point & { readonly points: readonly Point[] };
-}
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
 }
 
 const FONT = 12;

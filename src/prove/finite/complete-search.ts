@@ -1,12 +1,12 @@
 import { present } from "../../base/present.js";
 import { checkClaims, type InternalOptions } from "../../check/check.js";
-import { asUnsupported } from "../../engine/abi/unsupported.js";
 import { isGrowth } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { grantProvedBySearch } from "../check/grant-proved.js";
 import type { Deadline } from "../deadline.js";
+import { checkUntil as checkWithAnyEngine } from "../refute/breadth.js";
 import type { ProofVerdict, SmallSearch } from "../result.js";
 import { spend } from "../work.js";
 import { limitsOf, measureGrowth, type Probe, type Turn } from "./budget.js";
@@ -16,8 +16,6 @@ import { smallSearchOf } from "./small-search.js";
 /** Stands for the absence of errors among the names of claims. */
 export const ERRORS = "";
 
-/** The interpreter visits this many times fewer states than compiled code. */
-const INTERPRETER_FACTOR = 40;
 /** No case is started after this multiple of the budget. */
 const CASES_FACTOR = 4;
 
@@ -160,18 +158,11 @@ async function dropFailing(
   }
 }
 
-export async function checkUntil(
-  { stopTime }: Deadline,
+export function checkUntil(
+  deadline: Deadline,
   model: Outline,
   given: InternalOptions & { readonly maxStates: number },
   check = checkClaims,
 ): Promise<CheckResult> {
-  const options = { ...given, symmetry: false, reduce: false, seconds: (stopTime - performance.now()) / 1000 };
-  try {
-    return await check(model, { ...options, engine: "generated" });
-  } catch (error) {
-    if (asUnsupported(error) === undefined) throw error;
-    const maxStates = Math.ceil(options.maxStates / INTERPRETER_FACTOR);
-    return check(model, { ...options, maxStates, engine: "reference" });
-  }
+  return checkWithAnyEngine(deadline, model, { ...given, symmetry: false, reduce: false }, check);
 }

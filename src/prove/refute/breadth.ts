@@ -1,6 +1,8 @@
 import { present } from "../../base/present.js";
-import { type CheckOptions, checkClaims } from "../../check/check.js";
+import { checkClaims } from "../../check/check.js";
+import type { InternalOptions } from "../../check/options.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { Runner } from "../concrete/runner.js";
@@ -49,18 +51,20 @@ export async function searchBreadthFirst(goals: Goals, mostStates: number, deadl
   }
 }
 
-async function checkUntil(
+/** Checks with compiled code, or with the interpreter and fewer states if the compiler refuses the spec. */
+export async function checkUntil(
   { stopTime }: Deadline,
-  model: Model,
-  options: CheckOptions & { readonly maxStates: number },
+  model: Outline,
+  options: InternalOptions & { readonly maxStates: number },
+  check = checkClaims,
 ): Promise<CheckResult> {
   const seconds = (stopTime - performance.now()) / 1000;
   try {
-    return await checkClaims(model, { ...options, seconds, engine: "generated" });
+    return await check(model, { ...options, seconds, engine: "generated" });
   } catch (error) {
     if (asUnsupported(error) === undefined) throw error;
     const maxStates = Math.ceil(options.maxStates / INTERPRETER_FACTOR);
-    return checkClaims(model, { ...options, seconds, maxStates, engine: "reference" });
+    return check(model, { ...options, seconds, maxStates, engine: "reference" });
   }
 }
 

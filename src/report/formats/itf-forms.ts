@@ -1,5 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import { groupBy, hasForm } from "../plain-data.js";
+import { entriesOf } from "../untyped-values.js";
 
 /*
  * TLA+ has no types, and a function is a sequence or a record only as long as it has suitable keys. The readers of ITF
@@ -89,11 +90,6 @@ function functionForm(data: readonly Datum[]): Form {
     type: keys.type && values.type && `(${keys.type} -> ${values.type})`,
     write: (datum) => ({ "#map": entriesOf(datum).map(([key, value]) => [keys.write(key), values.write(value)]) }),
   };
-}
-
-function entriesOf(datum: Datum): readonly (readonly [Datum, Datum])[] {
-  if (hasForm(datum, "record")) return datum.record.map(([string, value]) => [{ string }, value]);
-  return hasForm(datum, "function") ? datum.function : itemsOf(datum).map((value, at) => [at + 1, value]);
 }
 
 function itemsOf(datum: Datum): readonly Datum[] {

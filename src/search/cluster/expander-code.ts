@@ -5,6 +5,7 @@ import { Module } from "../../wasm/module-builder.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, type Loadable } from "../runtime/instance.js";
 import { differ, highestOf, inLocals, inMemory, type Load, loadPacked, mixOf, storeWords } from "../visited/hash.js";
+import { load, store } from "../visited/memory-map.js";
 
 /** Addresses of 32-bit cells. */
 export const cell = {
@@ -112,16 +113,6 @@ export function expanderCode(model: CompiledModel): ExpanderCode {
 }
 
 export const STUCK = -1;
-
-function load(code: Code, address: number): Code {
-  return code.i32(0).memory("i32.load", address);
-}
-
-function store(code: Code, address: number, value: () => unknown): void {
-  code.i32(0);
-  value();
-  code.memory("i32.store", address);
-}
 
 function writeEmit(code: Code<["i32", "i32"]>, plan: ExpanderPlan, drain: Callee): void {
   const [state, transition] = code.parameters;

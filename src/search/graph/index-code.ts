@@ -1,7 +1,7 @@
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { Memory } from "../../wasm/memory.js";
 import { Module } from "../../wasm/module-builder.js";
-import { Instance } from "../runtime/instance.js";
+import { addressAfter, Instance } from "../runtime/instance.js";
 import { copyWords, hash, inMemory, sameWords } from "../visited/hash.js";
 
 /*
@@ -71,7 +71,7 @@ interface IndexPlan {
 /** Returns the addresses that a worker uses for each segment. */
 export function plansOf(shape: StateIndexShape, worker: number): readonly IndexPlan[] {
   const { words64, keyWords64 = words64, ends, batch, workers } = shape;
-  const own = align(batch * (8 * words64 + 8) + CHUNK * HOME + 4);
+  const own = addressAfter(batch * (8 * words64 + 8) + CHUNK * HOME + 4);
   const wanted = FIRST_ADDRESS + worker * own;
   const found = wanted + batch * 8 * words64;
   const [others, homes] = [found + 4 * batch, found + 8 * batch];
@@ -82,15 +82,11 @@ export function plansOf(shape: StateIndexShape, worker: number): readonly IndexP
     const count = last - first;
     const slots = Math.ceil(SLOTS_PER_STATE * count) + 64;
     const table = end;
-    const states = align(table + SLOT * slots);
-    end = align(states + 8 * words64 * count);
+    const states = addressAfter(table + SLOT * slots);
+    end = addressAfter(states + 8 * words64 * count);
     const mask = 2 ** Math.ceil(Math.log2(count + 1)) - 1;
     return { ...common, keyWords64, first, count, slots, table, states, end, mask };
   });
-}
-
-function align(address: number): number {
-  return Math.ceil(address / 64) * 64;
 }
 
 export function bytesOf(shape: StateIndexShape): number {

@@ -89,7 +89,7 @@ function inParts(value: Expr, test: Test, t: Builder): readonly Expr[] {
   }
 }
 
-function forAll(set: Expr, t: Builder, write: (element: Expr) => readonly Expr[]): readonly Expr[] {
+export function forAll(set: Expr, t: Builder, write: (element: Expr) => readonly Expr[]): readonly Expr[] {
   let conditions: readonly Expr[] = [];
   const all = t.quantify("forall", set, (element) => {
     conditions = write(element);

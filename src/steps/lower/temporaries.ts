@@ -7,6 +7,7 @@ import { asKind, BOOL, type Context } from "./context.js";
 import { isEndOfStep } from "./continuations.js";
 import { lowerChecked } from "./expressions.js";
 import { lowerFor } from "./loops.js";
+import { booleanLiteral } from "./patterns.js";
 import type { Place } from "./places.js";
 import { withAnyBounds } from "./range-checks.js";
 import { lowerBlock } from "./statements.js";
@@ -73,7 +74,7 @@ export function lowerForInStep(loop: ast.StatementNode<"for">, outer: Place, con
     const span = jumps.find(({ kind }) => kind === word)?.span;
     if (span === undefined) return lower(undefined, place);
     return withTemporary(
-      { name: { text: word, span }, type: BOOL, initial: truth(false, span) },
+      { name: { text: word, span }, type: BOOL, initial: booleanLiteral(false, span) },
       place,
       context,
       lower,
@@ -96,7 +97,7 @@ export function lowerForInStep(loop: ast.StatementNode<"for">, outer: Place, con
 }
 
 export function raiseFlag({ slot, path }: Target, span: Span): ir.Block {
-  return [{ kind: "assign", span, slot, path, value: truth(true, span) }];
+  return [{ kind: "assign", span, slot, path, value: booleanLiteral(true, span) }];
 }
 
 /** Returns the flags that a statement may raise. */
@@ -113,8 +114,4 @@ export function unless(flag: Target, block: ir.Block): ir.Block {
   const node = { type: BOOL, span: flag.name };
   const condition: ir.Expr = { kind: "not", ...node, operand: readTarget(flag, node) };
   return block.length === 0 ? [] : [{ kind: "if", span: node.span, condition, then: block, else: [] }];
-}
-
-function truth(value: boolean, span: Span): ir.Expr {
-  return { kind: "literal", type: BOOL, span, value };
 }

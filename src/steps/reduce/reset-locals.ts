@@ -5,6 +5,7 @@ import { shownName } from "../../engine/scopes.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Access, Block, Expr, Process, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
 import { blocksOf, eachStatement, withParts } from "../../typed/ir/visit.js";
+import { structureOf } from "../../typed/symmetry/totality.js";
 import type { Model } from "../model.js";
 import { assignsWhole, findLive, findObserved, readsOf, repeatWhileGrowing, type Slots } from "./live-locals.js";
 
@@ -117,7 +118,8 @@ class ProcessRewriter {
     if (statement.kind !== "assign") return;
     const { slot, value } = statement;
     const blank = this.#blanks.get(slot);
-    if (blank && assignsWhole(statement, this.#process) && shapeOf(value) === shapeOf(blank)) filled.delete(slot);
+    if (blank && assignsWhole(statement, this.#process) && structureOf(value) === structureOf(blank))
+      filled.delete(slot);
     else filled.add(slot);
   }
 
@@ -139,10 +141,6 @@ class ProcessRewriter {
 
 function pathToOwn({ parameter: binding }: Process, span: Span): readonly Access[] {
   return binding ? [{ kind: "key", key: { kind: "binding", binding, type: binding.type, span }, span }] : [];
-}
-
-function shapeOf(expr: Expr): string {
-  return JSON.stringify(expr, (key, value) => (key === "span" || key === "type" ? undefined : value));
 }
 
 /** Returns a simple value of a type; undefined if it has none, or if that would single out a symmetric value. */

@@ -1,5 +1,6 @@
 import { isInternal } from "../../engine/scopes.js";
 import type { Channel, Constraint, Expr } from "../../typed/ir/ir.js";
+import { forAll } from "../bounded/conditions.js";
 import { Builder } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { isUnbounded } from "./shapes.js";
@@ -61,10 +62,5 @@ function limitsOf(value: Expr, max: number, t: Builder): readonly Expr[] {
 }
 
 function limitsOfEach(keys: Expr, max: number, t: Builder, valueAt: (key: Expr) => Expr): readonly Expr[] {
-  let limits: readonly Expr[] = [];
-  const all = t.quantify("forall", keys, (key) => {
-    limits = limitsOf(valueAt(key), max, t);
-    return t.all(limits);
-  });
-  return limits.length === 0 ? [] : [all];
+  return forAll(keys, t, (key) => limitsOf(valueAt(key), max, t));
 }

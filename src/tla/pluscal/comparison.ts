@@ -133,7 +133,7 @@ export function moveOrigins(origins: readonly Origin[], made: Parts, written: Pa
 }
 
 /** Counts the tokens before a place, by bisection. A generated algorithm has hundreds of thousands. */
-function countWhile(tokens: readonly Span[], isBefore: (token: Span) => boolean): number {
+export function countWhile(tokens: readonly Span[], isBefore: (token: Span) => boolean): number {
   let low = 0;
   for (let high = tokens.length; low < high; ) {
     const middle = (low + high) >> 1;

@@ -15,7 +15,7 @@ export function isProcessSet({ process }: Routine): boolean {
   return process !== undefined && process.relation !== "=";
 }
 
-function localsOf({ parameters, variables }: Routine): Variable[] {
+export function localsOf({ parameters, variables }: Routine): Variable[] {
   return [...parameters, ...variables];
 }
 

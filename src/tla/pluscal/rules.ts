@@ -1,18 +1,11 @@
 /* The rules for names, jumps and assignments, on a tree that has all its labels. */
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import { localsOf } from "./declarations.js";
 import { assignedTwice, declaredTwice, misplaced, placeOf, unknownName, wrongArgumentCount } from "./errors.js";
 import { findReentrant } from "./jumps.js";
 import { reservedNames } from "./names.js";
-import {
-  allStatements,
-  isEndless,
-  type Named,
-  type Program,
-  type Routine,
-  type Statement,
-  type Variable,
-} from "./tree.js";
+import { allStatements, isEndless, type Named, type Program, type Routine, type Statement } from "./tree.js";
 
 type Errors = Generator<Diagnostic, void>;
 
@@ -36,10 +29,6 @@ export function* findErrors(program: Program): Errors {
 
 function byName(items: readonly Named[]): ReadonlyMap<string, Named> {
   return new Map(items.map((item) => [item.name, item]));
-}
-
-function localsOf({ parameters, variables }: Routine): Variable[] {
-  return [...parameters, ...variables];
 }
 
 function labelsOf({ body }: Routine): Named[] {

@@ -1,4 +1,6 @@
 /* The tokens of texts that may have errors. */
+
+import { countWhile } from "../pluscal/comparison.js";
 import { Unreadable } from "../pluscal/tree.js";
 import { Words } from "../pluscal/words.js";
 import { attempt, Refusal } from "../syntax/errors.js";
@@ -73,13 +75,7 @@ export function partnerOf(tokens: readonly Token[], index: number): number {
 
 /** Returns the number of tokens that start before an offset. */
 export function countBefore(tokens: readonly Token[], offset: number): number {
-  let [low, high] = [0, tokens.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((tokens[middle]?.start ?? 0) < offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countWhile(tokens, ({ start }) => start < offset);
 }
 
 /** True at the start of `x, y \in` or `<<x, y>> \in`. */

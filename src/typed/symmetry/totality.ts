@@ -152,7 +152,7 @@ class TotalityCheck {
 }
 
 /** Returns a text that is the same for two expressions only if they differ in nothing but their spans and types. */
-function structureOf(expr: Expr): string {
+export function structureOf(expr: Expr): string {
   return JSON.stringify(expr, (key, value: unknown) => (key === "span" || key === "type" ? undefined : value));
 }
 

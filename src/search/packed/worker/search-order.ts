@@ -1,5 +1,6 @@
 import type { Code, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
+import { load } from "../../visited/memory-map.js";
 import { branchIndexOf } from "./emit.js";
 import { cell, type Plan } from "./memory-map.js";
 
@@ -108,10 +109,6 @@ function putAtPosition(code: Code, record: Local, plan: Plan): void {
 /** Pushes the index in the batch of a record's predecessor. */
 function predecessorOf(code: Code, record: Local, plan: Plan): Code {
   return code.get(record).memory("i32.load", plan.state + 4);
-}
-
-function load(code: Code, address: number): Code {
-  return code.i32(0).memory("i32.load", address);
 }
 
 function boundsBytes(plan: Plan): number {

@@ -4,20 +4,13 @@ import { programOf } from "../../../typed/interpreter/semantics/program.js";
 import { type Binder, componentsOf, type Expr, type ExprNode, type Model, type Pattern } from "../../../typed/ir/ir.js";
 import { eachChild, subpatternsOf } from "../../../typed/ir/visit.js";
 import { isTotal } from "../../../typed/symmetry/totality.js";
+import { unwrapped } from "../../../typed/values/bounded-types.js";
 import { summaryOf } from "../../../typed/values/evaluation-rules.js";
 import { withAnyBounds } from "../../lower/range-checks.js";
 import { TooComplex } from "../shapes.js";
 import type { Meetings } from "./meetings.js";
 import { type Site, siteOfSlot } from "./sites.js";
-import {
-  elementTypeOf,
-  type Facts,
-  factsOfEqual,
-  type Symbolic,
-  type Symbols,
-  type Term,
-  withoutOption,
-} from "./symbols.js";
+import { elementTypeOf, type Facts, factsOfEqual, type Symbolic, type Symbols, type Term } from "./symbols.js";
 
 /** What is known at one point of a step or a claim. */
 export interface Scope {
@@ -187,7 +180,7 @@ export class Evaluator {
         return of(expr.target).field(0, expr.field);
       case "withField": {
         const [target, value] = [of(expr.target), of(expr.value)];
-        const types = componentsOf(withoutOption(expr.type));
+        const types = componentsOf(unwrapped(expr.type));
         const fields = types.map((_, at) => (at === expr.field ? value : target.field(0, at)));
         return symbols.product(0, fields);
       }
@@ -368,7 +361,7 @@ export class Evaluator {
     const isUnordered = name === "len" || name === "range";
     const values = parts.map((part) => (isUnordered ? this.#unordered(part, scope) : this.of(part, scope)));
     const first = present(values[0]);
-    const isFunction = withoutOption(present(parts[0]).type).kind === "function";
+    const isFunction = unwrapped(present(parts[0]).type).kind === "function";
     const element = (): Symbolic => (isFunction ? first.value(symbols.plain()) : first.element());
     switch (name) {
       case "min":

@@ -1,16 +1,9 @@
 import { present } from "../../../base/present.js";
 import { componentsOf, type Type } from "../../../typed/ir/ir.js";
+import { unwrapped } from "../../../typed/values/bounded-types.js";
 import { fieldTypesOf, isUnbounded } from "../shapes.js";
 import { type Site, siteOfElement, siteOfField } from "./sites.js";
-import {
-  type Facts,
-  type Origin,
-  type Symbolic,
-  type Symbols,
-  siteAtKey,
-  type Term,
-  withoutOption,
-} from "./symbols.js";
+import { type Facts, type Origin, type Symbolic, type Symbols, siteAtKey, type Term } from "./symbols.js";
 
 /** What a comparison finds out. */
 export type Test = "equality" | "order";
@@ -29,7 +22,7 @@ export class Meetings {
 
   /** Two values are compared where the facts are true. */
   compare(left: Symbolic, right: Symbolic, whole: Type, test: Test, facts: Facts): void {
-    const type = withoutOption(whole);
+    const type = unwrapped(whole);
     this.symbols.countWork();
     if (componentsOf(type).length === 0) {
       for (const one of left.origins) for (const other of right.origins) this.#meet(one, other, facts);
@@ -63,7 +56,7 @@ export class Meetings {
 
   /** A value is stored at a site where the facts are true. */
   copy(value: Symbolic, whole: Type, site: Site<Term>, facts: Facts): void {
-    const type = withoutOption(whole);
+    const type = unwrapped(whole);
     if (!isUnbounded(type)) return;
     if (componentsOf(type).length === 0) {
       for (const origin of value.origins) this.#meet({ ...site, facts: [] }, origin, facts);

@@ -1,12 +1,13 @@
 import { present } from "../../../base/present.js";
 import { type Block, componentsOf, type Statement, type StatementNode } from "../../../typed/ir/ir.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
+import { unwrapped } from "../../../typed/values/bounded-types.js";
 import type { Model } from "../../model.js";
 import { TooComplex } from "../shapes.js";
 import { Evaluator, type Scope, withFacts } from "./expressions.js";
 import { Meetings } from "./meetings.js";
 import { siteOfElement, siteOfField, siteOfSlot } from "./sites.js";
-import { elementTypeOf, Symbols, siteAtKey, type Term, withoutOption } from "./symbols.js";
+import { elementTypeOf, Symbols, siteAtKey, type Term } from "./symbols.js";
 
 /** Runs each step, and each predicate that a search evaluates, from an arbitrary state. */
 export function findMeetings(model: Model, selected: readonly number[]): Meetings {
@@ -110,7 +111,7 @@ class Runner {
     let { type } = present(this.model.variables[slot]);
     let old = this.#symbols.plain(present(scope.store[slot]));
     for (const access of path) {
-      const [outer, before] = [withoutOption(type), old];
+      const [outer, before] = [unwrapped(type), old];
       if (access.kind === "field") {
         site = siteOfField(site, outer, 0, access.field, (other) => before.field(0, other).term);
         [type, old] = [present(componentsOf(outer)[access.field]), before.field(0, access.field)];

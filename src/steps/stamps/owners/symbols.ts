@@ -1,6 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { componentsOf, type Type } from "../../../typed/ir/ir.js";
+import { unwrapped } from "../../../typed/values/bounded-types.js";
 import { fieldTypesOf, isUnbounded, TooComplex } from "../shapes.js";
 import { type Site, siteOfElement, siteOfField, siteOfValue } from "./sites.js";
 
@@ -30,13 +31,9 @@ export interface Symbolic {
   element(index?: Term): Symbolic;
 }
 
-export function withoutOption(type: Type): Type {
-  return type.kind === "option" ? type.of : type;
-}
-
 /** Returns the type of the elements of a set or sequence, or of the values of a function. */
 export function elementTypeOf(type: Type): Type {
-  return present(componentsOf(withoutOption(type)).at(-1));
+  return present(componentsOf(unwrapped(type)).at(-1));
 }
 
 export function siteAtKey(site: Site<Term>, type: Type, key: Symbolic): Site<Term> {
@@ -118,7 +115,7 @@ export class Symbols {
 
   /** The part of a variable at a site. */
   stored(whole: Type, site: Site<Term>, term: Term): Symbolic {
-    const [type, plain] = [withoutOption(whole), this.plain(term)];
+    const [type, plain] = [unwrapped(whole), this.plain(term)];
     if (!isUnbounded(type)) return plain;
     return {
       term,
