@@ -25,6 +25,8 @@ done when x == ${max}
 ${claim}`);
 
   test("is reported for a pause of the search, and for the last check of liveness", async () => {
+    // On a busy machine, a report would be due before the first state.
+    useCountingClock(0.01);
     const reports = await reportsOf(counter(70_000, "property Ends: eventually x == 70000"));
     const counts = reports.filter(({ activity }) => activity === "checking liveness").map(({ states }) => states);
     expect([...new Set(counts)]).toEqual([65_537, 70_001]);
