@@ -25,12 +25,17 @@ done when x == ${max}
 ${claim}`);
 
   test("is reported for a pause of the search, and for the last check of liveness", async () => {
-    // On a busy machine, a report would be due before the first state.
-    useCountingClock(0.01);
     const reports = await reportsOf(counter(70_000, "property Ends: eventually x == 70000"));
     const counts = reports.filter(({ activity }) => activity === "checking liveness").map(({ states }) => states);
     expect([...new Set(counts)]).toEqual([65_537, 70_001]);
-    expect(reports[0]).toEqual({ states: 1, steps: 0, depth: 1, queue: 1, seconds: expect.any(Number) });
+    expect(reports[0]).toMatchObject({ states: 0, isAmongInitial: true });
+    expect(reports.find(({ isAmongInitial }) => !isAmongInitial)).toEqual({
+      states: 1,
+      steps: 0,
+      depth: 1,
+      queue: 1,
+      seconds: expect.any(Number),
+    });
   });
 
   test.each([
