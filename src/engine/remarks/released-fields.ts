@@ -71,9 +71,13 @@ const BORROWED: Partial<Record<RemarkCode, Partial<UnplacedFinding | UnplacedNot
   "orders of calls grow": { kind: "variable grows", code: "orders of calls grow" },
 };
 
-export function toReleasedCheck({ standstill, ...result }: CheckResult): ReleasedCheck {
+export function toReleasedCheck({ standstill, countsAfterDeadlock, ...result }: CheckResult): ReleasedCheck {
   const { findings, ...others } = toReleasedFields(result);
-  return { ...replaceMember(result, "remarks", { findings }), ...others };
+  return {
+    ...replaceMember(result, "remarks", { findings }),
+    ...others,
+    ...(countsAfterDeadlock && { countsAfterDeadlock }),
+  };
 }
 
 export function toReleasedSimulation(result: SimulationResult): ReleasedSimulation {
@@ -128,9 +132,8 @@ export function fromReleased<R extends Partial<ReleasedFields>>(result: R): Omit
     ...ownRemarks,
     ...remarksOnAssumed(assumes ?? {}),
   ];
-  // The remarks take the place of the findings in the order of the members.
-  const names = Object.keys(result).filter((name) => name in rest || name === "findings");
-  const order = Object.fromEntries(names.map((name) => [name in rest ? name : "remarks", undefined]));
+  // The remarks take the place of the first field in the order of the members.
+  const order = Object.fromEntries(Object.keys(result).map((name) => [name in rest ? name : "remarks", undefined]));
   return { ...order, ...rest, remarks: remarks.map(withFormerDetails) };
 }
 
