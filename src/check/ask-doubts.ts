@@ -1,6 +1,6 @@
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import { type Remark, withRemarks } from "../engine/remark.js";
+import { needsAllStates, type Remark, withRemarks } from "../engine/remark.js";
 import type { Searched } from "../engine/remarks/doubt.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
@@ -11,7 +11,9 @@ import { listStanding } from "./outcome/assumed.js";
 export function withDoubtsOnSearch(first: CheckResult, search: Searched): CheckResult {
   const { model } = search;
   const { doubts } = languageOf(model);
-  const found = doubts.flatMap((doubt) => doubt.find?.(first, search) ?? []);
+  const found = doubts
+    .flatMap((doubt) => doubt.find?.(first, search) ?? [])
+    .filter((remark) => first.exact || !needsAllStates(remark));
   const standing = listStanding(first, model);
   let result: CheckResult = { ...first, remarks: [...found, ...first.remarks] };
   for (const doubt of doubts) {

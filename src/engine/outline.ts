@@ -82,7 +82,7 @@ export interface ClaimOutline {
   readonly kind: ClaimKind;
   readonly name: string;
   readonly doc: string | undefined;
-  /** The formula as written. Undefined for refinements. */
+  /** The formula as written. Undefined for refinements, and in TLA+ for all but liveness. */
   readonly predicate: { readonly span: Span } | undefined;
   readonly refinement?: { readonly abstract: AbstractOutline } | undefined;
   /** If present, only a result of `Language.monitor` can evaluate the claim. */

@@ -32,13 +32,15 @@ export async function answerAll(
 ): Promise<CheckResult> {
   const checkVariant = variantChecker(result, options, check, clock);
   let amended = result;
+  const searches = new Map<string, number>();
   for (const [at, question] of questions.entries()) {
     if (!options.hasOtherVersion)
       options.onProvisional?.(result.exact ? questions.slice(at).reduce(withStopped, amended) : amended);
     const open = new Set<string>();
-    let count = 0;
     const amend = await answerIfSupported(question, async (variant, claims, { purpose, ...own } = {}) => {
-      const searchName = `${question.name} ${count++} for ${claims.join()}${purpose ? `: ${purpose}` : ""}`;
+      const count = searches.get(question.name) ?? 0;
+      searches.set(question.name, count + 1);
+      const searchName = `${question.name} ${count} for ${claims.join()}${purpose ? `: ${purpose}` : ""}`;
       // An error of the model itself would end the search too early.
       const found = await checkVariant(variant, { ...(result.faults.length === 0 && own), claims, searchName });
       if (result.exact && isCutByCaller(found.cut, options))

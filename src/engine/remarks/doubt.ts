@@ -96,10 +96,14 @@ export type Amendment = (result: CheckResult) => CheckResult;
 export interface Question {
   /** Names its searches in checkpoints. */
   readonly name: string;
-  /** Present if the answer can be a finding about these claims. `search` is a noun phrase. */
+  /**
+   * Required if the answer can be a finding about these claims: `--strict` is then incomplete if a limit of the caller
+   * ends a search. `search` is a noun phrase.
+   */
   readonly doubt?: { readonly search: string; readonly claims: readonly string[]; readonly details?: RemarkDetails };
+  /** A search may end at its budget. The answer itself has to say what that leaves open. */
   answer(check: CheckVariant): Promise<Amendment>;
-  /** `reason` is a clause. `isStopped`: a search never returned, so that a resumed check may get further. */
+  /** Stands in for `answer` if no engine supports a variant, or a search never returns. `reason` is a clause. */
   leaveOpen(reason: string, isStopped?: boolean): Amendment;
 }
 

@@ -1,0 +1,44 @@
+import { expect, it } from "vitest";
+import { check } from "../../src/check/check.js";
+import { NO_PLACE } from "../../src/engine/note.js";
+import type { Outline } from "../../src/engine/outline.js";
+import { remarkOn } from "../../src/engine/remark.js";
+import type { Doubt, Question } from "../../src/engine/remarks/doubt.js";
+import { steps } from "../../src/steps/language.js";
+import { modelOf } from "../support/spec.js";
+
+const counter = (limit: number) =>
+  modelOf(`spec S
+var x: 0..3 = 0
+action Up { x := (x + 1) mod 4 }
+action Never { when x > 3  x := 0 }
+invariant Low: x <= ${limit}`);
+
+const withDoubts = (...doubts: Doubt[]): Outline => ({ ...counter(3), language: { ...steps, doubts } });
+
+it("without doubts, a check has the same verdicts and no remark", async () => {
+  const [usual, bare] = [await check(counter(3)), await check(withDoubts())];
+  expect(usual.remarks).toMatchObject([{ code: "step never taken", name: "Never" }]);
+  expect(bare).toMatchObject({ status: "holds", claims: usual.claims, counts: usual.counts, remarks: [] });
+});
+
+it("an incomplete search drops a remark that needs all states", async () => {
+  const remark = remarkOn("change never visible", { claims: ["Low"], span: NO_PLACE, message: "unseen" });
+  const model = withDoubts({ find: () => [remark] });
+  expect((await check(model)).remarks).toEqual([remark]);
+  expect((await check(model, { maxStates: 2 })).remarks).toEqual([]);
+});
+
+it("two questions with one name get their own results", async () => {
+  const statuses: string[] = [];
+  const ask = (limit: number): Question => ({
+    name: "same",
+    leaveOpen: () => (result) => result,
+    async answer(search) {
+      statuses.push((await search(counter(limit), ["Low"])).status);
+      return (result) => result;
+    },
+  });
+  await check(withDoubts({ questions: () => [ask(3), ask(2)] }));
+  expect(statuses).toEqual(["holds", "fails"]);
+});
