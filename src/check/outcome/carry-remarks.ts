@@ -10,9 +10,8 @@ import {
   remarkOn,
   replaceRemarks,
   withoutRemarks,
-  withRemarks,
 } from "../../engine/remark.js";
-import { listNew } from "../../engine/remarks/join.js";
+import { joinRemarks } from "../../engine/remarks/join.js";
 import type { CheckResult, Finding } from "../../engine/result.js";
 
 function mapRemarks(result: CheckResult, map: (remark: Remark) => Remark | readonly Remark[]): CheckResult {
@@ -43,6 +42,10 @@ export function mapEvidence(result: CheckResult, map: (evidence: RemarkEvidence)
 
 /** Adds the remarks that only another version of the spec has. Its places and traces do not fit this text. */
 export function withRemarksOfOther(result: CheckResult, other: CheckResult, version: string): CheckResult {
+  const isKnown = ({ code, claims }: Remark): boolean =>
+    listRemarks("worded", result).some(
+      (each) => each.code === code && claims.every((name) => each.claims.includes(name)),
+    );
   const restate = ({ code, level, claims, message }: Remark): Remark => ({
     code,
     level,
@@ -50,8 +53,11 @@ export function withRemarksOfOther(result: CheckResult, other: CheckResult, vers
     span: NO_PLACE,
     message: `in the ${version}, ${message}`,
   });
-  const remarks = [...listNew(listRemarks("worded", other), result.remarks), ...remarksOnFindings(result, other)];
-  return withRemarks(result, remarks.map(restate));
+  const remarks = [
+    ...listRemarks("worded", other).filter((each) => !isKnown(each)),
+    ...remarksOnFindings(result, other),
+  ];
+  return { ...result, remarks: joinRemarks(result.remarks, remarks.map(restate)) };
 }
 
 /** If both versions hold, names the findings on claims that only the other has. That is the algorithm. */

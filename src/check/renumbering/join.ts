@@ -30,19 +30,20 @@ export function listGained(first: CheckResult, renumbered: Renumbered): ClaimRes
 export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: CheckResult): CheckResult {
   const claims = joinClaims(first, renumbered);
   const cutting = first.constraints.map(({ name }) => name);
-  const added = listNew(doubts.remarks, first.remarks).filter((each) => !(first.exact && isOfForm("note", each)));
+  const later = doubts.remarks.filter((each) => !(first.exact && isOfForm("note", each)));
+  const added = listNew(later, first.remarks);
   // If no status changes, neither does that of `--strict`. So the further claim gets a caveat, or is not made.
   const isSame = first.exact && claims.every(({ status }, at) => status === first.claims[at]?.status);
   const isObstacle = (each: AnyRemark): boolean =>
     each.code === "variant unfinished" || isOfForm("finding", each) || isOfForm("caveat", each);
   if (isSame && added.some(isObstacle)) return { ...first, seconds: doubts.seconds };
 
-  const restated = added.map((each) => {
+  const restated = later.map((each) => {
     if (!isOfForm("worded", each)) return each;
     return restateWithout(cutting, isSame && each.level === "doubt" ? { ...each, level: "caveat" } : each);
   });
-  // The assumptions of the variant cover more states.
-  const known = joinRemarks(listRemarks("assumption", doubts), first.remarks);
+  // The assumptions of the variant cover more states. A caveat on calls precedes those on crashes.
+  const leading = [...listRemarks("assumption", doubts), ...added.filter(({ code }) => code === "label at a call")];
   const { isCutAmongInitial, ...kept } = first;
   return {
     ...kept,
@@ -50,7 +51,7 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
     cut: undefined,
     seconds: doubts.seconds,
     claims,
-    remarks: joinRemarks(known, restated),
+    remarks: joinRemarks(joinRemarks(leading, first.remarks), restated),
     renumbering: recordOf(renumbered),
   };
 }

@@ -26,7 +26,7 @@ function covers(known: Remark, remark: Remark): boolean {
   if (known.code !== remark.code) return false;
   // A check reports only one race within steps.
   const isSaidOnce = known.level === "assumption" || known.code === "depends on atomicity";
-  return isSaidOnce || isAlike(known, remark) || remark.claims.every((name) => known.claims.includes(name));
+  return isSaidOnce || isAlike(known, remark) || known.claims.join() === remark.claims.join();
 }
 
 function isAlike(one: Remark, other: Remark): boolean {
@@ -37,5 +37,6 @@ function topicOf(remark: AnyRemark): string {
   // Under a constraint, a label that is never reached counts as a step that is never taken.
   const code = remark.code === "label never reached" ? "step never taken" : remark.code;
   if ("claim" in remark) return `${code} ${remark.span.start} ${remark.claim}`;
+  if ("part" in remark) return `${code} ${remark.part}`;
   return "name" in remark ? `${code} ${remark.span.start} ${remark.name}` : code;
 }

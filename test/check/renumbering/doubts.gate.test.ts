@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check, type InternalOptions } from "../../../src/check/check.js";
 import { isUnfinished } from "../../../src/check/outcome/unfinished.js";
+import { listRemarks } from "../../../src/engine/remark.js";
 import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { modelOf } from "../../support/spec.js";
@@ -20,6 +21,34 @@ describe("no doubt is lost", () => {
     expect(result.renumbering).toBeDefined();
     expect(codesOf(result)).toContain(code);
     expect([result.status, strictStatusOfCheck(result, [])]).toEqual(["holds", strict]);
+  });
+
+  it("a caveat on calls precedes one on crashes, even if only the variant has it", async () => {
+    const result = await check(
+      modelOf(`spec Order
+var n: int = 0
+var phase: 0..3 = 0
+var t: bool = false
+var owner: 0..2 = 0
+var crashed: bool = false
+var fin: bool = false
+action Tick { n += 1  t := not t  if phase < 3 { phase += 1 } }
+fairness weak: Tick
+procedure acquire(i: 1..2) { g: when owner == 0 and phase == 3  owner := i }
+procedure release() { g: owner := 0 }
+process Node(i in 1..2) {
+  var leads: bool = false
+  start: acquire(i)  leads := true
+  work: release()  leads := false
+}
+process W { w: fin := true
+  on crash { crashed := fin  goto w } }
+constraint Few: n <= 1
+invariant C: not (Node(1).leads and Node(2).leads)
+invariant K: not crashed
+property L: always eventually t`),
+    );
+    expect(listRemarks("caveat", result).map(({ code }) => code)).toEqual(["label at a call", "crash at done"]);
   });
 
   it("a signal before the search for races leaves the check unfinished", async () => {

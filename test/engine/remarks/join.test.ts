@@ -22,6 +22,16 @@ it("keeps a remark on a further claim, and two that the later list has on the sa
   expect(joinRemarks([onGhost(["A"])], later)).toEqual([onGhost(["A"]), ...later]);
 });
 
+it("keeps a remark at another place on fewer claims", () => {
+  const later = [onGhost(["B"], 2)];
+  expect(listNew(later, [onGhost(["A", "B"])])).toEqual(later);
+});
+
+it("tells apart the growing parts of one variable", () => {
+  const growth = (part: string): AnyRemark => ({ code: "variable grows", name: "s", part, message: "", span: at(1) });
+  expect(listNew([growth("s.a"), growth("s.b")], [growth("s.a")])).toEqual([growth("s.b")]);
+});
+
 it("takes an unreached label for the untaken step that it is under a constraint", () => {
   expect(listNew([{ code: "label never reached", name: "A", span: at(1) }], [untaken("A")])).toEqual([]);
 });
