@@ -7,18 +7,10 @@ import { MAX_LISTED } from "../../engine/draws.js";
 import type { Transition } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode, Parameter } from "../core.js";
 import { Cell } from "../evaluate/context.js";
-import { type Evaluator, is, setsOf, type Term, type TermOf } from "../evaluate/index.js";
+import { type Evaluator, is, part, setsOf, type Term, type TermOf } from "../evaluate/index.js";
 import type { Template, TemplateUse } from "../evaluate/solving/shared-action.js";
 import type { Behaviour } from "./behaviour.js";
-import {
-  type Binding,
-  type Conjunct,
-  calledDefinition,
-  constantCases,
-  isConstant,
-  MAX_DEPTH,
-  partOf,
-} from "./terms.js";
+import { type Binding, type Conjunct, calledDefinition, constantCases, isConstant, MAX_DEPTH } from "./terms.js";
 
 /*
  * Splits the next-state action into disjuncts, through `\/`, `LET`, instances, `\E` over constant sets, and calls with
@@ -170,7 +162,7 @@ export function armsAround({ disjuncts = [] }: NamedAction, { arms }: Evaluator)
 /** Returns the body of `\E m \in messages : Receive(m)`, for its name alone: its scope lacks the bound names. */
 function withoutExists(term: Term): Term {
   const { expr } = term;
-  return expr.kind === "exists" || expr.kind === "let" ? withoutExists(partOf(term, expr.body)) : term;
+  return expr.kind === "exists" || expr.kind === "let" ? withoutExists(part(term, expr.body)) : term;
 }
 
 /** Returns the text of the definition that names an action. */
@@ -186,7 +178,7 @@ function partOfFork(evaluator: Evaluator, { term, cells, parts }: Fork, at: numb
   const { expr, scope } = term;
   return cached(parts, expr.kind === "or" ? at : 0, () => {
     if (expr.kind !== "exists") {
-      const inner = expr.kind === "or" ? partOf(term, present(expr.items[at])) : evaluator.unfold(term);
+      const inner = expr.kind === "or" ? part(term, present(expr.items[at])) : evaluator.unfold(term);
       return inner && { term: inner, cells, parts: new Map() };
     }
     const bound = namesOf(expr).map((name) => [name, { kind: "cell", cell: new Cell() }] as const);
@@ -210,7 +202,7 @@ function casesOf(evaluator: Evaluator, term: TermOf<"exists">, fork: Fork | unde
     });
   }
   const cases = constantCases(evaluator, term, most) ?? [];
-  const isClosed = fork && setsOf(expr.binders).every((set) => evaluator.isClosed(partOf(fork.term, set)));
+  const isClosed = fork && setsOf(expr.binders).every((set) => evaluator.isClosed(part(fork.term, set)));
   if (isClosed && cases.length < most - 1) fork.cases = cases;
   return cases;
 }
@@ -226,7 +218,7 @@ function disjunctsOf(
   if (expr.kind === "or")
     return expr.items.map((item, at) =>
       changed(action, {
-        term: partOf(term, item),
+        term: part(term, item),
         choices: [...choices, at],
         disjuncts: [...disjuncts, { fork: expr, index: at, name }],
       }),
@@ -249,7 +241,7 @@ function disjunctsOf(
   const isFixed = (each: Term): boolean => each.expr.kind === "lambda" || isConstant(evaluator, each);
   // Each instance has the levels of its template, which has a part only if one was entered.
   const isKnown = fork !== undefined && fork.parts.size > 0;
-  if (expr.kind === "call" && !isKnown && !expr.args.every((each) => isFixed(partOf(term, each)))) return undefined;
+  if (expr.kind === "call" && !isKnown && !expr.args.every((each) => isFixed(part(term, each)))) return undefined;
   const inner = entered(evaluator, action);
   return inner && [inner];
 }
@@ -269,7 +261,7 @@ export function named(action: NamedAction): NamedAction {
   const definition = calledDefinition(term);
   if (definition === undefined || term.expr.kind !== "call") return action;
   const { name, span, doc, body } = definition;
-  const values = term.expr.args.filter(({ kind }) => kind !== "lambda").map((each) => partOf(term, each));
+  const values = term.expr.args.filter(({ kind }) => kind !== "lambda").map((each) => part(term, each));
   const path = [...action.path, prefix + name];
   return {
     term,

@@ -1,8 +1,8 @@
 import type { Span } from "../../base/source.js";
 import type { Named } from "../core.js";
-import { type Evaluator, Level, type Term } from "../evaluate/index.js";
+import { type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 import * as errors from "./errors.js";
-import { alwaysOperand, type Conjunct, conjunctsOf, partOf, Refusal, unfolded } from "./terms.js";
+import { alwaysOperand, type Conjunct, conjunctsOf, Refusal, unfolded } from "./terms.js";
 
 /** `SPECIFICATION` taken apart, or `INIT` and `NEXT`. */
 export interface Behaviour {
@@ -45,11 +45,11 @@ function splitSpecification(evaluator: Evaluator, specification: Named): Behavio
     const level = evaluator.level(term);
     const operand = alwaysOperand(term);
     const box = operand && unfolded(evaluator, operand);
-    if (box?.expr.kind === "box") subscript = partOf(box, box.expr.subscript);
+    if (box?.expr.kind === "box") subscript = part(box, box.expr.subscript);
     if (level <= Level.state) initial.push(term);
     else if (level === Level.action) throw new Refusal(errors.actionAsConjunct(term.expr.span, specification.name));
     else if (term.expr.kind === "unsupported") throw new Refusal(errors.unsupported(term.expr.span, term.expr.what));
-    else if (box?.expr.kind === "box") actions.push(partOf(box, box.expr.action));
+    else if (box?.expr.kind === "box") actions.push(part(box, box.expr.action));
     else if (box !== undefined && evaluator.level(box) <= Level.state)
       throw new Refusal(errors.invariantInSpecification(term.expr.span));
     else temporal.push(conjunct);

@@ -1,6 +1,6 @@
-import type { Evaluator, Term } from "../evaluate/index.js";
+import { type Evaluator, part, type Term } from "../evaluate/index.js";
 import { kindOf, toInteger } from "../values/index.js";
-import { MAX_DEPTH, partOf, unfolded } from "./terms.js";
+import { MAX_DEPTH, unfolded } from "./terms.js";
 
 /*
  * Constraints like `TLCGet("level") < n`. The least level of a state decides, and a breadth-first search finds it
@@ -20,7 +20,7 @@ export function levelBoundOf(evaluator: Evaluator, given: Term, depth = 0): Leve
   if ((expr.kind === "and" || expr.kind === "or") && depth < MAX_DEPTH) {
     const items: LevelBound[] = [];
     for (const item of expr.items) {
-      const bound = levelBoundOf(evaluator, partOf(term, item), depth + 1);
+      const bound = levelBoundOf(evaluator, part(term, item), depth + 1);
       if (bound === undefined) return undefined;
       items.push(bound);
     }
@@ -28,7 +28,7 @@ export function levelBoundOf(evaluator: Evaluator, given: Term, depth = 0): Leve
   }
   if (expr.kind !== "native" || expr.module !== "Naturals" || !/^[<>]=?$/.test(expr.name)) return undefined;
   const ascending = expr.name.startsWith("<") ? expr.args : [...expr.args].reverse();
-  const [less, limit] = ascending.map((each) => partOf(term, each));
+  const [less, limit] = ascending.map((each) => part(term, each));
   const level = less && unfolded(evaluator, less).expr;
   const [key] = level?.kind === "native" && level.name === "TLCGet" ? level.args : [];
   if (key?.kind !== "string" || key.value !== "level" || !limit || evaluator.hasEffect(limit)) return undefined;

@@ -1,13 +1,13 @@
 import { cached } from "../../base/cached.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
-import type { Evaluator, Term } from "../evaluate/index.js";
+import { type Evaluator, part, type Term } from "../evaluate/index.js";
 import { componentsOf } from "../evaluate/logic.js";
 import { placeOf, resolve } from "../evaluate/unfold.js";
 import { splitNext } from "./actions.js";
 import { valueIn } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
-import { constantCases, isConstant, MAX_DEPTH, partOf, unfolded } from "./terms.js";
+import { constantCases, isConstant, MAX_DEPTH, unfolded } from "./terms.js";
 
 /*
  * An action that draws a random value, or reads a register that it writes, need not be true of its own step if it is
@@ -64,7 +64,7 @@ class Origins {
     const term = unfolded(this.#evaluator, action);
     const { expr } = term;
     if (expr.kind === "angle")
-      return joined("every", [negated(this.#unchanged(term, expr.subscript)), this.stepsOf(partOf(term, expr.action))]);
+      return joined("every", [negated(this.#unchanged(term, expr.subscript)), this.stepsOf(part(term, expr.action))]);
     const { instances } = splitNext(this.#evaluator, { term: action, name: "", span: expr.span });
     const tests = instances.map((each) => this.#ofDisjunct(each.term, depth));
     return joined("some", tests);
@@ -104,10 +104,10 @@ class Origins {
     const [action, frame, other] = term.expr.kind === "and" ? term.expr.items : [];
     if (!action || other || frame?.kind !== "unary" || frame.operator !== "unchanged") return undefined;
     const context = this.#evaluator.plainContext();
-    const components = componentsOf(partOf(term, frame.operand), context);
+    const components = componentsOf(part(term, frame.operand), context);
     const variables = components.map((each) => placeOf(resolve(each, context), context)?.index);
     if (variables.includes(undefined)) return undefined;
-    return this.#disjunctsOf(partOf(term, action)).map((each) => `${this.#meaningOf(each)} ${variables}`);
+    return this.#disjunctsOf(part(term, action)).map((each) => `${this.#meaningOf(each)} ${variables}`);
   }
 
   #ofDisjunct(given: Term, depth: number): OriginTest | undefined {
@@ -119,7 +119,7 @@ class Origins {
     const evaluator = this.#evaluator;
     const term = unfolded(evaluator, given);
     if (term.expr.kind !== "and" || !evaluator.hasEffect(term) || depth > MAX_DEPTH) return undefined;
-    const items = term.expr.items.map((item) => partOf(term, item));
+    const items = term.expr.items.map((item) => part(term, item));
     const tests = items.map((item) =>
       evaluator.hasEffect(item) ? this.stepsOf(item, depth + 1) : evaluator.truth(item),
     );
@@ -132,7 +132,7 @@ class Origins {
     const own = this.#instances.has(this.#meaningOf(given)) ? this.#ofDisjunct(given, depth) : undefined;
     if (own !== undefined || depth > MAX_DEPTH) return own;
     const of = (term: Term | undefined) => term && this.#truthOf(term, depth + 1);
-    const at = (expr: Expr) => of(partOf(given, expr));
+    const at = (expr: Expr) => of(part(given, expr));
     const { expr } = given;
     switch (expr.kind) {
       case "and":
@@ -157,7 +157,7 @@ class Origins {
   }
 
   #unchanged(term: Term, operand: Expr): OriginTest {
-    return this.#evaluator.truth(partOf(term, { kind: "unary", operator: "unchanged", operand, span: operand.span }));
+    return this.#evaluator.truth(part(term, { kind: "unary", operator: "unchanged", operand, span: operand.span }));
   }
 
   /** Returns a text that is the same for terms with the same expression, whose names have the same meanings. */

@@ -2,11 +2,11 @@
 import { error } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import type { Expr } from "../core.js";
-import type { Evaluator, Term } from "../evaluate/index.js";
+import { type Evaluator, part, type Term } from "../evaluate/index.js";
 import { elementsOf, explicit, force, show, type Value } from "../values/index.js";
 import { attempt } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
-import { constantCases, isConstant, MAX_DEPTH, partOf, Refusal, unfolded } from "./terms.js";
+import { constantCases, isConstant, MAX_DEPTH, Refusal, unfolded } from "./terms.js";
 
 const MAX_CASES = 1000;
 
@@ -23,8 +23,8 @@ export function refuseSharedIdentifiers({ evaluator, behaviour }: Machine, trans
     if (first !== undefined) visit(first.term, depth + 1);
     if (expr.kind !== "and" && expr.kind !== "or") return;
     const last = expr.items.at(-1);
-    if (last && translations.some((place) => isInside(expr.span, place))) compareArms(evaluator, partOf(term, last));
-    else for (const item of expr.items) visit(partOf(term, item), depth + 1);
+    if (last && translations.some((place) => isInside(expr.span, place))) compareArms(evaluator, part(term, last));
+    else for (const item of expr.items) visit(part(term, item), depth + 1);
   };
   if (translations.length > 0) for (const term of behaviour?.initial ?? []) visit(term, 0);
 }
@@ -37,7 +37,7 @@ function compareArms(evaluator: Evaluator, term: Term): void {
   const owners = new Map<Value, Expr>();
   for (const { guard } of expr.right.body.arms) {
     if (guard.kind !== "binary") continue;
-    for (const id of identifiersOf(evaluator, partOf(term, guard.right), guard.operator === "in")) {
+    for (const id of identifiersOf(evaluator, part(term, guard.right), guard.operator === "in")) {
       const other = owners.get(id);
       if (other !== undefined) throw sharedIdentifier(guard.right.span, other.span, show(evaluator.heap, id));
       owners.set(id, guard.right);

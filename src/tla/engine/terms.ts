@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
-import { type Evaluator, Level, type Term } from "../evaluate/index.js";
+import { type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 import type { Value } from "../values/index.js";
 
 export interface Binding {
@@ -28,10 +28,6 @@ export class Refusal extends Error {
 /** Formulas are taken apart down to this depth, which only a recursive definition reaches. */
 export const MAX_DEPTH = 200;
 
-export function partOf({ scope }: Term, expr: Expr): Term {
-  return { expr, scope };
-}
-
 /** Returns the definition that a term calls, unless that is native. */
 export function calledDefinition({ expr }: Term): Definition | undefined {
   if (expr.kind !== "call" || expr.target.kind !== "definition") return undefined;
@@ -56,7 +52,7 @@ export function isConstant(evaluator: Evaluator, term: Term): boolean {
 /** Returns the cases of a quantifier; undefined if a set depends on the state, or cannot be enumerated. */
 export function constantCases(evaluator: Evaluator, term: Term, most?: number): readonly Conjunct[] | undefined {
   const { binders } = term.expr as ExprNode<"forall" | "exists">;
-  if (!binders.every(({ set }) => set !== undefined && isConstant(evaluator, partOf(term, set)))) return undefined;
+  if (!binders.every(({ set }) => set !== undefined && isConstant(evaluator, part(term, set)))) return undefined;
   return catchFault(
     () => evaluator.cases(term, most),
     () => undefined,
@@ -74,17 +70,17 @@ export function conjunctsOf(evaluator: Evaluator, whole: Conjunct, depth = 0): r
   const split = (inner: Term, more: readonly Binding[] = []): readonly Conjunct[] =>
     conjunctsOf(evaluator, { term: inner, bindings: [...bindings, ...more], call }, depth + 1);
   const { expr } = term;
-  if (expr.kind === "and") return expr.items.flatMap((item) => split(partOf(term, item)));
+  if (expr.kind === "and") return expr.items.flatMap((item) => split(part(term, item)));
   if (expr.kind === "forall")
     return constantCases(evaluator, term)?.flatMap((each) => split(each.term, each.bindings)) ?? [whole];
   if (expr.kind === "if") {
-    const truth = constantTruth(evaluator, partOf(term, expr.condition));
-    return truth === undefined ? [whole] : split(partOf(term, truth ? expr.then : expr.else));
+    const truth = constantTruth(evaluator, part(term, expr.condition));
+    return truth === undefined ? [whole] : split(part(term, truth ? expr.then : expr.else));
   }
   if (expr.kind === "binary" && expr.operator === "implies") {
-    const truth = constantTruth(evaluator, partOf(term, expr.left));
+    const truth = constantTruth(evaluator, part(term, expr.left));
     if (truth === undefined) return [whole];
-    return truth ? split(partOf(term, expr.right)) : [];
+    return truth ? split(part(term, expr.right)) : [];
   }
   const inner = evaluator.unfold(term);
   return inner === undefined ? [whole] : split(inner);
@@ -95,7 +91,7 @@ function isRenaming(evaluator: Evaluator, term: Term): boolean {
   const { expr } = term;
   if (expr.kind !== "call") return false;
   const isValue = (argument: Expr): boolean =>
-    argument.kind !== "lambda" && isConstant(evaluator, partOf(term, argument));
+    argument.kind !== "lambda" && isConstant(evaluator, part(term, argument));
   return expr.target.name.includes("!") || !expr.args.every(isValue);
 }
 
@@ -106,5 +102,5 @@ function constantTruth(evaluator: Evaluator, term: Term): boolean | undefined {
 /** Returns `F` of `[]F`. */
 export function alwaysOperand(term: Term): Term | undefined {
   const { expr } = term;
-  return expr.kind === "unary" && expr.operator === "always" ? partOf(term, expr.operand) : undefined;
+  return expr.kind === "unary" && expr.operator === "always" ? part(term, expr.operand) : undefined;
 }

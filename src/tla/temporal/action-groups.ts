@@ -1,8 +1,8 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Machine } from "../engine/machine.js";
 import { originsOf } from "../engine/origins.js";
-import { partOf, unfolded } from "../engine/terms.js";
-import { Level, type Term } from "../evaluate/index.js";
+import { unfolded } from "../engine/terms.js";
+import { Level, part, type Term } from "../evaluate/index.js";
 
 /**
  * The `A` of an atom `<<A>>_v`, if it consists of disjuncts of `Next`, after any guards. It is true of a step exactly
@@ -31,11 +31,11 @@ function actionGroupOf(machine: Machine, atom: Term): ActionGroup | undefined {
     const instances = originsOf(machine).instancesOf(action);
     return instances && { guard, instances };
   };
-  const action = partOf(atom, atom.expr.action);
+  const action = part(atom, atom.expr.action);
   const whole = groupOf(action);
   const term = unfolded(evaluator, action);
   if (whole !== undefined || term.expr.kind !== "and") return whole;
-  const guard = partOf(term, { ...term.expr, items: term.expr.items.slice(0, -1) });
+  const guard = part(term, { ...term.expr, items: term.expr.items.slice(0, -1) });
   const last = term.expr.items.at(-1);
-  return last && evaluator.level(guard) <= Level.state ? groupOf(partOf(term, last), guard) : undefined;
+  return last && evaluator.level(guard) <= Level.state ? groupOf(part(term, last), guard) : undefined;
 }

@@ -1,8 +1,8 @@
 import type { AssumedFairness } from "../../engine/assumed.js";
 import { valueIn } from "../engine/explain/parts.js";
 import { isGenerated, oneLine } from "../engine/explain/text.js";
-import { type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
-import type { Evaluator, Term } from "../evaluate/index.js";
+import { type Conjunct, calledDefinition, isConstant } from "../engine/terms.js";
+import { type Evaluator, part, type Term } from "../evaluate/index.js";
 import { argumentOf } from "../evaluate/unfold.js";
 import { brief } from "../values/index.js";
 
@@ -13,8 +13,8 @@ import { brief } from "../values/index.js";
 export function groupName(evaluator: Evaluator, { term, bindings }: Conjunct): string | undefined {
   const { expr } = term;
   if (expr.kind !== "fairness") return undefined;
-  const action = argumentOf(partOf(term, expr.action));
-  const subscript = argumentOf(partOf(term, expr.subscript));
+  const action = argumentOf(part(term, expr.action));
+  const subscript = argumentOf(part(term, expr.subscript));
   const calls = callsText(evaluator, action) ?? exemptedText(evaluator, action);
   const text = calls ?? oneLine(evaluator, action.expr);
   const isWhole = evaluator.uses(subscript).size === evaluator.spec.variables.length;
@@ -28,7 +28,7 @@ export function declaredFairnessOf(evaluator: Evaluator, { term, call }: Conjunc
   const { expr } = term;
   const place = call === undefined ? "" : ` in ${oneLine(evaluator, call)}`;
   if (expr.kind !== "fairness") return { name: oneLine(evaluator, expr) + place };
-  const action = argumentOf(partOf(term, expr.action));
+  const action = argumentOf(part(term, expr.action));
   const name = exemptedText(evaluator, action, writtenText) ?? writtenText(evaluator, action);
   return { strength: expr.strength, name: name + place };
 }
@@ -45,7 +45,7 @@ function exemptedText(evaluator: Evaluator, term: Term, nameOf = callsText): str
   if (guard === undefined || call === undefined || other !== undefined) return undefined;
   const [, labels] =
     /^\(?pc\[[^\]]*\] (?:# |\\notin \{)("\w+"(?:, "\w+")*)\}?\)?$/.exec(oneLine(evaluator, guard)) ?? [];
-  const name = isGenerated(evaluator, guard) ? nameOf(evaluator, partOf(term, call)) : undefined;
+  const name = isGenerated(evaluator, guard) ? nameOf(evaluator, part(term, call)) : undefined;
   return labels && name && `${name} outside ${labels.replaceAll('"', "").replaceAll(", ", "/")}`;
 }
 
@@ -53,13 +53,13 @@ function exemptedText(evaluator: Evaluator, term: Term, nameOf = callsText): str
 function callsText(evaluator: Evaluator, term: Term): string | undefined {
   const { expr } = term;
   if (expr.kind === "or") {
-    const texts = expr.items.map((item) => callsText(evaluator, partOf(term, item)));
+    const texts = expr.items.map((item) => callsText(evaluator, part(term, item)));
     return texts.includes(undefined) ? undefined : texts.join(" \\/ ");
   }
   const name = calledDefinition(term)?.name;
   if (name === undefined || expr.kind !== "call") return undefined;
   const args = expr.args.map((each) => {
-    const argument = partOf(term, each);
+    const argument = part(term, each);
     const value = each.kind !== "lambda" && isConstant(evaluator, argument) ? valueIn(evaluator, argument) : undefined;
     return value === undefined ? undefined : brief(evaluator.heap, value);
   });

@@ -12,7 +12,8 @@ import type { Machine, Predicate } from "../engine/machine.js";
 import { mayDisagreeWithNext, type OriginTest, originsOf } from "../engine/origins.js";
 import { load, type State } from "../engine/state.js";
 import { TlaSystem } from "../engine/system.js";
-import { partOf, unfolded } from "../engine/terms.js";
+import { unfolded } from "../engine/terms.js";
+import { part } from "../evaluate/index.js";
 import type { TlaAtom } from "./atoms.js";
 import { type Liveness, livenessOf } from "./liveness.js";
 
@@ -166,7 +167,7 @@ export class RecordedSystem extends TlaSystem {
     const term = unfolded(evaluator, given);
     const { expr } = term;
     const isEnabled = expr.kind === "unary" && expr.operator === "enabled";
-    const test = isStep ? origins.truthOf(given) : isEnabled ? origins.stepsOf(partOf(term, expr.operand)) : undefined;
+    const test = isStep ? origins.truthOf(given) : isEnabled ? origins.stepsOf(part(term, expr.operand)) : undefined;
     const reason = "draws random values or uses `TLCGet`, and is not made of whole disjuncts of the next-state action";
     if (test === undefined) this.doubt ??= `\`${oneLine(evaluator, expr)}\` ${reason}`;
     return test;

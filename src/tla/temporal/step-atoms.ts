@@ -4,8 +4,8 @@ import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../core.js";
 import type { BranchVisitor, Machine } from "../engine/machine.js";
-import { partOf, unfolded } from "../engine/terms.js";
-import { Level, Outcome, type StepTest, type StepTests, type Term } from "../evaluate/index.js";
+import { unfolded } from "../engine/terms.js";
+import { Level, Outcome, part, type StepTest, type StepTests, type Term } from "../evaluate/index.js";
 import { DisabledActions } from "../memo/index.js";
 import { type ActionGroup, actionGroupsOf } from "./action-groups.js";
 import { ListedSteps } from "./listed-steps.js";
@@ -70,13 +70,13 @@ export class StepAtoms {
     const subscripts = new Map<StepTest, Subscript>();
     this.#members = atoms.map(({ index, term }, at) => {
       const { action, subscript } = asAngle(term.expr);
-      const test = tests.addUnchanged(partOf(term, subscript));
+      const test = tests.addUnchanged(part(term, subscript));
       return {
         atom: index,
         subscript: cached(subscripts, test, () => ({ test, isChanged: false })),
-        action: tests.add(partOf(term, action)),
+        action: tests.add(part(term, action)),
         byOrigin: groups[at] && this.#testByOrigin(groups[at]),
-        firstGuard: keepsGuards && !groups[at] ? this.#firstGuardOf(partOf(term, action)) : undefined,
+        firstGuard: keepsGuards && !groups[at] ? this.#firstGuardOf(part(term, action)) : undefined,
       };
     });
     this.#subscripts = [...subscripts.values()];
@@ -88,7 +88,7 @@ export class StepAtoms {
   #firstGuardOf(action: Term): Member["firstGuard"] {
     const { evaluator, spec } = this.#machine;
     const term = unfolded(evaluator, action);
-    const guard = term.expr.kind === "and" && term.expr.items[0] && partOf(term, term.expr.items[0]);
+    const guard = term.expr.kind === "and" && term.expr.items[0] && part(term, term.expr.items[0]);
     if (!guard || evaluator.level(guard) !== Level.state) return undefined;
     const [only, other] = evaluator.uses(guard);
     return only && !other ? { test: this.#tests.add(guard), variable: spec.variables.indexOf(only) } : undefined;

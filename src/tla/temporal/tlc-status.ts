@@ -1,8 +1,8 @@
 import type { Formula, Formulas } from "../../engine/ltl.js";
 import type { Clause } from "../../engine/temporal.js";
 import type { Machine } from "../engine/machine.js";
-import { alwaysOperand, constantCases, MAX_DEPTH, partOf, unfolded } from "../engine/terms.js";
-import { Level, type Term } from "../evaluate/index.js";
+import { alwaysOperand, constantCases, MAX_DEPTH, unfolded } from "../engine/terms.js";
+import { Level, part, type Term } from "../evaluate/index.js";
 import { livenessOf } from "./liveness.js";
 import { Translator } from "./translate.js";
 
@@ -35,7 +35,7 @@ export function isTautologyForTlc(machine: Machine): boolean {
     const term = unfolded(evaluator, given);
     const { expr } = term;
     const cases = expr.kind === "forall" ? constantCases(evaluator, term)?.map((each) => each.term) : undefined;
-    const parts = expr.kind === "and" ? expr.items.map((item) => partOf(term, item)) : cases;
+    const parts = expr.kind === "and" ? expr.items.map((item) => part(term, item)) : cases;
     const operand = alwaysOperand(term);
     const isSafety = operand !== undefined && evaluator.level(operand) < Level.temporal;
     hasEmptySet ||= cases?.length === 0;

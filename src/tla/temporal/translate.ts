@@ -6,8 +6,8 @@ import type { Expr, ExprNode } from "../core.js";
 import { namedValues, valueIn } from "../engine/explain/parts.js";
 import { oneLine, terminationText } from "../engine/explain/text.js";
 import type { Machine } from "../engine/machine.js";
-import { type Binding, calledDefinition, isConstant, partOf, Refusal } from "../engine/terms.js";
-import { type Evaluator, Level, type Term } from "../evaluate/index.js";
+import { type Binding, calledDefinition, isConstant, Refusal } from "../engine/terms.js";
+import { type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 import { argumentOf } from "../evaluate/unfold.js";
 import { Atoms } from "./atoms.js";
 import * as errors from "./errors.js";
@@ -91,7 +91,7 @@ export class Translator {
       case "angle": {
         const isBox = expr.kind === "box";
         if (allowed !== expr.kind) throw new Refusal(errors.bareAction(expr.span, isBox));
-        const literal = this.#stepLiteral(isBox ? partOf(term, unary("not", expr)) : term);
+        const literal = this.#stepLiteral(isBox ? part(term, unary("not", expr)) : term);
         const formula = isBox ? this.formulas.not(literal) : literal;
         return { kind: "predicate", text, formula, isOfStep: true, part: term };
       }
@@ -125,7 +125,7 @@ export class Translator {
     if (operator !== "not" && operator !== "always" && operator !== "eventually") return undefined;
     const inner = operator === "not" ? NEGATED[allowed] : operator === "always" ? "box" : "angle";
     const known = this.atoms.all.length;
-    const clause = this.translate(partOf(term, operand), inner);
+    const clause = this.translate(part(term, operand), inner);
     if (operator !== "not" && clause.kind === (operator === "always" ? "eventually" : "always")) {
       for (const atom of this.atoms.all.slice(known))
         if (!atom.isStep && this.#evaluator.hasEnabled(atom.term)) this.enablings.push(atom.index);
@@ -141,7 +141,7 @@ export class Translator {
     const { formulas } = this;
     const { operator } = expr;
     const text = this.#text(expr);
-    const side = (part: Expr, place: Allowed): Clause => this.translate(partOf(term, part), place);
+    const side = (inner: Expr, place: Allowed): Clause => this.translate(part(term, inner), place);
     if (operator === "equivalent") {
       const [left, right] = [side(expr.left, "none"), side(expr.right, "none")];
       return { kind: "other", text, formula: formulas.iff(left.formula, right.formula) };
@@ -158,10 +158,10 @@ export class Translator {
 
   /** Stops at a constant that decides the value, so that a recursion ends. */
   #junction(term: Term, { kind, items, span }: ExprNode<"and" | "or">, allowed: Allowed): Clause {
-    let left = this.translate(partOf(term, present(items[0])), allowed);
+    let left = this.translate(part(term, present(items[0])), allowed);
     for (const item of items.slice(1)) {
       if (left.formula === this.formulas.constant(kind === "or")) break;
-      const right = this.translate(partOf(term, item), allowed);
+      const right = this.translate(part(term, item), allowed);
       const text = this.#text({ ...term.expr, span: item === items.at(-1) ? span : { ...span, end: item.span.end } });
       left = { kind, text, left, right, formula: this.formulas[kind](left.formula, right.formula) };
     }
@@ -170,8 +170,8 @@ export class Translator {
 
   #conditional(term: Term, guard: Expr, ifTrue: Expr, ifFalse: Expr, allowed: Allowed): Clause {
     const { formulas } = this;
-    const branch = (expr: Expr): Clause => this.translate(partOf(term, expr), allowed);
-    const condition = this.translate(partOf(term, guard));
+    const branch = (expr: Expr): Clause => this.translate(part(term, expr), allowed);
+    const condition = this.translate(part(term, guard));
     if (condition.formula === formulas.true) return branch(ifTrue);
     if (condition.formula === formulas.false) return branch(ifFalse);
     const [then, other] = [branch(ifTrue), branch(ifFalse)];
@@ -187,7 +187,7 @@ export class Translator {
   ): Clause | undefined {
     for (const { set } of binders) {
       if (set === undefined) throw new Refusal(errors.endlessSet(span, "write `\\in` and a finite set after the name"));
-      const range = partOf(term, set);
+      const range = part(term, set);
       if (this.#evaluator.level(range) === Level.constant && !this.#evaluator.usesRegisters(range)) continue;
       if (this.#evaluator.level(term) === Level.action) return undefined;
       throw new Refusal(errors.changingSet(set.span));
@@ -222,8 +222,8 @@ export class Translator {
   /** The formula has the form that liveness/formula-groups.ts takes for a group. The clause is the definition. */
   #fairness(term: Term, { strength, action, subscript, span }: ExprNode<"fairness">): Clause {
     const { formulas } = this;
-    const angle = partOf(term, { kind: "angle", action, subscript, span });
-    const enabled = partOf(term, unary("enabled", angle.expr));
+    const angle = part(term, { kind: "angle", action, subscript, span });
+    const enabled = part(term, unary("enabled", angle.expr));
     const [isEnabled, isTaken] = [this.#stateLiteral(enabled), this.#stepLiteral(angle)];
     this.enablings.push(this.atoms.add(enabled, false));
     const written = `<<${this.#text(action)}>>_${this.#text(subscript)}`;
@@ -265,7 +265,7 @@ export class Translator {
   #constantArguments(term: Term): readonly Binding[] {
     const args = term.expr.kind === "call" ? term.expr.args : [];
     return (calledDefinition(term)?.parameters ?? []).flatMap(({ name, arity }, at) => {
-      const argument = args[at] && partOf(term, args[at]);
+      const argument = args[at] && part(term, args[at]);
       if (argument === undefined || arity > 0 || !isConstant(this.#evaluator, argument)) return [];
       const value = valueIn(this.#evaluator, argument);
       return value === undefined ? [] : [{ name, value }];

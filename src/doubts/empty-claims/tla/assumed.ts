@@ -1,7 +1,7 @@
 import { valueIn } from "../../../tla/engine/explain/parts.js";
 import type { Machine } from "../../../tla/engine/machine.js";
-import { isConstant, MAX_DEPTH, partOf } from "../../../tla/engine/terms.js";
-import type { Evaluator, Term } from "../../../tla/evaluate/index.js";
+import { isConstant, MAX_DEPTH } from "../../../tla/engine/terms.js";
+import { type Evaluator, part, type Term } from "../../../tla/evaluate/index.js";
 import { Meanings } from "../../shared/tla/meanings.js";
 
 /** True if each conjunct of a property is a temporal conjunct of the specification, under any name. */
@@ -14,8 +14,8 @@ export function isAssumed({ claims, evaluator, behaviour }: Machine, name: strin
   const keysOf = (term: Term): string[] => {
     const { expr } = term;
     if (expr.kind !== "fairness") return [`${meanings.of(term)}`];
-    const subscript = meanings.of(partOf(term, expr.subscript));
-    const actions = spellingsOf(partOf(term, expr.action), evaluator);
+    const subscript = meanings.of(part(term, expr.subscript));
+    const actions = spellingsOf(part(term, expr.action), evaluator);
     return actions.map((action) => `${expr.strength} ${subscript} ${meanings.ofText(action)}`);
   };
   const conjuncts = parts.flatMap((part) => part.conjuncts);

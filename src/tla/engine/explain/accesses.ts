@@ -1,9 +1,9 @@
 import type { Datum } from "../../../engine/datum.js";
 import type { Access } from "../../../engine/step-code.js";
 import type { Binder, Expr, ExprNode } from "../../core.js";
-import { childrenOf, type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
+import { childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { kindOf, type Value } from "../../values/index.js";
-import { partOf, unfolded } from "../terms.js";
+import { unfolded } from "../terms.js";
 import { attempt, datumOf, truthOf } from "./parts.js";
 import type { Evaluation } from "./walk.js";
 
@@ -59,15 +59,15 @@ class AccessFinder {
   assign(slot: number, value: Term, depth = 0): void {
     const term = unfolded(this.evaluator, value);
     const { expr } = term;
-    const base = this.#pathOf(expr.kind === "except" ? partOf(term, expr.function) : term);
+    const base = this.#pathOf(expr.kind === "except" ? part(term, expr.function) : term);
     if (expr.kind === "if" && depth < MAX_DEPTH) {
-      this.assign(slot, partOf(term, this.#test(partOf(term, expr.condition)) ? expr.then : expr.else), depth + 1);
+      this.assign(slot, part(term, this.#test(part(term, expr.condition)) ? expr.then : expr.else), depth + 1);
     } else if (base?.slot !== slot || base.keys.length > 0) {
       this.read(term);
       this.add("write", { slot, keys: [] });
     } else if (expr.kind === "except") {
       this.#readUpdates(term, expr);
-      for (const { path } of expr.updates) this.add("write", { slot, keys: path.map((key) => partOf(term, key)) });
+      for (const { path } of expr.updates) this.add("write", { slot, keys: path.map((key) => part(term, key)) });
     }
   }
 
@@ -91,9 +91,9 @@ class AccessFinder {
   /** Returns false if the term cannot be taken apart. */
   #readParts(term: Term): boolean {
     const { expr } = term;
-    const test = (inner: Expr) => this.#test(partOf(term, inner));
+    const test = (inner: Expr) => this.#test(part(term, inner));
     const read = (...parts: readonly (Expr | undefined)[]): true => {
-      for (const part of parts) if (part !== undefined) this.read(partOf(term, part));
+      for (const each of parts) if (each !== undefined) this.read(part(term, each));
       return true;
     };
     if ("binders" in expr) return this.#readCases(term, expr.binders, expr.body);
@@ -131,10 +131,10 @@ class AccessFinder {
 
   #readCases(term: Term, binders: readonly Binder[], body: Expr): boolean {
     const { kind, span } = term.expr;
-    const all = partOf(term, { kind: "forall", binders, body, span });
+    const all = part(term, { kind: "forall", binders, body, span });
     const cases = attempt(() => this.evaluator.cases(all, MAX_CASES + 1));
     if (cases === undefined || cases.length > MAX_CASES) return false;
-    for (const set of setsOf(binders)) this.read(partOf(term, set));
+    for (const set of setsOf(binders)) this.read(part(term, set));
     for (const each of cases) {
       if (++this.#visits > MAX_VISITS) break;
       if (kind !== "forall" && kind !== "exists") this.read(each.term);
@@ -146,8 +146,8 @@ class AccessFinder {
   /** Reads the new values, in which `@` stands for the old one. */
   #readUpdates(term: Term, { function: whole, updates, span }: ExprNode<"except">): void {
     for (const { path, old, value } of updates) {
-      const part = path.reduce((outer, key): Expr => ({ kind: "apply", function: outer, key, span }), whole);
-      this.read({ expr: value, scope: term.scope.with([[old, { kind: "term", term: partOf(term, part) }]]) });
+      const entry = path.reduce((outer, key): Expr => ({ kind: "apply", function: outer, key, span }), whole);
+      this.read({ expr: value, scope: term.scope.with([[old, { kind: "term", term: part(term, entry) }]]) });
     }
   }
 
@@ -155,12 +155,12 @@ class AccessFinder {
   #pathOf(given: Term, depth = 0): Path | undefined {
     const term = unfolded(this.evaluator, given);
     const { expr } = term;
-    const within = (inner: Expr) => (depth < MAX_DEPTH ? this.#pathOf(partOf(term, inner), depth + 1) : undefined);
+    const within = (inner: Expr) => (depth < MAX_DEPTH ? this.#pathOf(part(term, inner), depth + 1) : undefined);
     if (expr.kind === "unary" && expr.operator === "prime") return within(expr.operand);
     if (expr.kind === "call" && expr.target.kind === "variable")
       return { slot: this.evaluator.spec.variables.indexOf(expr.target), keys: [] };
     if (expr.kind !== "apply") return undefined;
     const outer = within(expr.function);
-    return outer && { ...outer, keys: [...outer.keys, partOf(term, expr.key)] };
+    return outer && { ...outer, keys: [...outer.keys, part(term, expr.key)] };
   }
 }

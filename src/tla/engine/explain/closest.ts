@@ -1,5 +1,4 @@
-import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
-import { partOf } from "../terms.js";
+import { type Evaluator, Level, part, type Term } from "../../evaluate/index.js";
 import { attempt, truthOf } from "./parts.js";
 
 /** The most terms that one ranking evaluates. */
@@ -16,15 +15,15 @@ export function closestFirst<T extends { readonly term: Term }>(evaluator: Evalu
     if (left-- <= 0) return 0;
     const { expr } = term;
     if (expr.kind === "and")
-      return expr.items.reduce((sum, item) => sum + shareOf(partOf(term, item)), 0) / expr.items.length;
+      return expr.items.reduce((sum, item) => sum + shareOf(part(term, item)), 0) / expr.items.length;
     if (evaluator.level(term) === Level.action) {
-      if (expr.kind === "or") return best(expr.items.map((item) => partOf(term, item)));
+      if (expr.kind === "or") return best(expr.items.map((item) => part(term, item)));
       if (expr.kind === "exists") {
         const cases = attempt(() => evaluator.cases(term, left)) ?? [];
         return best(cases.map((each) => each.term));
       }
       if (expr.kind === "if")
-        return shareOf(partOf(term, truthOf(evaluator, partOf(term, expr.condition)) ? expr.then : expr.else));
+        return shareOf(part(term, truthOf(evaluator, part(term, expr.condition)) ? expr.then : expr.else));
       const inner = evaluator.unfold(term);
       if (inner !== undefined) return shareOf(inner);
     }

@@ -1,5 +1,5 @@
 import type { Expr, ExprNode, Parameter } from "../../core.js";
-import type { Evaluator, Term } from "../../evaluate/index.js";
+import { type Evaluator, part, type Term } from "../../evaluate/index.js";
 import {
   apply,
   brief,
@@ -14,7 +14,7 @@ import {
   type Value,
   valuesOf,
 } from "../../values/index.js";
-import { partOf, unfolded } from "../terms.js";
+import { unfolded } from "../terms.js";
 import { attempt, type Parts, truthOf, valueIn } from "./parts.js";
 
 /* Finds the innermost part of a value that is outside a set like `[S -> [a : Seq(T)]]`, by the text of that set. */
@@ -28,10 +28,10 @@ interface Place {
 /** Explains a false `x \in S` or `x \subseteq S`. Returns false if the value as a whole is the reason. */
 export function explainMembership(parts: Parts, term: Term, { operator, left, right }: ExprNode<"binary">): boolean {
   const { evaluator } = parts;
-  const value = valueIn(evaluator, partOf(term, left));
+  const value = valueIn(evaluator, part(term, left));
   if (value === undefined) return false;
   const search = new Search(parts);
-  const [place, set] = [{ text: parts.textOf(partOf(term, left)), value }, partOf(term, right)];
+  const [place, set] = [{ text: parts.textOf(part(term, left)), value }, part(term, right)];
   return attempt(() => (operator === "in" ? search.inside(place, set) : search.amongElements(place, set))) ?? false;
 }
 
@@ -48,15 +48,14 @@ class Search {
     const { text, value } = place;
     const set = unfolded(this.#evaluator, given);
     const { expr } = set;
-    if (expr.kind === "unary" && expr.operator === "subsets")
-      return this.amongElements(place, partOf(set, expr.operand));
+    if (expr.kind === "unary" && expr.operator === "subsets") return this.amongElements(place, part(set, expr.operand));
     if (kindOf(heap, value) !== "function") return false;
     const at = (key: Value): Place => ({ text: `${text}[${brief(heap, key)}]`, value: apply(heap, value, key) });
     const keys = elementsOf(heap, domainOf(heap, value));
     if (expr.kind === "binary" && expr.operator === "functionSet") {
-      const domain = partOf(set, expr.left);
+      const domain = part(set, expr.left);
       if (valueIn(this.#evaluator, domain) === domainOf(heap, value))
-        return keys.some((key) => this.#report(at(key), partOf(set, expr.right)));
+        return keys.some((key) => this.#report(at(key), part(set, expr.right)));
       this.#addDomain(place);
       this.parts.add(domain);
       return true;
@@ -69,12 +68,12 @@ class Search {
         return true;
       }
       return expr.fields.some(({ name, value: of }) =>
-        this.#report({ ...at(fromString(heap, name)), text: `${text}.${name}` }, partOf(set, of)),
+        this.#report({ ...at(fromString(heap, name)), text: `${text}.${name}` }, part(set, of)),
       );
     }
     if (tupleLength(heap, value) < 0) return false;
     const items = itemSetsOf(expr, valuesOf(heap, value).length);
-    return items.some((of, index) => this.#report(at(keys[index] as Value), partOf(set, of)));
+    return items.some((of, index) => this.#report(at(keys[index] as Value), part(set, of)));
   }
 
   amongElements({ text, value }: Place, set: Term): boolean {

@@ -1,7 +1,6 @@
 /* Explains errors and blocked branches by what the branch did before. The evaluator must have its values. */
 import type { Fault } from "../../../engine/transition-system.js";
-import type { Evaluator, Term } from "../../evaluate/index.js";
-import { partOf } from "../terms.js";
+import { type Evaluator, part, type Term } from "../../evaluate/index.js";
 import { truthOf } from "./parts.js";
 import { decidingParts } from "./predicate.js";
 import { type Trail, variablesIn } from "./walk.js";
@@ -17,7 +16,7 @@ export function explainFault(evaluator: Evaluator, fault: Fault, { evaluations }
     return { ...fault, span: expr.span, message: `${fault.message.split(";")[0]}; ${hint}` };
   }
   const [asserted] = expr.kind === "call" && expr.target.name === "Assert" ? expr.args : [];
-  const condition = asserted && partOf(term, asserted);
+  const condition = asserted && part(term, asserted);
   if (fault.kind !== "assert" || condition === undefined || truthOf(evaluator, condition) !== false) return fault;
   const added = decidingParts(evaluator, condition).filter(({ text }) => fault.parts.every((old) => old.text !== text));
   return { ...fault, parts: [...fault.parts, ...added] };
@@ -28,7 +27,7 @@ export function contradictedVariable(evaluator: Evaluator, trail: Trail, guard: 
   const { spec, now, next } = evaluator;
   const keptBy = (term: Term): readonly number[] =>
     term.expr.kind === "unary" && term.expr.operator === "unchanged"
-      ? variablesIn(evaluator, partOf(term, term.expr.operand))
+      ? variablesIn(evaluator, part(term, term.expr.operand))
       : [];
   const { expr } = guard;
   if (expr.kind !== "binary") {
@@ -37,6 +36,6 @@ export function contradictedVariable(evaluator: Evaluator, trail: Trail, guard: 
   }
   if (expr.operator !== "equal" || expr.left.kind !== "unary" || expr.left.operator !== "prime") return undefined;
   const kept = trail.guards.flatMap(({ term }) => keptBy(term));
-  const assigned = variablesIn(evaluator, partOf(guard, expr.left.operand));
+  const assigned = variablesIn(evaluator, part(guard, expr.left.operand));
   return spec.variables.find((_, slot) => kept.includes(slot) && assigned.includes(slot))?.name;
 }

@@ -5,9 +5,9 @@ import { notationOf } from "../../../engine/notation.js";
 import type { NamedValue } from "../../../engine/result.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { Expr, Parameter } from "../../core.js";
-import { childrenOf, type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
+import { childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { toDatum, type Value, ValueError } from "../../values/index.js";
-import { type Binding, isConstant, partOf } from "../terms.js";
+import { type Binding, isConstant } from "../terms.js";
 import { withArguments } from "./text.js";
 
 /** The trace shows the whole state. */
@@ -76,14 +76,14 @@ export class Parts {
     const { expr } = term;
     const isEquation = expr.kind === "binary" && (expr.operator === "equal" || expr.operator === "unequal");
     const isInfix = expr.kind === "call" && expr.args.length === 2 && !isWord(expr.target.name);
-    if (isEquation || isInfix) for (const side of childrenOf(expr)) this.add(partOf(term, side));
+    if (isEquation || isInfix) for (const side of childrenOf(expr)) this.add(part(term, side));
     this.addWithin(term);
   }
 
   /** Adds the names, look-ups and calls inside a term. */
   addWithin(term: Term): void {
     for (const expr of evaluableParts(term.expr)) {
-      const inner = partOf(term, expr);
+      const inner = part(term, expr);
       if (this.#isInformative(inner, term.expr)) this.add(inner);
       this.addWithin(inner);
     }
@@ -149,8 +149,8 @@ export function parametersOf(evaluator: Evaluator, term: Term): readonly Binding
   for (const expr of parts) {
     parts.push(...childrenOf(expr));
     if (expr.kind !== "call" || expr.target.kind !== "parameter" || expr.target.arity > 0) continue;
-    const isKnown = term.scope.find(expr.target) !== undefined && isConstant(evaluator, partOf(term, expr));
-    const value = isKnown ? valueIn(evaluator, partOf(term, expr)) : undefined;
+    const isKnown = term.scope.find(expr.target) !== undefined && isConstant(evaluator, part(term, expr));
+    const value = isKnown ? valueIn(evaluator, part(term, expr)) : undefined;
     if (value !== undefined) found.set(expr.target.name, { name: expr.target.name, value });
   }
   return [...found.values()];

@@ -2,8 +2,8 @@ import type { IsPassed } from "../../../engine/engine.js";
 import type { Explanation } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../../core.js";
-import { type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
-import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
+import { type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
+import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, unfolded } from "../terms.js";
 import { closestFirst, MAX_EVALUATIONS } from "./closest.js";
 import { explainMembership } from "./membership.js";
 import { attempt, datumOf, namedValues, Parts, truthOf, valueIn } from "./parts.js";
@@ -80,7 +80,7 @@ class Explainer {
     let term = whole;
     for (let depth = 0; depth < MAX_DEPTH; depth++) {
       const { expr } = term;
-      const items = expr.kind === "and" ? expr.items.map((item) => partOf(term, item)) : undefined;
+      const items = expr.kind === "and" ? expr.items.map((item) => part(term, item)) : undefined;
       if (expr.kind === "call" && expr.args.length > 0) break;
       const inner = items?.find((item) => this.#truth(item) === false) ?? this.evaluator.unfold(term);
       if (inner === undefined || inner.expr.kind === "native") break;
@@ -102,15 +102,15 @@ class Explainer {
   #divide(term: Term, truth: boolean): boolean {
     const { expr } = term;
     const explain = (inner: Expr | undefined): boolean => {
-      if (inner !== undefined) this.explain(partOf(term, inner));
+      if (inner !== undefined) this.explain(part(term, inner));
       return inner !== undefined;
     };
-    const isTrue = (inner: Expr): boolean => this.#truth(partOf(term, inner)) === true;
+    const isTrue = (inner: Expr): boolean => this.#truth(part(term, inner)) === true;
     switch (expr.kind) {
       case "and":
       case "or": {
         if (expr.kind === "or" && !truth && this.evaluator.level(term) === Level.action) {
-          const items = expr.items.map((item) => ({ term: partOf(term, item) }));
+          const items = expr.items.map((item) => ({ term: part(term, item) }));
           return closestFirst(this.evaluator, items).every((item) => explain(item.term.expr));
         }
         if (truth !== (expr.kind === "or")) return expr.items.every((item) => explain(item));
@@ -118,7 +118,7 @@ class Explainer {
         return explain(deciding);
       }
       case "unary":
-        if (expr.operator === "unchanged") return !truth && this.#addChanges(partOf(term, expr.operand));
+        if (expr.operator === "unchanged") return !truth && this.#addChanges(part(term, expr.operand));
         return expr.operator === "not" && explain(expr.operand);
       case "binary":
         if (expr.operator === "in" || expr.operator === "subsetEq")
@@ -136,7 +136,7 @@ class Explainer {
       }
       case "box":
       case "angle":
-        if (!this.#addChanges(partOf(term, expr.subscript))) this.#addUnchanged(term, expr);
+        if (!this.#addChanges(part(term, expr.subscript))) this.#addUnchanged(term, expr);
         else explain(expr.action);
         return true;
       case "forall":
@@ -153,11 +153,11 @@ class Explainer {
       const taken = [...this.bindings, ...this.#reserved];
       const trial = new Explainer(this.evaluator, taken, true);
       trial.#depth = this.#depth;
-      trial.explain(partOf(term, conclusion));
+      trial.explain(part(term, conclusion));
       this.#reserved.push(...trial.bindings.slice(taken.length));
-      this.explain(partOf(term, premise));
+      this.explain(part(term, premise));
     }
-    this.explain(partOf(term, conclusion));
+    this.explain(part(term, conclusion));
     return true;
   }
 
@@ -171,7 +171,7 @@ class Explainer {
     if (found === undefined || !this.#tryBind(found.bindings)) return false;
     // In `\A p, q \in crit : p = q`, only the set depends on the state.
     if ("binders" in term.expr && this.evaluator.level(found.term) === Level.constant) {
-      const sets = setsOf(term.expr.binders).map((set) => partOf(term, set));
+      const sets = setsOf(term.expr.binders).map((set) => part(term, set));
       for (const set of sets) if (this.evaluator.level(set) > Level.constant) this.#parts.add(set);
     }
     this.explain(found.term);
@@ -213,9 +213,9 @@ class Explainer {
     const inner = unfolded(this.evaluator, term);
     const isVariable = term.expr.kind === "call" && term.expr.target.kind === "variable";
     if (inner.expr.kind === "tuple" && !isVariable)
-      return inner.expr.items.map((item) => this.#addChanges(partOf(inner, item))).includes(true);
+      return inner.expr.items.map((item) => this.#addChanges(part(inner, item))).includes(true);
     const { expr } = term;
-    const primed = partOf(term, { kind: "unary", operator: "prime", operand: expr, span: expr.span });
+    const primed = part(term, { kind: "unary", operator: "prime", operand: expr, span: expr.span });
     if (valueIn(this.evaluator, term) === valueIn(this.evaluator, primed)) return false;
     const text = this.#parts.textOf(term);
     this.#parts.addValue(text, datumOf(this.evaluator, term));
@@ -224,8 +224,8 @@ class Explainer {
   }
 
   #addUnchanged(term: Term, { subscript }: ExprNode<"box" | "angle">): void {
-    if (valueIn(this.evaluator, partOf(term, subscript)) === undefined) return;
-    this.#parts.addValue(`UNCHANGED ${this.#parts.textOf(partOf(term, subscript))}`, true);
+    if (valueIn(this.evaluator, part(term, subscript)) === undefined) return;
+    this.#parts.addValue(`UNCHANGED ${this.#parts.textOf(part(term, subscript))}`, true);
   }
 
   /** Records the values of names. Returns false and records nothing if one of them already has another value. */

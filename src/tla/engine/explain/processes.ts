@@ -3,6 +3,7 @@ import type { AlgorithmProcess, FaultResult, Finding, TraceStep, TraceVariable, 
 import type { ProcessPosition } from "../../../engine/step-code.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
+import { part } from "../../evaluate/index.js";
 import { isProcessSet } from "../../pluscal/declarations.js";
 import { findLabels, type Label } from "../../pluscal/labels.js";
 import { allStatements, type Routine } from "../../pluscal/tree.js";
@@ -10,7 +11,6 @@ import { toText } from "../../values/index.js";
 import type { NamedAction } from "../actions.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
-import { partOf } from "../terms.js";
 import { attempt, datumOf } from "./parts.js";
 import { Node } from "./walk.js";
 
@@ -182,10 +182,10 @@ export class Processes {
     const guard = label.name === definition.name && term.expr.kind === "and" ? term.expr.items[0] : undefined;
     const pc = guard?.kind === "binary" && guard.right.kind === "string" ? guard.left : undefined;
     if (pc === undefined && label.name === definition.name) return undefined;
-    const id = pc?.kind === "apply" ? partOf(term, pc.key) : argument;
+    const id = pc?.kind === "apply" ? part(term, pc.key) : argument;
     const self = id && datumOf(evaluator, id);
     const values = argument === undefined || self === undefined ? [] : [self];
     const process = { name: prefix + label.routine.name, arguments: values, self };
-    return { process, label, pc: pc && new Node(evaluator, partOf(term, pc)) };
+    return { process, label, pc: pc && new Node(evaluator, part(term, pc)) };
   }
 }

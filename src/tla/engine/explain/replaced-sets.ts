@@ -1,7 +1,7 @@
 import type { Expr, Name } from "../../core.js";
 import { traverse } from "../../evaluate/children.js";
-import { type Evaluator, Level, reachedFrom, searchedIn, type Term } from "../../evaluate/index.js";
-import { partOf, unfolded } from "../terms.js";
+import { type Evaluator, Level, part, reachedFrom, searchedIn, type Term } from "../../evaluate/index.js";
+import { unfolded } from "../terms.js";
 import { truthOf } from "./parts.js";
 import type { Trail } from "./walk.js";
 
@@ -41,7 +41,7 @@ export class ReplacedSets {
 
   #falseConjunctOf(guard: Term): Term {
     const term = unfolded(this.evaluator, guard);
-    const conjuncts = term.expr.kind === "and" ? term.expr.items.map((item) => partOf(term, item)) : [];
+    const conjuncts = term.expr.kind === "and" ? term.expr.items.map((item) => part(term, item)) : [];
     return conjuncts.find((each) => truthOf(this.evaluator, each) === false) ?? guard;
   }
 

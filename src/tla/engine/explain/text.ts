@@ -1,7 +1,5 @@
 import type { Expr, Parameter } from "../../core.js";
-import type { Evaluator, Term } from "../../evaluate/index.js";
-import { childrenOf } from "../../evaluate/index.js";
-import { partOf } from "../terms.js";
+import { childrenOf, type Evaluator, part, type Term } from "../../evaluate/index.js";
 
 const STRING_OR_COMMENT = /"(?:[^"\\\n]|\\.)*"|\\\*[^\n]*|\(\*[\s\S]*?\*\)/g;
 /** Longer arguments keep the name of their parameter. */
@@ -50,7 +48,7 @@ export function withArguments(evaluator: Evaluator, term: Term, replaced: Readon
   let text = withoutComments(evaluator, term.expr);
   let before = end;
   for (const use of usesIn(term.expr, replaced).sort((one, other) => other.span.start - one.span.start)) {
-    const argument = use.span.start >= start && use.span.end <= before && evaluator.unfold(partOf(term, use));
+    const argument = use.span.start >= start && use.span.end <= before && evaluator.unfold(part(term, use));
     if (!argument) continue;
     const written = withArguments(evaluator, argument, replaced);
     if (written.length > MAX_ARGUMENT_LENGTH) continue;

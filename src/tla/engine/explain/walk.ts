@@ -2,11 +2,11 @@ import { cached } from "../../../base/cached.js";
 import { CallError } from "../../../base/call-error.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr, ExprNode, Name } from "../../core.js";
-import { type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
+import { type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { enumerators } from "../../evaluate/walks/enumerators.js";
 import { force, forEach, subsets, UNSET, type Value, ValueError } from "../../values/index.js";
 import { type NamedAction, named } from "../actions.js";
-import { type Binding, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
+import { type Binding, calledDefinition, MAX_DEPTH, unfolded } from "../terms.js";
 
 /*
  * Follows the branches of an action or an initial predicate through its text, to find what each has chosen and where
@@ -78,7 +78,7 @@ export class Node {
   }
 
   part(expr: Expr): Node {
-    return this.#kept(expr, partOf(this.term, expr));
+    return this.#kept(expr, part(this.term, expr));
   }
 
   inner(): Node | undefined {
@@ -249,7 +249,7 @@ export class Walk {
   /** Adds the parts of a node that the branch evaluates next. */
   #reading(trail: Trail, { term }: Node, parts: readonly Expr[]): Trail {
     const added = parts.map((expr) => ({
-      term: partOf(term, expr),
+      term: part(term, expr),
       isCondition: term.expr.kind === "if" && expr !== term.expr,
     }));
     if (this.#evaluated) for (const each of added) this.#evaluated.push(each.term);
@@ -269,7 +269,7 @@ export class Walk {
       const isEmpty = (set: Expr | undefined) =>
         set && forEach(this.#evaluator.heap, node.part(set).range(), () => false);
       const set = binders.find((binder) => isEmpty(binder.set))?.set;
-      return this.#visitor.blocked?.(trail, node.term, set && partOf(node.term, set)) ?? true;
+      return this.#visitor.blocked?.(trail, node.term, set && part(node.term, set)) ?? true;
     }
     const walk = ({ node: body, bindings }: (typeof cases)[number]): boolean => {
       const action = { ...trail.action, bindings: [...trail.action.bindings, ...bindings] };
@@ -288,11 +288,11 @@ export class Walk {
   }
 
   #assign(node: Node, { operator, left, right }: ExprNode<"binary">, trail: Trail, rest: Rest): boolean {
-    const index = ["equal", "in", "subsetEq"].includes(operator) ? this.#targetOf(partOf(node.term, left)) : -1;
+    const index = ["equal", "in", "subsetEq"].includes(operator) ? this.#targetOf(part(node.term, left)) : -1;
     if (this.#assigned[index] !== UNSET) return this.#test(node, trail, rest);
     const { heap } = this.#evaluator;
     const reading = this.#reading(trail, node, [right]);
-    const assignment = { term: partOf(node.term, right), assigns: index, isChosen: operator !== "equal" };
+    const assignment = { term: part(node.term, right), assigns: index, isChosen: operator !== "equal" };
     const after = { ...trail, passed: trail.passed + 1, evaluations: [...trail.evaluations, assignment] };
     let isEmpty = true;
     const visit = (value: Value): boolean => {
@@ -307,7 +307,7 @@ export class Walk {
     const set = operator === "in" ? value : subsets(heap, value);
     const taken = this.#evaluator.wideSets.takenFrom(set, right);
     if (!(enumerators.get(heap)?.each(set, right, visit) ?? forEach(heap, taken, visit))) return false;
-    return !isEmpty || (this.#visitor.blocked?.(reading, node.term, partOf(node.term, right)) ?? true);
+    return !isEmpty || (this.#visitor.blocked?.(reading, node.term, part(node.term, right)) ?? true);
   }
 
   /** Assigns the variables of a tuple that have no value yet, and then tests `whole`. */
@@ -325,7 +325,7 @@ export class Walk {
     let term = unfolded(this.#evaluator, left);
     if (!this.#isInitial) {
       if (term.expr.kind !== "unary" || term.expr.operator !== "prime") return -1;
-      term = unfolded(this.#evaluator, partOf(term, term.expr.operand));
+      term = unfolded(this.#evaluator, part(term, term.expr.operand));
     }
     return term.expr.kind === "call" && term.expr.target.kind === "variable" ? this.#indexOf(term.expr.target) : -1;
   }
@@ -357,6 +357,6 @@ function decidingCase(node: Node): Node | undefined {
 export function variablesIn(evaluator: Evaluator, term: Term): readonly number[] {
   const inner = unfolded(evaluator, term);
   const { expr } = inner;
-  if (expr.kind === "tuple") return expr.items.flatMap((item) => variablesIn(evaluator, partOf(inner, item)));
+  if (expr.kind === "tuple") return expr.items.flatMap((item) => variablesIn(evaluator, part(inner, item)));
   return expr.kind === "call" && expr.target.kind === "variable" ? [evaluator.spec.variables.indexOf(expr.target)] : [];
 }

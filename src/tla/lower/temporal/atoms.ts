@@ -1,7 +1,7 @@
 import type { Expr } from "../../../typed/ir/ir.js";
 import type { ExprNode } from "../../core.js";
-import { partOf, unfolded } from "../../engine/terms.js";
-import type { Term } from "../../evaluate/index.js";
+import { unfolded } from "../../engine/terms.js";
+import { part, type Term } from "../../evaluate/index.js";
 import { actionGroupsOf } from "../../temporal/action-groups.js";
 import { livenessOf } from "../../temporal/liveness.js";
 import type { LoweredCode } from "../code.js";
@@ -34,7 +34,7 @@ export class LoweredAtoms {
     this.ofSteps = ofSteps.map(({ term }, at) => {
       const { guard, instances } = groups[at] ?? {};
       if (instances === undefined) return { tests: [this.#addTest(term)], instances };
-      const change = this.#testOfChange(partOf(term, (term.expr as ExprNode<"angle">).subscript));
+      const change = this.#testOfChange(part(term, (term.expr as ExprNode<"angle">).subscript));
       return { tests: guard === undefined ? [change] : [change, this.#addTest(guard)], instances };
     });
   }
@@ -50,7 +50,7 @@ export class LoweredAtoms {
     if (known !== undefined) return known.test;
     const { span } = expr;
     const action = { kind: "boolean", value: true, span } as const;
-    const test = this.#addTest(partOf(given, { kind: "angle", action, subscript: given.expr, span }));
+    const test = this.#addTest(part(given, { kind: "angle", action, subscript: given.expr, span }));
     this.#subscripts.push({ expr, scope, test });
     return test;
   }
