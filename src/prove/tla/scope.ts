@@ -7,7 +7,7 @@ import { quoteOnOneLine } from "../../steps/quote.js";
 import type { Expr } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { namesIn } from "../../tla/engine/notes/constant-values.js";
-import { reachedFrom } from "../../tla/evaluate/reach.js";
+import { reachedFrom } from "../../tla/expressions.js";
 import type { EveryRange, ProofBasis, ProofResult } from "../result.js";
 import type { Translation } from "./translate/translation.js";
 import { restateCondition } from "./wording.js";

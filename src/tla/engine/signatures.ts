@@ -1,7 +1,14 @@
 import { cached } from "../../base/cached.js";
 import type { Signature } from "../../engine/calls.js";
-import type { Expr } from "../core.js";
-import { type Evaluator, Level, type Nesting, nestingIn, parameterNames, type Term } from "../evaluate/index.js";
+import {
+  type Evaluator,
+  Level,
+  type Nesting,
+  nestingIn,
+  parameterNames,
+  subactionsOf,
+  type Term,
+} from "../evaluate/index.js";
 import { FALSE } from "../values/index.js";
 import { type NamedAction, named } from "./actions.js";
 import { calledDefinition } from "./terms.js";
@@ -95,26 +102,4 @@ export function signaturesOf(evaluator: Evaluator, instance: NamedAction): reado
 /** True if the term is the call from which an instance has its name. */
 export function isCallOf({ call }: NamedAction, { expr }: Term): boolean {
   return call === expr;
-}
-
-function subactionsOf(expr: Expr): readonly Expr[] {
-  switch (expr.kind) {
-    case "or":
-    case "and":
-      return expr.items;
-    case "if":
-      return [expr.then, expr.else];
-    case "case":
-      return [...expr.arms.map(({ value }) => value), ...(expr.other === undefined ? [] : [expr.other])];
-    case "box":
-    case "angle":
-      return [expr.action];
-    case "forall":
-    case "exists":
-      return [expr.body];
-    case "binary":
-      return expr.operator === "implies" ? [expr.right] : expr.operator === "compose" ? [expr.left, expr.right] : [];
-    default:
-      return [];
-  }
 }

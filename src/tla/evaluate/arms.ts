@@ -1,18 +1,11 @@
 import { cached } from "../../base/cached.js";
 import { addArms, wordsFor } from "../../engine/arms.js";
 import type { Expr, Spec } from "../core.js";
+import { armsOf, reachedFrom } from "../expressions.js";
 import { traverse } from "./children.js";
 import type { Runtime, Step } from "./context.js";
-import { reachedFrom } from "./reach.js";
 import type { Term } from "./scope.js";
 import { Level } from "./summary.js";
-
-/** Returns the arms of a fork: a disjunction, an `IF` or a `CASE`. Other expressions have none. */
-export function armsOf(expr: Expr): readonly Expr[] {
-  if (expr.kind === "or") return expr.items.length > 1 ? expr.items : [];
-  if (expr.kind === "if") return [expr.then, expr.else];
-  return expr.kind === "case" ? [...expr.arms.map(({ value }) => value), ...(expr.other ? [expr.other] : [])] : [];
-}
 
 /** Numbers the arms of a spec, and notes those that the evaluator takes: see engine/arms.ts. */
 export class Arms {

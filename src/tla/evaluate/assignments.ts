@@ -1,9 +1,9 @@
 import type { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
+import { bodyOf, reachedFrom, setsOf } from "../expressions.js";
 import { NO_CHANGE, type Probe } from "../memo/index.js";
 import { brief, equal, isStorable, UNSET, type Value } from "../values/index.js";
 import type { Goal } from "./actions.js";
-import { setsOf } from "./children.js";
 import { truth, value } from "./compile.js";
 import {
   type Code,
@@ -17,7 +17,6 @@ import {
   type Test,
 } from "./context.js";
 import { componentsOf, unchanged } from "./logic.js";
-import { bodyOf, reachedFrom } from "./reach.js";
 import { noteVariable } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
 import { Level } from "./summary.js";

@@ -1,67 +1,8 @@
-import type { Binder, Definition, Expr, Parameter } from "../core.js";
+import type { Definition, Expr } from "../core.js";
+import { childrenOf, namesBoundBy } from "../expressions.js";
 import { Cell, type Runtime } from "./context.js";
 import { is, type Scope, type Term } from "./scope.js";
 import { definitionOf, homeOf, isRecursiveCall, unfold } from "./unfold.js";
-
-/** Returns the expressions directly inside one, without the bodies of the definitions that it names. */
-export function childrenOf(expr: Expr): readonly Expr[] {
-  switch (expr.kind) {
-    case "call":
-    case "native":
-      return expr.args;
-    case "lambda":
-    case "let":
-      return [expr.body];
-    case "instance":
-      return [...expr.instance.substitutions.map((each) => each.expr), expr.body];
-    case "and":
-    case "or":
-    case "set":
-    case "tuple":
-    case "product":
-      return expr.items;
-    case "unary":
-      return [expr.operand];
-    case "binary":
-      return [expr.left, expr.right];
-    case "if":
-      return [expr.condition, expr.then, expr.else];
-    case "case":
-      return [...expr.arms.flatMap(({ guard, value }) => [guard, value]), ...(expr.other ? [expr.other] : [])];
-    case "forall":
-    case "exists":
-    case "image":
-    case "function":
-      return [...setsOf(expr.binders), expr.body];
-    case "choose":
-    case "filter":
-      return [...setsOf([expr.binder]), expr.body];
-    case "record":
-    case "recordSet":
-      return expr.fields.map(({ value }) => value);
-    case "apply":
-      return [expr.function, expr.key];
-    case "except":
-      return [expr.function, ...expr.updates.flatMap(({ path, value }) => [...path, value])];
-    case "box":
-    case "angle":
-    case "fairness":
-      return [expr.action, expr.subscript];
-    default:
-      return [];
-  }
-}
-
-export function setsOf(binders: readonly Binder[]): readonly Expr[] {
-  return binders.flatMap(({ set }) => set ?? []);
-}
-
-function namesBoundBy(expr: Expr): readonly Parameter[] {
-  if (expr.kind === "lambda") return expr.parameters;
-  if (expr.kind === "except") return expr.updates.map(({ old }) => old);
-  if ("binder" in expr) return expr.binder.names;
-  return "binders" in expr ? expr.binders.flatMap(({ names }) => names) : [];
-}
 
 /** Bounds the terms that one traversal enters. Each call of an operator has its own copy of the body. */
 const MAX_ENTERED = 100_000;

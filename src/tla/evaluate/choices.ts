@@ -1,10 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
 import type { Expr, ExprNode, Spec } from "../core.js";
-import { armsOf } from "./arms.js";
-import { childrenOf } from "./children.js";
+import { bodyOf, childrenOf, reachedFrom, subactionsOf } from "../expressions.js";
 import type { Runtime } from "./context.js";
-import { bodyOf, reachedFrom } from "./reach.js";
 import { part, type Term } from "./scope.js";
 
 /*
@@ -105,27 +103,9 @@ export function meaningsIn(exprs: readonly Expr[]): ReadonlyMap<unknown, readonl
 
 /** Returns the parts of a formula that can branch. Conditions and values cannot. */
 export function formulasIn(expr: Expr): readonly Expr[] {
-  switch (expr.kind) {
-    case "and":
-    case "or":
-    case "let":
-    case "instance":
-      return childrenOf(expr);
-    case "exists":
-    case "forall":
-      return [expr.body];
-    case "box":
-    case "angle":
-      return [expr.action];
-    case "unary":
-      return expr.operator === "always" ? [expr.operand] : [];
-    case "binary":
-      return expr.operator === "implies" ? [expr.right] : expr.operator === "compose" ? childrenOf(expr) : [];
-    case "call":
-      return [bodyOf(expr) ?? []].flat();
-    default:
-      return armsOf(expr);
-  }
+  if (expr.kind === "let" || expr.kind === "instance") return childrenOf(expr);
+  if (expr.kind === "unary") return expr.operator === "always" ? [expr.operand] : [];
+  return expr.kind === "call" ? [bodyOf(expr) ?? []].flat() : subactionsOf(expr);
 }
 
 function isStatement(expr: Expr, { source }: Spec): expr is Choice {

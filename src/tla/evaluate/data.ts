@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import type { DataHost, Expr, ExprNode, Named, Spec } from "../core.js";
+import { bodyOf, reachedFrom } from "../expressions.js";
 import { DataStore, type Native, nativeOf } from "../library/index.js";
-import { bodyOf, reachedFrom } from "./reach.js";
 
 /* Finds what a spec does with files and the environment. */
 

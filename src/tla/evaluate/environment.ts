@@ -1,7 +1,7 @@
+import { bodyOf } from "../expressions.js";
 import { kindOf, textOf, type Value } from "../values/index.js";
 import type { Context } from "./context.js";
 import { isEnvironment } from "./data.js";
-import { bodyOf } from "./reach.js";
 import type { Term } from "./scope.js";
 
 /** Follows parameters, and definitions without any. */

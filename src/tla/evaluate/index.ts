@@ -1,10 +1,9 @@
+export { armsOf, bindersOf, bodyOf, childrenOf, guardsOf, reachedFrom, setsOf, subactionsOf } from "../expressions.js";
 export { UNREAD_WRITE } from "../library/index.js";
 export type { AsymmetryWatch } from "./asymmetry.js";
-export { childrenOf, setsOf } from "./children.js";
 export { accessOf, aroundSearch, expressionsOf, isWriting, namesVariable, searchedIn, storeOf } from "./data.js";
 export { describeMixture, type Mixture } from "./enabled/solved-variables.js";
 export { Evaluator, type EvaluatorOptions } from "./evaluator.js";
-export { bodyOf, reachedFrom } from "./reach.js";
 export { is, part, type Scope, type Term, type TermOf } from "./scope.js";
 export { Outcome, type StepTest, type StepTests } from "./step-tests.js";
 export { Level } from "./summary.js";

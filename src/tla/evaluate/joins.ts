@@ -1,10 +1,10 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Expr, Parameter } from "../core.js";
+import { childrenOf } from "../expressions.js";
 import { force } from "../values/index.js";
 import { operand } from "../values/lazy-sets.js";
 import { PRODUCT, TAG } from "../values/nodes.js";
 import { loop, type Pattern, patternOf } from "./binders.js";
-import { childrenOf } from "./children.js";
 import type { Cell, Code, Context, Step } from "./context.js";
 import { type Binding, is, part, type Term, type TermOf } from "./scope.js";
 import { resolve } from "./unfold.js";

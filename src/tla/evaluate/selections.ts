@@ -1,9 +1,9 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Binder, Declaration, Expr, Parameter } from "../core.js";
+import { childrenOf } from "../expressions.js";
 import { type Probe, Selection, ValueSite } from "../memo/index.js";
 import { explicitDomain, fromBoolean, TRUE, type Value } from "../values/index.js";
 import { patternOf } from "./binders.js";
-import { childrenOf } from "./children.js";
 import { type Compile, truth, value } from "./compile.js";
 import { type Cell, type Code, type Context, Frame, guarded } from "./context.js";
 import { all } from "./logic.js";

@@ -1,9 +1,9 @@
 import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Definition } from "../core.js";
+import { childrenOf } from "../expressions.js";
 import type { ValueSite } from "../memo/index.js";
 import type { Value } from "../values/index.js";
-import { childrenOf } from "./children.js";
 import type { Compile } from "./compile.js";
 import type { Cell, Context } from "./context.js";
 import type { Analysis } from "./facts.js";

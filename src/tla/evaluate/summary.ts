@@ -1,4 +1,5 @@
 import type { Binder, Declaration, Definition, Expr, ExprNode, Parameter } from "../core.js";
+import { bindersOf, childrenOf, setsOf } from "../expressions.js";
 import { nativeOf } from "../library/index.js";
 
 /* What an expression depends on, before its free names have a meaning. Definitions are followed to a fixed point. */
@@ -121,16 +122,13 @@ export class Summaries {
     }
   }
 
-  #all(exprs: readonly (Expr | undefined)[], ...more: Summary[]): Summary {
-    return join([...exprs.flatMap((expr) => (expr === undefined ? [] : [this.of(expr)])), ...more]);
+  #all(exprs: readonly Expr[], ...more: Summary[]): Summary {
+    return join([...exprs.map((expr) => this.of(expr)), ...more]);
   }
 
   #bound(binders: readonly Binder[], body: Expr): Summary {
     const names = binders.flatMap((binder) => binder.names);
-    return this.#all(
-      binders.map(({ set }) => set),
-      without(this.of(body), names),
-    );
+    return this.#all(setsOf(binders), without(this.of(body), names));
   }
 
   #substituted(inner: Summary, pairs: readonly (readonly [FreeName, Expr | undefined])[]): Summary {
@@ -202,30 +200,25 @@ export class Summaries {
       case "set":
       case "tuple":
       case "product":
-        return this.#all(expr.items);
+      case "record":
+      case "recordSet":
+      case "if":
+      case "case":
+      case "apply":
+        return this.#all(childrenOf(expr));
       case "unary":
         return this.#unary(expr);
       case "binary": {
         const own = expr.operator === "leadsTo" ? TEMPORAL : expr.operator === "compose" ? PRIME : NOTHING;
         return this.#all([expr.left, expr.right], own);
       }
-      case "if":
-        return this.#all([expr.condition, expr.then, expr.else]);
-      case "case":
-        return this.#all([...expr.arms.flatMap(({ guard, value }) => [guard, value]), expr.other]);
       case "forall":
       case "exists":
       case "image":
       case "function":
-        return this.#bound(expr.binders, expr.body);
       case "choose":
       case "filter":
-        return this.#bound([expr.binder], expr.body);
-      case "record":
-      case "recordSet":
-        return this.#all(expr.fields.map(({ value }) => value));
-      case "apply":
-        return this.#all([expr.function, expr.key]);
+        return this.#bound(bindersOf(expr), expr.body);
       case "except":
         return join([
           this.of(expr.function),

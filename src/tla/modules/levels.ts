@@ -1,5 +1,6 @@
 import type { Span } from "../../base/source.js";
 import type { Binder, Definition, Expr, ExprNode, Instance, Name } from "../core.js";
+import { bindersOf, childrenOf } from "../expressions.js";
 import { insides, spellingOf } from "./built-ins.js";
 import type { Loader } from "./loader.js";
 import { codes, type Problems, quote } from "./problems.js";
@@ -155,31 +156,25 @@ export class Levels {
       }
       case "instance":
         return this.#instance(expr, use);
-      case "case": {
-        const parts = expr.arms.flatMap(({ guard, value }) => [guard, value]);
-        return this.#all(expr.other === undefined ? parts : [...parts, expr.other], use, ANY, "`CASE`");
-      }
+      case "case":
+        return this.#all(childrenOf(expr), use, ANY, "`CASE`");
       case "forall":
       case "exists":
       case "function":
         return this.#binding(expr, expr.binders, use, ANY);
       case "image":
-        return this.#binding(expr, expr.binders, use, VALUE);
       case "choose":
       case "filter":
-        return this.#binding(expr, [expr.binder], use, VALUE);
+        return this.#binding(expr, bindersOf(expr), use, VALUE);
       case "set":
       case "tuple":
       case "product":
         return this.#all(expr.items, use, VALUE, `a ${expr.kind}`);
       case "record":
-      case "recordSet": {
-        const values = expr.fields.map(({ value }) => value);
-        return this.#all(values, use, expr.kind === "record" ? ANY : VALUE, "a set of records");
-      }
+      case "recordSet":
+        return this.#all(childrenOf(expr), use, expr.kind === "record" ? ANY : VALUE, "a set of records");
       case "except": {
-        const parts = expr.updates.flatMap(({ path, value }) => [...path, value]);
-        const level = this.#all([expr.function, ...parts], use, VALUE, "`EXCEPT`");
+        const level = this.#all(childrenOf(expr), use, VALUE, "`EXCEPT`");
         for (const { old } of expr.updates) this.#uses.delete(old);
         return level;
       }

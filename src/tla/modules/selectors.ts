@@ -1,5 +1,6 @@
 import { cover, type Span } from "../../base/source.js";
-import type { Binder, Definition, Expr, Parameter } from "../core.js";
+import type { Definition, Expr, Parameter } from "../core.js";
+import { bindersOf, childrenOf, namesBoundBy, setsOf } from "../expressions.js";
 import type * as ast from "../syntax/ast.js";
 import { insides } from "./built-ins.js";
 import { type Context, invalid, passOn } from "./context.js";
@@ -136,12 +137,7 @@ function step(place: Place, selector: ast.Selector): Place | undefined {
     case "@":
     case "operands":
       if (expr.kind === "lambda") return enter(expr.body, expr.parameters);
-      return "binder" in expr || "binders" in expr
-        ? enter(
-            expr.body,
-            bindersOf(expr).flatMap(({ names }) => names),
-          )
-        : undefined;
+      return "binder" in expr || "binders" in expr ? enter(expr.body, namesBoundBy(expr)) : undefined;
     case "position":
       return enter(operandsOf(expr)[selector.position - 1]);
     case "<<":
@@ -169,10 +165,6 @@ function findLabel(place: Place, name: string): Place | undefined {
   return undefined;
 }
 
-function bindersOf(expr: Expr): readonly Binder[] {
-  return "binder" in expr ? [expr.binder] : "binders" in expr ? expr.binders : [];
-}
-
 /** The parts that `!1`, `!2` and so on select. */
 function operandsOf(expr: Expr): readonly Expr[] {
   const { span } = expr;
@@ -186,37 +178,19 @@ function operandsOf(expr: Expr): readonly Expr[] {
       if (items.length > 2) chains.add(left);
       return [left, ...expr.items.slice(-1)];
     }
-    case "set":
-    case "tuple":
-    case "product":
-      return expr.items;
-    case "call":
-      return expr.args;
-    case "let":
-      return [expr.body];
-    case "unary":
-      return [expr.operand];
-    case "binary":
-      return [expr.left, expr.right];
-    case "if":
-      return [expr.condition, expr.then, expr.else];
     case "case": {
       const arms = expr.arms.map(({ guard, value }) => pair(guard, value));
       return expr.other === undefined ? arms : [...arms, pair(invalid(span), expr.other)];
     }
-    case "record":
-    case "recordSet":
-      return expr.fields.map(({ value }) => value);
-    case "apply":
-      return [expr.function, expr.key];
     case "except":
       return [expr.function];
-    case "box":
-    case "angle":
-      return [expr.action, expr.subscript];
     case "fairness":
       return [expr.subscript, expr.action];
+    case "native":
+    case "lambda":
+    case "instance":
+      return [];
     default:
-      return [...new Set(bindersOf(expr).flatMap(({ set }) => set ?? []))];
+      return "binders" in expr || "binder" in expr ? [...new Set(setsOf(bindersOf(expr)))] : childrenOf(expr);
   }
 }

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
 import type { Definition, Expr, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
-import { partsOf } from "../evaluate/reach.js";
+import { partsOf } from "../expressions.js";
 
 /** A definition that the initial predicate or the next-state action uses. */
 export interface Target {

@@ -2,11 +2,21 @@ import { cached } from "../../../base/cached.js";
 import type { Datum } from "../../../engine/datum.js";
 import type { Expr } from "../../../tla/core.js";
 import { attempt, datumOf } from "../../../tla/engine/explain/parts.js";
-import { ConstantFlow, emptinessOf, guardsOf } from "../../../tla/engine/vacuity/constant-flow.js";
-import { armsOf } from "../../../tla/evaluate/arms.js";
-import { setsOf, traverse } from "../../../tla/evaluate/children.js";
+import { ConstantFlow, emptinessOf } from "../../../tla/engine/vacuity/constant-flow.js";
+import { traverse } from "../../../tla/evaluate/children.js";
 import type { Runtime } from "../../../tla/evaluate/context.js";
-import { bodyOf, childrenOf, type Evaluator, is, Level, part, type Term } from "../../../tla/evaluate/index.js";
+import {
+  armsOf,
+  bodyOf,
+  childrenOf,
+  type Evaluator,
+  guardsOf,
+  is,
+  Level,
+  part,
+  setsOf,
+  type Term,
+} from "../../../tla/evaluate/index.js";
 import {
   ALWAYS,
   type Atom,

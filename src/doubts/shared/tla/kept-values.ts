@@ -1,7 +1,15 @@
 import type { Declaration, Expr, Parameter } from "../../../tla/core.js";
 import { openBodyOf } from "../../../tla/engine/vacuity/constant-flow.js";
-import { armsOf } from "../../../tla/evaluate/arms.js";
-import { childrenOf, type Evaluator, is, Level, part, type Term, type TermOf } from "../../../tla/evaluate/index.js";
+import {
+  armsOf,
+  childrenOf,
+  type Evaluator,
+  is,
+  Level,
+  part,
+  type Term,
+  type TermOf,
+} from "../../../tla/evaluate/index.js";
 import { Meanings } from "./meanings.js";
 
 /* Recognises the spellings of `UNCHANGED`, for all findings and notes. A *place* is a variable, or an entry of one. */

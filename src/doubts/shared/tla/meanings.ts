@@ -1,8 +1,8 @@
 import { cached } from "../../../base/cached.js";
-import type { Expr } from "../../../tla/core.js";
 import type { Context } from "../../../tla/evaluate/context.js";
 import { childrenOf, type Evaluator, part, type Term } from "../../../tla/evaluate/index.js";
 import { resolve } from "../../../tla/evaluate/unfold.js";
+import { namesBoundBy } from "../../../tla/expressions.js";
 import type { Value } from "../../../tla/values/index.js";
 
 /** Numbers terms. Two with the same number have the same value in every state and on every step. */
@@ -54,17 +54,10 @@ export class Meanings {
     if ("value" in expr) return expr.value;
     if ("name" in expr) return expr.name;
     if ("of" in expr) return expr.of;
-    return namesIn(expr).map(({ name }) => name);
+    return ("fields" in expr ? expr.fields : namesBoundBy(expr)).map(({ name }) => name);
   }
 
   #number(key: unknown): number {
     return cached(this.#numbers, key, () => this.#numbers.size);
   }
-}
-
-function namesIn(expr: Expr): readonly { readonly name: string }[] {
-  if ("fields" in expr) return expr.fields;
-  if ("parameters" in expr) return expr.parameters;
-  if ("binder" in expr) return expr.binder.names;
-  return "binders" in expr ? expr.binders.flatMap(({ names }) => names) : [];
 }

@@ -4,9 +4,7 @@ import { attempt } from "../../../tla/engine/explain/parts.js";
 import type { Machine } from "../../../tla/engine/machine.js";
 import { restrictionOf, writtenConjuncts } from "../../../tla/engine/notes/conjuncts.js";
 import { openBodyOf } from "../../../tla/engine/vacuity/constant-flow.js";
-import { armsOf } from "../../../tla/evaluate/arms.js";
-import { setsOf } from "../../../tla/evaluate/children.js";
-import { childrenOf, is, Level, part, type Term } from "../../../tla/evaluate/index.js";
+import { armsOf, childrenOf, is, Level, part, setsOf, type Term } from "../../../tla/evaluate/index.js";
 import { toDatum } from "../../../tla/values/index.js";
 import {
   ALWAYS,

@@ -13,9 +13,8 @@ import type { TlaModel } from "../../../tla/engine/model.js";
 import { load, type State } from "../../../tla/engine/state.js";
 import { constantCases } from "../../../tla/engine/terms.js";
 import { callOf, truth, withArms } from "../../../tla/engine/vacuity/requirements.js";
-import { armsOf } from "../../../tla/evaluate/arms.js";
 import { traverse } from "../../../tla/evaluate/children.js";
-import { is, Level, part, reachedFrom, setsOf, type TermOf } from "../../../tla/evaluate/index.js";
+import { armsOf, is, Level, part, reachedFrom, setsOf, type TermOf } from "../../../tla/evaluate/index.js";
 import { type StateSample, sampleOf } from "../../shared/state-sample.js";
 import { withoutWarnings } from "../../shared/tla/switched-off.js";
 

@@ -2,8 +2,7 @@ import { present } from "../../../base/present.js";
 import { type Arm, quoteStart } from "../../../engine/arms.js";
 import type { Expr } from "../../../tla/core.js";
 import { isGenerated, oneLine } from "../../../tla/engine/explain/text.js";
-import { armsOf } from "../../../tla/evaluate/arms.js";
-import type { Evaluator } from "../../../tla/evaluate/index.js";
+import { armsOf, type Evaluator } from "../../../tla/evaluate/index.js";
 
 /** Returns undefined for an arm that only a translation of PlusCal has. */
 export function describeArm(evaluator: Evaluator, fork: Expr, index: number): Arm | undefined {

@@ -1,7 +1,7 @@
 import type { Datum } from "../../../engine/datum.js";
 import type { Access } from "../../../engine/step-code.js";
 import type { Binder, Expr, ExprNode } from "../../core.js";
-import { childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
+import { bindersOf, childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { kindOf, type Value } from "../../values/index.js";
 import { unfolded } from "../terms.js";
 import { attempt, datumOf, truthOf } from "./parts.js";
@@ -96,8 +96,7 @@ class AccessFinder {
       for (const each of parts) if (each !== undefined) this.read(part(term, each));
       return true;
     };
-    if ("binders" in expr) return this.#readCases(term, expr.binders, expr.body);
-    if ("binder" in expr) return this.#readCases(term, [expr.binder], expr.body);
+    if ("binders" in expr || "binder" in expr) return this.#readCases(term, bindersOf(expr), expr.body);
     switch (expr.kind) {
       case "and":
       case "or":

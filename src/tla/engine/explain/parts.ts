@@ -5,7 +5,7 @@ import { notationOf } from "../../../engine/notation.js";
 import type { NamedValue } from "../../../engine/result.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { Expr, Parameter } from "../../core.js";
-import { childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
+import { bindersOf, childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { toDatum, type Value, ValueError } from "../../values/index.js";
 import { type Binding, isConstant } from "../terms.js";
 import { withArguments } from "./text.js";
@@ -118,15 +118,8 @@ function isLiteral(expr: Expr): boolean {
 
 /** Returns the parts that bind no further names and belong to the same state. A path has only its keys. */
 function evaluableParts(expr: Expr): readonly Expr[] {
+  if ("binders" in expr || "binder" in expr) return setsOf(bindersOf(expr));
   switch (expr.kind) {
-    case "forall":
-    case "exists":
-    case "image":
-    case "function":
-      return setsOf(expr.binders);
-    case "choose":
-    case "filter":
-      return setsOf([expr.binder]);
     case "let":
     case "lambda":
     case "instance":

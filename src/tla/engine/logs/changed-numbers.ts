@@ -11,9 +11,11 @@ import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { Binder, Expr, ExprNode, Name, Spec } from "../../core.js";
 import {
   accessOf,
+  armsOf,
   aroundSearch,
   childrenOf,
   expressionsOf,
+  guardsOf,
   searchedIn,
   setsOf,
   storeOf,
@@ -90,11 +92,9 @@ class Flow {
         for (const each of expr.instance.substitutions) this.#pass(each.declaration, each.expr);
         return this.#of(expr.body);
       case "if":
-        this.#use([expr.condition]);
-        return [...this.#of(expr.then), ...this.#of(expr.else)];
       case "case":
-        this.#use(expr.arms.map(({ guard }) => guard));
-        return [...expr.arms.flatMap(({ value }) => this.#of(value)), ...this.#of(expr.other)];
+        this.#use(guardsOf(expr));
+        return armsOf(expr).flatMap((arm) => this.#of(arm));
       case "apply":
         this.#use([expr.key]);
         return this.#select(this.#of(expr.function), expr.key);

@@ -1,5 +1,5 @@
 import type { Declaration, Definition, Expr, Name } from "../../core.js";
-import { childrenOf, reachedFrom } from "../../evaluate/index.js";
+import { bindersOf, childrenOf, reachedFrom } from "../../evaluate/index.js";
 
 /*
  * Guesses small values for constants, by a rough inference of types. Expressions that must have the same sort are
@@ -45,7 +45,7 @@ function inferSorts(roots: readonly Expr[], isOwn: (definition: Definition) => b
   for (const expr of reachedFrom(roots)) {
     const parts = childrenOf(expr);
     const form = "operator" in expr ? expr.operator : expr.kind;
-    for (const { names, set, isTuple } of "binder" in expr ? [expr.binder] : "binders" in expr ? expr.binders : [])
+    for (const { names, set, isTuple } of bindersOf(expr))
       if (set && names[0]) mark("set", [set], isTuple ? {} : of(names[0]));
     if (/^(and|or|not|implies|equivalent)$/.test(form)) mark("boolean", parts);
     else if (/^(union|intersection|difference)$/.test(form)) mark("set", [expr, ...parts], {});

@@ -1,9 +1,8 @@
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { armsOf } from "../../evaluate/arms.js";
 import { traverse } from "../../evaluate/children.js";
 import { Cell, type Context, type Runtime } from "../../evaluate/context.js";
-import { type Evaluator, is, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { armsOf, type Evaluator, guardsOf, is, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { LOOPS } from "../../evaluate/summary.js";
 import { isRecursiveCall, resolve } from "../../evaluate/unfold.js";
 import { constantCases, MAX_DEPTH } from "../terms.js";
@@ -114,10 +113,6 @@ export class ConstantFlow {
 export function openBodyOf({ expr: { binders, body }, scope }: TermOf<"exists"> | TermOf<"forall">): Term {
   const names = binders.flatMap((binder) => binder.names);
   return { expr: body, scope: scope.with(names.map((name) => [name, { kind: "cell", cell: new Cell() }])) };
-}
-
-export function guardsOf(fork: Expr): readonly Expr[] {
-  return fork.kind === "if" ? [fork.condition] : fork.kind === "case" ? fork.arms.map(({ guard }) => guard) : [];
 }
 
 /** Returns a formula that is true if the set is empty. */

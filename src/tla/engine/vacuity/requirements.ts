@@ -1,8 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, ExprNode } from "../../core.js";
-import { armsOf } from "../../evaluate/arms.js";
-import { type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { armsOf, type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { definitionOf, isRecursiveCall } from "../../evaluate/unfold.js";
 import type { TlaClaim } from "../claims.js";
 import { openBodyOf } from "./constant-flow.js";

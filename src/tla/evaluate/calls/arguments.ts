@@ -1,10 +1,11 @@
 import { present } from "../../../base/present.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
+import { bindersOf, childrenOf, setsOf } from "../../expressions.js";
 import { cardinality, FALSE, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";
 import { INTERVAL, SET, TAG } from "../../values/nodes.js";
 import { keyPattern } from "../binders.js";
-import { childrenOf, setsOf, traverse } from "../children.js";
+import { traverse } from "../children.js";
 import { lazy, value } from "../compile.js";
 import { Cell, type Code, type Context, deferred, Frame } from "../context.js";
 import type { Analysis } from "../facts.js";
@@ -37,8 +38,7 @@ const BASIC_MODULES = new Set(["Naturals", "Integers", "Sequences", "FiniteSets"
 export function loopsOf(expr: Expr, analysis: Analysis): number {
   const isRecursive = expr.kind === "call" && expr.target.kind === "definition" && analysis.isRecursive(expr.target);
   if (isRecursive || LARGE_SETS.has(operatorOf(expr))) return Number.POSITIVE_INFINITY;
-  if ("binders" in expr) return expr.binders.length;
-  return "binder" in expr || expr.kind === "lambda" ? 1 : 0;
+  return expr.kind === "lambda" ? 1 : bindersOf(expr).length;
 }
 
 /** False for constants, variables and bound names, and for their parts and tuples. Sites are keyed by these anyway. */

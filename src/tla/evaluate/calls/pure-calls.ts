@@ -1,12 +1,11 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, Parameter } from "../../core.js";
+import { childrenOf, reachedFrom } from "../../expressions.js";
 import { Site } from "../../memo/index.js";
 import { FALSE, isStorable, TRUE, UNSET, type Value } from "../../values/index.js";
-import { childrenOf } from "../children.js";
 import type { Compile } from "../compile.js";
 import { type Cell, type Code, type Context, deferred, Frame, type Runtime } from "../context.js";
-import { reachedFrom } from "../reach.js";
 import { type Binding, is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
 import { insideSite, maySite } from "../sites.js";

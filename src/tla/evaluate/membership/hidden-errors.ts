@@ -1,9 +1,8 @@
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
+import { armsOf, childrenOf } from "../../expressions.js";
 import { forEach, isExplicit, type Kind, kindOf } from "../../values/index.js";
-import { armsOf } from "../arms.js";
 import { isSmall, type Pattern, patternOf, patternsOf } from "../binders.js";
-import { childrenOf } from "../children.js";
 import { lazy } from "../compile.js";
 import { type Cell, type Context, Frame, guarded } from "../context.js";
 import { formulaOf } from "../functions.js";

@@ -1,10 +1,8 @@
 import { cached } from "../../../base/cached.js";
 import type { Expr, Spec } from "../../core.js";
-import { armsOf } from "../arms.js";
-import { childrenOf, setsOf } from "../children.js";
+import { armsOf, bindersOf, bodyOf, childrenOf, setsOf } from "../../expressions.js";
 import { meaningsIn } from "../choices.js";
 import { expressionsOf } from "../data.js";
-import { bodyOf } from "../reach.js";
 
 /*
  * TLC keeps a set such as `SUBSET S` unlisted in a bound name, in an argument, and inside another value. The evaluator
@@ -31,8 +29,7 @@ const at = (depth: number, exprs: readonly Expr[]): Origin[] => exprs.map((expr)
 function originsOfNames(spec: Spec): ReadonlyMap<unknown, readonly Origin[]> {
   const reached = expressionsOf(spec);
   const origins = new Map([...meaningsIn(reached)].map(([name, meanings]) => [name, at(0, meanings)]));
-  const binders = reached.flatMap((expr) => ("binder" in expr ? expr.binder : "binders" in expr ? expr.binders : []));
-  for (const binder of binders)
+  for (const binder of reached.flatMap(bindersOf))
     for (const name of binder.names) origins.set(name, at(binder.isTuple ? 2 : 1, setsOf([binder])));
   for (const expr of reached) {
     if (expr.kind !== "binary" || expr.operator !== "equal") continue;
