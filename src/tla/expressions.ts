@@ -1,6 +1,6 @@
 /* Walks and tests of resolved expressions. They read only the tree, and evaluate nothing. */
 import { closureOf } from "../base/closure.js";
-import type { Binder, Expr, Parameter } from "./core.js";
+import type { Binder, Declaration, Expr, Named, Parameter } from "./core.js";
 
 /** Returns the expressions directly inside one, without the bodies of the definitions that it names. */
 export function childrenOf(expr: Expr): readonly Expr[] {
@@ -109,4 +109,30 @@ export function partsOf(expr: Expr): readonly Expr[] {
 /** Returns all expressions inside the given ones and inside the definitions that they reach. */
 export function reachedFrom(roots: readonly Expr[]): ReadonlySet<Expr> {
   return closureOf(roots, partsOf);
+}
+
+/** Like `reachedFrom`, for entries of the configuration, which may be absent. */
+export function reachedBy(entries: readonly (Pick<Named, "expr"> | undefined)[]): readonly Expr[] {
+  return [...reachedFrom(entries.flatMap((each) => each?.expr ?? []))];
+}
+
+export function isTemporal(formula: Expr): boolean {
+  return [...reachedFrom([formula])].some(
+    (expr) =>
+      expr.kind === "fairness" || ("operator" in expr && ["always", "eventually", "leadsTo"].includes(expr.operator)),
+  );
+}
+
+export function variableOf(expr: Expr): Declaration | undefined {
+  return expr.kind === "call" && expr.target.kind === "variable" ? expr.target : undefined;
+}
+
+export function isAboutNextState(expr: Expr): boolean {
+  return expr.kind === "unary" && (expr.operator === "prime" || expr.operator === "unchanged");
+}
+
+/** Returns the name of the native operator that an expression calls. */
+export function nativeNameOf(call: Expr): string | undefined {
+  const body = bodyOf(call);
+  return body?.kind === "native" ? body.name : undefined;
 }

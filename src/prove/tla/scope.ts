@@ -7,7 +7,7 @@ import { quoteOnOneLine } from "../../steps/quote.js";
 import type { Expr } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { namesIn } from "../../tla/engine/notes/constant-values.js";
-import { reachedFrom } from "../../tla/expressions.js";
+import { reachedBy } from "../../tla/expressions.js";
 import type { EveryRange, ProofBasis, ProofResult } from "../result.js";
 import type { Translation } from "./translate/translation.js";
 import { restateCondition } from "./wording.js";
@@ -109,9 +109,7 @@ function constantsOf(model: TlaModel, varying: readonly { readonly name: string 
 /** Returns the constants that only constraints read. Their values do not limit a verdict. */
 function constantsOfBounds({ spec }: TlaModel, varying: readonly { readonly name: string }[]) {
   const read = (all: readonly { readonly expr: Expr }[]) =>
-    [...reachedFrom(all.map(({ expr }) => expr))].flatMap((each) =>
-      each.kind === "call" && each.target.kind === "constant" ? each.target : [],
-    );
+    reachedBy(all).flatMap((each) => (each.kind === "call" && each.target.kind === "constant" ? each.target : []));
   const isVarying = ({ name }: { readonly name: string }) => varying.some((each) => each.name === name);
   const used = read([
     ...[spec.specification, spec.init, spec.next].flatMap((each) => each ?? []),
@@ -160,7 +158,7 @@ function basisOf(model: TlaModel, translation: Translation): ProofBasis {
 export function quote(span: Span, { source, spec }: TlaModel): string {
   const characters = withoutComments(source.slice(span)).split("");
   const isInside = ({ start, end }: Span) => span.start <= start && end <= span.end;
-  for (const list of new Set(reachedFrom(spec.assumptions.map(({ expr }) => expr)))) {
+  for (const list of reachedBy(spec.assumptions)) {
     if ((list.kind !== "and" && list.kind !== "or") || !isInside(list.span)) continue;
     if (!/^(\/\\|\\\/|[∧∨])/.test(source.slice(list.span))) continue;
     for (const { start, end } of [list, ...list.items].map((each) => each.span)) {

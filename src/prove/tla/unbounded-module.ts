@@ -1,7 +1,7 @@
 import type { Expr, Spec } from "../../tla/core.js";
 import { Machine } from "../../tla/engine/machine.js";
 import { modelOf, type TlaModel } from "../../tla/engine/model.js";
-import { reachedFrom } from "../../tla/evaluate/index.js";
+import { reachedBy } from "../../tla/evaluate/index.js";
 import { tla } from "../../tla/language.js";
 import { specOf } from "../../tla/modules/index.js";
 import { Heap } from "../../tla/values/index.js";
@@ -54,8 +54,7 @@ export function unboundedModule(given: Spec, claims: readonly string[]): Unbound
 }
 
 function expressionsOf({ specification, init, next, invariants, properties }: Spec): readonly Expr[] {
-  const roots = [specification, init, next, ...invariants, ...properties].flatMap((each) => each?.expr ?? []);
-  return [...reachedFrom(roots)];
+  return reachedBy([specification, init, next, ...invariants, ...properties]);
 }
 
 /** Counting witnesses evaluates each branch of a guard, as TLC does, so an error in a later one is found. */

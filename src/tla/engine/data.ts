@@ -9,7 +9,7 @@ import {
   expressionsOf,
   isWriting,
   namesVariable,
-  reachedFrom,
+  reachedBy,
   searchedIn,
   storeOf,
   type Term,
@@ -64,8 +64,7 @@ export function readData(spec: Spec, host: DataHost | undefined, { seed }: Machi
 /** Returns a call in the search that is refused, or that reads a file while the spec may change it. */
 function unrecordedAccess(spec: Spec): Expr | undefined {
   const kinds = isWriting(spec) ? ["refused", "read"] : ["refused"];
-  const reached = [...reachedFrom(searchedIn(spec).map(({ expr }) => expr))];
-  return reached.find((expr) => expr.kind === "call" && kinds.includes(accessOf(expr) ?? ""));
+  return reachedBy(searchedIn(spec)).find((expr) => expr.kind === "call" && kinds.includes(accessOf(expr) ?? ""));
 }
 
 /** An error is reported only if the check evaluates the term, too. */

@@ -3,8 +3,7 @@ import type { Warning } from "../../base/warning.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
-import type { Term } from "../evaluate/index.js";
-import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
+import { bodyOf, nativeNameOf, reachedFrom, searchedIn, type Term } from "../evaluate/index.js";
 import { nativeOf, UNREAD_WRITE } from "../library/index.js";
 import { CONSTANT_KEYS, STABLE_KEYS } from "./effects.js";
 import { levelBoundOf } from "./level-bounds.js";
@@ -104,8 +103,7 @@ export function levelCall(machine: Machine): ExprNode<"call"> | undefined {
 
 /** True if no evaluation can tell whether the call took place. */
 function isUnobserved(call: ExprNode<"call">): boolean {
-  const body = bodyOf(call);
-  return isPrint(call) || (body?.kind === "native" && body.name === UNREAD_WRITE);
+  return isPrint(call) || nativeNameOf(call) === UNREAD_WRITE;
 }
 
 export function isPrint({ target }: ExprNode<"call">): boolean {

@@ -1,7 +1,7 @@
 import type { Refused } from "../../engine/engine.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import type { ExprNode } from "../core.js";
-import { accessOf, reachedFrom, searchedIn } from "../evaluate/index.js";
+import { accessOf, reachedBy, searchedIn } from "../evaluate/index.js";
 import { nativeOf, UNREAD_WRITE } from "../library/index.js";
 import { Heap } from "../values/index.js";
 import { lateAccess, takeFirstStep } from "./data.js";
@@ -55,7 +55,7 @@ function firstEffect(machine: Machine, plan: EffectPlan): Refused | undefined {
 }
 
 function callsOf({ spec }: Machine): readonly ExprNode<"call">[] {
-  return [...reachedFrom(searchedIn(spec).map(({ expr }) => expr))].filter((expr) => expr.kind === "call");
+  return reachedBy(searchedIn(spec)).filter((expr) => expr.kind === "call");
 }
 
 /** Describes the effect at an offset, or else the first one. */

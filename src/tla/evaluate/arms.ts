@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { addArms, wordsFor } from "../../engine/arms.js";
 import type { Expr, Spec } from "../core.js";
-import { armsOf, reachedFrom } from "../expressions.js";
+import { armsOf, reachedBy } from "../expressions.js";
 import { traverse } from "./children.js";
 import type { Runtime, Step } from "./context.js";
 import type { Term } from "./scope.js";
@@ -21,7 +21,7 @@ export class Arms {
   readonly #isStatement = new Map<Expr, boolean>();
 
   constructor(private readonly spec: Spec) {
-    this.forks = forksOf(spec);
+    this.forks = reachedBy([spec.specification, spec.next]).filter((expr) => armsOf(expr).length > 0);
     let count = 0;
     for (const expr of this.forks) {
       if (this.#firsts.has(keyOf(expr))) continue;
@@ -87,11 +87,6 @@ export class Arms {
       }
     };
   }
-}
-
-function forksOf({ specification, next }: Spec): readonly Expr[] {
-  const roots = [specification, next].flatMap((each) => each?.expr ?? []);
-  return [...reachedFrom(roots)].filter((expr) => armsOf(expr).length > 0);
 }
 
 function keyOf(fork: Expr): string {

@@ -1,6 +1,6 @@
 import type { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
-import { bodyOf, reachedFrom, setsOf } from "../expressions.js";
+import { bodyOf, nativeNameOf, reachedFrom, setsOf } from "../expressions.js";
 import { NO_CHANGE, type Probe } from "../memo/index.js";
 import { brief, equal, isStorable, UNSET, type Value } from "../values/index.js";
 import type { Goal } from "./actions.js";
@@ -201,6 +201,5 @@ function isInfinite(set: Expr): boolean {
   if (set.kind === "filter") return setsOf([set.binder]).some(isInfinite);
   if (set.kind === "binary" && set.operator === "union") return isInfinite(set.left) || isInfinite(set.right);
   if (set.kind === "binary" && set.operator === "difference") return isInfinite(set.left);
-  const body = bodyOf(set);
-  return body?.kind === "native" && ["Nat", "Int"].includes(body.name);
+  return ["Nat", "Int"].includes(nativeNameOf(set) ?? "");
 }

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import type { DataHost, Expr, ExprNode, Named, Spec } from "../core.js";
-import { bodyOf, reachedFrom } from "../expressions.js";
+import { bodyOf, reachedBy } from "../expressions.js";
 import { DataStore, type Native, nativeOf } from "../library/index.js";
 
 /* Finds what a spec does with files and the environment. */
@@ -27,10 +27,7 @@ const reached = new WeakMap<Spec, readonly Expr[]>();
 
 /** Returns all expressions that a check can evaluate. */
 export function expressionsOf(spec: Spec): readonly Expr[] {
-  return cached(reached, spec, () => {
-    const named = [...aroundSearch(spec), ...searchedIn(spec), spec.symmetry];
-    return [...reachedFrom(named.flatMap((each) => each?.expr ?? []))];
-  });
+  return cached(reached, spec, () => reachedBy([...aroundSearch(spec), ...searchedIn(spec), spec.symmetry]));
 }
 
 export function isWriting(spec: Spec): boolean {

@@ -1,4 +1,17 @@
-export { armsOf, bindersOf, bodyOf, childrenOf, guardsOf, reachedFrom, setsOf, subactionsOf } from "../expressions.js";
+export {
+  armsOf,
+  bindersOf,
+  bodyOf,
+  childrenOf,
+  guardsOf,
+  isTemporal,
+  nativeNameOf,
+  reachedBy,
+  reachedFrom,
+  setsOf,
+  subactionsOf,
+  variableOf,
+} from "../expressions.js";
 export { UNREAD_WRITE } from "../library/index.js";
 export type { AsymmetryWatch } from "./asymmetry.js";
 export { accessOf, aroundSearch, expressionsOf, isWriting, namesVariable, searchedIn, storeOf } from "./data.js";

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
 import type { Definition, Expr, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
-import { partsOf } from "../expressions.js";
+import { isAboutNextState, nativeNameOf, partsOf } from "../expressions.js";
 
 /** A definition that the initial predicate or the next-state action uses. */
 export interface Target {
@@ -62,8 +62,7 @@ function isLiveness(expr: Expr): boolean {
 }
 
 function isAssertion(expr: Expr): boolean {
-  const body = bodyOf(expr);
-  return body?.kind === "native" && body.name === "Assert";
+  return nativeNameOf(expr) === "Assert";
 }
 
 /** False for the copy that an instance makes, and if the configuration has replaced the body. */
@@ -133,10 +132,6 @@ function isAction(body: Expr): boolean {
 
 function outsideEnabled(root: Expr): ReadonlySet<Expr> {
   return closureOf([root], (expr) => (expr.kind === "unary" && expr.operator === "enabled" ? [] : partsOf(expr)));
-}
-
-function isAboutNextState(expr: Expr): boolean {
-  return expr.kind === "unary" && (expr.operator === "prime" || expr.operator === "unchanged");
 }
 
 function actionsIn(parts: readonly Expr[]): Target["actions"] {

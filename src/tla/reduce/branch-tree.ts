@@ -1,6 +1,8 @@
 /* An action as a tree, with one path for each branch. What follows an `IF` or a `\/` is repeated in each arm. */
+
 import type { Declaration, Expr, ExprNode } from "../core.js";
-import { primedVariableOf, tupledVariables, variableOf } from "./patterns.js";
+import { variableOf } from "../expressions.js";
+import { primedVariableOf, tupledVariables } from "./patterns.js";
 
 export type Conjunct =
   | { readonly kind: "test"; readonly expr: Expr }

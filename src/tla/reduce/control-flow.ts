@@ -4,7 +4,7 @@
  */
 import { present } from "../../base/present.js";
 import type { Declaration, Definition, Expr, Parameter, Spec } from "../core.js";
-import { bodyOf, reachedFrom } from "../evaluate/index.js";
+import { bodyOf, isTemporal, reachedFrom } from "../evaluate/index.js";
 import { type Branch, type BranchTree, branchesOf, branchTreeOf, variablesSetBy } from "./branch-tree.js";
 import { conjunctsIn, isSameTree, isUseOf, primedVariableOf, variablesIn } from "./patterns.js";
 
@@ -84,13 +84,6 @@ export function initialValuesOf(variable: Declaration, { initial }: ControlFlow)
 function nextIn(expr: Expr): Expr | undefined {
   const isAlways = expr.kind === "unary" && expr.operator === "always";
   return isAlways && expr.operand.kind === "box" ? expr.operand.action : undefined;
-}
-
-function isTemporal(formula: Expr): boolean {
-  return [...reachedFrom([formula])].some(
-    (expr) =>
-      expr.kind === "fairness" || ("operator" in expr && ["always", "eventually", "leadsTo"].includes(expr.operator)),
-  );
 }
 
 function disjunctsOf(disjunct: Disjunct, entered: readonly Definition[] = []): readonly Disjunct[] {

@@ -1,10 +1,6 @@
 /* Recognises the expressions that a translation of PlusCal is made of. */
 import type { Declaration, Expr, Name } from "../core.js";
-import { bodyOf, reachedFrom } from "../evaluate/index.js";
-
-export function variableOf(expr: Expr): Declaration | undefined {
-  return expr.kind === "call" && expr.target.kind === "variable" ? expr.target : undefined;
-}
+import { bodyOf, reachedFrom, variableOf } from "../evaluate/index.js";
 
 /** Returns the `v` of `v'`. */
 export function primedVariableOf(expr: Expr): Declaration | undefined {

@@ -6,7 +6,7 @@ import { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
 import { planEffects } from "../engine/run-time-effects.js";
 import { MAX_DEPTH } from "../engine/terms.js";
-import { Evaluator, type EvaluatorOptions, isWriting, reachedFrom } from "../evaluate/index.js";
+import { Evaluator, type EvaluatorOptions, isWriting, reachedBy, reachedFrom } from "../evaluate/index.js";
 import { withChanges } from "../modules/index.js";
 import { fromDatum, fromInteger, fromString, Heap, TRUE } from "../values/index.js";
 
@@ -45,7 +45,7 @@ export function withTimeBound(model: TlaModel): TlaModel | undefined {
 
 /** True if the spec may use registers or files that its assumptions have prepared, or the order of the interpreter. */
 function needsOwnMachine({ spec, options }: Machine): boolean {
-  const assumed = [...reachedFrom(spec.assumptions.map(({ expr }) => expr))];
+  const assumed = reachedBy(spec.assumptions);
   const hasRegisters = assumed.some((expr) => expr.kind === "native" && expr.name === "TLCSet");
   return hasRegisters || isWriting(spec) || lateAccess(spec) !== undefined || options.isNewestFirst === true;
 }

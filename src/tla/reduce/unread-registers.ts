@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Definition, Expr, ExprNode, Name, Named, Spec } from "../core.js";
-import { aroundSearch, bodyOf, reachedFrom, searchedIn, UNREAD_WRITE } from "../evaluate/index.js";
+import { aroundSearch, bodyOf, nativeNameOf, reachedFrom, searchedIn, UNREAD_WRITE } from "../evaluate/index.js";
 
 /*
  * Finds the registers that only their own counting reads. A `TLCSet` of one becomes an operator that evaluates its
@@ -70,10 +70,7 @@ export function dropUnreadWrites(spec: Spec): void {
 }
 
 function callsIn(exprs: Iterable<Expr | undefined>, ...natives: readonly string[]): Call[] {
-  return [...exprs].filter((expr): expr is Call => {
-    const body = expr && bodyOf(expr);
-    return body?.kind === "native" && natives.includes(body.name);
-  });
+  return [...exprs].filter((expr): expr is Call => expr !== undefined && natives.includes(nativeNameOf(expr) ?? ""));
 }
 
 function isCallOf(expr: Expr | undefined, name: Name | undefined): boolean {

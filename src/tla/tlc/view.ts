@@ -18,7 +18,7 @@ import { haveSameValues, load, type State } from "../engine/state.js";
 import { endingsOf, TlaSystem } from "../engine/system.js";
 import { unfolded } from "../engine/terms.js";
 import { actionOf, initialActionOf, type TlcAction } from "../engine/tlc-actions.js";
-import { isWriting, reachedFrom } from "../evaluate/index.js";
+import { isWriting, reachedBy } from "../evaluate/index.js";
 import { livenessOf } from "../temporal/liveness.js";
 import { isTautologyForTlc, tlcStatusOfViolation } from "../temporal/tlc-status.js";
 import { fromDatum, toDatum } from "../values/index.js";
@@ -114,8 +114,9 @@ export class TlcView {
 
   /** True if a postcondition reads `CounterExample`, which is always empty. */
   readsCounterExample(): boolean {
-    const reached = [...reachedFrom(this.#machine.spec.postconditions.map(({ expr }) => expr))];
-    return reached.some((expr) => expr.kind === "call" && expr.target.name === "CounterExample");
+    return reachedBy(this.#machine.spec.postconditions).some(
+      (expr) => expr.kind === "call" && expr.target.name === "CounterExample",
+    );
   }
 
   /** Returns the body of a postcondition. */

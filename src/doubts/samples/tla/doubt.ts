@@ -3,7 +3,7 @@ import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { Expr, Spec } from "../../../tla/core.js";
 import type { TlaModel } from "../../../tla/engine/model.js";
 import { findRandomConstants } from "../../../tla/engine/notes/random-calls.js";
-import { aroundSearch, bodyOf, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
+import { aroundSearch, bodyOf, reachedBy, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
 
 /** The built-in `Gen` is refused, but a copy of the module beside the spec gives it a value. */
 const NONDETERMINISTIC: ReadonlySet<string> = new Set(["Apalache!Guess", "Apalache!Gen", "Option!OptionGuess"]);
@@ -17,8 +17,8 @@ export const samples: Doubt<TlaModel> = {
 
 /** Returns a note for each call of an operator that has many values in Apalache, and one here. */
 function guessedElements(spec: Spec): readonly CheckNote[] {
-  const reached = reachedFrom([...searchedIn(spec), ...aroundSearch(spec)].map(({ expr }) => expr));
-  const calls = [...reached].filter((expr) => guessOf(expr) !== undefined);
+  const reached = reachedBy([...searchedIn(spec), ...aroundSearch(spec)]);
+  const calls = reached.filter((expr) => guessOf(expr) !== undefined);
   const inLibrary = reachedFrom(calls.flatMap((call) => bodyOf(call) ?? []));
   const notes = new Map<number, CheckNote>();
   for (const call of calls) {

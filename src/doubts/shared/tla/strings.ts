@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { suggest } from "../../../base/suggest.js";
 import type { Expr, ExprNode, Parameter, Spec } from "../../../tla/core.js";
-import { bodyOf, childrenOf, reachedFrom } from "../../../tla/evaluate/index.js";
+import { bodyOf, childrenOf, reachedBy, reachedFrom } from "../../../tla/evaluate/index.js";
 
 type Literal = ExprNode<"string">;
 
@@ -17,8 +17,7 @@ export class StateStrings {
   readonly #isOpen: boolean;
 
   constructor({ specification, init, next, input }: Spec) {
-    const exprs = reachedFrom([specification, init, next].flatMap((each) => each?.expr ?? []));
-    for (const expr of exprs) {
+    for (const expr of reachedBy([specification, init, next])) {
       if (expr.kind === "string") this.#values.add(expr.value);
       if (expr.kind === "native") this.#natives.add(expr.name);
       if ("fields" in expr) for (const { name } of expr.fields) this.#fields.add(name);

@@ -1,5 +1,5 @@
-import type { Expr, Named } from "../../../tla/core.js";
-import { reachedFrom } from "../../../tla/evaluate/index.js";
+import type { Named } from "../../../tla/core.js";
+import { isTemporal } from "../../../tla/evaluate/index.js";
 import { flattened, open, type Scope, type Term, variableOf } from "./scope.js";
 import { refuse } from "./translation.js";
 
@@ -11,12 +11,6 @@ export interface Behaviour {
   readonly next: Term;
   /** The other temporal conjuncts, without those about fairness. */
   readonly dropped?: readonly Term[];
-}
-
-function isTemporal({ expr: root }: Term): boolean {
-  const isOperator = (expr: Expr): boolean =>
-    "operator" in expr && ["always", "eventually", "leadsTo"].includes(expr.operator);
-  return [...reachedFrom([root])].some((expr) => expr.kind === "fairness" || isOperator(expr));
 }
 
 /** Returns `F` of `[]F`. */
@@ -56,10 +50,10 @@ export function behaviourOf(scope: Scope): Behaviour {
     );
   return {
     name: specification.name,
-    initial: conjuncts.filter((term) => !isTemporal(term)),
+    initial: conjuncts.filter((term) => !isTemporal(term.expr)),
     next: { expr: action, scope: box.scope },
     dropped: conjuncts.filter(
-      (term) => isTemporal(term) && alwaysOperand(term)?.expr !== box.expr && !isFairness(term),
+      (term) => isTemporal(term.expr) && alwaysOperand(term)?.expr !== box.expr && !isFairness(term),
     ),
   };
 }
@@ -67,7 +61,7 @@ export function behaviourOf(scope: Scope): Behaviour {
 /** Returns the conjuncts `P` of a property `[]P`, or `[A]_v` of `[][A]_v`; undefined for any other form. */
 export function safetyOf(property: Named, scope: Scope) {
   const terms = flattened("and", property.expr, scope).map(alwaysOperand);
-  if (!terms.every((term) => term !== undefined) || terms.some(isTemporal)) return undefined;
+  if (!terms.every((term) => term !== undefined) || terms.some(({ expr }) => isTemporal(expr))) return undefined;
   const steps = terms.filter(({ expr }) => expr.kind === "box").length;
   if (steps > 0 && steps < terms.length) return undefined;
   return { kind: steps > 0 ? "step invariant" : "invariant", terms } as const;

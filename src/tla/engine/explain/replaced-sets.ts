@@ -1,6 +1,6 @@
 import type { Expr, Name } from "../../core.js";
 import { traverse } from "../../evaluate/children.js";
-import { type Evaluator, Level, part, reachedFrom, searchedIn, type Term } from "../../evaluate/index.js";
+import { type Evaluator, Level, part, reachedBy, reachedFrom, searchedIn, type Term } from "../../evaluate/index.js";
 import { unfolded } from "../terms.js";
 import { truthOf } from "./parts.js";
 import type { Trail } from "./walk.js";
@@ -13,7 +13,7 @@ export class ReplacedSets {
   readonly #sources = new Map<Name, string>();
 
   constructor(private readonly evaluator: Evaluator) {
-    const reached = [...reachedFrom(searchedIn(evaluator.spec).flatMap((each) => each?.expr ?? []))];
+    const reached = reachedBy(searchedIn(evaluator.spec));
     for (const expr of reached)
       if (expr.kind === "call" && isReplaced(expr.target)) this.#sources.set(expr.target, expr.target.name);
     if (this.#sources.size === 0) return;

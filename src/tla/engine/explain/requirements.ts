@@ -1,5 +1,5 @@
 import { FAR, gapBetween, type Requirement } from "../../../engine/nearest-first.js";
-import { Level, reachedFrom, type Term } from "../../evaluate/index.js";
+import { Level, reachedBy, reachedFrom, type Term } from "../../evaluate/index.js";
 import { mayBeEndless } from "../vacuity/endless.js";
 import { attempt, datumOf } from "./parts.js";
 import { oneLine } from "./text.js";
@@ -47,9 +47,7 @@ function conjunctsOf(node: Node, isPassed: boolean): readonly Requirement[] {
 export function fairnessTestOf(temporal: readonly Term[]): (action: Trail["action"]) => boolean {
   const namesIn = (exprs: Iterable<Term["expr"]>) =>
     [...exprs].flatMap((expr) => (expr.kind === "call" ? expr.target.name : []));
-  const fair = [...reachedFrom(temporal.map(({ expr }) => expr))].flatMap((expr) =>
-    expr.kind === "fairness" ? expr.action : [],
-  );
+  const fair = reachedBy(temporal).flatMap((expr) => (expr.kind === "fairness" ? expr.action : []));
   const [named, reached] = [namesIn(fair), reachedFrom(fair)];
   const within = new Set(namesIn(reached));
   return ({ name, term }) =>

@@ -4,7 +4,7 @@ import { NO_PLACE } from "../../../engine/note.js";
 import type { LogRejection } from "../../../engine/rejection.js";
 import { type Remark, remarkOn } from "../../../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../../engine/result.js";
-import { reachedFrom, type Term } from "../../evaluate/index.js";
+import { reachedBy, type Term } from "../../evaluate/index.js";
 import { fromDatum, toDatum } from "../../values/index.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
@@ -104,7 +104,7 @@ function isAboutProgress({ machine, main }: LogProgress, { status, kind, trace }
   if (kind === "deadlock") return true;
   const { evaluator, heap, claims } = machine;
   const terms = present(claims[index]).conjuncts.map(({ term }) => term);
-  const reached = [...reachedFrom(terms.map(({ expr }) => expr))];
+  const reached = reachedBy(terms);
   const hasQueue = reached.some((expr) => expr.kind === "string" && expr.value === "queue");
   if (hasQueue && terms.some((term) => evaluator.usesRegisters(term))) return true;
   const hasCursor = (term: Term) =>

@@ -2,7 +2,7 @@ import { type ArmSet, hasArm } from "../../../engine/arms.js";
 import { listRemarks, type Remark, remarkOn } from "../../../engine/remark.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { Expr, Named, Spec } from "../../core.js";
-import { bodyOf, type Evaluator, reachedFrom, searchedIn } from "../../evaluate/index.js";
+import { bodyOf, type Evaluator, nativeNameOf, reachedBy, reachedFrom, searchedIn } from "../../evaluate/index.js";
 
 /**
  * Records which calls have drawn one of several values. Those of the search have a bit after the arms (engine/arms.ts),
@@ -69,7 +69,7 @@ export class RandomCalls {
     const call = this.#evaluator && drawsIn(roots).find(hasDrawn);
     if (call === undefined) return [];
     const advice = "to check all values, write `\\E x \\in S` in a step, or `\\A` in a claim";
-    const message = `\`${operatorOf(call)}\` drew at random, so only one sample was checked; ${advice}`;
+    const message = `\`${nativeNameOf(call)}\` drew at random, so only one sample was checked; ${advice}`;
     return [remarkOn("random sample", { claims: [...new Set(claims)], span: call.span, message })];
   }
 
@@ -88,7 +88,7 @@ function findRandomDefinition(spec: Spec): Remark[] {
   const roots = searchedIn(spec);
   const draws = drawsIn(roots);
   if (draws.length === 0) return [];
-  const targets = [...reachedFrom(roots.map(({ expr }) => expr))].flatMap((expr) =>
+  const targets = reachedBy(roots).flatMap((expr) =>
     expr.kind === "call" && expr.target.kind !== "parameter" ? [expr.target] : [],
   );
   for (const target of new Set(targets)) {
@@ -126,8 +126,8 @@ function remarkOnShared({ span }: Expr, cause: string): Remark {
 
 /** Returns the arguments of each call of a native operator whose name has this prefix. */
 function argumentsOf(prefix: string, roots: readonly Named[]): (readonly Expr[])[] {
-  return [...reachedFrom(roots.map(({ expr }) => expr))].flatMap((expr) =>
-    expr.kind === "call" && operatorOf(expr)?.startsWith(prefix) ? [expr.args] : [],
+  return reachedBy(roots).flatMap((expr) =>
+    expr.kind === "call" && nativeNameOf(expr)?.startsWith(prefix) ? [expr.args] : [],
   );
 }
 
@@ -145,14 +145,9 @@ function mayRead(read: Key, written: Key): boolean {
 }
 
 function mayChange(expr: Expr): boolean {
-  return (expr.kind === "call" && expr.target.kind === "variable") || /^TLC[GS]et/.test(operatorOf(expr) ?? "");
-}
-
-function operatorOf(call: Expr): string | undefined {
-  const body = bodyOf(call);
-  return body?.kind === "native" ? body.name : undefined;
+  return (expr.kind === "call" && expr.target.kind === "variable") || /^TLC[GS]et/.test(nativeNameOf(expr) ?? "");
 }
 
 function drawsIn(roots: readonly Named[]): Expr[] {
-  return [...reachedFrom(roots.map(({ expr }) => expr))].filter((expr) => operatorOf(expr)?.startsWith("Random"));
+  return reachedBy(roots).filter((expr) => nativeNameOf(expr)?.startsWith("Random"));
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { Spec } from "../../core.js";
-import { reachedFrom, searchedIn } from "../../evaluate/index.js";
+import { reachedBy, searchedIn } from "../../evaluate/index.js";
 
 const RENAMING = /^W0221$/;
 /** The comment that a translation has for each renaming. */
@@ -13,8 +13,8 @@ export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: 
   const others = warnings.filter(({ code }) => !RENAMING.test(code));
   const claims = [...spec.invariants, ...spec.properties];
   if (others.length === warnings.length || (claims.length === 0 && !hasAssertion(spec))) return warnings;
-  const reached = reachedFrom([...claims, ...spec.constraints, ...spec.actionConstraints].map(({ expr }) => expr));
-  const called = [...reached].flatMap((expr) =>
+  const reached = reachedBy([...claims, ...spec.constraints, ...spec.actionConstraints]);
+  const called = reached.flatMap((expr) =>
     expr.kind === "call" && expr.target.kind !== "parameter" ? expr.target : [],
   );
   const strings = [spec.input, ...spec.input.modules].flatMap(
@@ -36,6 +36,5 @@ export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: 
 }
 
 function hasAssertion(spec: Spec): boolean {
-  const reached = reachedFrom(searchedIn(spec).map(({ expr }) => expr));
-  return [...reached].some((expr) => expr.kind === "native" && expr.name === "Assert");
+  return reachedBy(searchedIn(spec)).some((expr) => expr.kind === "native" && expr.name === "Assert");
 }

@@ -1,6 +1,6 @@
 import type { Comparison } from "../../../engine/language.js";
 import type { Declaration, Expr, Spec } from "../../core.js";
-import { bodyOf, reachedFrom } from "../../evaluate/index.js";
+import { bodyOf, reachedBy, reachedFrom, variableOf } from "../../evaluate/index.js";
 import { restrictionOf, writtenConjuncts } from "./conjuncts.js";
 
 const INFINITE_SETS: ReadonlySet<string> = new Set(["Nat", "Int", "Real", "Seq", "Any"]);
@@ -8,7 +8,7 @@ const ORDER = /^([<>]|<=|=<|>=|\\leq|\\geq)$/;
 
 /** Returns the variables that no constraint reads, no invariant confines to a finite set, and no view hides. */
 export function unboundedVariables({ variables, constraints, invariants, view }: Spec): readonly Declaration[] {
-  const read = [...reachedFrom(constraints.map(({ expr }) => expr))].map(variableOf);
+  const read = reachedBy(constraints).map(variableOf);
   const confined = invariants
     .flatMap(({ expr }) => writtenConjuncts(expr))
     .flatMap(({ expr }) => restrictionOf(expr) ?? [])
@@ -47,8 +47,4 @@ export function listComparisons({ specification, next, invariants, properties, s
 function mayBeUnbounded(expr: Expr): boolean {
   if (expr.kind === "native") return INFINITE_SETS.has(expr.name);
   return expr.kind === "builtinSet" ? expr.of === "string" : variableOf(expr) !== undefined;
-}
-
-function variableOf(expr: Expr): Declaration | undefined {
-  return expr.kind === "call" && expr.target.kind === "variable" ? expr.target : undefined;
 }

@@ -1,8 +1,9 @@
 import type { Span } from "../../../base/source.js";
 import type { Declaration } from "../../core.js";
+import { isAboutNextState } from "../../expressions.js";
 import { traverse } from "../children.js";
 import type { Runtime, StateCells } from "../context.js";
-import { is, type ModuleScope, part, type Term, type TermBinding } from "../scope.js";
+import { type ModuleScope, part, type Term, type TermBinding } from "../scope.js";
 import { Trait } from "../summary.js";
 import { isRecursiveCall, unfold } from "../unfold.js";
 
@@ -94,15 +95,11 @@ function addPrimed(action: Term, variables: Variables, run: Runtime): void {
     const { expr } = term;
     if ((analysis.facts(term).traits & Trait.primes) === 0) return false;
     if (expr.kind === "unary" && expr.operator === "enabled") return false;
-    if (!mayEnter || isPriming(term)) addAll(term);
+    if (!mayEnter || isAboutNextState(term.expr)) addAll(term);
     else if (expr.kind === "box" || expr.kind === "angle") addAll(part(term, expr.subscript));
     else if (expr.kind === "binary" && expr.operator === "compose") addAll(part(term, expr.right));
     return true;
   });
-}
-
-function isPriming(term: Term): boolean {
-  return is(term, "unary") && (term.expr.operator === "prime" || term.expr.operator === "unchanged");
 }
 
 /** Returns the first `ENABLED` or fairness condition inside a term that is refused. */
