@@ -2,10 +2,8 @@ import { isSwitchedOff } from "../../base/shortcuts.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
 import { isSymmetricNative } from "../evaluate/asymmetry.js";
-import { traverse } from "../evaluate/children.js";
 import { type AsymmetryWatch, type Evaluator, is, part, type Term, type TermOf } from "../evaluate/index.js";
 import { isSumOrUnion } from "../evaluate/symmetry/folds.js";
-import { resolve } from "../evaluate/unfold.js";
 import { FALSE, modelValue, TRUE, type Value } from "../values/index.js";
 import type { Orbits } from "./orbits.js";
 import { RecentRows } from "./recent-rows.js";
@@ -18,7 +16,7 @@ const ON_NUMBERS = new Set(["Max", "Min"]);
 /** False if the text shows that the term commutes with the permutations in every state. */
 export function mayHaveEvents(evaluator: Evaluator, orbits: Orbits, root: Term): boolean {
   const context = evaluator.plainContext();
-  const meaningOf = (term: Term): Expr => resolve(term, context).expr;
+  const meaningOf = (term: Term): Expr => evaluator.resolve(term).expr;
   const areClosedUnderGroup = (items: readonly Expr[]): boolean => {
     const values = items.flatMap((item) => (item.kind === "modelValue" ? [modelValue(evaluator.heap, item.name)] : []));
     const members = new Set(values);
@@ -38,7 +36,7 @@ export function mayHaveEvents(evaluator: Evaluator, orbits: Orbits, root: Term):
     return isDefined && evaluator.unfold(term) === undefined;
   };
   let isFound = false;
-  traverse(root, context.run, (term, mayEnter) => {
+  evaluator.traverse(root, (term, mayEnter) => {
     if (is(term, "set") && areClosedUnderGroup(term.expr.items.map((item) => meaningOf(part(term, item)))))
       return false;
     isFound ||= !mayEnter || isSuspect(term);

@@ -147,7 +147,7 @@ class JudgedClaim {
       expr.args.length === 0 &&
       expr.target.kind !== "parameter" &&
       bodyOf(expr)?.kind !== "native";
-    const body = meanings.resolve(claim);
+    const body = machine.evaluator.resolve(claim);
     return [...reachedFrom([body.expr])].some(isConstant) && !new Tautologies(meanings).has(body);
   }
 

@@ -2,7 +2,6 @@ import type { Declaration } from "../../../tla/core.js";
 import type { Machine } from "../../../tla/engine/machine.js";
 import { restrictionOf, writtenConjuncts } from "../../../tla/engine/notes/conjuncts.js";
 import { ConstantFlow } from "../../../tla/engine/vacuity/constant-flow.js";
-import { traverse } from "../../../tla/evaluate/children.js";
 import { is, Level, part, type Term } from "../../../tla/evaluate/index.js";
 import { type Equation, KeptValues } from "../../shared/tla/kept-values.js";
 
@@ -34,7 +33,6 @@ function frozenVariables({ spec, evaluator, behaviour }: Machine): ReadonlySet<D
   const frozen = new Set(spec.variables);
   const flow = new ConstantFlow(evaluator);
   const kept = new KeptValues(evaluator);
-  const { run } = evaluator.plainContext();
   const initial = behaviour.initial.flatMap((term) => kept.equationsIn(term));
 
   const isIdle = (term: Term, guards: readonly Equation[]): boolean => {
@@ -44,10 +42,10 @@ function frozenVariables({ spec, evaluator, behaviour }: Machine): ReadonlySet<D
     return kept.valuesOf(term)?.every((value) => kept.isKept(target, value, { guards, initial })) === true;
   };
   const visit = (action: Term, guards: readonly Equation[], depth: number): void =>
-    traverse(action, run, (term, mayEnter) => {
+    evaluator.traverse(action, (term, mayEnter) => {
       if (frozen.size === 0 || evaluator.level(term) < Level.action || isIdle(term, guards)) return false;
       const isPrime = is(term, "unary") && term.expr.operator === "prime";
-      if (isPrime || !mayEnter || !flow.spend(depth) || flow.isRecursive(term)) {
+      if (isPrime || !mayEnter || !flow.spend(depth) || evaluator.isRecursiveCall(term)) {
         for (const variable of evaluator.uses(term)) frozen.delete(variable);
         return false;
       }

@@ -3,8 +3,6 @@ import type { Datum } from "../../../engine/datum.js";
 import type { Expr } from "../../../tla/core.js";
 import { attempt, datumOf } from "../../../tla/engine/explain/parts.js";
 import { ConstantFlow, emptinessOf } from "../../../tla/engine/vacuity/constant-flow.js";
-import { traverse } from "../../../tla/evaluate/children.js";
-import type { Runtime } from "../../../tla/evaluate/context.js";
 import {
   armsOf,
   bodyOf,
@@ -39,7 +37,6 @@ const NEVER = anyOf([]);
 export class Guards {
   readonly flow: ConstantFlow;
   readonly #booleans = new Map<Expr, boolean>();
-  readonly #run: Runtime;
 
   constructor(
     readonly evaluator: Evaluator,
@@ -47,13 +44,12 @@ export class Guards {
     readonly starts: readonly Int32Array[],
   ) {
     this.flow = new ConstantFlow(evaluator);
-    this.#run = evaluator.plainContext().run;
   }
 
   /** Returns what is needed for a formula to have this truth. */
   conditionOf(written: Term, wanted = true, depth = 0): Condition {
     if (!this.flow.spend(depth)) return ALWAYS;
-    const term = this.flow.resolve(written);
+    const term = this.evaluator.resolve(written);
     const { expr } = term;
     const of = (inner: Expr, truth = wanted): Condition => this.conditionOf(part(term, inner), truth, depth + 1);
     if (expr.kind === "and" || expr.kind === "or")
@@ -80,7 +76,7 @@ export class Guards {
   }
 
   constantOf(term: Term): Datum | undefined {
-    const { expr } = this.flow.resolve(term);
+    const { expr } = this.evaluator.resolve(term);
     if (expr.kind === "string") return { string: expr.value };
     if (expr.kind === "integer" || expr.kind === "boolean") return expr.value;
     return this.flow.isCheap(term) && !this.#mayBeHuge(term) ? datumOf(this.evaluator, term) : undefined;
@@ -88,7 +84,7 @@ export class Guards {
 
   /** True for a set whose elements are not written out, and for a value that is made of one. */
   #mayBeHuge(written: Term): boolean {
-    const term = this.flow.resolve(written);
+    const term = this.evaluator.resolve(written);
     const { expr } = term;
     if (expr.kind === "native") return expr.name === ".." || expr.name === "Permutations";
     if (expr.kind === "recordSet" || expr.kind === "product") return true;
@@ -100,7 +96,7 @@ export class Guards {
   atomsIn(value: Term, variable: string): readonly Atom[] {
     const atoms: Atom[] = [];
     const keys = new Set<Expr>();
-    traverse(value, this.#run, (term) => {
+    this.evaluator.traverse(value, (term) => {
       const { expr } = term;
       if (keys.has(expr) || !this.flow.spend(0)) return false;
       if (expr.kind === "apply") keys.add(expr.key);
@@ -122,10 +118,10 @@ export class Guards {
     const inSet = isMember ? this.#hasElement(part(term, expr.right)) : ALWAYS;
     if (this.evaluator.level(term) > Level.state) return inSet;
     const isOrder = expr.kind === "native" && ORDER.test(expr.name);
-    if (this.#run.analysis.isFixed(term)) {
+    if (this.evaluator.isFixed(term)) {
       if (this.constantOf(term) !== !wanted) return ALWAYS;
       if (expr.kind !== "boolean" && (!this.#namesConstant(term) || this.#isMisspelt(term))) return NEVER;
-      const isComputed = childrenOf(expr).some((side) => is(this.flow.resolve(part(term, side)), "native"));
+      const isComputed = childrenOf(expr).some((side) => is(this.evaluator.resolve(part(term, side)), "native"));
       return opened(isOrder || isComputed ? "size" : "flag");
     }
     const isZero = (side: Term): boolean => this.constantOf(side) === 0 && this.#namesConstant(side);
@@ -158,30 +154,30 @@ export class Guards {
   }
 
   #fixedAtomsOf(written: Term): readonly Atom[] {
-    const term = this.flow.resolve(written);
+    const term = this.evaluator.resolve(written);
     const parts = is(term, "record") || is(term, "tuple") ? childrenOf(term.expr) : [term.expr];
     return parts.flatMap((each) => atomsOf(this.constantOf(part(term, each))));
   }
 
   /** Returns `v` for `v[i].f` and `Head(v)`, and "" for a part of a bound name. */
   #variableOf(written: Term): string | undefined {
-    const term = this.flow.resolve(written);
+    const term = this.evaluator.resolve(written);
     const { expr } = term;
     const isPart = expr.kind === "apply" || (expr.kind === "native" && expr.name === "Head");
     const [whole] = childrenOf(expr);
     if (isPart && whole !== undefined) return this.#variableOf(part(term, whole));
-    if (expr.kind !== "call" || expr.target.kind === "definition" || this.#run.analysis.isFixed(term)) return undefined;
+    if (expr.kind !== "call" || expr.target.kind === "definition" || this.evaluator.isFixed(term)) return undefined;
     return expr.target.kind === "variable" ? expr.target.name : "";
   }
 
   #hasElement(set: Term): Condition {
     if (this.evaluator.level(set) > Level.state) return ALWAYS;
-    const term = this.flow.resolve(set);
+    const term = this.evaluator.resolve(set);
     if (is(term, "filter")) {
       const { binder, body, span } = term.expr;
       return this.conditionOf(part(term, { kind: "exists", binders: [binder], body, span }));
     }
-    if (!this.#run.analysis.isFixed(set)) return this.#differsFromStart(emptinessOf(set), false);
+    if (!this.evaluator.isFixed(set)) return this.#differsFromStart(emptinessOf(set), false);
     const isHugeUnion = is(term, "binary") && term.expr.operator === "union" && this.#mayBeHuge(term);
     if (isHugeUnion || this.constantOf(emptinessOf(set)) !== true) return ALWAYS;
     if (!this.#namesConstant(set)) return NEVER;
@@ -191,8 +187,7 @@ export class Guards {
   /** A test that fails in all initial states needs a change of one of its variables. */
   #differsFromStart(test: Term, wanted: boolean): Condition {
     const { evaluator, starts } = this;
-    if (this.#run.analysis.facts(test).hasCells || evaluator.hasEffect(test) || evaluator.hasEnabled(test))
-      return ALWAYS;
+    if (evaluator.hasBoundNames(test) || evaluator.hasEffect(test) || evaluator.hasEnabled(test)) return ALWAYS;
     const mayHoldAtStart = (): boolean => {
       if (!this.flow.hasNoLoop(test)) return true;
       const truth = evaluator.truth(test);
@@ -212,7 +207,7 @@ export class Guards {
   /** False for a test like `p # q` or `kind = "typo"`, which no setting of the model makes true. */
   #namesConstant(root: Term): boolean {
     let isFound = false;
-    traverse(root, this.#run, ({ expr }) => {
+    this.evaluator.traverse(root, ({ expr }) => {
       isFound ||= expr.kind === "call" && bodyOf(expr) !== undefined && expr.args.length === 0;
       return !isFound;
     });

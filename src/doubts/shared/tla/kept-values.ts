@@ -37,7 +37,7 @@ export class KeptValues {
   /** Returns the equations among the unprimed conjuncts of a formula. */
   equationsIn(written: Term): readonly Equation[] {
     if (++this.#terms > MAX_TERMS) return [];
-    const term = this.#meanings.resolve(written);
+    const term = this.evaluator.resolve(written);
     const { expr } = term;
     if (expr.kind === "and") return expr.items.flatMap((item) => this.equationsIn(part(term, item)));
     if (expr.kind !== "binary" || expr.operator !== "equal" || this.evaluator.level(term) > Level.state) return [];
@@ -47,7 +47,7 @@ export class KeptValues {
   /** Returns the values among which `x' = e` or `x' \in {…}` chooses; undefined for any other formula. */
   valuesOf(term: Term): readonly Term[] | undefined {
     if (!is(term, "binary")) return undefined;
-    const right = this.#meanings.resolve(part(term, term.expr.right));
+    const right = this.evaluator.resolve(part(term, term.expr.right));
     if (term.expr.operator === "equal") return [right];
     return term.expr.operator === "in" && is(right, "set") ? partsOf(right) : undefined;
   }
@@ -63,7 +63,7 @@ export class KeptValues {
   /** Returns the variables that the conjuncts of an action keep whole. */
   variablesKeptBy(written: Term): readonly Declaration[] {
     if (++this.#terms > MAX_TERMS) return [];
-    const term = this.#meanings.resolve(written);
+    const term = this.evaluator.resolve(written);
     if (is(term, "and")) return partsOf(term).flatMap((item) => this.variablesKeptBy(item));
     if (is(term, "unary") && term.expr.operator === "unchanged")
       return this.#variablesIn(part(term, term.expr.operand));
@@ -74,20 +74,20 @@ export class KeptValues {
   }
 
   #variablesIn(written: Term): readonly Declaration[] {
-    const term = this.#meanings.resolve(written);
+    const term = this.evaluator.resolve(written);
     if (is(term, "tuple")) return partsOf(term).flatMap((item) => this.#variablesIn(item));
     return is(term, "call") && term.expr.target.kind === "variable" ? [term.expr.target] : [];
   }
 
   #unprimed(written: Term): Term {
-    const term = this.#meanings.resolve(written);
+    const term = this.evaluator.resolve(written);
     if (is(term, "apply")) return entryOf(this.#unprimed(part(term, term.expr.function)), part(term, term.expr.key));
     return is(term, "unary") && term.expr.operator === "prime" ? part(term, term.expr.operand) : term;
   }
 
   #isValueOf(place: Term, written: Term, known: Known): boolean {
     if (++this.#terms > MAX_TERMS) return false;
-    const value = this.#meanings.resolve(written);
+    const value = this.evaluator.resolve(written);
     const starts = this.#valuesAt(place, known.initial ?? []);
     const constants = starts.filter((start) => this.evaluator.level(start) === Level.constant);
     const equals = [place, ...constants, ...this.#valuesAt(place, known.guards), ...this.#aliasesOf(place, known)];
@@ -122,7 +122,7 @@ export class KeptValues {
   #hasDomainOf(place: Term, starts: readonly Term[], value: TermOf<"function"> | TermOf<"record">): boolean {
     if (is(value, "record")) return starts.some((start) => is(start, "record") && fieldsOf(start) === fieldsOf(value));
     const sets = partsOf(value).slice(0, -1);
-    const [only, other] = sets.map((set) => this.#meanings.resolve(set));
+    const [only, other] = sets.map((set) => this.evaluator.resolve(set));
     const isDomain = only !== undefined && is(only, "unary") && only.expr.operator === "domain";
     if (isDomain && other === undefined && this.#isSame(part(only, only.expr.operand), place)) return true;
     if (sets.some((set) => this.evaluator.level(set) > Level.constant)) return false;
@@ -131,7 +131,7 @@ export class KeptValues {
 
   /** Returns what the equations say that a place is. */
   #valuesAt(written: Term, equations: readonly Equation[]): readonly Term[] {
-    const place = this.#meanings.resolve(written);
+    const place = this.evaluator.resolve(written);
     const found = equations.flatMap(([left, right]) =>
       this.#isSame(left, place) ? [right] : this.#isSame(right, place) ? [left] : [],
     );
@@ -140,11 +140,11 @@ export class KeptValues {
         for (const [key, entry] of entriesOf(whole))
           if (is(whole, "function") || this.#isSame(key, part(place, place.expr.key))) found.push(entry);
     }
-    return found.map((term) => this.#meanings.resolve(term));
+    return found.map((term) => this.evaluator.resolve(term));
   }
 
   #isSame(first: Term, second: Term): boolean {
-    const [one, other] = [this.#meanings.resolve(first), this.#meanings.resolve(second)];
+    const [one, other] = [this.evaluator.resolve(first), this.evaluator.resolve(second)];
     if (++this.#terms > MAX_TERMS || one.expr.kind !== other.expr.kind) return false;
     if (is(one, "apply") || is(one, "tuple") || is(one, "set")) return this.#areSame(partsOf(one), partsOf(other));
     return this.#meanings.of(one) === this.#meanings.of(other) && !this.evaluator.hasEffect(one);

@@ -1,30 +1,21 @@
 import { cached } from "../../../base/cached.js";
-import type { Context } from "../../../tla/evaluate/context.js";
 import { childrenOf, type Evaluator, part, type Term } from "../../../tla/evaluate/index.js";
-import { resolve } from "../../../tla/evaluate/unfold.js";
 import { namesBoundBy } from "../../../tla/expressions.js";
 import type { Value } from "../../../tla/values/index.js";
 
 /** Numbers terms. Two with the same number have the same value in every state and on every step. */
 export class Meanings {
-  readonly context: Context;
   readonly #numbers = new Map<unknown, number>();
   readonly #ofArguments = new Map<Term, number>();
 
   /** @param valueOfTerm returns the value of a term whose text is not to matter */
   constructor(
-    evaluator: Evaluator,
+    readonly evaluator: Evaluator,
     private readonly valueOfTerm?: (term: Term) => Value | undefined,
-  ) {
-    this.context = evaluator.plainContext();
-  }
-
-  resolve(term: Term): Term {
-    return resolve(term, this.context);
-  }
+  ) {}
 
   of(term: Term): number {
-    return this.ofText(this.resolve(term));
+    return this.ofText(this.evaluator.resolve(term));
   }
 
   /** Unfolds no definition. */

@@ -124,7 +124,7 @@ export class SwitchedOff {
   #visit(written: Term, outer: Path): void {
     const guards = this.#guards;
     if (this.machine.evaluator.level(written) < Level.action) return;
-    const term = guards.flow.resolve(written);
+    const term = guards.evaluator.resolve(written);
     const { expr } = term;
     const path = { ...outer, depth: outer.depth + 1 };
     if (expr.kind === "unary" && expr.operator === "unchanged") return;
@@ -161,7 +161,7 @@ export class SwitchedOff {
 
   #addAssignment(target: Term, written: Term, path: Path): void {
     const guards = this.#guards;
-    const value = guards.flow.resolve(written);
+    const value = guards.evaluator.resolve(written);
     if ((is(value, "if") || is(value, "case")) && guards.flow.spend(path.depth)) {
       for (const [index, arm] of armsOf(value.expr).entries()) {
         const condition = allOf([path.condition, lazily(() => guards.entryOf(value, index))]);

@@ -71,7 +71,7 @@ export class Tautologies {
 
   #formula(given: Term): Formula {
     if (++this.#parts > MAX_PARTS) return this.#test(`part ${this.#parts}`, [0], 0);
-    const term = this.meanings.resolve(given);
+    const term = this.meanings.evaluator.resolve(given);
     const { expr } = term;
     const of = (inner: Expr): Formula => this.#formula(part(term, inner));
     if (is(term, "forall") || is(term, "exists")) return this.#quantifier(term);
@@ -138,13 +138,13 @@ export class Tautologies {
   #unchanged(term: Term): Formula {
     const after = part(term, { kind: "unary", operator: "prime", operand: term.expr, span: term.expr.span });
     const whole = this.#compare(after, "=", term);
-    const tuple = this.meanings.resolve(term);
+    const tuple = this.meanings.evaluator.resolve(term);
     if (!is(tuple, "tuple")) return whole;
     return any([whole, all(tuple.expr.items.map((item) => this.#unchanged(part(tuple, item))))]);
   }
 
   #member(element: Term, given: Term): Formula {
-    const set = this.meanings.resolve(given);
+    const set = this.meanings.evaluator.resolve(given);
     if (is(set, "set") && set.expr.items.length < MAX_PARTS)
       return any(set.expr.items.map((item) => this.#compare(element, "=", part(set, item))));
     if (!is(set, "set") && !is(set, "builtinSet") && this.#isAbsent(element)) return () => false;
@@ -180,9 +180,9 @@ export class Tautologies {
   }
 
   #literal(given: Term): number | undefined {
-    const { context } = this.meanings;
+    const context = this.meanings.evaluator.plainContext();
     const { heap } = context.run;
-    const term = this.meanings.resolve(given);
+    const term = this.meanings.evaluator.resolve(given);
     const counted = this.#sizedBy(term);
     if (counted !== undefined) return this.#isEmpty(counted) ? 0 : undefined;
     const value = literalOf(term, context);
@@ -192,19 +192,19 @@ export class Tautologies {
 
   /** Returns the operand of `Cardinality` or `Len`. */
   #sizedBy(given: Term): Term | undefined {
-    const term = this.meanings.resolve(given);
+    const term = this.meanings.evaluator.resolve(given);
     const isSize = is(term, "native") && ["Cardinality", "Len"].includes(term.expr.name);
-    return isSize ? this.meanings.resolve(part(term, present(term.expr.args[0]))) : undefined;
+    return isSize ? this.meanings.evaluator.resolve(part(term, present(term.expr.args[0]))) : undefined;
   }
 
   #isFilterOf(given: Term, whole: Term): boolean {
-    const subset = this.meanings.resolve(given);
+    const subset = this.meanings.evaluator.resolve(given);
     const set = is(subset, "filter") ? subset.expr.binder.set : undefined;
     return set !== undefined && this.meanings.of(part(subset, set)) === this.meanings.of(whole);
   }
 
   #isEmpty(given: Term): boolean {
-    const set = this.meanings.resolve(given);
+    const set = this.meanings.evaluator.resolve(given);
     if (is(set, "set")) return set.expr.items.length === 0;
     if (!is(set, "filter")) return false;
     const { binder, body, span } = set.expr;
@@ -212,7 +212,7 @@ export class Tautologies {
   }
 
   #isAbsent(given: Term): boolean {
-    const term = this.meanings.resolve(given);
+    const term = this.meanings.evaluator.resolve(given);
     if (is(term, "string")) return this.absent.has(term.expr.value);
     return componentsOf(term.expr).some((component) => this.#isAbsent(part(term, component)));
   }

@@ -13,7 +13,6 @@ import type { TlaModel } from "../../../tla/engine/model.js";
 import { load, type State } from "../../../tla/engine/state.js";
 import { constantCases } from "../../../tla/engine/terms.js";
 import { callOf, truth, withArms } from "../../../tla/engine/vacuity/requirements.js";
-import { traverse } from "../../../tla/evaluate/children.js";
 import { armsOf, is, Level, part, reachedFrom, setsOf, type TermOf } from "../../../tla/evaluate/index.js";
 import { type StateSample, sampleOf } from "../../shared/state-sample.js";
 import { withoutWarnings } from "../../shared/tla/switched-off.js";
@@ -91,7 +90,7 @@ export function findSwallowed(machine: Machine): (readonly Swallowed[])[] {
   const mayHave = (expr: Expr): boolean => expr.kind === "exists" && openDisjunctsOf(expr, machine).length > 0;
   if (![...reachedFrom([next.expr])].some(mayHave)) return [];
   const found = new Map<Expr, readonly Swallowed[]>();
-  traverse(next, evaluator.plainContext().run, (exists) => {
+  evaluator.traverse(next, (exists) => {
     if (evaluator.level(exists) < Level.action) return false;
     if (!is(exists, "exists") || found.has(exists.expr)) return true;
     const all = openDisjunctsOf(exists.expr, machine)

@@ -7,8 +7,7 @@ import { Tautologies } from "../../shared/tla/tautologies.js";
 
 /** True if an action sets a flag that an invariant forbids. That invariant claims that the action is never taken. */
 export function raisesAlarm(action: Term, { evaluator, spec }: Machine): boolean {
-  const meanings = new Meanings(evaluator);
-  const tautologies = new Tautologies(meanings);
+  const tautologies = new Tautologies(new Meanings(evaluator));
   const isForbidden = (setting: Expr): boolean =>
     spec.invariants.some(({ expr }) => {
       const operand: Expr = { kind: "and", items: [setting, expr], span: expr.span };
@@ -16,13 +15,13 @@ export function raisesAlarm(action: Term, { evaluator, spec }: Machine): boolean
     });
   const raises = (given: Term): boolean => {
     if (evaluator.level(given) < Level.action) return false;
-    const term = meanings.resolve(given);
+    const term = evaluator.resolve(given);
     if (is(term, "and")) return term.expr.items.some((item) => raises(part(term, item)));
     if (is(term, "exists")) return raises(openBodyOf(term));
     if (!is(term, "binary") || term.expr.operator !== "equal" || term.expr.right.kind !== "boolean") return false;
-    const target = meanings.resolve(part(term, term.expr.left));
+    const target = evaluator.resolve(part(term, term.expr.left));
     if (!is(target, "unary") || target.expr.operator !== "prime") return false;
-    const { expr: left } = meanings.resolve(part(target, target.expr.operand));
+    const { expr: left } = evaluator.resolve(part(target, target.expr.operand));
     return left.kind === "call" && left.target.kind === "variable" && isForbidden({ ...term.expr, left });
   };
   return raises(action);

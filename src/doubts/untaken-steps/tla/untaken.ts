@@ -128,7 +128,8 @@ class ArmWalk {
     if (expr.kind === "binary" && expr.operator === "implies")
       return this.#constants.mayBe(true, part(term, expr.left)) ? parts(expr.right) : [];
     const recursions = this.#recursions;
-    if (this.#constants.isRecursive(term) && recursions.size === recursions.add(bodyOf(expr)).size) return [];
+    if (this.machine.evaluator.isRecursiveCall(term) && recursions.size === recursions.add(bodyOf(expr)).size)
+      return [];
     const inner = this.machine.evaluator.unfold(term);
     return inner === undefined ? [] : [inner];
   }

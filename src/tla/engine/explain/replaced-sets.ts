@@ -1,5 +1,4 @@
 import type { Expr, Name } from "../../core.js";
-import { traverse } from "../../evaluate/children.js";
 import { type Evaluator, Level, part, reachedBy, reachedFrom, searchedIn, type Term } from "../../evaluate/index.js";
 import { unfolded } from "../terms.js";
 import { truthOf } from "./parts.js";
@@ -31,7 +30,7 @@ export class ReplacedSets {
     const assigned = evaluations.flatMap(({ term, assigns }) => (readsNext && assigns !== undefined ? term : []));
     let found: string | undefined;
     for (const term of [this.#falseConjunctOf(obstacle), ...assigned]) {
-      traverse(term, evaluator.plainContext().run, ({ expr }) => {
+      evaluator.traverse(term, ({ expr }) => {
         found ??= this.#sourceOf(expr);
         return found === undefined;
       });

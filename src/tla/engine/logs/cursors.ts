@@ -7,7 +7,6 @@ import { attempt, valueIn } from "../explain/parts.js";
 import { oneLine } from "../explain/text.js";
 import type { Machine } from "../machine.js";
 import { constantCases, unfolded } from "../terms.js";
-import { dependsOnData, hasBoundNames, visitTerms } from "./terms.js";
 
 /** The most cases of a quantifier in which cursors are sought, as in `\E n \in Node : … Logs[n][at[n]] …`. */
 const MAX_CASES = 64;
@@ -36,8 +35,8 @@ export class Cursors {
   constructor({ evaluator, behaviour }: Machine) {
     this.#evaluator = evaluator;
     for (const root of behaviour?.initial ?? [])
-      visitTerms(evaluator, root, (term) => {
-        if (!is(term, "binary") || term.expr.operator !== "equal") return dependsOnData(evaluator, term);
+      evaluator.traverse(root, (term) => {
+        if (!is(term, "binary") || term.expr.operator !== "equal") return evaluator.dependsOnData(term);
         const [{ expr }, right] = [unfolded(evaluator, part(term, term.expr.left)), part(term, term.expr.right)];
         if (expr.kind === "call" && this.#sequenceOf(right) !== undefined) this.#queues.set(expr.target, right);
         return false;
@@ -48,10 +47,10 @@ export class Cursors {
   in(root: Term, isPrimed = false, hasCases = false): Cursor[] {
     const evaluator = this.#evaluator;
     const found: Cursor[] = [];
-    visitTerms(evaluator, root, (term) => {
-      if (evaluator.isClosed(term) || (this.#queues.size === 0 && !dependsOnData(evaluator, term))) return false;
+    evaluator.traverse(root, (term) => {
+      if (evaluator.isClosed(term) || (this.#queues.size === 0 && !evaluator.dependsOnData(term))) return false;
       const operand = primedIn(term);
-      const isSplit = hasCases && is(term, "exists") && !hasBoundNames(evaluator, term);
+      const isSplit = hasCases && is(term, "exists") && !evaluator.hasBoundNames(term);
       const cases = isSplit ? constantCases(evaluator, term, MAX_CASES) : undefined;
       const own = operand ? this.in(operand, true) : cases?.flatMap((each) => this.in(each.term, isPrimed));
       const cursor = this.#cursorOf(term, isPrimed);
@@ -67,11 +66,11 @@ export class Cursors {
     const { expr } = term;
     const isHead = expr.kind === "native" && expr.name === "Head";
     const [from, at] = isHead ? expr.args : expr.kind === "apply" ? [expr.function, expr.key] : [];
-    if (from === undefined || hasBoundNames(evaluator, term)) return undefined;
+    if (from === undefined || evaluator.hasBoundNames(term)) return undefined;
     const written = unfolded(evaluator, part(term, at ?? from));
     const key = primedIn(written) ?? written;
     const log = isHead ? is(key, "call") && this.#queues.get(key.expr.target) : part(term, from);
-    if (!log || evaluator.level(key) > Level.state || dependsOnData(evaluator, key)) return undefined;
+    if (!log || evaluator.level(key) > Level.state || evaluator.dependsOnData(key)) return undefined;
     const sequence = this.#sequenceOf(log);
     if (sequence === undefined) return undefined;
     const isPrimed = isInPrime || key !== written;
@@ -89,7 +88,7 @@ export class Cursors {
 
   #sequenceOf(term: Term): Value | undefined {
     const evaluator = this.#evaluator;
-    const value = evaluator.isClosed(term) && dependsOnData(evaluator, term) ? valueIn(evaluator, term) : undefined;
+    const value = evaluator.isClosed(term) && evaluator.dependsOnData(term) ? valueIn(evaluator, term) : undefined;
     return value !== undefined && (attempt(() => tupleLength(evaluator.heap, value)) ?? 0) > 0 ? value : undefined;
   }
 }

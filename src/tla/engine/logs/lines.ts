@@ -3,7 +3,6 @@ import { itemsOf } from "../../library/operands.js";
 import { fromInteger, fromString, kindOf, toInteger, type Value } from "../../values/index.js";
 import { attempt } from "../explain/parts.js";
 import { MAX_DEPTH, unfolded } from "../terms.js";
-import { dependsOnData, visitTerms } from "./terms.js";
 
 /*
  * Finds the line of a record. Values are interned, so equal records are one value. Therefore the index is followed
@@ -100,8 +99,8 @@ function bodyAt({ expr, scope }: Term, value: Value): Term | undefined {
 /** Returns the item of a sequence from which a term is computed, if there is just one. */
 function onlyItemIn(evaluator: Evaluator, root: Term): Item | undefined {
   const found = new Map<string, Item | undefined>();
-  visitTerms(evaluator, root, (term) => {
-    if (!dependsOnData(evaluator, term)) return false;
+  evaluator.traverse(root, (term) => {
+    if (!evaluator.dependsOnData(term)) return false;
     if (is(term, "native") && /Deserialize$|^CSVRead$/.test(term.expr.name)) found.set("unknown", undefined);
     if (!is(term, "apply") || !evaluator.isClosed(term)) return true;
     const sequence = part(term, term.expr.function);

@@ -1,10 +1,8 @@
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { traverse } from "../../evaluate/children.js";
-import { Cell, type Context, type Runtime } from "../../evaluate/context.js";
+import { Cell } from "../../evaluate/context.js";
 import { armsOf, type Evaluator, guardsOf, is, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { LOOPS } from "../../evaluate/summary.js";
-import { isRecursiveCall, resolve } from "../../evaluate/unfold.js";
 import { constantCases, MAX_DEPTH } from "../terms.js";
 
 /** The names of a quantifier with more cases count as unknown. */
@@ -15,27 +13,13 @@ const MAX_TERMS = 50_000;
 
 /** Follows formulas as far as constants decide them. */
 export class ConstantFlow {
-  readonly #run: Runtime;
-  readonly #context: Context;
   #terms = 0;
 
-  constructor(readonly evaluator: Evaluator) {
-    this.#context = evaluator.plainContext();
-    this.#run = this.#context.run;
-  }
+  constructor(readonly evaluator: Evaluator) {}
 
   /** Counts one more term. Returns false if the budget is spent. */
   spend(depth: number): boolean {
     return ++this.#terms <= MAX_TERMS && depth < MAX_DEPTH;
-  }
-
-  isRecursive(term: Term): boolean {
-    return isRecursiveCall(term, this.#run);
-  }
-
-  /** Unfolds a term up to a variable, a recursive call, or a node that is no name. */
-  resolve(term: Term): Term {
-    return resolve(term, this.#context);
   }
 
   /** False if constants rule out that the formula has this truth, or if finding that out could take long. */
@@ -46,7 +30,7 @@ export class ConstantFlow {
     const may = (inner: Expr, truth = wanted): boolean => this.mayBe(truth, part(term, inner), depth + 1);
     const combine = (isAll: boolean, terms: readonly Term[]): boolean =>
       terms[isAll === wanted ? "every" : "some"]((each) => this.mayBe(wanted, each, depth + 1));
-    if (this.#run.analysis.isFixed(term))
+    if (this.evaluator.isFixed(term))
       return this.isCheap(term) && catchFault(evaluator.truth(term), () => undefined) === wanted;
     if (is(term, "exists") || is(term, "forall")) return combine(expr.kind === "forall", this.bodiesOf(term));
     switch (expr.kind) {
@@ -70,7 +54,7 @@ export class ConstantFlow {
         return result === undefined || may(result);
       }
       default: {
-        const inner = this.isRecursive(term) ? undefined : evaluator.unfold(term);
+        const inner = this.evaluator.isRecursiveCall(term) ? undefined : evaluator.unfold(term);
         return inner === undefined || this.mayBe(wanted, inner, depth + 1);
       }
     }
@@ -95,15 +79,15 @@ export class ConstantFlow {
 
   /** True for a constant without loops. The search may never have evaluated it. */
   isCheap(root: Term): boolean {
-    return this.#run.analysis.isFixed(root) && this.hasNoLoop(root);
+    return this.evaluator.isFixed(root) && this.hasNoLoop(root);
   }
 
   hasNoLoop(root: Term): boolean {
     let isCheap = !this.evaluator.usesData(root);
-    traverse(root, this.#run, (term) => {
+    this.evaluator.traverse(root, (term) => {
       const { expr } = term;
       const isLarge = "operator" in expr && (expr.operator === "subsets" || expr.operator === "functionSet");
-      isCheap &&= !LOOPS.has(expr.kind) && !isLarge && !this.isRecursive(term) && this.spend(0);
+      isCheap &&= !LOOPS.has(expr.kind) && !isLarge && !this.evaluator.isRecursiveCall(term) && this.spend(0);
       return isCheap;
     });
     return isCheap;

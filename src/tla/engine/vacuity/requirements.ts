@@ -2,7 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, ExprNode } from "../../core.js";
 import { armsOf, type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
-import { definitionOf, isRecursiveCall } from "../../evaluate/unfold.js";
+import { definitionOf } from "../../evaluate/unfold.js";
 import type { TlaClaim } from "../claims.js";
 import { openBodyOf } from "./constant-flow.js";
 import { mayBeEndless } from "./endless.js";
@@ -195,7 +195,7 @@ export class Requirements {
     const call = term as TermOf<"call">;
     const definition = definitionOf(call);
     const isPlain = definition?.body === inner.expr && definition === call.expr.target;
-    if (!isPlain || isRecursiveCall(term, this.evaluator.plainContext().run)) return undefined;
+    if (!isPlain || this.evaluator.isRecursiveCall(term)) return undefined;
     return this.#addWithin(inner, position, (body) => callOf({ ...definition, body }, call.expr));
   }
 }
