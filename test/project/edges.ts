@@ -209,7 +209,7 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
 
-  "tla/core": { also: ["tla/expressions"], folders: ["base"] },
+  "tla/core": { also: ["tla/expressions", "tla/builders"], folders: ["base"] },
   "tla/syntax": { also: ["tla/pluscal"], folders: ["base"] },
   "tla/values": { folders: [...outline, "engine/abi"] },
   "tla/library": { folders: ["base", "tla/core", "engine", "tla/values"] },

@@ -1,7 +1,9 @@
 import type { Span } from "../../base/source.js";
 import type { Fault } from "../../engine/transition-system.js";
-import type { Definition, Expr, ExprNode, Parameter } from "../../tla/core.js";
+import { buildersAt } from "../../tla/builders.js";
+import type { Expr, ExprNode } from "../../tla/core.js";
 import { nativeOf } from "../../tla/library/index.js";
+import { definitionOf } from "../../tla/modules/context.js";
 
 /*
  * A check takes one value where TLA+ allows several, but a proof has to cover all. These functions change a resolved
@@ -45,30 +47,19 @@ function stop(span: Span): Expr {
 
 /** Each guard becomes `guard /\ (a later guard => stop)`. */
 function withOneArm(expr: ExprNode<"case">): Expr {
-  const { span } = expr;
+  const { and, or, binary } = buildersAt(expr.span);
   const arms = expr.arms.map((arm, at): typeof arm => {
     const items = expr.arms.slice(at + 1).map(({ guard }) => guard);
     if (items.length === 0) return arm;
-    const left: Expr = { kind: "or", items, span };
-    const isOnly: Expr = { kind: "binary", operator: "implies", left, right: stop(span), span };
-    return { ...arm, guard: { kind: "and", items: [arm.guard, isOnly], span } };
+    return { ...arm, guard: and([arm.guard, binary(or(items), "implies", stop(expr.span))]) };
   });
   return { ...expr, arms };
 }
 
 /** Takes the only candidate, or that of `choices`. Otherwise it fails an assertion that names the candidates. */
 function withFixedCandidate({ binder, body, span }: ExprNode<"choose">, choices: Choices): Expr {
-  const all: Definition = {
-    kind: "definition",
-    name: "all",
-    module: "",
-    parameters: [],
-    body: { kind: "filter", binder, body, span },
-    isInLet: true,
-    doc: undefined,
-    span,
-  };
-  const one: Parameter = { kind: "parameter", name: "one", arity: 0, span };
+  const { parameter, use, text, tuple, entry, binary } = buildersAt(span);
+  const all = { ...definitionOf({ text: "all", span }, "", { kind: "filter", binder, body, span }), isInLet: true };
   const native = (module: string, name: string, ...args: Expr[]): Expr => ({
     kind: "native",
     module,
@@ -77,22 +68,20 @@ function withFixedCandidate({ binder, body, span }: ExprNode<"choose">, choices:
     span,
   });
   const integer = (value: number): Expr => ({ kind: "integer", value, span });
-  const text = (value: string): Expr => ({ kind: "string", value, span });
-  const equal = (left: Expr, right: Expr): Expr => ({ kind: "binary", operator: "equal", left, right, span });
-  const set: Expr = { kind: "call", target: all, args: [], span };
+  const set = use(all);
   const count = native("FiniteSets", "Cardinality", set);
-  const key: Expr = { kind: "tuple", items: [text("candidates"), count, set], span };
+  const key = tuple([text("candidates"), count, set]);
   const only: Expr = {
     kind: "choose",
-    binder: { names: [one], isTuple: false, set },
+    binder: { names: [parameter("one")], isTuple: false, set },
     body: { kind: "boolean", value: true, span },
     span,
   };
   const fixed = [...choices].map(([known, position]): ExprNode<"case">["arms"][number] => ({
-    guard: equal(native("TLC", "ToString", key), text(known)),
-    value: { kind: "apply", function: native("SequencesExt", "SetToSeq", set), key: integer(position), span },
+    guard: binary(native("TLC", "ToString", key), "equal", text(known)),
+    value: entry(native("SequencesExt", "SetToSeq", set), integer(position)),
   }));
-  const arms = [{ guard: equal(count, integer(1)), value: only }, ...fixed];
+  const arms = [{ guard: binary(count, "equal", integer(1)), value: only }, ...fixed];
   const other = native("TLC", "Assert", { kind: "boolean", value: false, span }, key);
   return { kind: "let", definitions: [all], body: { kind: "case", arms, other, span }, span };
 }

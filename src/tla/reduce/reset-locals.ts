@@ -7,6 +7,7 @@
 
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
+import { buildersAt } from "../builders.js";
 import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../core.js";
 import type { MachineOptions } from "../engine/machine.js";
 import { specOf } from "../modules/index.js";
@@ -38,6 +39,7 @@ export function specWithResets(
 
 class ActionRewriter {
   readonly #span: Span;
+  readonly #make: ReturnType<typeof buildersAt>;
   readonly #self: Expr | undefined;
   /** The name `new` of each local. */
   readonly #names: ReadonlyMap<Declaration, Parameter>;
@@ -49,8 +51,9 @@ class ActionRewriter {
     readonly locals: readonly DeadLocal[],
   ) {
     this.#span = action.definition.body.span;
+    this.#make = buildersAt(this.#span);
     this.#self = action.members && action.key;
-    this.#names = new Map(locals.map(({ variable }) => [variable, this.#parameter(variable.name)]));
+    this.#names = new Map(locals.map(({ variable }) => [variable, this.#make.parameter(variable.name)]));
     this.#primed = new Map(edges.flatMap(({ uses }) => [...uses.primed]));
   }
 
@@ -65,7 +68,7 @@ class ActionRewriter {
   #formula(tree: BranchTree): Expr {
     const arms = tree.arms.map((arm) => this.#formula(arm));
     const last = tree.fork ? [withArms(tree.fork, arms)] : this.locals.map((local) => this.#finalValue(local, tree));
-    return this.#all(tree.conjuncts.reduceRight((rest, conjunct) => this.#prepend(conjunct, rest), last));
+    return this.#make.and(tree.conjuncts.reduceRight((rest, conjunct) => this.#prepend(conjunct, rest), last));
   }
 
   #prepend(conjunct: Conjunct, rest: Expr[]): Expr[] {
@@ -74,7 +77,7 @@ class ActionRewriter {
       const kept = conjunct.variables.filter((variable) => !deferred.includes(variable));
       const bound = deferred
         .filter((variable) => [...this.#primed.values()].includes(variable))
-        .reduce((inner, variable) => [this.#bind(variable, this.#ownPart(this.#use(variable)), inner)], rest);
+        .reduce((inner, variable) => [this.#bind(variable, this.#ownPart(this.#make.use(variable)), inner)], rest);
       return kept.length === 0 ? bound : [this.#unchanged(kept), ...bound];
     }
     if (conjunct.kind === "test" || deferred.length === 0) return [conjunct.expr, ...rest];
@@ -87,20 +90,20 @@ class ActionRewriter {
     const edge = present(this.edges.find((each) => each.end === end));
     if (resets.includes(edge)) return this.#assign(variable, this.#ownPart(initial));
     if (!edge.uses.assigned.has(variable)) return this.#unchanged([variable]);
-    return this.#assign(variable, this.#use(present(this.#names.get(variable))));
+    return this.#assign(variable, this.#make.use(present(this.#names.get(variable))));
   }
 
   #bind(variable: Declaration, value: Expr, rest: readonly Expr[], assignment?: Span): Expr {
     const set: Expr = { kind: "set", items: [value], assignment, span: value.span };
     const binders = [{ names: [present(this.#names.get(variable))], isTuple: false, set }];
-    return { kind: "exists", binders, body: this.#all(rest), span: this.#span };
+    return { kind: "exists", binders, body: this.#make.and(rest), span: this.#span };
   }
 
   #assign(variable: Declaration, value: Expr): Expr {
     const span = this.#span;
-    const updates = this.#self && [{ path: [this.#self], old: this.#parameter("@"), value }];
-    const right: Expr = updates ? { kind: "except", function: this.#use(variable), updates, span } : value;
-    return { kind: "binary", operator: "equal", left: this.#prime(variable), right, span };
+    const updates = this.#self && [{ path: [this.#self], old: this.#make.parameter("@"), value }];
+    const right: Expr = updates ? { kind: "except", function: this.#make.use(variable), updates, span } : value;
+    return this.#make.binary(this.#prime(variable), "equal", right);
   }
 
   #ownPart(whole: Expr): Expr {
@@ -108,24 +111,12 @@ class ActionRewriter {
   }
 
   #unchanged(variables: readonly Declaration[]): Expr {
-    const operand: Expr = { kind: "tuple", items: variables.map((each) => this.#use(each)), span: this.#span };
-    return { kind: "unary", operator: "unchanged", operand, span: this.#span };
-  }
-
-  #all(items: readonly Expr[]): Expr {
-    return { kind: "and", items, span: this.#span };
+    const { unary, tuple, use } = this.#make;
+    return unary("unchanged", tuple(variables.map((each) => use(each))));
   }
 
   #prime(name: Name): Expr {
-    return { kind: "unary", operator: "prime", operand: this.#use(name), span: this.#span };
-  }
-
-  #use(target: Name): Expr {
-    return { kind: "call", target, args: [], span: this.#span };
-  }
-
-  #parameter(name: string): Parameter {
-    return { kind: "parameter", name, arity: 0, span: this.#span };
+    return this.#make.unary("prime", this.#make.use(name));
   }
 }
 

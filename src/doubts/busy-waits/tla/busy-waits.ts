@@ -1,7 +1,8 @@
 /* States the claims of doubts/busy-waits/steps/busy-waits.ts for PlusCal. A stalled state has a process in a loop. */
 
 import { present } from "../../../base/present.js";
-import type { Declaration, Expr, Name, Parameter, Spec, UnaryOperator } from "../../../tla/core.js";
+import { buildersAt } from "../../../tla/builders.js";
+import type { Declaration, Expr, Spec } from "../../../tla/core.js";
 import { type ControlFlow, controlFlowOf, type LabelledAction } from "../../../tla/reduce/control-flow.js";
 import { variablesIn } from "../../../tla/reduce/patterns.js";
 import type { WaitLoop } from "../variant.js";
@@ -93,38 +94,31 @@ function withGoal(
   { watched = [], exits }: { readonly watched?: readonly Declaration[]; readonly exits?: readonly Loop[] },
 ): Spec {
   const { span } = flow.next;
-  const use = (target: Name, ...args: Expr[]): Expr => ({ kind: "call", target, args, span });
-  const text = (value: string): Expr => ({ kind: "string", value, span });
-  const entry = (whole: Expr, key: Expr): Expr => ({ kind: "apply", function: whole, key, span });
-  const unary = (operator: UnaryOperator, operand: Expr): Expr => ({ kind: "unary", operator, operand, span });
-  const some = (items: readonly Expr[]): Expr => ({ kind: "or", items, span });
+  const { parameter, use, text, and, or, tuple, entry, unary, binary } = buildersAt(span);
   const exists = (set: Expr, bodyOf: (element: Expr) => Expr): Expr => {
-    const name: Parameter = { kind: "parameter", name: "each", arity: 0, span };
+    const name = parameter("each");
     return { kind: "exists", binders: [{ names: [name], isTuple: false, set }], body: bodyOf(use(name)), span };
   };
   const actionsOf = (all: readonly Edge[]): LabelledAction[] => [...new Set(all.map(({ action }) => action))];
   const isEnabled = ({ definition }: LabelledAction, self: Expr): Expr =>
     unary("enabled", use(definition, ...definition.parameters.map(() => self)));
-  const isAt = ({ label }: LabelledAction, self: Expr): Expr => {
-    return { kind: "binary", operator: "equal", left: entry(use(flow.pc), self), right: text(label), span };
-  };
+  const isAt = ({ label }: LabelledAction, self: Expr): Expr => binary(entry(use(flow.pc), self), "equal", text(label));
   const runsInCall = (call: Edge, self: Expr): Expr => {
     const stack = entry(use(present(spec.names.get("stack"))), self);
-    const hasFrame = exists(unary("domain", stack), (index) => {
-      const left = entry(entry(stack, index), text("pc"));
-      return { kind: "binary", operator: "equal", left, right: text(present(call.returnLabel)), span };
-    });
+    const hasFrame = exists(unary("domain", stack), (index) =>
+      binary(entry(entry(stack, index), text("pc")), "equal", text(present(call.returnLabel))),
+    );
     const steps = actionsOf(withCallees([call], edges)).map((action) => isEnabled(action, self));
-    return { kind: "and", items: [hasFrame, some(steps)], span };
+    return and([hasFrame, or(steps)]);
   };
   const spins = actionsOf(waits).map((action) => {
     const calls = waits.filter((edge) => edge.action === action && edge.returnLabel !== undefined);
     // A loop that waits at a full queue now and then has not ended.
     const isRunning = exits ? isAt : isEnabled;
-    const runs = (self: Expr): Expr => some([isRunning(action, self), ...calls.map((call) => runsInCall(call, self))]);
+    const runs = (self: Expr): Expr => or([isRunning(action, self), ...calls.map((call) => runsInCall(call, self))]);
     return action.members ? exists(action.members, runs) : runs(present(action.key));
   });
-  const subscript: Expr = { kind: "tuple", items: watched.map((variable) => use(variable)), span };
+  const subscript = tuple(watched.map((variable) => use(variable)));
   const mayChange = unary("enabled", { kind: "angle", action: flow.next, subscript, span });
   const mayLeave = ({ body }: Loop): Expr[] => {
     const stays = ({ to }: Edge): boolean => body.some(({ from }) => from === to);
@@ -133,13 +127,12 @@ function withGoal(
       const leaves = (self: Expr): Expr => {
         const left = entry(unary("prime", use(flow.pc)), self);
         const step = use(definition, ...definition.parameters.map(() => self));
-        const isOutside: Expr = { kind: "binary", operator: "notIn", left, right: inside, span };
-        return unary("enabled", { kind: "and", items: [step, isOutside], span });
+        return unary("enabled", and([step, binary(left, "notIn", inside)]));
       };
       return members ? exists(members, leaves) : leaves(present(key));
     });
   };
-  const expr = some([unary("not", some(spins)), ...(exits?.flatMap(mayLeave) ?? [mayChange])]);
+  const expr = or([unary("not", or(spins)), ...(exits?.flatMap(mayLeave) ?? [mayChange])]);
   const goal = { name: "not stalled", expr, doc: undefined, span };
   return { ...spec, invariants: [], properties: [], postconditions: [], possible: [], goal };
 }

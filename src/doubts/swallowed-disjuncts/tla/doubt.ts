@@ -6,6 +6,7 @@ import { type Remark, remarkOn } from "../../../engine/remark.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../../engine/result.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
+import { buildersAt } from "../../../tla/builders.js";
 import type { Expr } from "../../../tla/core.js";
 import { oneLine } from "../../../tla/engine/explain/text.js";
 import type { Machine } from "../../../tla/engine/machine.js";
@@ -41,20 +42,13 @@ function remarksOnSwallowed(result: CheckResult, machine: Machine, sample: State
   if (machine.behaviour === undefined || machine.options.staysInConstraints) return [];
   const { evaluator, spec } = machine;
   const next = machine.behaviour.next.term;
-  const span = next.expr.span;
-  const not = (operand: Expr): Expr => ({ kind: "unary", operator: "not", operand, span });
-  const and = (...items: Expr[]): Expr => ({ kind: "and", items, span });
-  const variables = spec.variables.map((target): Expr => ({ kind: "call", target, args: [], span }));
-  const stutters: Expr = {
-    kind: "unary",
-    operator: "unchanged",
-    operand: { kind: "tuple", items: variables, span },
-    span,
-  };
+  const { use, and, tuple, unary } = buildersAt(next.expr.span);
+  const not = (operand: Expr): Expr => unary("not", operand);
+  const stutters = unary("unchanged", tuple(spec.variables.map((variable) => use(variable))));
   // Beyond an incomplete search, a step may take any time.
   const states = result.exact ? sample.upTo(MAX_STEPS) : undefined;
   const isEverEnabled = (operand: Expr): boolean => {
-    const code = evaluator.truth(part(next, { kind: "unary", operator: "enabled", operand, span }));
+    const code = evaluator.truth(part(next, unary("enabled", operand)));
     const isEnabled = (state: State): boolean => {
       load(machine, state);
       return resultOrFault(code) === true;
@@ -67,11 +61,11 @@ function remarksOnSwallowed(result: CheckResult, machine: Machine, sample: State
     const first = present(all[0]);
     const { exists } = first;
     const isEmpty = not({ ...exists.expr, body: truth(true, exists.expr) });
-    const whileEmpty = (action: Expr) => narrowed(next.expr, exists.expr, and(isEmpty, action));
+    const whileEmpty = (action: Expr) => narrowed(next.expr, exists.expr, and([isEmpty, action]));
     const reached = whileEmpty(truth(true, exists.expr));
     if (reached === undefined || isEverEnabled(reached)) {
       const isLost = ({ disjunct }: Swallowed) =>
-        isEverEnabled(and(present(whileEmpty(disjunct)), not(stutters), not(next.expr)));
+        isEverEnabled(and([present(whileEmpty(disjunct)), not(stutters), not(next.expr)]));
       const lost = reached && all.find(isLost);
       if (lost) return [remarkOn("swallowed disjunct", { claims, ...describe(lost, machine, true) })];
     } else {

@@ -1,4 +1,5 @@
-import type { Expr, ExprNode, Parameter } from "../../core.js";
+import { buildersAt } from "../../builders.js";
+import type { Expr, ExprNode } from "../../core.js";
 import { type Evaluator, part, type Term } from "../../evaluate/index.js";
 import {
   apply,
@@ -108,10 +109,9 @@ class Search {
 
   /** Tests membership as the spec does, so the set is not enumerated. */
   #contains({ expr, scope }: Term, value: Value): boolean {
-    const { span } = expr;
-    const target: Parameter = { kind: "parameter", name: "element", arity: 0, span };
-    const left: Expr = { kind: "call", target, args: [], span };
-    const test: Expr = { kind: "binary", operator: "in", left, right: expr, span };
+    const { parameter, use, binary } = buildersAt(expr.span);
+    const target = parameter("element");
+    const test = binary(use(target), "in", expr);
     return truthOf(this.#evaluator, { expr: test, scope: scope.with([[target, { kind: "value", value }]]) }) === true;
   }
 }
