@@ -1,4 +1,5 @@
 import { CallError } from "../base/call-error.js";
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Instance } from "../engine/language.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { Machine } from "./engine/machine.js";
@@ -17,13 +18,10 @@ export function instanceOf({ spec: { input }, machine: { options }, constants, d
     free: input.data ? [] : constants,
     evaluate: (given) => {
       const { spec } = loadSpec({ ...input, constants: given, findModule });
-      try {
+      return unlessThrown([Refusal, CallError], () => {
         const machine = spec && new Machine(spec, Heap.create(spec.order), options);
         return machine && checkAssumptions(machine) === undefined ? modelOf(machine).constants : undefined;
-      } catch (error) {
-        if (error instanceof Refusal || error instanceof CallError) return undefined;
-        throw error;
-      }
+      });
     },
   };
 }

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { traceOf } from "../../check/outcome/trace.js";
 import { isInternal } from "../../engine/scopes.js";
 import type { Fault } from "../../engine/transition-system.js";
@@ -73,7 +74,7 @@ export function findViolatingState(
     if (answer.kind !== "sat") return undefined;
     const solution = smallSolution(session, formula, deadline.share(0.5)) ?? answer.solution;
     const hypotheses = induction.obligations.hypothesesAmong(assumed);
-    try {
+    return unlessThrown([RangeError], () => {
       const state = new State(system.decodeState(before, valuationOf(solution, formula)));
       const engineFor = (claim: number) => interpret(withTree(system.model), [claim]);
       const isTrue = (claim: number): boolean => engineFor(claim).system.invariant(0, state) === true;
@@ -81,10 +82,7 @@ export function findViolatingState(
       const trace = { ...traceOf(engineFor(goal), [{ state, branch: 0 }]), arbitrary: true };
       const relevant = relevantSlots(state, solution, { step: undefined, violation }, search);
       return { trace, why: undefined, error: undefined, relevant };
-    } catch (error) {
-      if (error instanceof RangeError) return undefined;
-      throw error;
-    }
+    });
   });
 }
 

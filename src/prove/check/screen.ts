@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import { Unencodable } from "../encode/system.js";
+import { unlessRefused } from "../encode/system.js";
 import type { Size } from "../problem.js";
 import { type Effort, type Failure, goalsOf, type Induction, type Screen } from "./induction.js";
 import type { Goal } from "./obligations.js";
@@ -10,8 +10,8 @@ import type { SmallSizes } from "./small-sizes.js";
 const GOAL_SECONDS = 4;
 
 export function screenOf({ confirming, least }: SmallSizes, at: (size: Size) => Induction, effort: Effort): Screen {
-  const brokenAt = (size: Size, goals: readonly Goal[], claims: readonly number[], limit: Effort) => {
-    try {
+  const brokenAt = (size: Size, goals: readonly Goal[], claims: readonly number[], limit: Effort) =>
+    unlessRefused(() => {
       const [goal, failure] = (limit.deadline.isOver ? undefined : at(size).firstFailure(goals, claims, limit)) ?? [];
       // Its confirmation has no limit, and would hold up the verdicts on all claims.
       const isHard = failure?.kind === "unknown" && failure.obligation.isOfPremise && confirming.includes(size);
@@ -20,11 +20,7 @@ export function screenOf({ confirming, least }: SmallSizes, at: (size: Size) => 
       return goal !== undefined && failure?.kind === "broken" && failure.isReal
         ? ([goal, { ...failure, size }] as const)
         : undefined;
-    } catch (error) {
-      if (error instanceof Unencodable) return undefined;
-      throw error;
-    }
-  };
+    });
   const search = (sizes: readonly Size[], goals: readonly Goal[], claims: readonly number[], seconds: number) => {
     const deadline = effort.deadline.share(0.5, seconds);
     let found: readonly [Goal, Failure] | undefined;

@@ -1,6 +1,7 @@
 import { Set as ImmutableSet, List } from "immutable";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Random } from "../../search/walk/random-walk.js";
 import { evaluate, holds } from "../../typed/interpreter/semantics/expressions.js";
@@ -73,12 +74,9 @@ export class RandomStates {
   /** True if the sets of `--every` satisfy their `assume`s. */
   #isAssumed(values: readonly Value[]): boolean {
     const assumptions = this.model.proof?.sets?.assumptions ?? [];
-    try {
-      return assumptions.every(({ condition }) => holds(condition, new Frame(programOf(this.model), values)));
-    } catch (error) {
-      if (error instanceof EvaluationFault) return false;
-      throw error;
-    }
+    const areTrue = () =>
+      assumptions.every(({ condition }) => holds(condition, new Frame(programOf(this.model), values)));
+    return unlessThrown([EvaluationFault], areTrue) ?? false;
   }
 
   #variable(slot: number, old: Value): Value {

@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Expr } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { Problem, type ProofInput, ProofRefused } from "../problem.js";
@@ -13,15 +14,8 @@ export interface EveryChoices {
 export function everyChoices(input: ProofInput): EveryChoices {
   const problem = new Problem(input);
   const { model } = problem.compilation;
-  const mayVary = (name: string): boolean => {
-    try {
-      problem.modelForEvery(name);
-      return true;
-    } catch (error) {
-      if (error instanceof ProofRefused) return false;
-      throw error;
-    }
-  };
+  const mayVary = (name: string): boolean =>
+    unlessThrown([ProofRefused], () => problem.modelForEvery(name)) !== undefined;
   const isDerived = (value: Expr) => hasPart(value, model?.definitions ?? [], ({ kind }) => kind === "constant");
   const stated = model?.chosen?.proofs?.find(({ every }) => every.length > 0)?.every;
   const constants = (model?.constants ?? []).filter(

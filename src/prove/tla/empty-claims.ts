@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { checkClaims } from "../../check/check.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { fromDatum, show } from "../../tla/values/index.js";
@@ -36,13 +37,10 @@ function modelAt(
   { model, translation }: TranslatedProof,
 ): TlaModel | undefined {
   const { input } = model.spec;
-  try {
+  return unlessThrown([NoImage, ProofRefused], () => {
     const read = (id: string) => size.find(({ name }) => name === id)?.value;
     const { constants, machine } = new Original(model.spec, translation, read);
     const texts = constants.map(({ name, value }) => [name, show(machine.heap, fromDatum(machine.heap, value))]);
     return compileInput({ ...input, constants: { ...input.constants, ...Object.fromEntries(texts) } });
-  } catch (error) {
-    if (error instanceof NoImage || error instanceof ProofRefused) return undefined;
-    throw error;
-  }
+  });
 }

@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { TimeBound } from "../../engine/outline.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr, Named, Spec } from "../core.js";
@@ -81,12 +82,7 @@ function isReadingClock(expr: Expr): boolean {
 
 /** Returns undefined if a conjunct has an error, or does more than to bound the time. */
 function boundsOf(conjuncts: readonly TimedConjunct[], machine: Machine): readonly TimeBound[] | undefined {
-  try {
-    return conjuncts.flatMap((conjunct) => boundOf(conjunct, machine) ?? []);
-  } catch (error) {
-    if (error instanceof NoDeadline || error instanceof EvaluationFault) return undefined;
-    throw error;
-  }
+  return unlessThrown([NoDeadline, EvaluationFault], () => conjuncts.flatMap((each) => boundOf(each, machine) ?? []));
 }
 
 class NoDeadline extends Error {}

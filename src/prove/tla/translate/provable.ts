@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Outline } from "../../../engine/outline.js";
 import type { Spec } from "../../../tla/core.js";
 import { translate } from "./translate.js";
@@ -5,11 +6,7 @@ import { Untranslatable } from "./translation.js";
 
 /** Returns those of the invariants of a TLA+ model that `prove` can translate, together with the steps. */
 export function listTranslatable(model: Outline, claims: readonly string[]): readonly string[] {
-  try {
-    const { refusedClaims } = translate((model as Outline & { readonly spec: Spec }).spec, { claims });
-    return claims.filter((claim) => !refusedClaims.some(({ name }) => name === claim));
-  } catch (error) {
-    if (error instanceof Untranslatable) return [];
-    throw error;
-  }
+  const { spec } = model as Outline & { readonly spec: Spec };
+  const refused = unlessThrown([Untranslatable], () => translate(spec, { claims }))?.refusedClaims;
+  return refused === undefined ? [] : claims.filter((claim) => !refused.some(({ name }) => name === claim));
 }

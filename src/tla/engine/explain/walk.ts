@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import { CallError } from "../../../base/call-error.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr, ExprNode, Name } from "../../core.js";
 import { type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
@@ -155,13 +156,8 @@ export class Walk {
       evaluations: [],
       choices: action.choices ?? [],
     };
-    try {
-      this.#all(nodes, trail, (end) => ++this.#ends > 0 && this.#visitor.end(end), 0);
-      return true;
-    } catch (error) {
-      if ([EvaluationFault, ValueError, RangeError, CallError].some((kind) => error instanceof kind)) return false;
-      throw error;
-    }
+    const walk = () => this.#all(nodes, trail, (end) => ++this.#ends > 0 && this.#visitor.end(end), 0);
+    return unlessThrown([EvaluationFault, ValueError, RangeError, CallError], walk) !== undefined;
   }
 
   #all(nodes: readonly Node[], trail: Trail, rest: Rest, depth: number, from = 0): boolean {

@@ -1,5 +1,6 @@
 import { cached } from "../../../../base/cached.js";
 import { present } from "../../../../base/present.js";
+import { unlessThrown } from "../../../../base/unless-thrown.js";
 import { type Fault, resultOrFault } from "../../../../engine/transition-system.js";
 import type { Random } from "../../../../search/walk/random-walk.js";
 import * as tla from "../../../../tla/values/index.js";
@@ -182,13 +183,8 @@ export class Probes {
     if (unprimed !== undefined && this.random.below(2) === 0)
       return this.#draw([unprimed], sample) ?? (sample.values[this.#slotOf(unprimed)] as Value);
     const { type } = present(this.model.variables[this.#slotOf(input)]);
-    try {
-      const value = withinWork(MAX_NODES, () => sample.draws.value(input.of, type));
-      return value === undefined ? "costly" : value;
-    } catch (error) {
-      if (error instanceof TooLarge) return "costly";
-      throw error;
-    }
+    const value = unlessThrown([TooLarge], () => withinWork(MAX_NODES, () => sample.draws.value(input.of, type)));
+    return value === undefined ? "costly" : value;
   }
 
   #read(input: Input, values: readonly Value[], form = input.of): tla.Value | Missing {
