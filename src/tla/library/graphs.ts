@@ -1,3 +1,4 @@
+import { closureOf } from "../../base/closure.js";
 import {
   apply,
   contains,
@@ -47,10 +48,7 @@ function graphOf(h: Heap, record: Value, isDirected: boolean): Graph {
 
 /** Returns the starts and all nodes that they lead to. */
 function reach(successors: readonly (readonly number[])[], starts: Iterable<number>): Set<number> {
-  const reached = new Set(starts);
-  // Iteration over a set includes the elements added meanwhile.
-  for (const node of reached) for (const next of successors[node] ?? []) reached.add(next);
-  return reached;
+  return closureOf(starts, (node) => successors[node]);
 }
 
 function simplePaths(h: Heap, { nodes, successors }: Graph): Value {

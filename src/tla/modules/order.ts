@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type * as ast from "../syntax/ast.js";
 import type { Loader } from "./loader.js";
 import type { Module } from "./scope.js";
@@ -87,15 +88,13 @@ function unitsOf(loader: Loader): (module: Module) => Unit {
   const known = new Map<Module | string, Unit>();
   const standard = (name: string): Unit => {
     const [extended = "", instantiated = "", tokens = ""] = STANDARD.get(name) ?? [];
-    const unit = known.get(name) ?? {
+    return cached(known, name, () => ({
       tokens: [name, ...words(extended), ...words(instantiated), ...words(tokens)],
       strings: [],
       extended: words(extended).map(standard),
       instantiated: words(instantiated).map(standard),
       inner: [],
-    };
-    known.set(name, unit);
-    return unit;
+    }));
   };
   const unitOf = (module: Module): Unit => {
     if (module.isBuiltIn && STANDARD.has(module.name)) return standard(module.name);

@@ -1,4 +1,5 @@
 /* Finds which processes of an algorithm touch a variable, and so which of them can open the exit of a loop. */
+import { closureOf } from "../../../base/closure.js";
 import type { Declaration, Expr, Spec } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import type { Branch } from "../../../tla/reduce/branch-tree.js";
@@ -20,12 +21,9 @@ function testsOf({ conjuncts }: Edge): Expr[] {
 /** Returns the variables that the expressions depend on, also through the assignments of the edges. */
 function sliceOf(exprs: readonly Expr[], edges: readonly Edge[]): ReadonlySet<Declaration> {
   const assignments = edges.flatMap(assignmentsOf);
-  const slice = new Set(variablesIn(exprs));
-  for (const read of slice) {
-    const values = assignments.flatMap(({ variable, value }) => (variable === read ? value : []));
-    for (const each of variablesIn(values)) slice.add(each);
-  }
-  return slice;
+  return closureOf(variablesIn(exprs), (read) =>
+    variablesIn(assignments.flatMap(({ variable, value }) => (variable === read ? value : []))),
+  );
 }
 
 /** Returns the variables that the edges compute from their old values. */

@@ -1,4 +1,5 @@
 import { cached } from "../../../base/cached.js";
+import { closureOf } from "../../../base/closure.js";
 import { namedModuleIn } from "../../../base/config-expectations.js";
 import type { Definition, Spec, SpecInput } from "../../../tla/core.js";
 import { parseConfig } from "../../../tla/syntax/config.js";
@@ -38,10 +39,9 @@ export function usedByOtherModels(
       file,
       needed.flatMap((each) => each?.text ?? []),
     );
-    const used = new Set(entries.map(({ text }) => text));
+    const listed = entries.map(({ text }) => text);
     const foreign = closure.filter((name) => !ownNames.includes(name)).map((name) => modules.scan(name));
-    for (const name of used)
-      for (const { definitions } of foreign) for (const word of definitions.get(name) ?? []) used.add(word);
+    const used = closureOf(listed, (name) => foreign.flatMap(({ definitions }) => definitions.get(name) ?? []));
     const isDefinedThere = ({ span }: Definition) => closure.includes(stemOf(spec.source.fileAt(span.start).source));
     return candidates.filter((each) => used.has(each.name) && isDefinedThere(each));
   });
@@ -86,11 +86,7 @@ class Modules {
   }
 
   #closureOf(root: string): readonly string[] {
-    return cached(this.#closures, root, () => {
-      const closure = new Set([root]);
-      for (const name of closure) for (const imported of this.scan(name).imports) closure.add(imported);
-      return [...closure];
-    });
+    return cached(this.#closures, root, () => [...closureOf([root], (name) => this.scan(name).imports)]);
   }
 }
 

@@ -58,9 +58,7 @@ export class StepDescriber {
 
   branches(state: State, isBrief = false): readonly ExecutedBranch<State>[] {
     const byInstance = new Map<number, Ending[]>();
-    for (const ending of endingsOf(this.#machine, state)) {
-      if (byInstance.get(ending.instance)?.push(ending) === undefined) byInstance.set(ending.instance, [ending]);
-    }
+    for (const ending of endingsOf(this.#machine, state)) cached(byInstance, ending.instance, () => []).push(ending);
     const all = [...byInstance].flatMap(([instance, endings]) => this.#stepsOf(state, instance, endings));
     return isBrief ? all : all.map((branch) => this.#withEffects(branch));
   }

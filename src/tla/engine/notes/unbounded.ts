@@ -1,3 +1,4 @@
+import { closureOf } from "../../../base/closure.js";
 import type { Comparison } from "../../../engine/language.js";
 import type { Declaration, Expr, Spec } from "../../core.js";
 import { bodyOf, reachedBy, reachedFrom, variableOf } from "../../evaluate/index.js";
@@ -20,9 +21,7 @@ export function unboundedVariables({ variables, constraints, invariants, view }:
 
 /** Returns the variables that are items of a tuple, also through names. Any other expression may hide their growth. */
 function wholeVariablesIn(tuple: Expr): readonly Declaration[] {
-  const parts = new Set([tuple]);
-  for (const part of parts)
-    for (const inner of part.kind === "tuple" ? part.items : [bodyOf(part) ?? part]) parts.add(inner);
+  const parts = closureOf([tuple], (part) => (part.kind === "tuple" ? part.items : [bodyOf(part) ?? part]));
   return [...parts].flatMap((part) => variableOf(part) ?? []);
 }
 

@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import type { Parameter } from "../../core.js";
 import { Cell } from "../../evaluate/context.js";
 import type { Analysis } from "../../evaluate/facts.js";
@@ -50,11 +51,6 @@ export class Keys {
   }
 
   #idOf(item: unknown): number {
-    let id = this.#ids.get(item);
-    if (id === undefined) {
-      id = this.#ids.size;
-      this.#ids.set(item, id);
-    }
-    return id;
+    return cached(this.#ids, item, () => this.#ids.size);
   }
 }

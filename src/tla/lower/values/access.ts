@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import {
   cardinality,
@@ -148,9 +149,7 @@ function constantTable(run: Run, f: Value): Table {
 const domains = new WeakMap<Table, Members>();
 
 export function keysOf(f: Table): Members {
-  const keys = domains.get(f) ?? new Map(Array.from(f.entries, ([key, { guard }]) => [key, guard]));
-  domains.set(f, keys);
-  return keys;
+  return cached(domains, f, () => new Map(Array.from(f.entries, ([key, { guard }]) => [key, guard])));
 }
 
 /** Returns the keys of sorted maps, sorted. */
