@@ -1,18 +1,12 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
-import { type Evaluator, Level, part, type Term } from "../evaluate/index.js";
-import type { Value } from "../values/index.js";
+import { type Case, type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 
-export interface Binding {
-  readonly name: string;
-  readonly value: Value;
-}
+export type Binding = Case["bindings"][number];
 
 /** A part of a formula, with the values of the quantified names around it. */
-export interface Conjunct {
-  readonly term: Term;
-  readonly bindings: readonly Binding[];
+export interface Conjunct extends Case {
   /** The outermost call around the term that gives its names another meaning, like `I!Fairness` or `Fair(Send)`. */
   readonly call?: Expr | undefined;
 }

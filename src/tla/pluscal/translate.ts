@@ -1,7 +1,7 @@
 /* Translates the PlusCal algorithm of a module to TLA+. */
 import type { Diagnostic, Note } from "../../base/diagnostic.js";
 import type { OldValueNote } from "../../base/pluscal.js";
-import type { Span } from "../../base/source.js";
+import type { Origin, Span } from "../../base/source.js";
 import { renameShadowing } from "./binders.js";
 import { checksum } from "./checksum.js";
 import { writeDefinitions } from "./definitions.js";
@@ -14,7 +14,7 @@ import { printProgram } from "./printer.js";
 import { type ReadProgram, readProgram } from "./read.js";
 import { allStatements, type Program, type Routine, Unreadable } from "./tree.js";
 import { KEYWORD } from "./words.js";
-import { type Origin, Writer } from "./writer.js";
+import { Writer } from "./writer.js";
 
 export type TranslateOptions = PlusCalOptions;
 

@@ -1,15 +1,10 @@
 /* The text of a translation, with the places in the algorithm that its parts stand for. */
-import type { Span } from "../../base/source.js";
+import type { Origin, Span } from "../../base/source.js";
 import { anchored, freeWords } from "./formulas.js";
 import { type Formula, Unreadable, type Word } from "./tree.js";
 
 /** Each action names every variable, so the text can be quadratic in the algorithm. */
 const MAX_LENGTH = 2 ** 24;
-
-/** A range of the lines, joined by `\n`, and the text of the algorithm that it stands for. */
-export interface Origin extends Span {
-  readonly source: Span;
-}
 
 export type Part = string | Formula;
 

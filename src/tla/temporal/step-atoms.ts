@@ -8,13 +8,8 @@ import { unfolded } from "../engine/terms.js";
 import { Level, Outcome, part, type StepTest, type StepTests, type Term } from "../evaluate/index.js";
 import { DisabledActions } from "../memo/index.js";
 import { type ActionGroup, actionGroupsOf } from "./action-groups.js";
+import type { TlaAtom } from "./atoms.js";
 import { ListedSteps } from "./listed-steps.js";
-
-interface StepAtom {
-  readonly index: number;
-  readonly term: Term;
-  readonly isStep: boolean;
-}
 
 interface Member {
   readonly atom: number;
@@ -51,7 +46,7 @@ export class StepAtoms {
   #listed: ListedSteps | undefined;
 
   /** Undefined if each atom has to be evaluated by itself. */
-  static of(machine: Machine, all: readonly StepAtom[]): StepAtoms | undefined {
+  static of(machine: Machine, all: readonly TlaAtom[]): StepAtoms | undefined {
     const { evaluator } = machine;
     const tests = evaluator.stepTests();
     if (tests === undefined) return undefined;
@@ -61,7 +56,7 @@ export class StepAtoms {
       : new StepAtoms(machine, tests, atoms);
   }
 
-  private constructor(machine: Machine, tests: StepTests, atoms: readonly StepAtom[]) {
+  private constructor(machine: Machine, tests: StepTests, atoms: readonly TlaAtom[]) {
     this.#machine = machine;
     this.#tests = tests;
     this.#disabled = new DisabledActions(machine.now, atoms.length, machine.heap.cacheBytes);

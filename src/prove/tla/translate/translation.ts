@@ -1,6 +1,6 @@
 import type { Span } from "../../../base/source.js";
 import type { Parts } from "./parts/parts.js";
-import type { Atom, Representation } from "./representation.js";
+import type { Atom, Representation, RepresentedField } from "./representation.js";
 
 /** What a `CHOOSE` with several candidates is: an error, any of them, or the first or last in TLC's order. */
 export type Choices = "unique" | "any" | "first" | "last";
@@ -102,12 +102,6 @@ export interface Site {
   readonly doubt?: string | undefined;
 }
 
-export interface Parameter {
-  readonly name: string;
-  readonly id: string;
-  readonly of: Representation;
-}
-
 /**
  * A `.steps` spec with the behaviours of a TLA+ spec, unless one of its steps or claims ends in an error. It may skip
  * an error in a value that nothing reads, such as another entry of an applied `[k \in S |-> e]`.
@@ -141,7 +135,7 @@ export interface Translation {
     readonly isTemporal: boolean;
   }[];
   /** Several can have one name. */
-  readonly actions: readonly (Translated & { readonly parameters: readonly Parameter[] })[];
+  readonly actions: readonly (Translated & { readonly parameters: readonly RepresentedField[] })[];
   readonly sites: readonly Site[];
   /** Writes them at the first call. */
   parts(): Parts;
