@@ -6,7 +6,7 @@ import type { Sizes } from "./check/every.js";
 import { isProvable } from "./check/obligations.js";
 import { unprovableClaim, unprovableLinearizable } from "./errors.js";
 import { checkedClaims } from "./progress/select.js";
-import { type ClaimProof, type ProofResult, type ProofVerdict, statusOf } from "./result.js";
+import { type ClaimProof, type ProofResult, type ProofVerdict, worstOf } from "./result.js";
 import { scopeOf } from "./scope.js";
 
 /** What gets a verdict: a claim by its index, or the absence of errors. */
@@ -108,7 +108,7 @@ export class Verdicts {
       remarks: [],
       model: model.chosen?.name || undefined,
       ...scopeOf(model, sizes),
-      status: statusOf([...claims, errors]),
+      status: worstOf([...claims, errors]).status,
       claims,
       errors,
       ...(openLemmas.length > 0 && { openLemmas }),

@@ -4,9 +4,10 @@ import { withTree } from "../../steps/model.js";
 import { quoteOnOneLine } from "../../steps/quote.js";
 import { printAtMost } from "../../typed/ir/symbolic-bounds.js";
 import type { System } from "../encode/system.js";
+import { operators } from "../encode/types.js";
 import { mapInOrder, orderOf } from "../order/structural-order.js";
 import type { EveryRange } from "../result.js";
-import { add, all, div, ge, le, max, min, mod, mul, oldestFirst, sub, type Term } from "../terms/term.js";
+import { all, ge, le, oldestFirst, type Term } from "../terms/term.js";
 
 /** A condition on the integers of `--every`. */
 export interface Restriction {
@@ -56,11 +57,9 @@ export function typeRestrictions(system: System, name: string): readonly Restric
   return [atMost(type.lowBound ?? type.low, name, system), ...upper];
 }
 
-const OPERATORS = { "+": add, "-": sub, "*": mul, div, mod, min, max };
-
 export function termOfBound(bound: Bound, system: System): Term {
   if (typeof bound !== "object") return typeof bound === "number" ? bound : present(system.constants.get(bound));
-  return OPERATORS[bound.operator](termOfBound(bound.left, system), termOfBound(bound.right, system));
+  return operators[bound.operator](termOfBound(bound.left, system), termOfBound(bound.right, system));
 }
 
 function atMost(low: Bound, high: Bound, system: System): Restriction {

@@ -5,8 +5,9 @@ import { hasSameKind } from "../../engine/types.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import type { Binder, Block, Expr, Initialisation, Model, Statement, Type } from "../../typed/ir/ir.js";
+import type { Binder, Block, Expr, Initialisation, Model, Type } from "../../typed/ir/ir.js";
 import { ALL_INTS, componentsOf } from "../../typed/ir/ir.js";
+import { withParts } from "../../typed/ir/visit.js";
 import { eachSearchedPart } from "../../typed/program/program.js";
 import { hasType, sizeOf } from "../../typed/values/domain.js";
 import { FunctionValue, Product, type Value } from "../../typed/values/value.js";
@@ -92,22 +93,9 @@ function narrowBody<Owner extends { readonly body: Block }>(owner: Owner, narrow
 }
 
 function narrowBlock(block: Block, narrow: Narrow): Block {
-  return block.map((statement): Statement => {
-    switch (statement.kind) {
-      case "pick":
-        return { ...narrowBody(statement, narrow), binders: narrowBinders(statement.binders, narrow) };
-      case "for":
-        return narrowBody(statement, narrow);
-      case "if":
-        return { ...statement, then: narrowBlock(statement.then, narrow), else: narrowBlock(statement.else, narrow) };
-      case "either":
-        return { ...statement, branches: statement.branches.map((branch) => narrowBlock(branch, narrow)) };
-      case "match":
-        return { ...statement, arms: statement.arms.map((arm) => narrowBody(arm, narrow)) };
-      default:
-        return statement;
-    }
-  });
+  const narrowInner = (inner: Block): Block => narrowBlock(inner, narrow);
+  // The only expressions of a `pick` are its sets.
+  return block.map((each) => withParts(each, each.kind === "pick" ? narrow : (expr) => expr, narrowInner));
 }
 
 /** Turns `a..b` into `if b < a + MAX_LISTED then a..b else {x in {a, b, …numbers}: x in a..b}`. */

@@ -1,4 +1,4 @@
-import { type ProofResult, type ProofVerdict, statusOf } from "../result.js";
+import { type ProofResult, type ProofVerdict, worstOf } from "../result.js";
 import { ERRORS } from "./complete-search.js";
 
 /** Fills in the verdicts that induction has left open, from those of a `CompleteSearch`. */
@@ -24,7 +24,7 @@ export function settle(result: ProofResult, searched: ReadonlyMap<string, ProofV
   );
   return {
     ...result,
-    status: statusOf(all),
+    status: worstOf(all).status,
     claims,
     errors,
     openLemmas: openLemmas?.length ? openLemmas : undefined,

@@ -5,7 +5,7 @@ import type { Model } from "../../steps/model.js";
 import { grantProgress } from "../check/grant-proved.js";
 import { refusedVerdict } from "../explain-undecided.js";
 import type { Problem, Size } from "../problem.js";
-import { type ClaimProof, type LineProof, type ProofResult, type ProofVerdict, statusOf } from "../result.js";
+import { type ClaimProof, type LineProof, type ProofResult, type ProofVerdict, worstOf } from "../result.js";
 import type { Verdicts } from "../verdicts.js";
 import { uncounted } from "../work.js";
 import { draftOf } from "./draft.js";
@@ -56,7 +56,7 @@ export class ProgressStage {
     const notSelected = result.notSelected?.filter(isOther);
     return {
       ...result,
-      status: statusOf([...claims, errors]),
+      status: worstOf([...claims, errors]).status,
       claims,
       errors,
       notProved: result.notProved.filter(

@@ -9,9 +9,9 @@ import { Deadline } from "../deadline.js";
 import type { ProofOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
 import { searchBriefly } from "../refute/refute.js";
-import type { ProofResult, ProofVerdict } from "../result.js";
+import { type ProofResult, type ProofVerdict, worstOf } from "../result.js";
 import type { Choices } from "./translate/translation.js";
-import { type TranslatedProof, worstOf } from "./translated-proof.js";
+import type { TranslatedProof } from "./translated-proof.js";
 import { nameOf, TRUE_AS_CHECKED } from "./wording.js";
 
 export interface Attempt {

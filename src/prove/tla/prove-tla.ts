@@ -11,7 +11,15 @@ import { withFindings } from "../finite/small-search.js";
 import { DEFAULT_PROOF_SECONDS, type ProverOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
 import { prove } from "../prove.js";
-import type { ClaimProof, FoundInvariant, ProofProgress, ProofResult, ProofVerdict, SmallSearch } from "../result.js";
+import {
+  type ClaimProof,
+  type FoundInvariant,
+  type ProofProgress,
+  type ProofResult,
+  type ProofVerdict,
+  type SmallSearch,
+  worstOf,
+} from "../result.js";
 import { maySearch } from "../search-stage.js";
 import type { Solver } from "../solver/session.js";
 import { SECOND, workDone } from "../work.js";
@@ -20,7 +28,7 @@ import { cannotTake, deadlockClaim, noClaim, temporalClaim } from "./errors.js";
 import { type Attempt, hasSeveral, proveForEveryChoice } from "./every-choice.js";
 import { tlaLemmas, withLemmas } from "./lemmas/lemmas.js";
 import type { Choices, TranslateOptions } from "./translate/translation.js";
-import { compileInput, refusalOf, refusedVerdict, TranslatedProof, worstOf } from "./translated-proof.js";
+import { compileInput, refusalOf, refusedVerdict, TranslatedProof } from "./translated-proof.js";
 import { unboundedModule } from "./unbounded-module.js";
 
 /** Limits the work on the printed lemmas, which should need no search. */

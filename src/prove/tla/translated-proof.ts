@@ -1,7 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { withCause } from "../../base/cause.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
-import { present } from "../../base/present.js";
 import type { Model } from "../../steps/model.js";
 import { compileTla } from "../../tla/compile.js";
 import type { SpecInput } from "../../tla/core.js";
@@ -215,9 +214,4 @@ export class TranslatedProof {
 
 export function refusedVerdict(refusal: Diagnostic): ProofVerdict {
   return { status: "undecided", reason: refusal.message, refusal };
-}
-
-export function worstOf(verdicts: readonly ProofVerdict[]): ProofVerdict {
-  const first = (status: string) => verdicts.find((each) => each.status === status);
-  return first("fails") ?? first("undecided") ?? present(verdicts[0]);
 }

@@ -1,19 +1,14 @@
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Expr, Model, Process } from "../../../typed/ir/ir.js";
-import { eachStatement } from "../../../typed/ir/visit.js";
+import { targetsIn } from "../../../typed/program/program.js";
 import { BOOL, binderOf, not, quantified, read } from "./formulas.js";
 
 /** Returns the labels to which the `goto`s lead from some, with those of crashes. No path enters an avoided label. */
 export function labelsAfter({ labels }: Process, first: readonly number[], avoided: readonly number[] = []): number[] {
   const reached = new Set(first);
-  for (const label of reached) {
-    eachStatement(present(labels[label]).body, {
-      statement: (each) => {
-        if (each.kind === "goto" && !avoided.includes(each.label)) reached.add(each.label);
-      },
-    });
-  }
+  for (const label of reached)
+    for (const target of targetsIn(present(labels[label]).body)) if (!avoided.includes(target)) reached.add(target);
   return [...labels.keys()].filter((label) => reached.has(label));
 }
 

@@ -1,8 +1,9 @@
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
-import type { Block, Channel, Expr, Initialisation, Model, StepReference } from "../../../typed/ir/ir.js";
-import { eachStatement, hasPart } from "../../../typed/ir/visit.js";
+import type { Channel, Expr, Initialisation, Model, StepReference } from "../../../typed/ir/ir.js";
+import { hasPart } from "../../../typed/ir/visit.js";
+import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { kindOf } from "../../../typed/values/infer-bounds.js";
 import { orderOf } from "../../order/structural-order.js";
 import { all, BOOL, binderOf, equal, not, quantified, read, valuesOf } from "./formulas.js";
@@ -14,7 +15,7 @@ import type { Names } from "./names.js";
 export function isRigid(expr: Expr, model: Model): boolean {
   const bodies = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
   const changed = new Set([
-    ...bodies.flatMap((body) => slotsChangedBy(body, model)),
+    ...bodies.flatMap((body) => slotsWrittenIn(body, model)),
     ...model.channels.map(({ slot }) => slot),
     ...model.processes.map(({ pc }) => pc),
   ]);
@@ -27,20 +28,9 @@ function mayRead(expr: Expr, slots: ReadonlySet<number>, { definitions }: Model)
   );
 }
 
-function slotsChangedBy(block: Block, { channels }: Model): readonly number[] {
-  const slots: number[] = [];
-  eachStatement(block, {
-    statement: (each) => {
-      if ("slot" in each) slots.push(each.slot);
-      if ("channel" in each) slots.push(present(channels[each.channel]).slot);
-    },
-  });
-  return slots;
-}
-
 /** Returns a predicate that all initial states satisfy. It says nothing about the variables that `init` changes. */
 export function mayBeInitial(model: Model, names: Names, span: Span): Expr {
-  const changed = new Set(slotsChangedBy(model.init, model));
+  const changed = new Set(slotsWrittenIn(model.init, model));
   const declared = model.initialisations.filter(
     ({ slot }) => !changed.has(slot) && !model.variables[slot]?.scope && !model.proof?.sets?.slots.includes(slot),
   );
