@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { DiagnosticError } from "../../base/diagnostic-error.js";
 import type { Source, Span } from "../../base/source.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import type { FaultKind } from "../../engine/transition-system.js";
@@ -23,11 +23,7 @@ export interface EncodeOptions {
   readonly room?: number | undefined;
 }
 
-export class Unencodable extends Error {
-  constructor(readonly diagnostic: Diagnostic) {
-    super(diagnostic.message);
-  }
-}
+export class Unencodable extends DiagnosticError {}
 
 export interface SymbolicState {
   /** One for each of `Model.variables`. A step keeps the identity of those that it does not assign. */

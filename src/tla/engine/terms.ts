@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { DiagnosticError } from "../../base/diagnostic-error.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
 import { type Case, type Evaluator, Level, part, type Term } from "../evaluate/index.js";
@@ -12,12 +12,7 @@ export interface Conjunct extends Case {
 }
 
 /** Thrown if a model has a form that cannot be checked. */
-export class Refusal extends Error {
-  constructor(readonly diagnostic: Diagnostic) {
-    super(diagnostic.message);
-    this.name = "Refusal";
-  }
-}
+export class Refusal extends DiagnosticError {}
 
 /** Formulas are taken apart down to this depth, which only a recursive definition reaches. */
 export const MAX_DEPTH = 200;

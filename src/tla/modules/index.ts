@@ -131,7 +131,7 @@ export function guarded<T>(problems: Problems, start: number, run: () => T): T |
   try {
     return run();
   } catch (problem) {
-    if (problem instanceof TooLarge) problems.report(codes.size, problem.span, problem.message);
+    if (problem instanceof TooLarge) problems.add(problem.diagnostic);
     else if (isStackOverflow(problem)) {
       problems.report(codes.size, { start, end: start }, "expressions and modules are nested too deeply");
     } else throw problem;

@@ -1,4 +1,4 @@
-import { type Diagnostic, isError, joinCode, suggestionHint } from "../../base/diagnostic.js";
+import { type Diagnostic, error, isError, joinCode, suggestionHint } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { PlusCalChoice, PlusCalUsed } from "../../base/pluscal.js";
 import type { Span } from "../../base/source.js";
@@ -134,7 +134,8 @@ export class Loader {
   count(more: number, span: Span): void {
     const { value } = limits.tlaDefinitions;
     this.#count += more;
-    if (this.#count > value) throw new TooLarge(span, `the modules and their instances have over ${value} definitions`);
+    if (this.#count > value)
+      throw new TooLarge(error(codes.size, span, `the modules and their instances have over ${value} definitions`));
   }
 
   get definitions(): Iterable<Definition> {
@@ -258,10 +259,8 @@ export class Loader {
 
   #resolve(parsed: Parsed, name: string, known: Map<string, Module | null>): Module {
     if (this.#open.length >= MAX_FILES) {
-      throw new TooLarge(
-        parsed.syntax.name.span,
-        `over ${MAX_FILES} modules form a chain, in which each uses the next`,
-      );
+      const message = `over ${MAX_FILES} modules form a chain, in which each uses the next`;
+      throw new TooLarge(error(codes.size, parsed.syntax.name.span, message));
     }
     const module = new Module(parsed.syntax, parsed.isBuiltIn);
     known.set(name, module);

@@ -1,4 +1,5 @@
 import { type Diagnostic, type Extra, error, INCOMPLETE_CONFIG, isError, warning } from "../../base/diagnostic.js";
+import { DiagnosticError } from "../../base/diagnostic-error.js";
 import type { Span } from "../../base/source.js";
 
 export const codes = {
@@ -78,14 +79,7 @@ export class Problems {
 }
 
 /** Ends the loading of a spec that exceeds a limit. */
-export class TooLarge extends Error {
-  constructor(
-    readonly span: Span,
-    message: string,
-  ) {
-    super(message);
-  }
-}
+export class TooLarge extends DiagnosticError {}
 
 export function countArguments(count: number): string {
   return count === 0 ? "no arguments" : count === 1 ? "1 argument" : `${count} arguments`;

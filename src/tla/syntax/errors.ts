@@ -1,13 +1,10 @@
-import { type Diagnostic, type Extra, error } from "../../base/diagnostic.js";
+import { type Extra, error } from "../../base/diagnostic.js";
+import { DiagnosticError } from "../../base/diagnostic-error.js";
 import { limits } from "../../base/limits.js";
 import { NOT_UTF8, type Span } from "../../base/source.js";
 
 /** Ends parsing at the first error. Only `attempt` catches it. */
-export class Refusal extends Error {
-  constructor(readonly diagnostic: Diagnostic) {
-    super(diagnostic.message);
-  }
-}
+export class Refusal extends DiagnosticError {}
 
 /** Returns the result of `parse`, or its refusal. */
 export function attempt<Result>(parse: () => Result): Result | Refusal {

@@ -1,12 +1,9 @@
-import { type Diagnostic, error, joinCode } from "../../../base/diagnostic.js";
+import { error, joinCode } from "../../../base/diagnostic.js";
+import { DiagnosticError } from "../../../base/diagnostic-error.js";
 import type { Span } from "../../../base/source.js";
 
 /** Thrown if the rule does not apply to a property or to a line. */
-export class NoArgument extends Error {
-  constructor(readonly diagnostic: Diagnostic) {
-    super(diagnostic.message);
-  }
-}
+export class NoArgument extends DiagnosticError {}
 
 export function otherForm(span: Span): NoArgument {
   const hint = "write one property for each `p ~> q`, `eventually q`, `always eventually q` or `eventually always q`";
