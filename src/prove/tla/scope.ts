@@ -1,7 +1,7 @@
 /* What the verdicts on a TLA+ model assume. */
 
 import { joinCode, joinList } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { isInside, type Span } from "../../base/source.js";
 import type { Model } from "../../steps/model.js";
 import { quoteOnOneLine } from "../../steps/quote.js";
 import type { Expr } from "../../tla/core.js";
@@ -157,9 +157,8 @@ function basisOf(model: TlaModel, translation: Translation): ProofBasis {
 /** Returns a formula on one line. Parentheses keep the meaning of the bullet lists of `ASSUME`s. */
 export function quote(span: Span, { source, spec }: TlaModel): string {
   const characters = withoutComments(source.slice(span)).split("");
-  const isInside = ({ start, end }: Span) => span.start <= start && end <= span.end;
   for (const list of reachedBy(spec.assumptions)) {
-    if ((list.kind !== "and" && list.kind !== "or") || !isInside(list.span)) continue;
+    if ((list.kind !== "and" && list.kind !== "or") || !isInside(list.span, span)) continue;
     if (!/^(\/\\|\\\/|[∧∨])/.test(source.slice(list.span))) continue;
     for (const { start, end } of [list, ...list.items].map((each) => each.span)) {
       characters[start - span.start] = `(${characters[start - span.start]}`;

@@ -5,9 +5,9 @@ import { cover, type Span } from "../../base/source.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { MAX_LISTED } from "../../engine/draws.js";
 import type { Transition } from "../../engine/transition-system.js";
-import type { Definition, Expr, ExprNode, Parameter } from "../core.js";
+import type { Definition, Expr, ExprNode } from "../core.js";
 import { Cell } from "../evaluate/context.js";
-import { type Evaluator, is, part, setsOf, type Term, type TermOf } from "../evaluate/index.js";
+import { type Evaluator, is, namesBoundBy, part, setsOf, type Term, type TermOf } from "../evaluate/index.js";
 import type { Template, TemplateUse } from "../evaluate/solving/shared-action.js";
 import type { Behaviour } from "./behaviour.js";
 import { type Binding, type Conjunct, calledDefinition, constantCases, isConstant, MAX_DEPTH } from "./terms.js";
@@ -181,21 +181,17 @@ function partOfFork(evaluator: Evaluator, { term, cells, parts }: Fork, at: numb
       const inner = expr.kind === "or" ? part(term, present(expr.items[at])) : evaluator.unfold(term);
       return inner && { term: inner, cells, parts: new Map() };
     }
-    const bound = namesOf(expr).map((name) => [name, { kind: "cell", cell: new Cell() }] as const);
+    const bound = namesBoundBy(expr).map((name) => [name, { kind: "cell", cell: new Cell() }] as const);
     const body = { expr: expr.body, scope: scope.with(bound) };
     return { term: body, cells: [...cells, ...bound.map(([, { cell }]) => cell)], parts: new Map() };
   });
-}
-
-function namesOf({ binders }: ExprNode<"exists">): readonly Parameter[] {
-  return binders.flatMap(({ names }) => names);
 }
 
 /** Like `constantCases`. It evaluates the sets only once if they do not depend on the instance. */
 function casesOf(evaluator: Evaluator, term: TermOf<"exists">, fork: Fork | undefined, most: number) {
   const { expr, scope } = term;
   if (fork?.cases !== undefined) {
-    const names = namesOf(expr);
+    const names = namesBoundBy(expr);
     return fork.cases.map(({ bindings }) => {
       const bound = bindings.map(({ value }, at) => [present(names[at]), { kind: "value", value }] as const);
       return { term: { expr: expr.body, scope: scope.with(bound) }, bindings };

@@ -84,7 +84,7 @@ function isRenaming(evaluator: Evaluator, term: Term): boolean {
   return expr.target.name.includes("!") || !expr.args.every(isValue);
 }
 
-function constantTruth(evaluator: Evaluator, term: Term): boolean | undefined {
+export function constantTruth(evaluator: Evaluator, term: Term): boolean | undefined {
   return isConstant(evaluator, term) ? catchFault(evaluator.truth(term), () => undefined) : undefined;
 }
 

@@ -5,6 +5,7 @@ export {
   childrenOf,
   guardsOf,
   isTemporal,
+  namesBoundBy,
   nativeNameOf,
   reachedBy,
   reachedFrom,

@@ -1,12 +1,12 @@
 import type { Mutant } from "../../base/mutant.js";
 import type { Source, Span } from "../../base/source.js";
 import { lineEndOf } from "../pluscal/markers.js";
+import { widthOf } from "../pluscal/translate.js";
 import type { Expression } from "../syntax/ast.js";
 import { subexpressions } from "./subexpressions.js";
 
 /** Characters of a piece of the text in a description. */
 const MAX_QUOTED = 48;
-const TAB_WIDTH = 8;
 
 /** Makes the edits of one file. In TLA+ the column of a bullet has a meaning, so no edit may move one. */
 export class Edits {
@@ -59,11 +59,6 @@ export class Edits {
 /** Returns a space if two characters could become a part of one token. */
 function gap(left: string, right: string): string {
   return /^(?:[\w\\]\w|[<>=][-<>=|:])$/.test(left + right) ? " " : "";
-}
-
-function widthOf(line: string): number {
-  const lengths = line.split("\t").map(({ length }) => length);
-  return lengths.reduce((width, length) => width - (width % TAB_WIDTH) + TAB_WIDTH + length);
 }
 
 function quote(text: string): string {

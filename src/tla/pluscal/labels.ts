@@ -2,7 +2,16 @@
 import type { Span } from "../../base/source.js";
 import { renameClashes } from "./names.js";
 import { readProgram } from "./read.js";
-import { allStatements, hasInnerLabel, isEndless, isJump, type Routine, type Statement, Unreadable } from "./tree.js";
+import {
+  allStatements,
+  hasInnerLabel,
+  isEndless,
+  isJump,
+  labelsOf,
+  type Routine,
+  type Statement,
+  Unreadable,
+} from "./tree.js";
 
 export interface Label {
   readonly name: string;
@@ -18,9 +27,7 @@ export function findLabels(text: string, start: number): readonly Label[] {
     renameClashes(program);
     return [...program.procedures, ...program.threads].flatMap((own) => {
       const routine = { ...own, name: own.name || program.name };
-      return allStatements(own.body).flatMap(({ label: name, spans: [span] }) =>
-        name === "" || span === undefined ? [] : [{ name, routine, span }],
-      );
+      return labelsOf(own).map(({ name, span }) => ({ name, routine, span }));
     });
   } catch (thrown) {
     if (thrown instanceof Unreadable) return [];

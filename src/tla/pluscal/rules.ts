@@ -5,7 +5,7 @@ import { localsOf } from "./declarations.js";
 import { assignedTwice, declaredTwice, misplaced, placeOf, unknownName, wrongArgumentCount } from "./errors.js";
 import { findReentrant } from "./jumps.js";
 import { reservedNames } from "./names.js";
-import { allStatements, isEndless, type Named, type Program, type Routine, type Statement } from "./tree.js";
+import { allStatements, isEndless, labelsOf, type Named, type Program, type Routine, type Statement } from "./tree.js";
 
 type Errors = Generator<Diagnostic, void>;
 
@@ -29,10 +29,6 @@ export function* findErrors(program: Program): Errors {
 
 function byName(items: readonly Named[]): ReadonlyMap<string, Named> {
   return new Map(items.map((item) => [item.name, item]));
-}
-
-function labelsOf({ body }: Routine): Named[] {
-  return allStatements(body).flatMap(({ label: name, spans: [span] }) => (name && span ? [{ name, span }] : []));
 }
 
 function* duplicates(items: readonly Named[], outer: ReadonlyMap<string, Named> = new Map()): Errors {

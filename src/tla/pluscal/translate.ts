@@ -117,11 +117,12 @@ function placesIn(text: string, start: number): (span: Span) => { line: number; 
   const lineStarts = [0, ...[...text.matchAll(/\r\n?|\n/g)].map(({ index, 0: end }) => index + end.length)];
   return (span) => {
     const line = lineStarts.findLastIndex((offset) => offset <= span.start - start);
-    const widths = text
-      .slice(lineStarts[line], span.start - start)
-      .split("\t")
-      .map(({ length }) => length);
-    const width = widths.reduce((sum, length) => sum - (sum % TAB_WIDTH) + TAB_WIDTH + length);
-    return { line: line + 1, column: width + 1 };
+    return { line: line + 1, column: widthOf(text.slice(lineStarts[line], span.start - start)) + 1 };
   };
+}
+
+/** Returns the number of columns, with tabs expanded. */
+export function widthOf(line: string): number {
+  const lengths = line.split("\t").map(({ length }) => length);
+  return lengths.reduce((width, length) => width - (width % TAB_WIDTH) + TAB_WIDTH + length);
 }

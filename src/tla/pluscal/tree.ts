@@ -183,3 +183,7 @@ export function controlOf({ procedures, threads }: Program): { readonly hasPc: b
     canEnd: !threads.some(loops) || jumps.includes("Done"),
   };
 }
+
+export function labelsOf({ body }: Routine): Named[] {
+  return allStatements(body).flatMap(({ label: name, spans: [span] }) => (name && span ? [{ name, span }] : []));
+}

@@ -1,7 +1,7 @@
 /* An action as a tree, with one path for each branch. What follows an `IF` or a `\/` is repeated in each arm. */
 
 import type { Declaration, Expr, ExprNode } from "../core.js";
-import { variableOf } from "../expressions.js";
+import { setsOf, variableOf } from "../expressions.js";
 import { primedVariableOf, tupledVariables } from "./patterns.js";
 
 export type Conjunct =
@@ -81,5 +81,5 @@ function armsOf(fork: Fork): readonly Expr[] {
 function headOf(fork: Fork): readonly Expr[] {
   if (fork.kind === "if") return [fork.condition];
   if (fork.kind === "let") return fork.definitions.map(({ body }) => body);
-  return fork.kind === "exists" ? fork.binders.flatMap(({ set }) => set ?? []) : [];
+  return fork.kind === "exists" ? setsOf(fork.binders) : [];
 }

@@ -6,7 +6,7 @@ import type { Expr, ExprNode } from "../core.js";
 import { namedValues, valueIn } from "../engine/explain/parts.js";
 import { oneLine, terminationText } from "../engine/explain/text.js";
 import type { Machine } from "../engine/machine.js";
-import { type Binding, calledDefinition, isConstant, Refusal } from "../engine/terms.js";
+import { type Binding, calledDefinition, constantTruth, isConstant, Refusal } from "../engine/terms.js";
 import { type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 import { argumentOf } from "../evaluate/unfold.js";
 import { Atoms } from "./atoms.js";
@@ -68,9 +68,8 @@ export class Translator {
 
   #predicate(given: Term): Clause {
     const term = argumentOf(given);
-    const code = isConstant(this.#evaluator, term) ? this.#evaluator.truth(term) : undefined;
     // An error is reported if the check comes to evaluate the atom.
-    const truth = code && catchFault(code, () => undefined);
+    const truth = constantTruth(this.#evaluator, term);
     const formula = truth === undefined ? this.#stateLiteral(term) : this.formulas.constant(truth);
     return { kind: "predicate", text: this.#text(term.expr), formula, isOfStep: false, part: term };
   }

@@ -1,6 +1,5 @@
 import { cached } from "../../../base/cached.js";
-import { childrenOf, type Evaluator, part, type Term } from "../../../tla/evaluate/index.js";
-import { namesBoundBy } from "../../../tla/expressions.js";
+import { childrenOf, type Evaluator, namesBoundBy, part, type Term } from "../../../tla/evaluate/index.js";
 import type { Value } from "../../../tla/values/index.js";
 
 /** Numbers terms. Two with the same number have the same value in every state and on every step. */

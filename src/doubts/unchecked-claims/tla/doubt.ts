@@ -9,10 +9,11 @@ import {
   writtenBody,
   writtenConjuncts,
 } from "../../../tla/engine/notes/conjuncts.js";
-import { bodyOf, childrenOf, Level, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
-import { formulasOf } from "../../../tla/modules/index.js";
+import { bodyOf, Level, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
+import { partsOf } from "../../../tla/expressions.js";
+import { formulasOf, type TextFile } from "../../../tla/modules/index.js";
 import { isBoolean } from "../../shared/tla/booleans.js";
-import { type TextFile, usedByOtherModels } from "./other-models.js";
+import { usedByOtherModels } from "./other-models.js";
 
 /*
  * TLA+ does not declare claims, so this guesses which definitions are meant as such. A candidate is a state predicate
@@ -100,10 +101,7 @@ function isAmong(some: readonly WrittenConjunct[], all: readonly WrittenConjunct
 
 /** Returns what the conjuncts of formulas use, without these conjuncts themselves. */
 function reachedInside(formulas: readonly Formula[]): ReadonlySet<Expr> {
-  const inner = formulas.flatMap(({ conjuncts }) =>
-    conjuncts.flatMap(({ expr }) => [...childrenOf(expr), bodyOf(expr)]),
-  );
-  return reachedFrom(inner.filter((expr) => expr !== undefined));
+  return reachedFrom(formulas.flatMap(({ conjuncts }) => conjuncts.flatMap(({ expr }) => partsOf(expr))));
 }
 
 /** Returns the bodies of `P` and `Q` in `Spec => [](P /\ Q)`. */

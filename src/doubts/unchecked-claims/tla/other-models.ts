@@ -1,15 +1,14 @@
 import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
 import { namedModuleIn } from "../../../base/config-expectations.js";
-import type { Definition, Spec, SpecInput } from "../../../tla/core.js";
+import type { Definition, Spec } from "../../../tla/core.js";
+import type { TextFile } from "../../../tla/modules/index.js";
 import { parseConfig } from "../../../tla/syntax/config.js";
 
 /*
  * Finds the definitions that other configurations of a project use. Their modules are only scanned for words, since
  * compiling them could take longer than the check.
  */
-
-export type TextFile = SpecInput["config"];
 
 const COMMENT = /\\\*.*|\(\*[\s\S]*?(?:\*\)|$)/g;
 

@@ -8,7 +8,7 @@ import type { TlaModel } from "../../../tla/engine/model.js";
 import { calledDefinition } from "../../../tla/engine/terms.js";
 import { ConstantFlow, openBodyOf } from "../../../tla/engine/vacuity/constant-flow.js";
 import { formulasIn } from "../../../tla/evaluate/choices.js";
-import { armsOf, bodyOf, is, Level, part, reachedFrom, type Term } from "../../../tla/evaluate/index.js";
+import { armsOf, bodyOf, is, Level, part, reachedFrom, subactionsOf, type Term } from "../../../tla/evaluate/index.js";
 import { analysisOf, type SwitchedOff, withoutWarnings } from "../../shared/tla/switched-off.js";
 import { raisesAlarm } from "./alarms.js";
 import { describeArm } from "./describe.js";
@@ -121,12 +121,10 @@ class ArmWalk {
   #actionsIn(term: Term): readonly Term[] {
     if (is(term, "exists") || is(term, "forall")) return [openBodyOf(term)];
     const { expr } = term;
-    const parts = (...exprs: readonly Expr[]): Term[] => exprs.map((each) => part(term, each));
-    if (expr.kind === "and" || expr.kind === "or") return parts(...expr.items);
-    if (expr.kind === "box" || expr.kind === "angle") return parts(expr.action);
-    if (expr.kind === "binary" && expr.operator === "compose") return parts(expr.left, expr.right);
+    const parts = subactionsOf(expr).map((each) => part(term, each));
     if (expr.kind === "binary" && expr.operator === "implies")
-      return this.#constants.mayBe(true, part(term, expr.left)) ? parts(expr.right) : [];
+      return this.#constants.mayBe(true, part(term, expr.left)) ? parts : [];
+    if (parts.length > 0) return parts;
     const recursions = this.#recursions;
     if (this.machine.evaluator.isRecursiveCall(term) && recursions.size === recursions.add(bodyOf(expr)).size)
       return [];

@@ -82,7 +82,7 @@ class Explainer {
       const { expr } = term;
       const items = expr.kind === "and" ? expr.items.map((item) => part(term, item)) : undefined;
       if (expr.kind === "call" && expr.args.length > 0) break;
-      const inner = items?.find((item) => this.#truth(item) === false) ?? this.evaluator.unfold(term);
+      const inner = items?.find((item) => truthOf(this.evaluator, item) === false) ?? this.evaluator.unfold(term);
       if (inner === undefined || inner.expr.kind === "native") break;
       if (depth > 0) this.#addCall(term);
       term = inner;
@@ -91,7 +91,7 @@ class Explainer {
   }
 
   explain(term: Term): void {
-    const truth = this.#parts.isFull ? undefined : this.#truth(term);
+    const truth = this.#parts.isFull ? undefined : truthOf(this.evaluator, term);
     if (truth === undefined) return;
     this.#depth += 1;
     if (this.#depth > MAX_DEPTH || !this.#divide(term, truth)) this.#parts.addWhole(term);
@@ -105,7 +105,7 @@ class Explainer {
       if (inner !== undefined) this.explain(part(term, inner));
       return inner !== undefined;
     };
-    const isTrue = (inner: Expr): boolean => this.#truth(part(term, inner)) === true;
+    const isTrue = (inner: Expr): boolean => truthOf(this.evaluator, part(term, inner)) === true;
     switch (expr.kind) {
       case "and":
       case "or": {
@@ -238,9 +238,5 @@ class Explainer {
       return false;
     this.bindings.push(...bindings.filter(({ name }) => shown(name) === undefined));
     return true;
-  }
-
-  #truth(term: Term): boolean | undefined {
-    return truthOf(this.evaluator, term);
   }
 }

@@ -95,7 +95,7 @@ function addPrimed(action: Term, variables: Variables, run: Runtime): void {
     const { expr } = term;
     if ((analysis.facts(term).traits & Trait.primes) === 0) return false;
     if (expr.kind === "unary" && expr.operator === "enabled") return false;
-    if (!mayEnter || isAboutNextState(term.expr)) addAll(term);
+    if (!mayEnter || isAboutNextState(expr)) addAll(term);
     else if (expr.kind === "box" || expr.kind === "angle") addAll(part(term, expr.subscript));
     else if (expr.kind === "binary" && expr.operator === "compose") addAll(part(term, expr.right));
     return true;

@@ -7,6 +7,7 @@ import {
   elementsOf,
   explicit,
   force,
+  fromBoolean,
   fromInteger,
   isEnumerable,
   isExplicit,
@@ -180,4 +181,10 @@ export function itemsOf(run: Run, value: Symbolic): Items {
 
 export function guardedItems({ length, items }: Items): Guarded<Symbolic>[] {
   return items.map((value, at) => ({ guard: less(literal(at), length), value }));
+}
+
+/** Returns the result of a test on constants. It fails if the test has an error. */
+export function computedTruth(run: Run, test: () => boolean): Node {
+  const result = run.computed(() => fromBoolean(test()));
+  return truthOf(run, result);
 }

@@ -12,6 +12,7 @@ import * as Tag from "../../values/nodes.js";
 import type { Guarded } from "../terms/index.js";
 import { ALWAYS, and, atMost, literal, NEVER, type Node, not, some } from "../terms/index.js";
 import {
+  computedTruth,
   functionOf,
   guardedItems,
   isLazy,
@@ -40,10 +41,7 @@ export function contains(run: Run, given: Symbolic, element: Symbolic): Node {
   if (set === undefined) return NEVER;
   return byOptions(run, element, (option) => {
     if (set.form === "constant" && option.form === "constant")
-      return truthOf(
-        run,
-        run.computed(() => fromBoolean(containsValue(run.heap, set.value, option.value))),
-      );
+      return computedTruth(run, () => containsValue(run.heap, set.value, option.value));
     storable(run, option);
     if (set.form === "described") return set.has(option);
     const items = option.form === "constant" ? wideListOf(set) : listOf(set);
@@ -64,10 +62,7 @@ function has(run: Run, members: Members, element: Single): Node {
 /** `a \subseteq b` */
 export function isSubset(run: Run, a: Symbolic, b: Symbolic): Node {
   if (a.form === "constant" && b.form === "constant")
-    return truthOf(
-      run,
-      run.computed(() => fromBoolean(isSubsetValue(run.heap, a.value, b.value))),
-    );
+    return computedTruth(run, () => isSubsetValue(run.heap, a.value, b.value));
   only(run, b, "set");
   return areAll(run, a, (element) => contains(run, b, element));
 }

@@ -1,15 +1,16 @@
-import {
-  clashes,
-  equal as equalValues,
-  FALSE,
-  fromBoolean,
-  fromInteger,
-  kindOf,
-  tupleOf,
-  type Value,
-} from "../../values/index.js";
+import { clashes, equal as equalValues, FALSE, fromInteger, kindOf, tupleOf, type Value } from "../../values/index.js";
 import { ALWAYS, all, and, count, equals, iff, implies, NEVER, type Node, not, or, some } from "../terms/index.js";
-import { contentsOf, functionOf, keysOf, listOf, membersOf, numberOf, storable, truthOf } from "./access.js";
+import {
+  computedTruth,
+  contentsOf,
+  functionOf,
+  keysOf,
+  listOf,
+  membersOf,
+  numberOf,
+  storable,
+  truthOf,
+} from "./access.js";
 import { Tags } from "./merge.js";
 import type { Run } from "./run.js";
 import type { List, Members, Mixed, Single, Symbolic, Table } from "./symbolic.js";
@@ -17,10 +18,7 @@ import type { List, Members, Mixed, Single, Symbolic, Table } from "./symbolic.j
 /** `a = b`, for forced values. */
 export function equal(run: Run, a: Symbolic, b: Symbolic): Node {
   if (a.form === "constant" && b.form === "constant")
-    return truthOf(
-      run,
-      run.computed(() => fromBoolean(equalValues(run.heap, a.value, b.value))),
-    );
+    return computedTruth(run, () => equalValues(run.heap, a.value, b.value));
   run.fail(clash(run, storable(run, a), storable(run, b)));
   return same(run, a, b);
 }
