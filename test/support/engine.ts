@@ -1,7 +1,9 @@
 import { Source } from "../../src/base/source.js";
 import type { Branch, Engine, EngineFactory } from "../../src/engine/engine.js";
 import type { Fault } from "../../src/engine/transition-system.js";
+import type { InterpretedEngine } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
+import { programOf } from "../../src/typed/interpreter/semantics/program.js";
 import type { ChosenModel, Claim, Expectation, Type } from "../../src/typed/ir/ir.js";
 import { faultOf, type Graph, type GraphSystem, graph, type Predicate } from "./graph.js";
 
@@ -128,7 +130,7 @@ function drawnBehaviours(
 
 /** An engine for the drawn graph; a state is shown as its node, a step as the index of its branch. */
 export function engineOf(drawn: DrawnModel): EngineFactory<number> {
-  return (model: Model, claims): Engine<number> => {
+  return (model: Model, claims): Engine<number> & Pick<InterpretedEngine, "program"> => {
     const indices = (kinds: readonly Claim["kind"][]) =>
       claims.filter((index) => kinds.some((kind) => kind === model.claims[index]?.kind));
     const nodes = (index: number): Predicate => drawn.claims?.[index]?.nodes ?? [];
@@ -156,6 +158,7 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
     const tried = system.transitions.map(() => 0);
     return {
       model,
+      program: programOf(model),
       invariants,
       reachables,
       stepInvariants,
