@@ -1,3 +1,4 @@
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Datum } from "../engine/datum.js";
 import type { PackedSearch } from "../search/packed/search.js";
 import { NoSuchBranch } from "../search/path.js";
@@ -19,16 +20,12 @@ export function hasSamePaths(
 ): boolean {
   const left = search.found - next;
   const count = Math.min(left, COMPARED_STATES);
-  try {
-    for (let at = 1; at <= count; at++) {
-      const number = next + Math.floor((at * left) / count) - 1;
-      const values = search.valuesOf(number);
-      if (values === undefined) break;
-      if (JSON.stringify(values) !== JSON.stringify(replay(number))) return false;
-    }
-  } catch (error) {
-    if (error instanceof NoSuchBranch) return false;
-    throw error;
+  for (let at = 1; at <= count; at++) {
+    const number = next + Math.floor((at * left) / count) - 1;
+    const values = search.valuesOf(number);
+    if (values === undefined) break;
+    const replayed = unlessThrown([NoSuchBranch], () => replay(number));
+    if (JSON.stringify(values) !== JSON.stringify(replayed)) return false;
   }
   return true;
 }

@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import type { Trace } from "../engine/result.js";
+import { attempt } from "../node/attempt.js";
 import { groupDigits, joinBlocks, pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { plain } from "../report/style.js";
@@ -96,19 +97,13 @@ function reasonOf({ made, subject }: Run, failure: Failure, outcomes: readonly E
       const states = outcomes.map(({ to }) => to.state);
       return [...given, ...formatDifferences(states, failure.observed, observer, "observed")];
     }
-    case "error":
-      return [...given, ...`${call} threw ${describeError(failure.error)}`.split("\n").map(sanitize)];
+    case "error": {
+      const thrown = attempt(() => String(failure.error)) ?? "an object";
+      return [...given, ...`${call} threw ${thrown}`.split("\n").map(sanitize)];
+    }
     case "timeout": {
       const hint = failure.isBusy ? "It was still computing." : "Its promise was still pending.";
       return [...given, `${call} did not return within ${groupDigits(timeout)} ms, the option \`timeout\`. ${hint}`];
     }
-  }
-}
-
-function describeError(error: unknown): string {
-  try {
-    return String(error);
-  } catch {
-    return "an object";
   }
 }

@@ -1,3 +1,4 @@
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Outline } from "../engine/outline.js";
 import type { TraceState, TraceStep, Wait } from "../engine/result.js";
 import { isSameDatum } from "../report/plain-data.js";
@@ -22,7 +23,7 @@ export class OtherBranches {
   /** Returns undefined if the step does not start in a state of the model. */
   of({ step: taken, before, after }: RecordedStep): { enabled: RecordedStep[]; waits: readonly Wait[] } | undefined {
     const isRival = (step: TraceStep): boolean => isSameActor(step, taken) && this.#choices.agree(taken, step);
-    try {
+    return unlessThrown([RangeError], () => {
       const engine = engineOf(this.model);
       const state = engine.stateOf(before.values);
       const enabled = engine.branches(state).flatMap(({ step, next }) => {
@@ -30,10 +31,7 @@ export class OtherBranches {
         return values === undefined || isSameDatum(values, after?.values) ? [] : [{ step, before, after: { values } }];
       });
       return { enabled, waits: waitsOf(engine, state, isRival) };
-    } catch (error) {
-      if (error instanceof RangeError) return undefined;
-      throw error;
-    }
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
 import { groupDigits } from "../report/phrases.js";
@@ -245,14 +246,8 @@ function findStart(
     shows: engine.shows(engine.stateOf(values)),
   });
   if (trace.arbitrary || trace.omitted) {
-    try {
-      return {
-        state: plain(first.values),
-        note: "that of the first run, and need not be an initial state",
-      };
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
-    }
+    const state = unlessThrown([RangeError], () => plain(first.values));
+    if (state !== undefined) return { state, note: "that of the first run, and need not be an initial state" };
   }
   const wanted = namedParts(trace.variables, first);
   const nearest = new Map<string, TraceState["values"]>();

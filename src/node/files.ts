@@ -151,11 +151,8 @@ function decodeUtf16(bytes: Buffer): string | undefined {
 }
 
 function decodeUtf8(bytes: Buffer, path: string): string {
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    throw notUtf8(path, firstInvalidByte(bytes));
-  }
+  if (!isUtf8(bytes)) throw notUtf8(path, firstInvalidByte(bytes));
+  return new TextDecoder().decode(bytes);
 }
 
 /**

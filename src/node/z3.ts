@@ -4,14 +4,11 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Solver } from "../prove/solver/session.js";
 import { instantiate, solverOf, type Z3Instance } from "../prove/solver/z3-instance.js";
+import { attempt } from "./attempt.js";
 
 async function load(): Promise<Solver | undefined> {
   const require = createRequire(import.meta.url);
-  try {
-    require.resolve("z3-solver");
-  } catch {
-    return undefined;
-  }
+  if (attempt(() => require.resolve("z3-solver")) === undefined) return undefined;
   const { init } = require("z3-solver") as { init(options: object): Promise<{ readonly em: Z3Instance }> };
   const module = await WebAssembly.compile(readFileSync(require.resolve("z3-solver/build/z3-built.wasm")));
   const z3 = await instantiate(init, module);

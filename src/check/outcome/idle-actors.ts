@@ -1,6 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { takeVaried } from "../../base/take-varied.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
 import { BlockedBranches, type Needs, nearestFirst, nearnessAmong, withoutUnfair } from "../../engine/nearest-first.js";
@@ -60,13 +61,8 @@ export function findIdleActors<S>(
   why?: Explanation,
 ): Pick<Loop, "idle" | "hasMoreIdle"> {
   const survey = new LoopSurvey(engine, cycle);
-  try {
-    if (!survey.run()) return {};
-  } catch (error) {
-    // A condition of fairness can fail on a step that the search has not needed. The violation stands.
-    if (error instanceof EvaluationFault) return {};
-    throw error;
-  }
+  // A condition of fairness can fail on a step that the search has not needed. The violation stands.
+  if (!unlessThrown([EvaluationFault], () => survey.run())) return {};
   const values = new Set(why?.bindings.map(({ value }) => JSON.stringify(value)));
   const rankOf = ({ actor, step }: Candidate): number => {
     const isWitness = [step.process?.self, ...step.arguments].some((value) => values.has(JSON.stringify(value)));

@@ -2,6 +2,7 @@ import { createRequire } from "node:module";
 import { setTimeout } from "node:timers/promises";
 import type * as BullMQ from "bullmq";
 import type { Redis } from "ioredis";
+import { attempt } from "../../node/attempt.js";
 import { packagesMissing, packageTooOld, queueUnusable } from "./errors.js";
 
 /* The connection to Redis or Valkey. The packages are no dependencies of everystep, and only this file loads them. */
@@ -40,24 +41,20 @@ function loadPackages(): { readonly bullmq: typeof BullMQ; readonly Redis: typeo
 }
 
 function parse(text: string) {
-  try {
-    const url = new URL(text);
-    const [, db] = /^\/?(\d*)$/.exec(url.pathname) ?? [];
-    const isRedis = url.protocol === "redis:" || url.protocol === "rediss:";
-    if (!isRedis || url.hostname === "" || db === undefined || url.search + url.hash !== "") return undefined;
-    const password = decodeURIComponent(url.password) || process.env.REDISCLI_AUTH;
-    const options = {
-      host: url.hostname.replace(/^\[(.*)\]$/, "$1"),
-      port: Number(url.port || 6379),
-      db: Number(db),
-      ...(url.username && { username: decodeURIComponent(url.username) }),
-      ...(password && { password }),
-      ...(url.protocol === "rediss:" && { tls: /^[\d.]+$|:/.test(url.hostname) ? {} : { servername: url.hostname } }),
-    };
-    return { options, name: `${url.protocol}//${url.host}${db && `/${db}`}` };
-  } catch {
-    return undefined;
-  }
+  const url = new URL(text);
+  const [, db] = /^\/?(\d*)$/.exec(url.pathname) ?? [];
+  const isRedis = url.protocol === "redis:" || url.protocol === "rediss:";
+  if (!isRedis || url.hostname === "" || db === undefined || url.search + url.hash !== "") return undefined;
+  const password = decodeURIComponent(url.password) || process.env.REDISCLI_AUTH;
+  const options = {
+    host: url.hostname.replace(/^\[(.*)\]$/, "$1"),
+    port: Number(url.port || 6379),
+    db: Number(db),
+    ...(url.username && { username: decodeURIComponent(url.username) }),
+    ...(password && { password }),
+    ...(url.protocol === "rediss:" && { tls: /^[\d.]+$|:/.test(url.hostname) ? {} : { servername: url.hostname } }),
+  };
+  return { options, name: `${url.protocol}//${url.host}${db && `/${db}`}` };
 }
 
 /**
@@ -66,7 +63,7 @@ function parse(text: string) {
  * @throws CallError E0780, E0784
  */
 export async function connect(url: string): Promise<Connection> {
-  const parsed = parse(url);
+  const parsed = attempt(() => parse(url));
   if (parsed === undefined) {
     const hint = "write `redis://host:6379` or `rediss://user:password@host`, with `%40` for `@` in a password";
     throw queueUnusable("the value of `--cluster` is not the URL of a queue", hint);

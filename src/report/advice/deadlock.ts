@@ -1,4 +1,5 @@
 import type { Source } from "../../base/source.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { type Ending, isWaitingForWork } from "../../engine/ending.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, Wait } from "../../engine/result.js";
@@ -158,13 +159,8 @@ function describeRisk({ allowsAll, stoppable = [] }: Ending): string {
 }
 
 function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Ending {
-  try {
-    return languageOf(model).ending?.(model, trace, waits) ?? { stuck: waits };
-  } catch (error) {
-    // The states of a run that an earlier release has saved may not be those of the model.
-    if (error instanceof RangeError) return { stuck: waits };
-    throw error;
-  }
+  // The states of a run that an earlier release has saved may not be those of the model.
+  return unlessThrown([RangeError], () => languageOf(model).ending?.(model, trace, waits)) ?? { stuck: waits };
 }
 
 export function adviseOnTlaDeadlock(
