@@ -1,6 +1,6 @@
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { type Arena, Bytes, Numbers } from "../search/storage/paged-list.js";
-import type { Graph } from "./state-graph.js";
+import { eachIndex, type Graph } from "./state-graph.js";
 
 /** Whether a goal is reachable from a state. `open`: at most through a state whose steps are missing. */
 export type Reach = "yes" | "open" | "no";
@@ -26,7 +26,7 @@ export interface WithoutGoal {
 export function nearestWithout(graph: Graph, isGoal: (state: number) => boolean): TimeSliced<WithoutGoal | undefined> {
   return graph.arena.during(function* (arena) {
     const marks = new Bytes(arena, graph.states);
-    yield* eachState(graph, (state) => marks.set(state, isGoal(state) ? YES : graph.isOpen(state) ? OPEN : 0));
+    yield* eachIndex(graph.states, (state) => marks.set(state, isGoal(state) ? YES : graph.isOpen(state) ? OPEN : 0));
     let reversed: Steps | undefined;
     for (const mark of [YES, OPEN]) {
       if (yield* sweepWhilePaying(graph, marks, mark)) continue;
@@ -44,13 +44,6 @@ export function nearestWithout(graph: Graph, isGoal: (state: number) => boolean)
     }
     return expanded === undefined ? undefined : { state: expanded, reach: "open", nearestOpen };
   });
-}
-
-function* eachState({ states }: Graph, visit: (state: number) => void): TimeSliced<void> {
-  for (let state = 0; state < states; state++) {
-    visit(state);
-    if (state % NODES_PER_SLICE === 0) yield;
-  }
 }
 
 /**
@@ -96,14 +89,14 @@ function sweepSlice(
 /** Returns for each state the unmarked states from which a step leads to it. */
 function* reverseUnmarked(graph: Graph, marks: Bytes, arena: Arena): TimeSliced<Steps> {
   const eachStep = (visit: (from: number, to: number) => void): TimeSliced<void> =>
-    eachState(graph, (from) => {
+    eachIndex(graph.states, (from) => {
       if (marks.at(from) !== 0) return;
       const end = graph.offsets.at(from + 1);
       for (let step = graph.offsets.at(from); step < end; step++) visit(from, graph.targets.at(step));
     });
   const offsets = new Numbers(arena, graph.states + 1);
   yield* eachStep((_, to) => offsets.set(to, offsets.at(to) + 1));
-  yield* eachState(graph, (state) => offsets.set(state + 1, offsets.at(state + 1) + offsets.at(state)));
+  yield* eachIndex(graph.states, (state) => offsets.set(state + 1, offsets.at(state + 1) + offsets.at(state)));
   const targets = new Numbers(arena, offsets.at(graph.states));
   yield* eachStep((from, to) => {
     offsets.set(to, offsets.at(to) - 1);

@@ -1,10 +1,10 @@
 import type { FairGroup } from "../engine/temporal.js";
-import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
+import type { TimeSliced } from "../engine/time-slices.js";
 import { type Arena, Bytes, Numbers, type Slice } from "../search/storage/paged-list.js";
 import { eachFair, hasFair } from "./fair-cycles.js";
 import { bitsOf, type FairGroups, type GroupBits } from "./fairness.js";
 import { States, StatesWithout } from "./persistence.js";
-import type { Graph } from "./state-graph.js";
+import { eachIndex, type Graph } from "./state-graph.js";
 import { IN, trim } from "./trim.js";
 
 /*
@@ -164,13 +164,6 @@ function* findAvoidable(
     yield* eachIndex(among.length, trimState);
   }
   return remaining;
-}
-
-function* eachIndex(count: number, visit: (index: number) => void): TimeSliced<void> {
-  for (let index = 0; index < count; index++) {
-    visit(index);
-    if (index % NODES_PER_SLICE === 0) yield;
-  }
 }
 
 /** Returns the states that a fair behaviour can visit infinitely often. They ascend, like their data on disk. */

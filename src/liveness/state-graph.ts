@@ -1,3 +1,4 @@
+import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import type { TransitionSystem } from "../engine/transition-system.js";
 import type { PathState } from "../search/path.js";
 import type { Arena, Numbers, PagedList } from "../search/storage/paged-list.js";
@@ -71,4 +72,11 @@ export function branchOfStep<S>(
   });
   if (found < 0) throw new Error("internal error: a step that is none");
   return found;
+}
+
+export function* eachIndex(count: number, visit: (index: number) => void): TimeSliced<void> {
+  for (let index = 0; index < count; index++) {
+    visit(index);
+    if (index % NODES_PER_SLICE === 0) yield;
+  }
 }

@@ -1,4 +1,5 @@
 import type { Fault, TransitionSystem } from "../engine/transition-system.js";
+import { isInConstraints } from "./traversal.js";
 import { NOWHERE, VisitedSet } from "./visited-set.js";
 
 /*
@@ -112,7 +113,11 @@ export class Avoidance<S> {
 
   #enter(number: number): void {
     const state = this.#store.state(number);
-    const next = this.#forbidden.state?.(state) ? NO : this.#isInside(state) ? this.#allowed(state) : OPEN;
+    const next = this.#forbidden.state?.(state)
+      ? NO
+      : isInConstraints(state, this.#system)
+        ? this.#allowed(state)
+        : OPEN;
     if (typeof next === "number") {
       this.#verdicts[number] = next;
       this.#applyVerdict(next);
@@ -147,12 +152,5 @@ export class Avoidance<S> {
       },
     });
     return isEnd ? YES : [...next];
-  }
-
-  #isInside(state: S): boolean {
-    for (let index = 0; index < this.#system.constraints; index++) {
-      if (this.#system.constraint(index, state) !== true) return false;
-    }
-    return true;
   }
 }

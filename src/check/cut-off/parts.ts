@@ -6,6 +6,7 @@ import type { Comparison } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
 import { languageOf } from "../../languages.js";
+import { stepTo } from "../../search/path.js";
 
 /*
  * Splits variables into the parts that can grow on their own. A function of records has one part for each field:
@@ -116,12 +117,8 @@ export function startOf(model: Outline): Start {
   return cached(starts, model, () => {
     const language = languageOf(model);
     const engine = language.engine(model, []);
-    let state: unknown;
-    const keep = (first: unknown): boolean => {
-      state = first;
-      return false;
-    };
-    if (language.maySearchAgain?.(model) !== false) engine.system.initial({ state: keep, fault: () => false });
+    const first = language.maySearchAgain?.(model) === false ? undefined : stepTo(engine.system, undefined, 0);
+    const state = first && "state" in first ? first.state : undefined;
     return { engine, state, comparisons: language.comparisons?.(model) ?? [], numbers: new Map() };
   });
 }

@@ -5,6 +5,7 @@ import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
 import { withoutInternal } from "../../engine/scopes.js";
 import type { RefinementMapping } from "../../engine/temporal.js";
 import type { Fault } from "../../engine/transition-system.js";
+import { findStep } from "../../search/orbit-system.js";
 import type { PathState } from "../../search/path.js";
 import { VisitedSet } from "../../search/visited-set.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
@@ -159,13 +160,8 @@ export class RefinementCheck<S> {
   #stepBetween(before: S, after: S): TraceStep | undefined {
     const { system, describeStep } = this.mapping.engine;
     if (system.equals(before, after)) return undefined;
-    const arrivals: boolean[] = [];
-    system.successors(before, {
-      step: (next) => arrivals.push(system.equals(next, after)) > 0,
-      fault: () => arrivals.push(false) > 0,
-    });
-    const branch = arrivals.indexOf(true);
-    return branch < 0 ? undefined : describeStep(before, branch);
+    const found = findStep(system, before, (next) => system.equals(next, after));
+    return found && describeStep(before, found.branch);
   }
 
   /** Lists the steps that the abstract spec could take in place of `taken`, and compares the nearest one with it. */

@@ -1,5 +1,6 @@
 import { findIdleActors, isIntendedStop } from "../../check/outcome/idle-actors.js";
 import { cycleOf } from "../../check/outcome/loop-survey.js";
+import { forbiddenDeadlock } from "../../check/point-of-no-return.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import { withoutUnfair } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
@@ -107,16 +108,8 @@ function isOfTranslation(wait: Wait): boolean {
 }
 
 function endsInDeadlock({ states }: Trace, model: Outline): boolean {
-  const [{ system, stateOf }, last] = [engineOf(model), states.at(-1)];
-  if (last === undefined) return false;
-  const state = stateOf(last.values);
-  let isEnabled = false;
-  const stop = (): boolean => {
-    isEnabled = true;
-    return false;
-  };
-  system.successors(state, { step: stop, fault: stop });
-  return (!isEnabled || system.hasCrashes === true) && system.mayTerminate(state) === false;
+  const [engine, last] = [engineOf(model), states.at(-1)];
+  return last !== undefined && forbiddenDeadlock(engine).state?.(engine.stateOf(last.values)) === true;
 }
 
 /** Returns the words that follow the name of the participant. */
