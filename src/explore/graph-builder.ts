@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { Engine } from "../engine/engine.js";
 import { asLabelStep } from "../engine/label-step.js";
 import type { TraceStep } from "../engine/result.js";
@@ -9,8 +10,7 @@ import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
 type Marks = Pick<GraphNode, "isInitial" | "isEnd" | "isDeadlock">;
 
-interface Connection {
-  readonly edge: GraphEdge;
+interface Connection extends Pick<GraphEdge, "from" | "to"> {
   readonly steps: StepNames;
   /** By the name of the step. */
   readonly sentences: Map<string, string>;
@@ -74,21 +74,20 @@ export class GraphBuilder {
   /** Adds a step. In a projection, steps of one `kind` differ only in their actor. */
   connect(from: number, to: number, { kind, name }: StepName, sentence?: string): void {
     if (from === to) return;
-    const key = `${from} ${to}`;
-    const found = this.#edges.get(key) ?? {
-      edge: { from, to, steps: [] },
+    const found = cached(this.#edges, `${from} ${to}`, () => ({
+      from,
+      to,
       steps: new StepNames(),
       sentences: new Map(),
-    };
+    }));
     if (sentence !== undefined) found.sentences.set(name, sentence);
     found.steps.add(kind, name);
     this.#steps.add(kind, name);
-    this.#edges.set(key, found);
   }
 
   graph(isComplete: boolean): Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete"> {
     const nodes = [...this.#nodes.values()].map(({ node }) => node);
-    const edges = [...this.#edges.values()].map(({ edge, steps: names, sentences }): GraphEdge => {
+    const edges = [...this.#edges.values()].map(({ steps: names, sentences, ...edge }): GraphEdge => {
       const steps = names.within(this.#steps);
       return {
         ...edge,

@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import { Bytes } from "./bytes.js";
 import {
   type Atomic,
@@ -94,11 +95,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
 
   /** Frees locals for reuse by `local`. */
   release(...locals: readonly Local[]): this {
-    for (const local of locals) {
-      const free = this.#free.get(local.type) ?? [];
-      free.push(local);
-      this.#free.set(local.type, free);
-    }
+    for (const local of locals) cached(this.#free, local.type, () => []).push(local);
     return this;
   }
 

@@ -270,9 +270,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   }
 
   state(number: number): S {
-    const existing = this.#stateCache.get(number) ?? this.#source.state(number);
-    this.#stateCache.set(number, existing);
-    return existing;
+    return cached(this.#stateCache, number, () => this.#source.state(number));
   }
 
   path(number: number): readonly PathState<S>[] {

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Formula, Formulas } from "../../engine/ltl.js";
 import type { Failing } from "../../engine/result.js";
 import { type Case, type Clause, withBindings } from "../../engine/temporal.js";
@@ -183,11 +184,7 @@ class FailureExplainer {
   }
 
   #valuesOf(formula: Formula): readonly Kleene[] {
-    const existing = this.#values.get(formula);
-    if (existing !== undefined) return existing;
-    const table = truthsAlong(this.#lasso, formula, this.#formulas, this.#table);
-    this.#values.set(formula, table);
-    return table;
+    return cached(this.#values, formula, () => truthsAlong(this.#lasso, formula, this.#formulas, this.#table));
   }
 }
 

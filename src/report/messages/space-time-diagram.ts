@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
 import type { Receiver } from "../../engine/outline.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
@@ -222,10 +223,7 @@ class Messages {
 
   #add(message: SentMessage): void {
     this.#all.push(message);
-    const name = identify(message.event);
-    const equal = this.#equal.get(name);
-    if (equal === undefined) this.#equal.set(name, [message]);
-    else equal.push(message);
+    cached(this.#equal, identify(message.event), () => []).push(message);
   }
 
   /** Returns the oldest of several equal messages. If none is in transit, a copy of a received one. */

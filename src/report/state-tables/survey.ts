@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import { waitingWritesIn } from "../../engine/memory/buffers.js";
 import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
@@ -72,10 +73,8 @@ export class Survey {
     this.#seen.add(state);
     this.#places.add(state.values);
     if (this.#states.push(state) === 1 && currentNotation().recordIsFunction) this.#findFunctionsOnStrings(state);
-    for (const name of showsOf(state).keys()) {
-      const source = this.#sources.get(`show ${name}`) ?? showSource(name, state);
-      this.#sources.set(source.id, source);
-    }
+    for (const name of cached(showsByState, state, showsOf).keys())
+      cached(this.#sources, `show ${name}`, () => showSource(name, state));
     let width = 1;
     for (const { shape, read } of this.#sources.values()) width += shape.add(read(state) ?? null);
     this.#stateWidth = width;
@@ -160,7 +159,7 @@ function showSource(name: string, example: State): Source {
     process: undefined,
     isProse: example.shows.some((line) => nameOf(line) === name && hasForm(line.value, "said")),
     shape: new Shape(),
-    read: (state) => showsOf(state).get(name),
+    read: (state) => cached(showsByState, state, showsOf).get(name),
   };
 }
 
@@ -168,14 +167,11 @@ const showsByState = new WeakMap<State, ReadonlyMap<string, Datum>>();
 
 /** Returns the value of each `show`. The lines of one with parameters make a function. A text becomes a name. */
 function showsOf(state: State): ReadonlyMap<string, Datum> {
-  const known = showsByState.get(state);
-  if (known !== undefined) return known;
   const shows = new Map<string, Datum>();
   for (const [name, lines] of groupBy(state.shows, nameOf)) {
     const entries = lines.flatMap((line) => (line.key === undefined ? [] : [[line.key, datumOf(line)] as const]));
     shows.set(name, entries.length === 0 ? datumOf(lines[0]) : { function: entries });
   }
-  showsByState.set(state, shows);
   return shows;
 }
 
