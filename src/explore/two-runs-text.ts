@@ -1,3 +1,4 @@
+import { fillLines } from "../report/fill-lines.js";
 import { groupDigits, joinBlocks } from "../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
 import { plain, type Style } from "../report/style.js";
@@ -58,11 +59,5 @@ function formatCell({ state, text, changes, notes, mark }: RunCell, digits: numb
 /** Breaks a text at blanks. `first` and `others` begin the lines. */
 function wrap(text: string, first: string, others: string, paint: Line["paint"]): Line[] {
   const [head = "", ...words] = text.split(" ");
-  const lines = [first + head];
-  for (const word of words) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (widthOf(longer) <= MAX_COLUMN_WIDTH) lines[lines.length - 1] = longer;
-    else lines.push(others + word);
-  }
-  return lines.map((line) => ({ text: line, paint }));
+  return fillLines([first + head, ...words], " ", MAX_COLUMN_WIDTH, others).map((line) => ({ text: line, paint }));
 }

@@ -1,7 +1,8 @@
 import type { GraphNode, StateGraph } from "../explore/state-graph.js";
+import { fillLines } from "../report/fill-lines.js";
 import { escapeForFlowchart, MAX_TEXT } from "../report/formats/mermaid.js";
 import { pluralize } from "../report/phrases.js";
-import { escapeDot, sanitize, widthOf } from "../report/printable-text.js";
+import { escapeDot, sanitize } from "../report/printable-text.js";
 
 /* A state graph in the languages of Graphviz and Mermaid, and as JSON. */
 
@@ -25,13 +26,7 @@ export function formatNodeLines(node: GraphNode, { by }: StateGraph): string[] {
 
 /** Breaks a long line between words. It is not cut off, because its end may distinguish two nodes. */
 function wrapLine(line: string, columns = MAX_LABEL_LENGTH): string[] {
-  const lines: string[] = [];
-  for (const word of line.split(" ")) {
-    const last = lines.at(-1);
-    if (last !== undefined && widthOf(last) + widthOf(word) < columns) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(last === undefined ? word : `  ${word}`);
-  }
-  return lines;
+  return fillLines(line.split(" "), " ", columns, "  ");
 }
 
 /** The sentence after the name of a step begins a new line. */

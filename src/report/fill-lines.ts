@@ -8,13 +8,13 @@ export function fits(line: string, width: number): boolean {
   return widthOf(withoutStyle(line)) <= width;
 }
 
-/** Joins as many items in each line as fit. A wider item has a line of its own. */
-export function fillLines(items: readonly string[], separator: string, width: number): string[] {
+/** Joins as many items in each line as fit. A wider item has a line of its own. `indent` begins the later lines. */
+export function fillLines(items: readonly string[], separator: string, width: number, indent = ""): string[] {
   const lines: string[] = [];
   for (const item of items) {
     const joined = lines.at(-1)?.concat(separator, item);
     if (joined !== undefined && fits(joined, width)) lines[lines.length - 1] = joined;
-    else lines.push(item);
+    else lines.push(lines.length === 0 ? item : indent + item);
   }
   return lines;
 }

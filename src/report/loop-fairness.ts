@@ -5,7 +5,7 @@ import type { AlgorithmProcess, AvoidedBranch, IdleActor, Loop, LoopFairness, Tr
 import { advice } from "./advice.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
 import { formatBlocked, formatWaitingLabel, listDone } from "./blocked-steps.js";
-import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
+import { abridgeList, formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";
@@ -233,8 +233,7 @@ function joinNames(names: readonly string[]): string {
     if (members.length <= MAX_NAMED) return members;
     return [...members.slice(0, 2), `${members.length - 2} more of ${stem}`];
   });
-  if (texts.length <= MAX_LISTED) return joinWords(texts);
-  return joinWords([...texts.slice(0, MAX_LISTED - 1), `${texts.length - MAX_LISTED + 1} more`]);
+  return joinWords(abridgeList(texts, MAX_LISTED - 1, MAX_LISTED));
 }
 
 /** The name, the arguments and the optional part of `P(2).fire`. */

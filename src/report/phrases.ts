@@ -86,3 +86,8 @@ export function formatCutReason(cut: Cut): string {
       return cut.isBySpec ? "stopped by the spec" : "interrupted";
   }
 }
+
+/** Keeps the first `count` texts, and counts the others: `a`, `b`, `3 more`. A list of at most `most` stays whole. */
+export function abridgeList(texts: readonly string[], count: number, most = count): readonly string[] {
+  return texts.length <= most ? texts : [...texts.slice(0, count), `${texts.length - count} more`];
+}

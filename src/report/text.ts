@@ -24,7 +24,7 @@ import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { foldRepeats, formatFindingLines, formatNoteLines } from "./findings.js";
 import { formatHistoryLines } from "./history/text.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
-import { formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
+import { abridgeList, formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
 import { hasForm } from "./plain-data.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
@@ -215,8 +215,7 @@ export function formatHeadingLines(
   const isChanged = hasOtherConstants(source);
   const chosen = model === undefined ? "" : `, ${isChanged ? "based on " : ""}model ${sanitize(model)}`;
   const values = constants.filter(({ name }) => !derivedConstants.includes(name)).map(formatConstant);
-  const files = dataFiles.slice(0, MAX_DATA_FILES).map(sanitize);
-  if (dataFiles.length > files.length) files.push(`${dataFiles.length - files.length} more`);
+  const files = abridgeList(dataFiles.map(sanitize), MAX_DATA_FILES);
   const read = files.length === 0 ? "" : `, reading ${joinWords(files)}`;
   const given = values.length === 0 ? "" : ` with ${values.join(", ")}`;
   const taken = defaultConfig.length === 0 ? "" : ` (no .cfg: using ${defaultConfig.map(sanitize).join(", ")})`;

@@ -1,6 +1,6 @@
 import type { Datum } from "../engine/datum.js";
 import type { Shown, TraceStep } from "../engine/result.js";
-import { pluralize } from "./phrases.js";
+import { abridgeList, pluralize } from "./phrases.js";
 import { hasForm, isEqual, without } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import type { Figure } from "./titled-traces.js";
@@ -95,9 +95,7 @@ export function cellOf({ values }: Column, { state, before }: Row): Cell {
   const text = formatBrief(value, MAX_LINE);
   if (text.length <= MAX_REPEATED || old === undefined) return { lines: [text], isChanged };
   if (!isChanged) return { lines: ["…"], isChanged };
-  const changes = isDatum(old) ? listChanges(old, value) : [];
-  const more = changes.length - MAX_CHANGES;
-  const lines = more > 1 ? [...changes.slice(0, MAX_CHANGES), `${more} more`] : changes;
+  const lines = abridgeList(isDatum(old) ? listChanges(old, value) : [], MAX_CHANGES, MAX_CHANGES + 1);
   return { lines: lines.length > 0 ? lines : [text], isChanged };
 }
 

@@ -2,7 +2,7 @@ import type { CheckNote } from "../engine/note.js";
 import { listRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
-import { joinWords } from "./phrases.js";
+import { abridgeList, joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { listUnrepeatedNotes } from "./remarks/remarks.js";
 
@@ -43,10 +43,9 @@ export function holdsWithoutClaim(result: CheckResult): boolean {
 
 /** Returns the sentences of a headline about what its verdict does not cover. */
 export function formatUnchecked(names: readonly string[], isWithoutClaim: boolean): string[] {
-  const all = [...new Set(names)].map(sanitize);
-  const shown = all.length > MAX_NAMES + 1 ? [...all.slice(0, MAX_NAMES), `${all.length - MAX_NAMES} more`] : all;
+  const shown = abridgeList([...new Set(names)].map(sanitize), MAX_NAMES, MAX_NAMES + 1);
   return [
     ...(isWithoutClaim ? ["No invariant or property was checked."] : []),
-    ...(all.length > 0 ? [`Not checked: ${joinWords(shown)}.`] : []),
+    ...(shown.length > 0 ? [`Not checked: ${joinWords(shown)}.`] : []),
   ];
 }

@@ -3,7 +3,7 @@ import { pathInCheckout } from "../../node/files.js";
 import type { DiagnosticJson } from "../../report/diagnostics.js";
 import type { CheckDocument } from "../../report/formats/json.js";
 import { formatCsvRow } from "../../report/formats/table-csv.js";
-import { joinWords } from "../../report/phrases.js";
+import { abridgeList, joinWords } from "../../report/phrases.js";
 import { padToWidth, sanitize, truncate, widthOf } from "../../report/printable-text.js";
 import { plain, type Style } from "../../report/style.js";
 import { formatJunit } from "../../report/test-results.js";
@@ -102,8 +102,7 @@ export function formatRow(row: GradeRow, column: number, style: Style): string {
 
 /** Returns the cause, the notes, and the changes that had no effect, on one line. */
 function remarkOf({ cause, notes = [], ignored }: Verdict): string {
-  const listed = ignored.slice(0, MAX_IGNORED);
-  if (ignored.length > MAX_IGNORED) listed.push(`${ignored.length - MAX_IGNORED} more`);
+  const listed = abridgeList(ignored, MAX_IGNORED);
   const note = listed.length === 0 ? "" : `ignored changes to ${joinWords(listed)}`;
   const parts = [cause, notes.join("; "), note].filter((part) => part !== "");
   return sanitize(parts.map((part) => truncate(part, MAX_CAUSE)).join("; "));

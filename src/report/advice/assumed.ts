@@ -1,6 +1,6 @@
 import { type Assumed, type AssumedFairness, assumedBy } from "../../engine/assumed.js";
 import type { HasRemarks } from "../../engine/remark.js";
-import { joinWords } from "../phrases.js";
+import { abridgeList, joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 
 /** Two sentences: what a verdict assumes, and what that means for the real system. */
@@ -52,7 +52,7 @@ interface Group {
 }
 
 function formatGroup({ strength, names, shown }: Group): string {
-  const list = joinWords(shown < names.length ? [...names.slice(0, shown), `${names.length - shown} more`] : names);
+  const list = joinWords(abridgeList(names, shown));
   return strength === undefined ? list : `${strength} fairness of ${list}`;
 }
 

@@ -1,5 +1,5 @@
 import { type Arrow, SYSTEM } from "../messages/space-time-diagram.js";
-import { joinWords, pluralize } from "../phrases.js";
+import { abridgeList, joinWords, pluralize } from "../phrases.js";
 import { groupBy, hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatCalls, formatKnown, formatWaitingWrites } from "../step.js";
@@ -90,18 +90,15 @@ export function formatRaces({ races, missed = [], omitted }: StepAccount, quote 
     const origin = state === undefined ? "" : ` of step ${state + omitted}`;
     return `${isOwn ? "passes its own" : "misses the"} waiting write ${write}${origin}`;
   });
+  const list = (texts: readonly string[]): string => joinWords(abridgeList(texts, MAX_READS - 1, MAX_READS));
   const places = [...groupBy(races, ({ place }) => place)].map(([place, own]) => {
     const numbers = own.map(({ state }) => String(state + omitted));
-    return { place: quote(place), readers: `${own.length === 1 ? "step" : "steps"} ${joinWords(abridge(numbers))}` };
+    return { place: quote(place), readers: `${own.length === 1 ? "step" : "steps"} ${list(numbers)}` };
   });
   const clauses = [...groupBy(places, ({ readers }) => readers)].map(
-    ([readers, own]) => `${readers} read ${joinWords(abridge(own.map(({ place }) => place)))}`,
+    ([readers, own]) => `${readers} read ${list(own.map(({ place }) => place))}`,
   );
   return clauses.length === 0 ? misses : [`${clauses.join(", and ")} before this write`];
-}
-
-function abridge(texts: readonly string[]): readonly string[] {
-  return texts.length <= MAX_READS ? texts : [...texts.slice(0, MAX_READS - 1), `${texts.length - MAX_READS + 1} more`];
 }
 
 function formatReads({ reads, changes }: StepAccount): string[] {
