@@ -1,6 +1,6 @@
 import type { GraphEdge, GraphNode, StateGraph } from "../explore/state-graph.js";
 import { escapeXml, widthOf } from "../report/printable-text.js";
-import type { Point } from "./geometry.js";
+import type { Point, Size } from "./geometry.js";
 import { emphasisOf, formatEdgeLines, formatNodeLines, shortestFailure } from "./graph-text.js";
 
 /*
@@ -50,14 +50,9 @@ export interface GraphLayout {
   readonly width: number;
   readonly height: number;
   /** `x` and `y` are those of the upper left corner. */
-  readonly nodes: readonly (Box & { readonly lines: readonly string[] })[];
+  readonly nodes: readonly (Point & Size & { readonly lines: readonly string[] })[];
   /** `x` and `y` are the middle of the text. `path` is that of an SVG. */
   readonly edges: readonly (Point & { readonly path: string; readonly lines: readonly string[] })[];
-}
-
-interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
 }
 
 /** Places the nodes and edges. `lines` returns the text of a node. */

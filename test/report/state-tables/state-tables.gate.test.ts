@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { sampleStates } from "../../../src/explore/sample-states.js";
 import { createStepper } from "../../../src/index.js";
+import { type Dagre, layOutGraph } from "../../../src/pictures/pointer-graph.js";
 import { formatFixedLines } from "../../../src/report/state.js";
 import { type Block, type Graph, sum, type Table } from "../../../src/report/state-tables/blocks.js";
 import { type Cell, markElements } from "../../../src/report/state-tables/cell.js";
-import { type Dagre, layOutGraph } from "../../../src/report/state-tables/graph-layout.js";
 import { type Choices, StateTables } from "../../../src/report/state-tables/state-tables.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -1,5 +1,6 @@
-import { widthOf } from "../printable-text.js";
-import type { Edge, Graph } from "./blocks.js";
+import { widthOf } from "../report/printable-text.js";
+import type { Edge, Graph } from "../report/state-tables/blocks.js";
+import type { Point, Size } from "./geometry.js";
 
 /* Places the nodes of a graph: on a circle, or in layers with dagre. Distances are pixels at a font of 12 pixels. */
 
@@ -14,16 +15,6 @@ interface Plan {
   setEdge(from: string, to: string, label: object, name: string): unknown;
   node(name: string): Point;
   edge(from: string, to: string, name: string): Partial<Point> & { readonly points: readonly Point[] };
-}
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
 }
 
 type Line = { readonly text: string; readonly old?: string | undefined };
