@@ -127,7 +127,6 @@ export function parseConstants(texts: readonly string[]): Record<string, string>
 }
 
 export const engines = ["reference", "generated"] as const;
-export type EngineName = (typeof engines)[number];
 
 export const graphFormats = ["dot", "mermaid", "svg", "json"] as const;
 export type GraphFormat = (typeof graphFormats)[number];

@@ -1,6 +1,6 @@
 import { simulate } from "../check/simulate.js";
 import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
-import { affordableWorkers, checkResources } from "../node/resource-limits.js";
+import { affordableWorkers, checkResources, type EngineName } from "../node/resource-limits.js";
 import { NodeThreads } from "../node/search-threads.js";
 import { formatSimulationResult } from "../report/formats/format-result.js";
 import { isFigureFormat, type simulationFormats } from "../report/formats/formats.js";
@@ -11,7 +11,6 @@ import type { TraceDisplay } from "../report/trace.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
-import type { EngineName } from "./option-values.js";
 import { onSlowdown } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";

@@ -14,7 +14,13 @@ import { isStepsModel, languageOf } from "../languages.js";
 import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { CallError, cannotWrite } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, writeOutput } from "../node/files.js";
-import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
+import {
+  checkResources,
+  type EngineName,
+  explainDefaultLimit,
+  memoryForRetry,
+  type Resources,
+} from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
 import { listExpectedBounds } from "../report/expected-result.js";
@@ -35,7 +41,7 @@ import {
   type TestOutcome,
 } from "../report/test-results.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import type { EngineName, Shard } from "./option-values.js";
+import type { Shard } from "./option-values.js";
 import { showPhase } from "./progress.js";
 import { readSpec } from "./read-spec.js";
 import { followRun } from "./runs/follow-run.js";

@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { listOptions, type OptionChanges } from "../base/advised-command.js";
+import type { CheckOptions } from "../check/options.js";
 import { languageOfFile } from "../engine/language.js";
 import type { OpenCheckpoint } from "./checkpoint-file.js";
 import type { SpecOptions } from "./compile-file.js";
@@ -7,13 +8,8 @@ import { differentOptions } from "./errors.js";
 import type { CheckSettings } from "./saved-file-types.js";
 
 /** The options on which the result of a check depends. */
-export interface CheckFlags extends SpecOptions {
-  readonly continue?: boolean | undefined;
-  readonly maxStates?: number | undefined;
-  readonly maxDepth?: number | undefined;
-  readonly symmetry?: boolean | undefined;
-  readonly reduce?: boolean | undefined;
-}
+export type CheckFlags = SpecOptions &
+  Pick<CheckOptions, "continue" | "maxStates" | "maxDepth" | "symmetry" | "reduce">;
 
 /** Returns what a checkpoint stores of a check. */
 export function settingsOf(file: string, digest: string, flags: CheckFlags): CheckSettings {

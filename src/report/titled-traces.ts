@@ -22,7 +22,9 @@ export interface TitledTrace {
   readonly failing?: TraceStep | undefined;
   /** The name of the claim that the trace violates, or `deadlock`. */
   readonly violated?: string | undefined;
+  /** Why the claim is false. Only a temporal claim needs it, because an invariant is evaluated again. */
   readonly why?: Explanation | undefined;
+  /** The calls along the trace, if the claim is `linearizable`. */
   readonly history?: History | undefined;
   /** The error of the spec in which the trace ends. */
   readonly error?: string | undefined;

@@ -18,7 +18,8 @@ export interface CommandFlags {
 const ONLY_OF_CHECK = { "--continue": false, "--no-symmetry": false, "--reduce": false };
 const DROPPED = { check: {}, simulate: ONLY_OF_CHECK, prove: { ...ONLY_OF_CHECK, "--no-deadlock": false } };
 
-interface Subject {
+export interface Subject {
+  /** On the page, edits and buttons take the place of options. */
   readonly flags: CommandFlags | "page";
   readonly model: Outline;
   readonly claims: readonly string[];

@@ -1,7 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import { isOfMemory } from "../../engine/memory/buffers.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
-import type { CallEvent } from "../../engine/trace-step.js";
 import type { Arrow, DiagramStep, SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
@@ -34,7 +33,6 @@ export interface StepAccount {
   /** The differences of the two states that neither the name nor the messages show, then writes that change nothing. */
   readonly changes: readonly StepChange[];
   readonly messages: readonly StepMessage[];
-  readonly calls: readonly CallEvent[];
   readonly races: readonly Race[];
   readonly missed?: readonly MissedWrite[] | undefined;
   /** The reads and assignments in the engine's words. No state has the values that a failing step has assigned. */
@@ -121,7 +119,6 @@ function accountOf(trace: Trace, state: number, { step, actor, arrows }: Diagram
     reads: readsOf(trace, step, before).filter((read) => messagesIn(read).length === 0),
     changes: changes.filter((change) => !isMessage(change)),
     messages,
-    calls: step.calls ?? [],
     effects: effectsOf(trace, step, before).filter(
       ({ target }) => target === undefined || messagesIn(target).length === 0,
     ),
