@@ -25,93 +25,74 @@ export interface TestCase {
   readonly file: string;
   readonly model: string | undefined;
   readonly run?: string | undefined;
-  readonly line: number | undefined;
+  readonly line?: number | undefined;
   /** True for a TLA+ configuration. `model` is then the name of its module. */
   readonly isConfig?: boolean;
   /** Undefined if the spec has errors, and for a configuration. */
-  readonly compilation: (() => FileCompilation) | undefined;
+  readonly compilation?: () => FileCompilation;
   /** The other models of its spec, also those of other shards. */
   readonly others?: readonly OtherModel[];
-  readonly error: string | undefined;
+  readonly error?: string;
 }
 
 type TestName = Pick<TestCase, "model" | "run">;
 
-export type TestSuite = Pick<TestFile, "file" | "names" | "cases">;
-
 /** A file with those of its models that belong to this shard. It is compiled once, when its cases are needed. */
-export class TestFile {
-  /** @param isInShard true if the case at an index belongs to this shard */
-  private constructor(
-    readonly file: string,
-    private readonly text: string | CallError,
-    private readonly tests: readonly TestName[],
-    private readonly isInShard: (at: number) => boolean,
-    private readonly read: typeof readSpec,
-  ) {}
-
-  /** Reads the files, and leaves out libraries. Their models and runs are dealt to the shards in turn. */
-  static all(
-    paths: readonly string[],
-    configs: readonly string[],
-    { part, parts }: Shard = { part: 1, parts: 1 },
-    memory?: number,
-    root?: string,
-  ): readonly TestSuite[] {
-    let before = 0;
-    const found = paths.map((path) => {
-      const read = readWithin(memory, readSpec);
-      const text = orCallError(() => read(path));
-      return { path, text, read, declared: typeof text === "string" ? testsIn(path, text, root, read) : [] };
-    });
-    const specs = withoutLibraries(found).map(({ path, text, read, declared }) => {
-      const tests = declared.length === 0 ? [{ model: undefined }] : declared;
-      const first = before;
-      before += tests.length;
-      return new TestFile(path, text, tests, (at) => (first + at) % parts === part - 1, read);
-    });
-    return [...specs, ...configs.filter((_, at) => (before + at) % parts === part - 1).map(configSuite)];
-  }
-
+export interface TestSuite {
+  readonly file: string;
   /** The models and runs, found without compiling the text. */
-  get names(): readonly Pick<TestCase, "file" | "model" | "run">[] {
-    return this.tests.filter((_, at) => this.isInShard(at)).map((test) => ({ file: this.file, ...test }));
-  }
+  readonly names: readonly Pick<TestCase, "file" | "model" | "run">[];
+  cases(): readonly TestCase[];
+}
 
-  cases(root: string | undefined): readonly TestCase[] {
-    const { names } = this;
-    if (names.length === 0) return [];
-    const cases = orCallError(() => this.#all(root));
-    const all = cases instanceof CallError ? [errorCase(this.file, errorText(cases), undefined)] : cases;
-    return all.filter((_, at) => this.isInShard(at));
-  }
+/** Reads the files, and leaves out libraries. Their models and runs are dealt to the shards in turn. */
+export function readSuites(
+  paths: readonly string[],
+  configs: readonly string[],
+  { part, parts }: Shard = { part: 1, parts: 1 },
+  memory?: number,
+  root?: string,
+): readonly TestSuite[] {
+  const inShard = <T>(all: readonly T[], first: number): T[] =>
+    all.filter((_, at) => (first + at) % parts === part - 1);
+  let before = 0;
+  const found = paths.map((path) => {
+    const read = readWithin(memory, readSpec);
+    const text = orCallError(() => read(path));
+    return { path, text, read, declared: typeof text === "string" ? testsIn(path, text, root, read) : [] };
+  });
+  const specs = withoutLibraries(found).map(({ path: file, text, read, declared }) => {
+    const tests = declared.length === 0 ? [{ model: undefined }] : declared;
+    const first = before;
+    before += tests.length;
+    const names = inShard(tests, first).map((test) => ({ file, ...test }));
+    const cases = (): readonly TestCase[] => {
+      if (names.length === 0) return [];
+      const all = typeof text === "string" ? orCallError(() => casesOf(file, text, root, read)) : text;
+      return inShard(all instanceof CallError ? [{ file, model: undefined, error: errorText(all) }] : all, first);
+    };
+    return { file, names, cases };
+  });
+  return [...specs, ...inShard(configs, before).map(configSuite)];
+}
 
-  #all(root: string | undefined): readonly TestCase[] {
-    const { file } = this;
-    if (typeof this.text !== "string") throw this.text;
-    const compile = createFileCompiler(file, this.text, root, this.read);
-    const first = compile({});
-    const errors = errorsIn(first);
-    const hasSameErrors = (model: string): boolean => errorsIn(compile({ model })) === errors;
-    // An error that occurs with every model is reported once.
-    if (errors !== undefined && first.models.slice(1).every(hasSameErrors))
-      return [errorCase(file, errors, lineOf(first))];
-    const all = first.models.map((model) => () => compile({ model }).model);
-    const compiled = first.model ?? all.map((each) => each()).find((model) => model !== undefined);
-    const runs = compiled?.tree.spec.runs ?? [];
-    if (first.models.length + runs.length === 0) throw noModels(file);
-    const caseOf = (model: string | undefined): TestCase => ({
-      file,
-      model,
-      line: undefined,
-      compilation: () => compile({ model }),
-      error: undefined,
-    });
-    return [
-      ...first.models.map((model, at) => ({ ...caseOf(model), others: all.toSpliced(at, 1) })),
-      ...runs.map(({ name, model }) => ({ ...caseOf(model?.text ?? first.models[0]), run: name.text })),
-    ];
-  }
+function casesOf(file: string, text: string, root: string | undefined, read: typeof readSpec): readonly TestCase[] {
+  const compile = createFileCompiler(file, text, root, read);
+  const first = compile({});
+  const errors = errorsIn(first);
+  const hasSameErrors = (model: string): boolean => errorsIn(compile({ model })) === errors;
+  // An error that occurs with every model is reported once.
+  if (errors !== undefined && first.models.slice(1).every(hasSameErrors))
+    return [{ file, model: undefined, line: lineOf(first), error: errors }];
+  const all = first.models.map((model) => () => compile({ model }).model);
+  const compiled = first.model ?? all.map((each) => each()).find((model) => model !== undefined);
+  const runs = compiled?.tree.spec.runs ?? [];
+  if (first.models.length + runs.length === 0) throw noModels(file);
+  const caseOf = (model: string | undefined): TestCase => ({ file, model, compilation: () => compile({ model }) });
+  return [
+    ...first.models.map((model, at) => ({ ...caseOf(model), others: all.toSpliced(at, 1) })),
+    ...runs.map(({ name, model }) => ({ ...caseOf(model?.text ?? first.models[0]), run: name.text })),
+  ];
 }
 
 /** Returns the models and runs of a spec and its parts, without compiling it. A part by itself has none. */
@@ -127,12 +108,8 @@ export function testsIn(path: string, text: string, root: string | undefined, re
 
 function configSuite(file: string): TestSuite {
   const model = parse(moduleOf(file)).name;
-  const names = [{ file, model, line: undefined, isConfig: true, compilation: undefined, error: undefined }];
+  const names = [{ file, model, isConfig: true }];
   return { file, names, cases: () => names };
-}
-
-function errorCase(file: string, errors: string, line: number | undefined): TestCase {
-  return { file, model: undefined, line, compilation: undefined, error: errors };
 }
 
 export function errorText({ diagnostic }: CallError): string {

@@ -55,8 +55,8 @@ import {
   errorText,
   lineInSpec,
   lineOf,
+  readSuites,
   type TestCase,
-  TestFile,
   type TestSuite,
 } from "./test-cases.js";
 
@@ -79,7 +79,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
     throw cannotWrite(command.junit, "the JSON goes there");
   checkResources(command.engine, command);
   const { specs, configs, skipped } = findTests(paths);
-  const files = TestFile.all(specs, configs, command.shard, command.memory, command.root);
+  const files = readSuites(specs, configs, command.shard, command.memory, command.root);
   const interrupt = new Interrupt();
   try {
     return await testFiles(files, skipped, command, interrupt.signal);
@@ -119,7 +119,7 @@ async function testFiles(
       continue;
     }
     if (process.stderr.isTTY) showPhase(sanitize(file.file));
-    for (const each of file.cases(command.root)) {
+    for (const each of file.cases()) {
       if (isOver()) {
         remaining.push(each);
         continue;
@@ -205,7 +205,7 @@ async function tryCase(each: TestCase, command: TestCommand, signal: AbortSignal
   }
 }
 
-function notRun({ file, model, run, line }: Omit<TestCase, "compilation" | "error">, failure: string): CaseResult {
+function notRun({ file, model, run, line }: TestCase, failure: string): CaseResult {
   return {
     outcome: { file, model, run, line, failures: [failure], counts: undefined, seconds: 0 },
     hasRun: false,
@@ -272,11 +272,7 @@ async function runConfig(
   const ended = termination()?.cut;
   if (ended !== undefined) {
     const reason = reasonForEnd(ended === "time" ? { kind: ended, seconds: command.time ?? 0 } : undefined, signal);
-    return {
-      ...notRun({ file, model: name, line: undefined }, present(reason)),
-      hasRun: true,
-      isUndecided: ended !== "time",
-    };
+    return { ...notRun({ file, model: name }, present(reason)), hasRun: true, isUndecided: ended !== "time" };
   }
   send({ kind: "begun", seconds: command.time, isResumed: false });
   const test = await compileTest(file, command, readWithin(command.memory, readSpec));

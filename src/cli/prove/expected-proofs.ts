@@ -15,12 +15,12 @@ import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups
 const TEST_SECONDS = 900;
 
 export interface TestedProofs {
-  readonly proved: number;
-  readonly ranges: readonly string[];
-  readonly unconfirmed: readonly string[];
-  readonly remarks: readonly TestRemark[];
+  proved: number;
+  readonly ranges: string[];
+  readonly unconfirmed: string[];
+  remarks: readonly TestRemark[];
   /** Unmet expectations, and the commands that show them. */
-  readonly failures: readonly string[];
+  readonly failures: string[];
   readonly seconds: number;
 }
 
@@ -30,33 +30,17 @@ type Limits = Pick<SerialProofOptions, "seconds" | "signal" | "mayKeepThread">;
 export async function testProofs(
   model: Outline,
   { seconds = TEST_SECONDS, ...limits }: Limits,
-  { renewed, diagnostics, input }: Pick<FileCompilation<Outline>, "renewed" | "diagnostics" | "input">,
+  { input, ...versions }: Pick<FileCompilation<Outline>, "renewed" | "diagnostics" | "input">,
 ): Promise<TestedProofs> {
   const start = performance.now();
-  const failures: string[] = [];
-  const ranges: string[] = [];
-  const unconfirmed = new Set<string>();
-  const remarks: TestRemark[][] = [];
-  let proved = 0;
+  const tested: TestedProofs = { proved: 0, ranges: [], remarks: [], unconfirmed: [], failures: [], seconds: 0 };
   for (const group of groupProofs(model)) {
-    const unmet = await listUnmet(
-      { model, diagnostics, ...(renewed && { renewed }) },
-      group,
-      { seconds, ...limits },
-      { ranges, unconfirmed, remarks },
-    );
-    proved += group.claims.length - unmet.length;
+    const unmet = await listUnmet({ ...versions, model }, group, { seconds, ...limits }, tested);
+    tested.proved += group.claims.length - unmet.length;
     if (unmet.length > 0)
-      failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group, input?.config.name)}`);
+      tested.failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group, input?.config.name)}`);
   }
-  return {
-    proved,
-    ranges,
-    remarks: remarks.reduce((known, more) => joinTestRemarks(known, more), []),
-    unconfirmed: [...unconfirmed],
-    failures,
-    seconds: (performance.now() - start) / 1000,
-  };
+  return { ...tested, unconfirmed: [...new Set(tested.unconfirmed)], seconds: (performance.now() - start) / 1000 };
 }
 
 /** Returns a sentence for each claim that is not proved. Adds to `ranges`, `unconfirmed` and `remarks`. */
@@ -64,8 +48,9 @@ async function listUnmet(
   versions: Pick<FileCompilation<Outline>, "model" | "renewed" | "diagnostics">,
   { claims, every }: ProofGroup,
   limits: Limits,
-  { ranges, unconfirmed, remarks }: { ranges: string[]; unconfirmed: Set<string>; remarks: TestRemark[][] },
+  tested: TestedProofs,
 ): Promise<string[]> {
+  const { ranges, unconfirmed } = tested;
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   try {
@@ -75,9 +60,9 @@ async function listUnmet(
     const searched = result.claims.filter(({ method }) => method === "search");
     const states = searched[0]?.states;
     if (states !== undefined) ranges.push(`${searched.map(({ name }) => name).join(", ")} ${describeSearch(states)}`);
-    remarks.push(listTestRemarks(withoutSearched(result, versions.model), source, versions.diagnostics));
-    for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
-      unconfirmed.add(name);
+    const remarks = listTestRemarks(withoutSearched(result, versions.model), source, versions.diagnostics);
+    tested.remarks = joinTestRemarks(tested.remarks, remarks);
+    unconfirmed.push(...[...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []));
     return claims.flatMap((claim) => {
       const own = result.claims.find(({ name }) => name === claim) ?? { status: "undecided" };
       const [subject, verdict] = own.status === "proved" ? [`"${NO_ERRORS}"`, result.errors] : ["it", own];
