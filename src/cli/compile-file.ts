@@ -1,8 +1,7 @@
 import { isError } from "../base/diagnostic.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
-import type { Model } from "../index.js";
-import { compileAnyFile, compileFile, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
+import { compileAnyFile, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { sanitize } from "../report/printable-text.js";
 import { useLanguage } from "../report/values.js";
@@ -16,13 +15,6 @@ export async function loadFile(path: string, options: SpecOptions, format = "tex
   const compilation = await compileAnyFile(path, { ...options, onPrint }, readSpec);
   printDiagnostics(compilation, format);
   return compilation;
-}
-
-/** Compiles the `.steps` spec in a file, and prints its diagnostics. Undefined if it has errors. */
-export function loadModel(path: string, options: SpecOptions): Model | undefined {
-  const compilation = compileFile(path, options, readSpec);
-  printDiagnostics(compilation, "text");
-  return compilation.model;
 }
 
 /** Applies `--time` to the compilation of a TLA+ model, whose assumptions can take as long as a search. */

@@ -93,14 +93,6 @@ function withFiles(
   };
 }
 
-/** Splits the text of a saved run: after the spec, it has the constants of `--const`, each as `N=3` on its own line. */
-export function splitConstants(source: string): Pick<ExplorerSpec, "text" | "constants"> {
-  const [added = ""] = /(?:\n[\p{L}_][\p{L}\p{N}_]*=.*)*$/u.exec(source) ?? [];
-  const constants = added.split("\n").slice(1);
-  const pairs = constants.map((line) => [line.slice(0, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]);
-  return { text: source.slice(0, source.length - added.length), constants: Object.fromEntries(pairs) };
-}
-
 /** A spec whose files may change. */
 export class FollowedSpec {
   readonly #path: string;

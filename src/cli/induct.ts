@@ -3,15 +3,14 @@ import { isGranted } from "../check/outcome/grant-holds.js";
 import { isStateInvariant } from "../engine/outline.js";
 import type { InductionProgress } from "../index.js";
 import type { SpecOptions } from "../node/compile-file.js";
-import { compileFile, refuseTla } from "../node/compile-file.js";
+import { refuseTla } from "../node/compile-file.js";
 import { noInductionOf, unknownClaim } from "../node/errors.js";
 import { formatJson } from "../report/formats/json.js";
 import { formatInduction } from "../report/induction.js";
 import type { TraceDisplay } from "../report/trace.js";
-import { printDiagnostics } from "./compile-file.js";
+import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { InductionLine } from "./progress.js";
-import { readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { styleFor, writeOut } from "./terminal.js";
@@ -34,8 +33,7 @@ export interface InductCommand extends SpecOptions, TraceDisplay {
 
 export async function runInduct(path: string, command: InductCommand): Promise<ExitStatus> {
   refuseTla("everystep induct", path);
-  const { model, source, diagnostics } = compileFile(path, command, readSpec);
-  printDiagnostics({ source, diagnostics }, command.format);
+  const { model, diagnostics } = await loadFile(path, command, command.format);
   if (model === undefined) return status.wrong;
   requireWholeSteps(model, "`induct`");
   if (model.claims.find(({ name }) => name === command.claim)?.linearizable) throw noInductionOf(command.claim);

@@ -1,13 +1,14 @@
 import { stateLayout } from "../index.js";
-import { refuseTla, type SpecOptions, unsupported } from "../node/compile-file.js";
+import { compileFile, refuseTla, type SpecOptions, unsupported } from "../node/compile-file.js";
 import { formatLayout } from "../report/state-layout.js";
-import { loadModel } from "./compile-file.js";
+import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export function runLayout(path: string, command: SpecOptions): ExitStatus {
   refuseTla("everystep layout", path);
-  const model = loadModel(path, command);
+  const { model, diagnostics, source } = compileFile(path, command);
+  printDiagnostics({ diagnostics, source }, "text");
   if (model === undefined) return status.wrong;
   try {
     writeOut(formatLayout(stateLayout(model), styleFor(process.stdout)));

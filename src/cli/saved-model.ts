@@ -4,7 +4,6 @@ import { createFileCompiler, type FileCompilation, type SpecOptions } from "../n
 import { runWithoutModules } from "../node/errors.js";
 import type { Run } from "../node/saved-run.js";
 import { isAllowedDeadlock } from "../report/claims.js";
-import { splitConstants } from "./explorer-spec.js";
 
 /** Like `compileSaved`, for a run of any language. */
 export async function compileAnySaved(
@@ -28,11 +27,13 @@ export function compileSaved(path: string, { result, source, files }: Run, root?
 }
 
 /** Returns the text of the spec in a saved run, and the values of `--const`. */
-export function savedSpec(source: Source): ReturnType<typeof splitConstants> {
-  if (source.others.length === 0) return splitConstants(source.text);
-  const given = source.others.filter(({ path }) => path === undefined).map((each) => each.source.text);
-  const pairs = given.map((text) => [text.slice(0, text.indexOf("=")), text.slice(text.indexOf("=") + 1)]);
-  return { text: source.text, constants: Object.fromEntries(pairs) };
+export function savedSpec({ text, others }: Source): { text: string; constants: Readonly<Record<string, string>> } {
+  // In a run with one text, the constants follow the spec, each as `N=3` on its own line.
+  const added = others.length === 0 ? (/(?:\n[\p{L}_][\p{L}\p{N}_]*=.*)*$/u.exec(text)?.[0] ?? "") : "";
+  const given = others.filter(({ path }) => path === undefined).map((each) => each.source.text);
+  const lines = [...added.split("\n").slice(1), ...given];
+  const pairs = lines.map((line) => [line.slice(0, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]);
+  return { text: text.slice(0, text.length - added.length), constants: Object.fromEntries(pairs) };
 }
 
 /** Joins the texts of a file table. A run of 0.2.0 has the values of `--const` in this form. */

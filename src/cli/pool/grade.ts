@@ -17,12 +17,12 @@ import {
   refuseUnwritable,
   writeOutput,
 } from "../../node/files.js";
-import { formatDiagnostics, formatDiagnosticsJson } from "../../report/diagnostics.js";
 import { formatDuration, formatSize, formatTimeLimit } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
 import { SYNC_FILE, SYNC_TEXT } from "../../steps/modules/sync.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
+import { printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
 import { findSubmissions, isSameInode, type Submission } from "./grade-answers.js";
@@ -98,10 +98,8 @@ function loadLab(path: string, { root, format }: GradeCommand): Lab | undefined 
   const readOnce = (file: string): string => cached(texts, file, () => readSpec(file));
   const read = createFileReader(path, root, readOnce);
   const { lab, diagnostics, source } = readLab(readSpec(path), { name: path, read });
-  if (lab !== undefined) return lab;
-  if (format === "json") writeOut(formatDiagnosticsJson(diagnostics, source));
-  else writeError(formatDiagnostics(diagnostics, source, styleFor(process.stderr)));
-  return undefined;
+  if (lab === undefined) printDiagnostics({ diagnostics, source }, format);
+  return lab;
 }
 
 function writeHandout(lab: Lab, output: string | undefined): ExitStatus {
