@@ -8,7 +8,7 @@ import type { InternalOptions, Progress } from "../options.js";
 import { withoutRemarksOn, withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import type { Profile } from "../outcome/profile.js";
-import { startClock } from "../progress.js";
+import { startClock, withTimeLimit } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { reduceModel } from "./reduce.js";
 
@@ -42,7 +42,7 @@ export async function checkPartialOrders(
   const clock = startClock(options);
   const profiles = new WeakMap<CheckResult["counts"], Profile>();
   const checkNext: Check = async (changes) => {
-    const seconds = options.seconds && Math.max(0, options.seconds - clock.elapsed());
+    const seconds = clock.secondsLeft();
     const measured: Profile[] = [];
     const onProfile = options.onProfile && ((profile: Profile) => measured.push(profile));
     const extra = changes.maxStates !== undefined && { activity: "looking for short traces in all orders of steps" };
@@ -54,8 +54,7 @@ export async function checkPartialOrders(
   const result = await firstValid(models, options, checkNext);
   const profile = profiles.get(result.counts);
   if (profile !== undefined) options.onProfile?.(profile);
-  const cut = result.cut?.kind === "time" ? { ...result.cut, seconds: options.seconds ?? 0 } : result.cut;
-  return { ...result, cut, seconds: clock.elapsed() };
+  return { ...withTimeLimit(result, options.seconds), seconds: clock.elapsed() };
 }
 
 async function firstValid(models: readonly Outline[], options: InternalOptions, check: Check): Promise<CheckResult> {

@@ -78,13 +78,7 @@ async function decideAfterSearch<S>(
   if (claims.length === 0) return NOTHING;
   let temporal: TemporalClaims<S> | undefined;
   try {
-    temporal = new TemporalClaims(
-      engine,
-      semanticsOf(early, search.symmetry?.eager ?? engine),
-      claims,
-      options,
-      search,
-    );
+    temporal = new TemporalClaims(engine, semanticsOf(engine, search, early), claims, options, search);
     const cut = await decideAll(temporal, cuttingConstraints(engine.model, search), options.stop, progress);
     if (cut === "memory") temporal.giveUp("there is not enough memory for the state graph");
     return { ...temporal.results, cut, forced: temporal.forced };
@@ -116,21 +110,15 @@ async function refuteInPart<S>(
   // The reference interpreter would have to visit all states again.
   if (claims.length === 0 || (search.isInterpreted && !search.isRecorded) || search.counters.expanded === 0)
     return NOTHING;
-  const temporal = new TemporalClaims(
-    engine,
-    semanticsOf(early, search.symmetry?.eager ?? engine),
-    claims,
-    { stop },
-    search,
-  );
+  const temporal = new TemporalClaims(engine, semanticsOf(engine, search, early), claims, { stop }, search);
   // If the disk fails, the claims stay undecided, and the stop remains the reason.
   await decideAll(temporal, [], stop, progress).catch(reasonOf);
   return temporal.refutation ?? NOTHING;
 }
 
 /** Only with the same semantics can the graph of an early refutation be continued. */
-function semanticsOf<S>(early: EarlyRefutation<S> | undefined, engine: Engine<S>): TemporalSemantics<S> {
-  return early?.semantics ?? engine.temporal();
+function semanticsOf<S>(engine: Engine<S>, search: SearchResult<S>, early?: EarlyRefutation<S>): TemporalSemantics<S> {
+  return early?.semantics ?? (search.symmetry?.eager ?? engine).temporal();
 }
 
 /** Returns what ended it early. `within`: the constraints that exclude states. */
