@@ -1,5 +1,6 @@
 import type { Datum } from "../engine/datum.js";
 import { hasForm } from "./plain-data.js";
+import { keysOf } from "./untyped-values.js";
 
 /* A sparse map lists only the keys whose value is not `none`, so its entries are not at fixed positions. */
 
@@ -13,19 +14,13 @@ export function isSparseMap(value: Datum | undefined): boolean {
  */
 export function withSameKeys(one: Datum, other: Datum): readonly [Datum, Datum] {
   if (!isSparseMap(one) && !isSparseMap(other)) return [one, other];
-  const keys = new Map(
-    [one, other].flatMap((map) => entriesOf(map).map(([key]) => [JSON.stringify(key), key] as const)),
-  );
+  const keys = new Map([one, other].flatMap((map) => keysOf(map).map((key) => [JSON.stringify(key), key] as const)));
   const fill = (map: Datum): Datum => {
     if (!hasForm(map, "function")) return map;
     const values = new Map(map.function.map(([key, value]) => [JSON.stringify(key), value]));
     return { function: [...keys].map(([text, key]) => [key, values.get(text) ?? null]) };
   };
   return [fill(one), fill(other)];
-}
-
-function entriesOf(map: Datum): readonly (readonly [key: Datum, value: Datum])[] {
-  return hasForm(map, "function") ? map.function : [];
 }
 
 /** True for `none`, and for a function that has no other value at any depth. */

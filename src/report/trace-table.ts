@@ -5,6 +5,7 @@ import { hasForm, isEqual, without } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import type { Figure } from "./titled-traces.js";
 import { type Column, type ColumnGroup, OUT_OF_SCOPE } from "./trace-columns.js";
+import { keysOf } from "./untyped-values.js";
 import { formatBrief, formatDatum, formatKey } from "./values.js";
 
 /* The rows and cells of a trace as a table. The page, Markdown and CSV share them. */
@@ -125,9 +126,8 @@ function listChanges(before: Datum, after: Datum): string[] {
   if (hasForm(before, "seq") && hasForm(after, "seq"))
     return [...signed("−", without(before.seq, after.seq)), ...signed("+", without(after.seq, before.seq))];
   if (!hasForm(before, "function") || !hasForm(after, "function")) return [];
-  const keysOf = (entries: typeof before.function): Datum[] => entries.map(([key]) => key);
   return [
-    ...without(keysOf(before.function), keysOf(after.function)).map((key) => `− [${formatKey(key)}]`),
+    ...without(keysOf(before), keysOf(after)).map((key) => `− [${formatKey(key)}]`),
     ...without(after.function, before.function).map(([key, value]) => `[${formatKey(key)}]: ${brief(value)}`),
   ];
 }

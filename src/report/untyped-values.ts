@@ -12,3 +12,7 @@ export function entriesOf(value: Datum): readonly (readonly [Datum, Datum])[] {
 export function isCompound(value: Datum): boolean {
   return ["set", "seq", "record", "function"].some((form) => hasForm(value, form));
 }
+
+export function keysOf(value: Datum): readonly Datum[] {
+  return hasForm(value, "function") ? value.function.map(([key]) => key) : [];
+}

@@ -1,8 +1,8 @@
 import type { Causality, TraceStep } from "everystep";
 import { cached } from "../../../src/base/cached.js";
 import { isOfMemory } from "../../../src/engine/memory/buffers.js";
-import { keysOf } from "../../../src/report/messages/diagram-actors.js";
 import { laneFinder } from "../../../src/report/messages/space-time-diagram.js";
+import { keysOf } from "../../../src/report/untyped-values.js";
 import { formatDatum } from "../../../src/report/values.js";
 import { PALETTE } from "../../palette.js";
 import type { Walk } from "../../types.js";

@@ -6,6 +6,7 @@ import { componentsOf, type Type } from "../../engine/types.js";
 import { hasForm } from "../plain-data.js";
 import { formatCalls, formatHiddenAccesses, formatStep } from "../step.js";
 import type { TitledTrace } from "../titled-traces.js";
+import { entriesOf } from "../untyped-values.js";
 import { type Form, type Itf, variableForm } from "./itf-forms.js";
 
 /*
@@ -172,7 +173,7 @@ function typeOfValues(data: readonly Datum[]): Type {
   const [first] = data;
   if (typeof first !== "object" || first === null) return { kind: typeof first === "boolean" ? "bool" : "int" };
   if ("variant" in first) return variantsOf(data.filter((datum) => hasForm(datum, "variant")));
-  const rows = data.map(itemsOf);
+  const rows = data.map((datum) => (hasForm(datum, "set") ? datum.set : entriesOf(datum).map(([, item]) => item)));
   if ("set" in first) return { kind: "set", of: typeOfValues(rows.flat()) };
   if ("seq" in first) return { kind: "seq", max: undefined, of: typeOfValues(rows.flat()) };
   if ("tuple" in first) return { kind: "tuple", items: first.tuple.map((_, at) => typeOfColumn(rows, at)) };
@@ -180,13 +181,6 @@ function typeOfValues(data: readonly Datum[]): Type {
     return { kind: "record", fields: first.record.map(([name], at) => ({ name, type: typeOfColumn(rows, at) })) };
   const entries = data.flatMap((datum) => (hasForm(datum, "function") ? datum.function : []));
   return { kind: "function", key: typeOfColumn(entries, 0), value: typeOfColumn(entries, 1) };
-}
-
-function itemsOf(datum: Datum): readonly Datum[] {
-  if (hasForm(datum, "record")) return datum.record.map(([, value]) => value);
-  if (hasForm(datum, "tuple")) return datum.tuple;
-  if (hasForm(datum, "set")) return datum.set;
-  return hasForm(datum, "seq") ? datum.seq : [];
 }
 
 function typeOfColumn(rows: readonly (readonly Datum[])[], at: number): Type {

@@ -6,6 +6,7 @@ import type { AlgorithmProcess, MessageEvent, Trace, TraceStep } from "../../eng
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
+import { keysOf } from "../untyped-values.js";
 import { formatArguments, formatDatum } from "../values.js";
 import { fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
 import { findParties } from "./parties.js";
@@ -217,10 +218,6 @@ function destinationOf({ channel, receiver, message }: SetEvent): string {
 function splitKey(key: Datum | undefined): readonly Datum[] {
   if (key === undefined) return [];
   return hasForm(key, "tuple") ? key.tuple : [key];
-}
-
-export function keysOf(value: Datum): readonly Datum[] {
-  return hasForm(value, "function") ? value.function.map(([key]) => key) : [];
 }
 
 function listProcesses(trace: Trace): readonly Member[] {
