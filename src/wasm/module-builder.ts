@@ -50,7 +50,7 @@ export class Module {
       readonly minimum: number;
       readonly maximum: number | undefined;
       readonly shared?: boolean;
-    } = { module: "env", name: "memory", minimum: 1, maximum: undefined },
+    } = importedMemory(),
   ) {}
 
   /** Imports a function. All imports come before the first call of `function`. */
@@ -167,4 +167,9 @@ export function writeSection<T>(
   for (const entry of entries) write(contents, entry);
   module.byte(id);
   module.sized(contents);
+}
+
+/** Returns the usual import of memory. It has an upper limit if threads share it. */
+export function importedMemory(maxPages?: number, isShared = maxPages !== undefined): Module["memory"] {
+  return { module: "env", name: "memory", minimum: 1, maximum: maxPages, shared: isShared };
 }

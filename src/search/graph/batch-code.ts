@@ -2,10 +2,10 @@ import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { CompiledStatePredicates, HostFunctions, Instances } from "../../engine/abi/abi.js";
 import { importEvaluate, type MayBeHosted } from "../../engine/abi/hosted.js";
 import type { Callee, Code, Label, Local } from "../../wasm/function-builder.js";
-import { type DefinedFunction, Module } from "../../wasm/module-builder.js";
+import { type DefinedFunction, importedMemory, Module } from "../../wasm/module-builder.js";
 import type { ValueType } from "../../wasm/opcodes.js";
 import { MAX_CACHED_RECORDS, TransitionCache } from "../caches/transition-cache.js";
-import type { Loadable } from "../runtime/instance.js";
+import { addresses, type Loadable } from "../runtime/instance.js";
 import { differ, highestOf, inLocals, inMemory, loadPacked, mixOf, storeWords } from "../visited/hash.js";
 import { LOG_WORDS } from "./sparse-actors.js";
 
@@ -96,12 +96,7 @@ export interface GraphCode extends PlannedCode {
 export function planOf(words: number, branches: number, base: number, truthAreas = TRUTH_AREAS): BlockPlan {
   const words64 = Math.ceil(words / 2);
   const state = 8 * words64;
-  let free = base;
-  const address = (bytes: number): number => {
-    const at = Math.ceil(free / 64) * 64;
-    free = at + bytes;
-    return at;
-  };
+  const address = addresses(base);
   return {
     ...{ words, words64, state, branches, truthAreas },
     next: address(8),
@@ -183,13 +178,7 @@ export function graphCode(
 
 /** Returns a module whose code passes branches to `emit`, which the caller has to write, and ignores errors. */
 export function blockModule(maxPages: number | undefined, model: MayBeHosted = {}) {
-  const module = new Module({
-    module: "env",
-    name: "memory",
-    minimum: 1,
-    maximum: maxPages,
-    shared: maxPages !== undefined,
-  });
+  const module = new Module(importedMemory(maxPages));
   const evaluate = importEvaluate(module, model);
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
   const [emit, fault] = [module.function(signature), module.function(signature)];

@@ -1,23 +1,12 @@
 import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
 import { clearMemory, Instance } from "../runtime/instance.js";
-import {
-  type BlockPlan,
-  type BlockSize,
-  BRANCH,
-  type GraphCode,
-  graphCode,
-  type PlannedCode,
-  truthAddress,
-} from "./batch-code.js";
+import { type BlockPlan, BRANCH, type GraphCode, graphCode, type PlannedCode, truthAddress } from "./batch-code.js";
 import { SparseActors } from "./sparse-actors.js";
 import { hasCrowdedHeap, writtenOnce } from "./until-drop.js";
 
 /** Returns the actor of a branch in the graph. `compiled` is its actor in compiled code. */
 export type ActorOf = (state: number, branch: number, compiled: number) => number | undefined;
-
-/** Compiles code for a block at an address. `maxPages`: the most pages of its memory if threads share it. */
-type WriteCode<C> = (size: BlockSize, base: number, maxPages: number | undefined) => C;
 
 /** The source of a block's states: rows of packed states, in whole 64-bit words, and rows of one byte. */
 export interface StateSource {
@@ -27,15 +16,6 @@ export interface StateSource {
 
 interface Readable {
   read(row: number, into: Uint8Array): void;
-}
-
-/** @throws Unsupported; RangeError if there is no memory */
-export function loadBlock<C extends PlannedCode>(
-  retained: RetainedStates,
-  write: WriteCode<C>,
-  branches: number,
-): LoadedCode<C> {
-  return retained.load((base, maxPages) => write({ words: retained.words, branches }, base, maxPages));
 }
 
 /** Retained states in the memory of compiled code, which enumerates their branches again. */
@@ -77,6 +57,10 @@ export class Block<C extends PlannedCode> extends Instance {
   /** Enumerates the branches of the first `count` states. Returns the number of states that were completed. */
   expand(count: number): number {
     return this.call("expand", count);
+  }
+
+  wordsAt(address: number, length: number): Int32Array {
+    return this.views.words.subarray(address >>> 2, (address >>> 2) + length);
   }
 
   /** Maps an index among the block's branches to its source state and its branch index there. */
@@ -180,17 +164,17 @@ export class GraphBlock extends Block<GraphCode> {
 
   /** Returns for each state the number of steps up to its last one. Valid until the next call, like the following. */
   ends(count: number): Int32Array {
-    return this.#words(this.plan.stepEnds, count);
+    return this.wordsAt(this.plan.stepEnds, count);
   }
 
   stepTargets(steps: number): Int32Array {
-    return this.#words(this.plan.stepTargets, steps);
+    return this.wordsAt(this.plan.stepTargets, steps);
   }
 
   /** Returns the actors of the first `steps` steps, or only the lowest eight bits of each. */
   actors(steps: number, isInBytes: boolean): Uint8Array | Int32Array {
     const { stepActors, stepBytes } = this.plan;
-    return isInBytes ? this.views.bytes.subarray(stepBytes, stepBytes + steps) : this.#words(stepActors, steps);
+    return isInBytes ? this.views.bytes.subarray(stepBytes, stepBytes + steps) : this.wordsAt(stepActors, steps);
   }
 
   /** Evaluates a predicate in the first `count` states. Valid until the next call. */
@@ -215,10 +199,6 @@ export class GraphBlock extends Block<GraphCode> {
   }
 
   get known(): Int32Array {
-    return this.#words(this.code.known, this.code.knownWords);
-  }
-
-  #words(address: number, length: number): Int32Array {
-    return this.views.words.subarray(address >>> 2, (address >>> 2) + length);
+    return this.wordsAt(this.code.known, this.code.knownWords);
   }
 }

@@ -1,6 +1,6 @@
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { Memory } from "../../wasm/memory.js";
-import { Module } from "../../wasm/module-builder.js";
+import { importedMemory, Module } from "../../wasm/module-builder.js";
 import { addressAfter, Instance } from "../runtime/instance.js";
 import { copyWords, hash, inMemory, sameWords } from "../visited/hash.js";
 
@@ -103,8 +103,7 @@ export interface Segment {
 
 export function instantiate(plan: IndexPlan, memory: Memory): Segment {
   const isShared = plan.isShared;
-  const maxPages = isShared ? MAX_PAGES : undefined;
-  const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: maxPages, shared: isShared });
+  const module = new Module(importedMemory(isShared ? MAX_PAGES : undefined));
   writeInsert(module.function({ parameters: ["i32", "i32"], results: [] }, "insert").code, plan, false);
   writeInsert(module.function({ parameters: ["i32", "i32"], results: [] }, "insertAtomically").code, plan, isShared);
   writeFind(module.function({ parameters: ["i32"], results: ["i32"] }, "find").code, plan);

@@ -2,7 +2,7 @@ import type { CompiledView, EmittedView } from "../../engine/abi/abi.js";
 import type { ViewChange } from "../../engine/temporal.js";
 import type { Code } from "../../wasm/function-builder.js";
 import type { RetainedStates } from "../packed/retained-states.js";
-import { Block, loadBlock } from "./batch.js";
+import { Block } from "./batch.js";
 import {
   addressOf,
   BLOCK,
@@ -180,7 +180,7 @@ export class Projection {
     }
     const changes = block.call("compare", done);
     const first = this.#processed;
-    this.#views.set(this.#words(block.code.states, done), first);
+    this.#views.set(block.wordsAt(block.code.states, done), first);
     this.#processed += done;
     this.#addStuck(first, done);
     for (let at = 0; at < changes && !this.#hasEnded; at++)
@@ -202,7 +202,7 @@ export class Projection {
 
   #addStuck(first: number, done: number): void {
     let before = 0;
-    for (const [at, end] of this.#words(this.#block.plan.ends, done).entries()) {
+    for (const [at, end] of this.#block.wordsAt(this.#block.plan.ends, done).entries()) {
       if (end === before) this.stuck.add(this.#uniqueNumber(this.#views[first + at] ?? 0));
       before = end;
     }
@@ -213,14 +213,10 @@ export class Projection {
     return view + 2 ** 32 * this.#heaps;
   }
 
-  #words(address: number, count: number): Int32Array {
-    return this.#block.views.words.subarray(address >>> 2, (address >>> 2) + count);
-  }
-
+  /** @throws Unsupported; RangeError if there is no memory */
   #createBlock(branches: number): Block<ProjectionCode> {
-    return new Block(
-      this.#retained,
-      loadBlock(this.#retained, (size, base, maxPages) => projectionCode(this.#model, size, base, maxPages), branches),
-    );
+    const size = { words: this.#retained.words, branches };
+    const loaded = this.#retained.load((base, maxPages) => projectionCode(this.#model, size, base, maxPages));
+    return new Block(this.#retained, loaded);
   }
 }

@@ -1,7 +1,7 @@
 import type { CompiledStepPredicates, EmittedPredicates } from "../../engine/abi/abi.js";
 import type { Callee, Code, Local } from "../../wasm/function-builder.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
-import { clearMemory, Instance } from "../runtime/instance.js";
+import { addresses, clearMemory, Instance } from "../runtime/instance.js";
 import { Bytes } from "../storage/paged-list.js";
 import { BLOCK, BRANCHES, blockModule, type PlannedCode } from "./batch-code.js";
 import type { GraphBuilder } from "./build-graph.js";
@@ -153,12 +153,7 @@ export function predicateTableCode(
   const { module, emit, host } = blockModule(maxPages, model);
   emit.code.i32(0);
   const state = 8 * Math.ceil(words / 2);
-  let free = base;
-  const address = (bytes: number): number => {
-    const at = Math.ceil(free / 64) * 64;
-    free = at + bytes;
-    return at;
-  };
+  const address = addresses(base);
   const plan = {
     ...{ state, steps },
     states: address(BLOCK * state),

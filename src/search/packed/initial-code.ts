@@ -1,5 +1,5 @@
 import type { CompiledModel } from "../../engine/abi/abi.js";
-import { Module } from "../../wasm/module-builder.js";
+import { importedMemory, Module } from "../../wasm/module-builder.js";
 import type { Loadable } from "../runtime/instance.js";
 import { loadPacked, storeWords } from "../visited/hash.js";
 import { HOST_SIGNATURE } from "./worker/emit.js";
@@ -25,8 +25,7 @@ export function initialCode(
   base: number,
   maxPages: number | undefined,
 ): InitialCode {
-  const shared = maxPages !== undefined;
-  const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: maxPages, shared });
+  const module = new Module(importedMemory(maxPages));
   const drain = module.import("env", "drain", { parameters: [], results: ["i32"] });
   const fault = module.import("env", "fault", HOST_SIGNATURE);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });

@@ -65,6 +65,10 @@ export class Instance {
     return found as ExportedFunction;
   }
 
+  functions<Name extends string>(...names: Name[]): Record<Name, ExportedFunction> {
+    return Object.fromEntries(names.map((name) => [name, this.function(name)])) as Record<Name, ExportedFunction>;
+  }
+
   call(name: string, ...numbers: number[]): number {
     return this.function(name)(...numbers);
   }
@@ -160,6 +164,16 @@ export interface Loadable {
 /** Rounds an address up to a cache line. */
 export function addressAfter(end: number): number {
   return Math.ceil(end / 64) * 64;
+}
+
+/** Returns a function that allocates memory from an address on. Each allocation starts at a cache line. */
+export function addresses(from: number): (bytes: number) => number {
+  let next = from;
+  return (bytes) => {
+    const address = addressAfter(next);
+    next = address + bytes;
+    return address;
+  };
 }
 
 /**

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import type { Memory } from "../../wasm/memory.js";
-import { Module } from "../../wasm/module-builder.js";
+import { importedMemory, Module } from "../../wasm/module-builder.js";
 import { Instance, MAX_PAGES } from "../runtime/instance.js";
 import { writeGrowth } from "./growth.js";
 import { writeLookUps } from "./lookup.js";
@@ -25,18 +25,8 @@ const kernels = new Map<string, Uint8Array<ArrayBuffer>>();
 
 export function instantiateKernel(words64: number, isShared: boolean, memory: Memory, keyWords64 = words64): Calls {
   const instance = new Instance(prepareKernel(words64, isShared, keyWords64), memory);
-  return {
-    probe: instance.function("probe"),
-    add: instance.function("add"),
-    mark: instance.function("mark"),
-    unmarked: instance.function("unmarked"),
-    move: instance.function("move"),
-    putAside: instance.function("putAside"),
-    take: instance.function("take"),
-    range: instance.function("range"),
-    note: instance.function("note"),
-    keepNoted: instance.function("keepNoted"),
-  };
+  const lookUps = ["probe", "add", "mark", "unmarked"] as const;
+  return instance.functions(...lookUps, "move", "putAside", "take", "range", "note", "keepNoted");
 }
 
 /** Returns the code of a kernel, which each thread writes once. */
@@ -45,7 +35,7 @@ export function prepareKernel(words64: number, isShared: boolean, keyWords64 = w
 }
 
 export function writeKernel(words64: number, isShared: boolean, keyWords64 = words64): Uint8Array<ArrayBuffer> {
-  const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: MAX_PAGES, shared: isShared });
+  const module = new Module(importedMemory(MAX_PAGES, isShared));
   writeLookUps(module, words64, keyWords64);
   writeGrowth(module, words64);
   writeDrain(module, words64, keyWords64);

@@ -242,8 +242,7 @@ export class CompiledWalker implements Walker {
     const instance = new Instance(this.code.code, this.#memory, imports);
     const evaluator: (HostEvaluator & Drawing) | undefined = instance.evaluator;
     if (evaluator !== undefined) evaluator.draws = this.draws;
-    const [initial, expand] = [instance.function("initial"), instance.function("expand")];
-    return { instance, initial, expand, checkState: instance.function("checkState") };
+    return { instance, ...instance.functions("initial", "expand", "checkState") };
   }
 }
 

@@ -1,6 +1,7 @@
 import { MAX_ASLEEP } from "../../../engine/abi/abi.js";
 import { MAX_CACHED_RECORDS } from "../../caches/transition-cache.js";
 import { barrierCell, CELLS_END } from "../../runtime/barrier.js";
+import { addresses } from "../../runtime/instance.js";
 
 /*
  * The memory in which batches are expanded and accepted. All workers of a search share it. From low to high addresses:
@@ -298,15 +299,5 @@ export function areaOf({ state, record, shardRecords: all, shards, transitions, 
     out: address(shards * room * record),
     shardRecords: room,
     base: address(0),
-  };
-}
-
-/** Returns a function that allocates memory from an address on. Each allocation starts at a cache line. */
-function addresses(from: number): (bytes: number) => number {
-  let next = from;
-  return (bytes) => {
-    const address = Math.ceil(next / 64) * 64;
-    next = address + bytes;
-    return address;
   };
 }

@@ -1,7 +1,7 @@
 import type { CompiledModel, EmittedFunctions } from "../../../engine/abi/abi.js";
 import { importEvaluate } from "../../../engine/abi/hosted.js";
 import type { Callee, Code, Label, Local } from "../../../wasm/function-builder.js";
-import { type DefinedFunction, Module } from "../../../wasm/module-builder.js";
+import { type DefinedFunction, importedMemory, Module } from "../../../wasm/module-builder.js";
 import { MaskedCache } from "../../caches/masked-cache.js";
 import { CACHE_BYTES, type Expansion, TransitionCache } from "../../caches/transition-cache.js";
 import { MAX_PAGES } from "../../runtime/instance.js";
@@ -40,9 +40,7 @@ function writeShardOf({ code }: DefinedFunction<["i32"]>, { keyWords64, shards }
  * (search-order.ts).
  */
 export function workerCode(model: CompiledModel, plan: Plan, start: number): WorkerCode {
-  const isShared = plan.workers > 1;
-  const maxPages = isShared ? MAX_PAGES : undefined;
-  const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: maxPages, shared: isShared });
+  const module = new Module(importedMemory(plan.workers > 1 ? MAX_PAGES : undefined));
   const area = areaOf(plan, start);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
   const now = model.isProfiled ? module.import("env", "now", { parameters: [], results: ["f64"] }) : undefined;
