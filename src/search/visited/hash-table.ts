@@ -1,5 +1,6 @@
+import { present } from "../../base/present.js";
 import type { Code, Local } from "../../wasm/function-builder.js";
-import { copyWords, highHashOf, inMemory, sameWords } from "./hash.js";
+import { copyWords, highHashOf, inMemory, type Load, sameWords, storeWords } from "./hash.js";
 import { cell, load, loadLocal, store } from "./memory-map.js";
 
 /*
@@ -58,27 +59,23 @@ export function slotsOf(code: Code, words64: number, keyWords64 = words64): Slot
 
 /** Returns the emitters that all slots share. `width`: 64-bit words per slot. */
 function sharedEmitters(code: Code, width: number): Pick<Slots, "toSlot" | "freeSlots" | "isFree" | "move" | "erase"> {
-  const isFree = (at: Local, offset = 0): Code => {
-    for (let word = 0; word < width; word++) {
-      code.get(at).memory("i64.load", offset + 8 * word);
-      if (word > 0) code.op("i64.or");
-    }
-    return code.op("i64.eqz");
-  };
+  const isFree = (at: Local, offset = 0): Code => areZero(code, inMemory(code, at, offset), width);
   return {
     toSlot: (bucket) => code.op("i32.ctz").elementAddress(width === 1 ? 4 : 8 * width, bucket),
     freeSlots: (bucket) =>
       width === 1 ? matchWords(code, bucket) : bitsOfSlots(code, 8 * width, (offset) => isFree(bucket, offset)),
     isFree,
     move: (to, from) => void copyWords(code, to, from, width),
-    erase(slot) {
-      for (let word = 0; word < width; word++)
-        code
-          .get(slot)
-          .i64(0)
-          .memory("i64.store", 8 * word);
-    },
+    erase: (slot) => void storeWords(code, slot, () => code.i64(0), width),
   };
+}
+
+function areZero(code: Code, loadWord: Load, words64: number): Code {
+  for (let word = 0; word < words64; word++) {
+    loadWord(word);
+    if (word > 0) code.op("i64.or");
+  }
+  return code.op("i64.eqz");
 }
 
 /** Emits a bit for each slot of a bucket: the result of `test` for the slot's offset. */
@@ -110,44 +107,25 @@ function matchWords(code: Code, bucket: Local, wanted?: Local, mask?: bigint): C
 
 function inlineSlots(code: Code, words64: number): Slots {
   const wanted = Array.from({ length: words64 }, () => code.local("i64"));
+  const loadWanted: Load = (word) => code.get(present(wanted[word]));
   const plain = sharedEmitters(code, words64);
   return {
     ...plain,
     setWanted(state) {
-      for (const [at, word] of wanted.entries())
-        code
-          .get(state)
-          .memory("i64.load", 8 * at)
-          .set(word);
+      for (const [at, word] of wanted.entries()) inMemory(code, state)(at).set(word);
     },
-    isZero() {
-      for (const [at, word] of wanted.entries()) {
-        code.get(word);
-        if (at > 0) code.op("i64.or");
-      }
-      return code.op("i64.eqz");
-    },
+    isZero: () => areZero(code, loadWanted, words64),
     matchSlots(bucket) {
       if (words64 === 1) return matchWords(code, bucket, wanted[0]);
       bitsOfSlots(code, 8 * words64, (offset) => {
         for (const [at, word] of wanted.entries()) {
-          code
-            .get(bucket)
-            .memory("i64.load", offset + 8 * at)
-            .get(word)
-            .op("i64.eq");
+          inMemory(code, bucket, offset)(at).get(word).op("i64.eq");
           if (at > 0) code.op("i32.and");
         }
       });
       return plain.freeSlots(bucket).op("i32.or");
     },
-    put(slot) {
-      for (const [at, word] of wanted.entries())
-        code
-          .get(slot)
-          .get(word)
-          .memory("i64.store", 8 * at);
-    },
+    put: (slot) => void storeWords(code, slot, loadWanted, words64),
     hashOf: (slot) => highHashOf(code, slot, words64),
     copy: plain.move,
   };

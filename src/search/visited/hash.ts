@@ -61,8 +61,8 @@ export function highestOf(code: Code, bits: number): Code {
 
 export type Load = (word: number) => Code;
 
-export function inMemory(code: Code, at: Local): Load {
-  return (word) => code.get(at).memory("i64.load", 8 * word);
+export function inMemory(code: Code, at: Local, offset = 0): Load {
+  return (word) => code.get(at).memory("i64.load", offset + 8 * word);
 }
 
 /** States of up to this many 64-bit words are kept in locals. */

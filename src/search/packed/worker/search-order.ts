@@ -107,7 +107,7 @@ function putAtPosition(code: Code, record: Local, plan: Plan): void {
 }
 
 /** Pushes the index in the batch of a record's predecessor. */
-function predecessorOf(code: Code, record: Local, plan: Plan): Code {
+export function predecessorOf(code: Code, record: Local, plan: Plan): Code {
   return code.get(record).memory("i32.load", plan.state + 4);
 }
 

@@ -9,7 +9,7 @@ import { copyWords, inMemory, mixOf, partOf } from "../../visited/hash.js";
 import { stopAtCeiling } from "./ceiling.js";
 import { branchIndexOf, HOST_SIGNATURE, sleepSetCells, writeHostFunctions } from "./emit.js";
 import { type Area, areaOf, cell, own, type Plan, STAGE_BYTES } from "./memory-map.js";
-import { eachNewRecord, writePutRecords } from "./search-order.js";
+import { eachNewRecord, predecessorOf, writePutRecords } from "./search-order.js";
 import { StandstillWatch } from "./standstills.js";
 
 /** The module of one worker: compiled code, and the functions that run it on a batch. It can be sent to a thread. */
@@ -219,12 +219,7 @@ function acceptRecord(
   code.get(at).elementAddress(plan.state, plan.newStates).set(row);
   copyWords(code, row, record, plan.words64);
   code.get(at).i32(5).op("i32.mul");
-  code
-    .get(record)
-    .memory("i32.load", plan.state + 4)
-    .i32(0)
-    .memory("i32.load", cell.first)
-    .op("i32.add");
+  predecessorOf(code, record, plan).i32(0).memory("i32.load", cell.first).op("i32.add");
   code.memory("i32.store", plan.predecessors);
   branchIndexOf(code, record, plan).set(branch);
   if (plan.hasSleepSets)
