@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import { type CheckOptions, checkClaims } from "../check/check.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
@@ -11,8 +12,7 @@ const largeModels = new WeakMap<Lab, Set<string | undefined>>();
 
 /** Checks a model of a lab with the engine that is likely to be faster. Both engines give the same result. */
 export async function checkQuickly(lab: Lab, model: Model, options: () => CheckOptions): Promise<CheckResult> {
-  const large = largeModels.get(lab) ?? new Set();
-  largeModels.set(lab, large);
+  const large = cached(largeModels, lab, () => new Set());
   const name = model.chosen?.name;
   const { engine, seconds = SMALL.seconds } = options();
   if (engine === undefined && !large.has(name)) {

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { joinArms } from "../../engine/abi/arm-sets.js";
 import { isFailure, isOfState, keyOf } from "./events.js";
 import type { FlagName, Flags } from "./expander.js";
@@ -91,10 +92,7 @@ function eventsOf(plan: SearchPlan, earlier: readonly ClusterEvent[], results: r
   const ofStates = found.filter(isOfState);
   const ofSteps = !plan.continue && ofStates.some(isFailure) ? [] : found.filter((event) => !isOfState(event));
   const first = new Map<string, ClusterEvent>();
-  for (const event of [...earlier, ...ofStates, ...ofSteps]) {
-    const key = keyOf(event.happening);
-    if (!first.has(key)) first.set(key, event);
-  }
+  for (const event of [...earlier, ...ofStates, ...ofSteps]) cached(first, keyOf(event.happening), () => event);
   return [...first.values()];
 }
 

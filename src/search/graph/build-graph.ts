@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { type CompiledStatePredicates, FAULT, type LabelDecoder } from "../../engine/abi/abi.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import type { ArchivedStates } from "../packed/archived-states.js";
@@ -217,15 +218,12 @@ export class GraphBuilder {
     const shape = { words64: Math.ceil(words / 2), keyWords64, ends, batch: BRANCHES, workers };
     const bytes = bytesOf(shape) - (known === undefined ? 0 : bytesOf(known.shape));
     if (bytes > memory.room) return undefined;
-    try {
+    return unlessThrown([RangeError], () => {
       known?.grow(shape);
       const index = known ?? new StateIndex(shape);
       memory.reserve(bytes);
       return index;
-    } catch (error) {
-      if (error instanceof RangeError) return undefined;
-      throw error;
-    }
+    });
   }
 
   *#fillIndex(index: StateIndex): TimeSliced<StateNumbering> {

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import { bufferFor } from "../storage/disk.js";
 import type { MemoryBudget } from "../storage/memory-budget.js";
@@ -249,12 +250,9 @@ export class DelayedDuplicates {
     const { disk } = this.#budget;
     if (disk === undefined || this.#runs !== undefined) return;
     const { shards } = this.#workers;
-    try {
-      this.#runs = shards.map((shard, index) => new Runs(shard, disk, `runs-${index}`));
-    } catch (error) {
-      // Without memory for a block, the search does without the disk.
-      if (!(error instanceof RangeError)) throw error;
-    }
+
+    // Without memory for a block, the search does without the disk.
+    this.#runs = unlessThrown([RangeError], () => shards.map((shard, index) => new Runs(shard, disk, `runs-${index}`)));
   }
 
   #isFull(index: number, count: number): boolean {

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { Form, StoredLayout } from "../../engine/abi/stored-layout.js";
@@ -39,15 +40,11 @@ function shapeOf(form: Form, start: number, kinds: Map<string, NodeShape>): Shap
 }
 
 function nodeShapeOf(node: NonNullable<Form["node"]>, kinds: Map<string, NodeShape>): NodeShape {
-  const known = (key: string, stride: number, element: () => Shape): NodeShape => {
-    let shape = kinds.get(key);
-    if (shape === undefined) {
+  const known = (key: string, stride: number, element: () => Shape): NodeShape =>
+    cached(kinds, key, () => {
       const inner = element();
-      shape = { kind: kinds.size, stride, element: inner };
-      kinds.set(key, shape);
-    }
-    return shape;
-  };
+      return { kind: kinds.size, stride, element: inner };
+    });
   const key = JSON.stringify(node);
   const element = (): Shape => shapeOf(node.of, 0, kinds);
   if (!node.boxed) return known(key, node.words, element);
