@@ -92,16 +92,21 @@ function partsOf(formula: Formula, formulas: Formulas): Parts | undefined {
 
 /** True if the formula is a state predicate. */
 export function isOfStates(formula: Formula, formulas: Formulas): boolean {
+  return isOfOneStep(formula, formulas, false);
+}
+
+/** True if the formula has no temporal operator. */
+export function isOfOneStep(formula: Formula, formulas: Formulas, allowsActions = true): boolean {
   const node = formulas.node(formula);
   switch (node.kind) {
     case "true":
     case "false":
       return true;
     case "literal":
-      return node.about === "state";
+      return allowsActions || node.about === "state";
     case "and":
     case "or":
-      return isOfStates(node.left, formulas) && isOfStates(node.right, formulas);
+      return isOfOneStep(node.left, formulas, allowsActions) && isOfOneStep(node.right, formulas, allowsActions);
     case "until":
     case "release":
       return false;

@@ -3,7 +3,7 @@ import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { FaultAt } from "../engine/transition-system.js";
 import type { GroupBits } from "./fairness.js";
 import { TRUE, truthsAlong } from "./lasso.js";
-import { isOfStates } from "./persistence.js";
+import { isOfOneStep, isOfStates } from "./persistence.js";
 import { type PredicateTable, STOPPING } from "./product.js";
 import type { Graph } from "./state-graph.js";
 
@@ -17,22 +17,6 @@ export function singleStepPart(formula: Formula, formulas: Formulas): Formula | 
   const node = formulas.node(formula);
   if (node.kind !== "until" || node.left !== formulas.true) return undefined;
   return isOfOneStep(node.right, formulas) ? node.right : undefined;
-}
-
-function isOfOneStep(formula: Formula, formulas: Formulas): boolean {
-  const node = formulas.node(formula);
-  switch (node.kind) {
-    case "true":
-    case "false":
-    case "literal":
-      return true;
-    case "and":
-    case "or":
-      return isOfOneStep(node.left, formulas) && isOfOneStep(node.right, formulas);
-    case "until":
-    case "release":
-      return false;
-  }
 }
 
 interface Moment {
