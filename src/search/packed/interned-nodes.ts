@@ -5,7 +5,7 @@ import type { Workers } from "./workers.js";
 
 /** Returns the interned values of a search. They must be used between batches. */
 export function nodesOf(workers: Workers): Nodes {
-  return workers.store === undefined ? new HeapNodes(workers) : storedNodes(workers.store);
+  return workers.store === undefined ? heapNodes(workers) : storedNodes(workers.store);
 }
 
 const SAMPLED_BUCKETS = 1 << 12;
@@ -34,32 +34,24 @@ function storedNodes(store: NodeStore): Nodes {
   };
 }
 
-class HeapNodes implements Nodes {
-  readonly #workers: Workers;
-
-  constructor(workers: Workers) {
-    this.#workers = workers;
-  }
-
-  /** @throws RangeError if there is no memory for the node */
-  intern(words: Uint32Array): number {
-    if (words.length === 0) return 0;
-    const { plan, worker } = this.#workers;
-    if (words.byteLength > plan.shardRecords * plan.record * plan.shards) throw new RangeError("no memory for a node");
-    worker.views.words.set(words, plan.newRecords >>> 2);
-    try {
-      return worker.instance.call("intern", plan.newRecords, words.length) >>> 0;
-    } catch (error) {
-      throw this.#workers.heapIsFull ? new RangeError("no memory for a node") : error;
-    }
-  }
-
-  words(number: number): Uint32Array {
-    return wordsAt(new Uint32Array(this.#workers.worker.instance.views.words.buffer), 4 * number, [
-      WORD_COUNT,
-      NODE_HEADER,
-    ]);
-  }
+function heapNodes(workers: Workers): Nodes {
+  return {
+    /** @throws RangeError if there is no memory for the node */
+    intern(words) {
+      if (words.length === 0) return 0;
+      const { plan, worker } = workers;
+      if (words.byteLength > plan.shardRecords * plan.record * plan.shards)
+        throw new RangeError("no memory for a node");
+      worker.views.words.set(words, plan.newRecords >>> 2);
+      try {
+        return worker.instance.call("intern", plan.newRecords, words.length) >>> 0;
+      } catch (error) {
+        throw workers.heapIsFull ? new RangeError("no memory for a node") : error;
+      }
+    },
+    words: (number) =>
+      wordsAt(new Uint32Array(workers.worker.instance.views.words.buffer), 4 * number, [WORD_COUNT, NODE_HEADER]),
+  };
 }
 
 /** The interned values of a saved search. */
