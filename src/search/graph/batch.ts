@@ -1,6 +1,7 @@
 import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
 import { clearMemory, Instance } from "../runtime/instance.js";
+import type { Rows } from "../storage/row-file.js";
 import { type BlockPlan, BRANCH, type GraphCode, graphCode, type PlannedCode, truthAddress } from "./batch-code.js";
 import { SparseActors } from "./sparse-actors.js";
 import { hasCrowdedHeap, writtenOnce } from "./until-drop.js";
@@ -10,12 +11,8 @@ export type ActorOf = (state: number, branch: number, compiled: number) => numbe
 
 /** The source of a block's states: rows of packed states, in whole 64-bit words, and rows of one byte. */
 export interface StateSource {
-  readonly states: Readable;
-  readonly excluded: Readable | undefined;
-}
-
-interface Readable {
-  read(row: number, into: Uint8Array): void;
+  readonly states: Pick<Rows, "read">;
+  readonly excluded: Pick<Rows, "read"> | undefined;
 }
 
 /** Retained states in the memory of compiled code, which enumerates their branches again. */

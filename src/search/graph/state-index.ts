@@ -1,8 +1,7 @@
 import type { Memory } from "../../wasm/memory.js";
-import { createTableMemory } from "../runtime/instance.js";
+import { createTableMemory, PAGE } from "../runtime/instance.js";
 import { bytesOf, instantiate, MAX_PAGES, plansOf, type Segment, type StateIndexShape } from "./index-code.js";
 
-const PAGE = 65536;
 const SYSTEM_PAGE = 4096;
 
 /** Maps packed states to their numbers, and back. */

@@ -1,3 +1,5 @@
+import type { Rows } from "./row-file.js";
+
 /* A sample of the states of a search. It depends only on their numbers, and grows with the logarithm of their count. */
 
 /** Returns the number that follows one in the sample: the first nine, then about six for each doubling. */
@@ -53,9 +55,4 @@ export class RowSample {
   }
 }
 
-export interface SampledRows {
-  readonly first: number;
-  readonly length: number;
-  readonly width: number;
-  read(first: number, into: Uint8Array): void;
-}
+export type SampledRows = Pick<Rows, "first" | "length" | "width" | "read">;
