@@ -89,49 +89,37 @@ export function demandsProgress(formula: Formula, formulas: Formulas): boolean {
  * it, even without any steps. False if that depends on the steps.
  */
 export function isImmediate(formula: Formula, formulas: Formulas, graph: States, truths: PredicateTable): boolean {
-  const immediate = new Immediate(formulas, graph, truths);
-  return graph.initial.every((state) => immediate.in(formula, state));
-}
-
-class Immediate {
-  readonly #formulas: Formulas;
-  readonly #graph: States;
-  readonly #truths: PredicateTable;
-  readonly #everywhere = new Map<Formula, boolean>();
-
-  constructor(formulas: Formulas, graph: States, truths: PredicateTable) {
-    this.#formulas = formulas;
-    this.#graph = graph;
-    this.#truths = truths;
-  }
+  const everywhere = new Map<Formula, boolean>();
 
   /** True if all behaviours from the state on satisfy the formula because what `until` waits for is true at once. */
-  in(formula: Formula, state: number): boolean {
-    const node: FormulaNode = this.#formulas.node(formula);
+  function isImmediateIn(part: Formula, state: number): boolean {
+    const node: FormulaNode = formulas.node(part);
     switch (node.kind) {
       case "true":
         return true;
       case "false":
         return false;
       case "literal":
-        return node.about === "state" && this.#truths.ofState(node.atom, state) !== node.isNegated;
+        return node.about === "state" && truths.ofState(node.atom, state) !== node.isNegated;
       case "and":
-        return this.in(node.left, state) && this.in(node.right, state);
+        return isImmediateIn(node.left, state) && isImmediateIn(node.right, state);
       case "or":
-        return this.in(node.left, state) || this.in(node.right, state);
+        return isImmediateIn(node.left, state) || isImmediateIn(node.right, state);
       case "until":
-        return this.in(node.right, state);
+        return isImmediateIn(node.right, state);
       case "release":
-        return this.#isEverywhere(node.right);
+        return isEverywhere(node.right);
     }
   }
 
-  #isEverywhere(formula: Formula): boolean {
-    const known = this.#everywhere.get(formula);
+  function isEverywhere(part: Formula): boolean {
+    const known = everywhere.get(part);
     if (known !== undefined) return known;
     let isTrue = true;
-    for (let state = 0; isTrue && state < this.#graph.states; state++) isTrue = this.in(formula, state);
-    this.#everywhere.set(formula, isTrue);
+    for (let state = 0; isTrue && state < graph.states; state++) isTrue = isImmediateIn(part, state);
+    everywhere.set(part, isTrue);
     return isTrue;
   }
+
+  return graph.initial.every((state) => isImmediateIn(formula, state));
 }
