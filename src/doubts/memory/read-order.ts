@@ -3,8 +3,7 @@ import type { Trace } from "../../engine/result.js";
 import { repeatedPartsOf } from "../../steps/memory/accesses.js";
 import type { Model } from "../../steps/model.js";
 import type { Expr } from "../../typed/ir/ir.js";
-import { hasPart, ownExpressions } from "../../typed/ir/visit.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { hasPart, ownExpressions, statementsIn } from "../../typed/ir/visit.js";
 
 /** Names the first two steps of a trace in which one quantifier or comprehension reads downwards. */
 export function adviseOnReadOrder({ memory }: Model, { states }: Trace): readonly string[] {

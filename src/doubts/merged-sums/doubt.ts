@@ -11,10 +11,10 @@ import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
 import type { Binding, Expr, ExprNode, Pattern, Statement, Type } from "../../typed/ir/ir.js";
-import { eachExpr, eachTemplateExpr } from "../../typed/ir/visit.js";
-import { eachSearchedPart, statementsIn } from "../../typed/program/program.js";
+import { childrenOf, eachExpr, eachTemplateExpr, statementsIn } from "../../typed/ir/visit.js";
+import { eachSearchedPart } from "../../typed/program/program.js";
 import { hasCollections, sizeOf, valuesOf } from "../../typed/values/domain.js";
-import { childrenOf, namesIn, summaryOf } from "../../typed/values/evaluation-rules.js";
+import { namesIn, summaryOf } from "../../typed/values/evaluation-rules.js";
 import type { Value } from "../../typed/values/value.js";
 
 /*

@@ -8,8 +8,7 @@ import { type Model, withDeadlockAllowed } from "../../steps/model.js";
 import { joined } from "../../steps/partial-order/conditions.js";
 import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Statement, StatementNode, StepReference } from "../../typed/ir/ir.js";
-import { blocksOf, ownExpressions, withParts } from "../../typed/ir/visit.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { blocksOf, ownExpressions, statementsIn, withParts } from "../../typed/ir/visit.js";
 import { keepsValue, unchecked } from "../shared/steps/frozen-variables.js";
 import { isOverlapping, isWithin, type Place, placeOf } from "./places.js";
 

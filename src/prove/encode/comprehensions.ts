@@ -1,8 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Binder, Binding, Expr, ExprNode } from "../../typed/ir/ir.js";
-import { eachChild, hasPart } from "../../typed/ir/visit.js";
-import { isLazy, namesBoundBy } from "../../typed/values/evaluation-rules.js";
+import { eachChild, hasPart, namesBoundBy } from "../../typed/ir/visit.js";
+import { isLazy } from "../../typed/values/evaluation-rules.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { all, and, eq, not, type Term } from "../terms/term.js";
 import { equal } from "./compare.js";

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { AccessWalk, type Facts, isChange, type StateAccess } from "../../typed/ir/analysis/accesses.js";
 import { temporariesWithin } from "../../typed/ir/analysis/scopes.js";
 import type { Block, Expr, Model, Pattern, StatementNode } from "../../typed/ir/ir.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { statementsIn } from "../../typed/ir/visit.js";
 
 /* Decides from the text of a loop how its iterations share each variable that they change. */
 

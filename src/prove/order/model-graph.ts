@@ -16,10 +16,9 @@ import type {
   Type,
 } from "../../typed/ir/ir.js";
 import { componentsOf, type ExprNode, type FieldType } from "../../typed/ir/ir.js";
-import { blocksOf, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
+import { blocksOf, childrenOf, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { initialExprOf } from "../../typed/program/program.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
-import { childrenOf } from "../../typed/values/evaluation-rules.js";
 import { Graph, type Vertex } from "./graph.js";
 
 /** The symbols of a variant and of its fields. A record is a single variant. */

@@ -3,7 +3,7 @@ import type { Model } from "../../steps/model.js";
 import { quoteOnOneLine } from "../../steps/quote.js";
 import { declarationsOf } from "../../steps/syntax/visit.js";
 import type { ExprNode } from "../../typed/ir/ir.js";
-import { namesOfBinders } from "../../typed/values/evaluation-rules.js";
+import { namesOfBinders } from "../../typed/ir/visit.js";
 import { fairSourcesOf, headOf } from "./rule/fairness.js";
 import { labelsAfter } from "./rule/labels.js";
 

@@ -2,7 +2,7 @@ import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import type { Process, Type } from "../../typed/ir/ir.js";
-import { targetsIn } from "../../typed/program/program.js";
+import { targetsIn } from "../../typed/ir/visit.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { Sort } from "./flow.js";
 import { abbreviationsOf, localName } from "./names.js";

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Expr } from "../../typed/ir/ir.js";
-import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
+import { childrenOf } from "../../typed/ir/visit.js";
+import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { orderOf } from "../order/structural-order.js";
 import { contentsOf } from "./collections.js";
 import { placesOf } from "./places.js";

@@ -1,8 +1,8 @@
 import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import type { Binding, Expr } from "../../typed/ir/ir.js";
-import { hasPart } from "../../typed/ir/visit.js";
-import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
+import { childrenOf, hasPart } from "../../typed/ir/visit.js";
+import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { sizeOfText } from "./atom.js";
 import { Sort } from "./flow.js";
 import { localName } from "./names.js";

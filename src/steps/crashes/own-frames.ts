@@ -5,10 +5,9 @@ import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { elementsIn, iterate } from "../../typed/interpreter/semantics/sets.js";
 import type { Binder, Block, Expr, Pattern, Statement } from "../../typed/ir/ir.js";
-import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { bindingsOf, blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
 import { membersOf, type Program } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
-import { bindingsOf } from "../../typed/values/evaluation-rules.js";
 import type { Value } from "../../typed/values/value.js";
 
 /**

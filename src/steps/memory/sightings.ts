@@ -1,6 +1,7 @@
 /* Prepares what the sentences of a narration need under `memory`. Nothing here changes a state or compiled code. */
+
 import type { Block, ProcessView, Sighting, Statement } from "../../typed/ir/ir.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { statementsIn } from "../../typed/ir/visit.js";
 import type { Cells } from "./cells.js";
 import type { Store } from "./store.js";
 import type { Builder } from "./terms.js";

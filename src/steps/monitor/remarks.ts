@@ -1,8 +1,7 @@
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, CallSite, Expr, Label, Process } from "../../typed/ir/ir.js";
-import { blocksOf, hasPart, ownExpressions } from "../../typed/ir/visit.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { blocksOf, hasPart, ownExpressions, statementsIn } from "../../typed/ir/visit.js";
 import { isMemberRead } from "../lower/calls/lasting-names.js";
 import { type Model, routineAt } from "../model.js";
 import type { Calls } from "./calls.js";

@@ -1,4 +1,5 @@
 /* Finds which member of which process may send to each mailbox, and receive from it. */
+
 import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
@@ -7,8 +8,8 @@ import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
 import type { Binding, Block, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
-import { blocksOf, hasPart, withChildren } from "../../typed/ir/visit.js";
-import { type Program, statementsIn } from "../../typed/program/program.js";
+import { blocksOf, hasPart, statementsIn, withChildren } from "../../typed/ir/visit.js";
+import type { Program } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
 import { hasType } from "../../typed/values/domain.js";
 import { hasFunction } from "../../typed/values/maps.js";

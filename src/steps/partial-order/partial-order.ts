@@ -7,13 +7,15 @@
  * the member moves on it, its first step can come first. If not, the path remains possible after each of its branches.
  * This second case must end: a fully expanded state has to be reachable from every state. That is the cycle proviso.
  */
+
 import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Process } from "../../typed/ir/ir.js";
-import { slotsWrittenIn, targetsIn } from "../../typed/program/program.js";
+import { targetsIn } from "../../typed/ir/visit.js";
+import { slotsWrittenIn } from "../../typed/program/program.js";
 import { magnitudeOf } from "../../typed/values/domain.js";
 import type { Value } from "../../typed/values/value.js";
 import type { Model } from "../model.js";

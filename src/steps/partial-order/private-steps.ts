@@ -1,4 +1,5 @@
 /* Finds the labels whose steps nothing else can influence or observe, except through the messages that they move. */
+
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import {
@@ -9,7 +10,7 @@ import {
   type StateAccess,
 } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process } from "../../typed/ir/ir.js";
-import { targetsIn } from "../../typed/program/program.js";
+import { targetsIn } from "../../typed/ir/visit.js";
 
 interface Use extends StateAccess {
   /** True for a local or the label of the running member. */

@@ -4,11 +4,10 @@ import { catchFault } from "../../engine/transition-system.js";
 import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
 import { Frame, newEnvironment } from "../../typed/interpreter/semantics/frame.js";
 import { type Binder, type Expr, type Label, type Model, type Type, typeName } from "../../typed/ir/ir.js";
-import { hasPart } from "../../typed/ir/visit.js";
+import { hasPart, namesOfBinders } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { fromDatum, toDatum } from "../../typed/values/datum.js";
 import { hasType } from "../../typed/values/domain.js";
-import { namesOfBinders } from "../../typed/values/evaluation-rules.js";
 
 /* What the steps of a run can name. A line that names more could never fit, and a `refused` of it would say nothing. */
 

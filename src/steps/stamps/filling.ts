@@ -6,8 +6,7 @@ import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { countWork } from "../../typed/interpreter/semantics/work.js";
 import type { Block, Channel, Process } from "../../typed/ir/ir.js";
-import { hasPart } from "../../typed/ir/visit.js";
-import { statementsIn, targetsIn } from "../../typed/program/program.js";
+import { hasPart, statementsIn, targetsIn } from "../../typed/ir/visit.js";
 import {
   asSequence,
   denseFunction,

@@ -1,8 +1,7 @@
 import { present } from "../../base/present.js";
 import type { StampObstacle } from "../../engine/language.js";
 import type { Block, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
-import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { blocksOf, eachChild, hasPart, ownExpressions, statementsIn } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 
 /* Finds what could tell a mailbox from one with fewer repeats. docs/internals/repeats.md has the argument. */

@@ -1,7 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Block, Channel, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
-import { withParts } from "../../typed/ir/visit.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { statementsIn, withParts } from "../../typed/ir/visit.js";
 import { BOOL } from "../lower/context.js";
 import type { Place } from "../memory/cells.js";
 import { type AddedVariable, Builder, blockOf } from "../memory/terms.js";

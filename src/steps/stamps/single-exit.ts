@@ -1,6 +1,5 @@
 import type { Block, Statement } from "../../typed/ir/ir.js";
-import { withParts } from "../../typed/ir/visit.js";
-import { statementsIn } from "../../typed/program/program.js";
+import { statementsIn, withParts } from "../../typed/ir/visit.js";
 import { type AddedVariable, type Builder, blockOf } from "../memory/terms.js";
 
 /*

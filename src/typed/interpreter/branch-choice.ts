@@ -1,7 +1,7 @@
 import type { Parameter } from "../../engine/calls.js";
 import type { NamedValue } from "../../engine/result.js";
 import type { Block, NamedBranch } from "../ir/ir.js";
-import { statementsIn } from "../program/program.js";
+import { statementsIn } from "../ir/visit.js";
 import type { StepEvent } from "./semantics/frame.js";
 
 /*

@@ -177,6 +177,13 @@ export function eachChild(expr: Expr, visit: (child: Expr) => void): void {
   withChildren(expr, asChange(visit));
 }
 
+/** Returns the expressions directly inside an expression, in the order of evaluation. */
+export function childrenOf(expr: Expr): readonly Expr[] {
+  const children: Expr[] = [];
+  eachChild(expr, (child) => children.push(child));
+  return children;
+}
+
 function asChange(visit: (child: Expr) => void): Change {
   return (child) => {
     visit(child);
@@ -216,6 +223,18 @@ export function eachStatement(
     if (expr !== undefined) for (const own of ownExpressions(statement)) eachExpr(own, expr);
     for (const inner of blocksOf(statement)) eachStatement(inner, visitor);
   }
+}
+
+/** Returns all statements of a block and of nested blocks, outer ones first. */
+export function statementsIn(block: Block): readonly Statement[] {
+  const statements: Statement[] = [];
+  eachStatement(block, { statement: (statement) => statements.push(statement) });
+  return statements;
+}
+
+/** Returns the label of each `goto` in a block. */
+export function targetsIn(body: Block): readonly number[] {
+  return statementsIn(body).flatMap((each) => (each.kind === "goto" ? [each.label] : []));
 }
 
 /** Returns the expressions of a statement, without those of nested blocks. */
@@ -273,4 +292,24 @@ export function subpatternsOf(pattern: Pattern): Iterable<readonly [index: numbe
     case "literal":
       return [];
   }
+}
+
+/** Returns the names that a pattern binds, in the order of the text. */
+export function bindingsOf(pattern: Pattern): readonly Binding[] {
+  const bindings: Binding[] = [];
+  eachBinding(pattern, (binding) => bindings.push(binding));
+  return bindings;
+}
+
+export function namesOfBinders(binders: readonly Binder[]): readonly Binding[] {
+  return binders.flatMap(({ patterns }) => patterns.flatMap(bindingsOf));
+}
+
+/** Returns the names that an expression binds for its parts. No name is bound twice. */
+export function namesBoundBy(expr: Expr): readonly Binding[] {
+  if (expr.kind === "let") return bindingsOf(expr.pattern);
+  if (expr.kind === "match") return expr.arms.flatMap(({ pattern }) => bindingsOf(pattern));
+  if (expr.kind === "fold") return [expr.accumulator, ...namesOfBinders([expr.binder])];
+  if ("binder" in expr) return namesOfBinders([expr.binder]);
+  return "binders" in expr ? namesOfBinders(expr.binders) : [];
 }

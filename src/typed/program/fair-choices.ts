@@ -2,7 +2,8 @@ import { cached } from "../../base/cached.js";
 import { type ArmSet, hasArm, wordsFor } from "../../engine/arms.js";
 import { withoutCrash } from "../ir/crashes.js";
 import type { Block, Fairness, Model, Statement, StepReference } from "../ir/ir.js";
-import { type Program, statementsIn } from "./program.js";
+import { statementsIn } from "../ir/visit.js";
+import type { Program } from "./program.js";
 
 /*
  * Fairness can force a branch only if a step with fairness stutters. A search records in one bit whether any has. That

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { changesOf } from "../ir/analysis/accesses.js";
-import type { Block, Expr, Initialisation, Model, Statement } from "../ir/ir.js";
-import { eachExpr, eachStatement } from "../ir/visit.js";
+import type { Block, Expr, Initialisation, Model } from "../ir/ir.js";
+import { eachExpr, eachStatement, statementsIn } from "../ir/visit.js";
 import type { Value } from "../values/value.js";
 
 /** A model with the values that depend on its constants alone. */
@@ -40,18 +40,6 @@ export interface Evaluation {
 /** Returns the members of a process; none if it has no parameter. */
 export function membersOf(process: number, { members }: Program): readonly Value[] {
   return present(members[process]).filter((member) => member !== undefined);
-}
-
-/** Returns all statements of a block and of nested blocks, outer ones first. */
-export function statementsIn(block: Block): readonly Statement[] {
-  const statements: Statement[] = [];
-  eachStatement(block, { statement: (statement) => statements.push(statement) });
-  return statements;
-}
-
-/** Returns the label of each `goto` in a block. */
-export function targetsIn(body: Block): readonly number[] {
-  return statementsIn(body).flatMap((each) => (each.kind === "goto" ? [each.label] : []));
 }
 
 /** Returns the slots of the variables and channels that a block may change. */

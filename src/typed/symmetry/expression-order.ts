@@ -1,6 +1,7 @@
 import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
 import type { Binder, Binding, Expr, ExprNode, Type } from "../ir/ir.js";
-import { childrenOf, namesIn, namesOfBinders } from "../values/evaluation-rules.js";
+import { childrenOf, namesOfBinders } from "../ir/visit.js";
+import { namesIn } from "../values/evaluation-rules.js";
 
 /*
  * Decides which expressions can show the canonical order of values. The rule reads the types of the instantiated model,

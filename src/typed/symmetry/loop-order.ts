@@ -3,7 +3,8 @@ import type { Span } from "../../base/source.js";
 import { AccessWalk, isChange, type StateAccess } from "../ir/analysis/accesses.js";
 import { temporariesWithin } from "../ir/analysis/scopes.js";
 import type { Access, Binding, Expr, Statement, StatementNode } from "../ir/ir.js";
-import { type Program, statementsIn } from "../program/program.js";
+import { statementsIn } from "../ir/visit.js";
+import type { Program } from "../program/program.js";
 import { isStatementTotal, isTotal } from "./totality.js";
 
 /*

@@ -2,10 +2,9 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
 import { type Binder, componentsOf, type Expr, type Pattern, type Statement, type Type } from "../ir/ir.js";
-import { ownExpressions, subpatternsOf } from "../ir/visit.js";
+import { childrenOf, ownExpressions, subpatternsOf } from "../ir/visit.js";
 import { membersOf, type Program } from "../program/program.js";
 import { hasType, MAX_SET_SIZE, sizeOf } from "../values/domain.js";
-import { childrenOf } from "../values/evaluation-rules.js";
 import { absoluteBoundOf, hasInexactKeys, hasOption, isWithinType } from "./value-ranges.js";
 
 /** For the number of each bound name, the structures of the sequences in which its value is a valid position. */

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Binder, Block, Expr, ExprNode, Model, Pattern } from "../ir/ir.js";
-import { bindingsOf, namesIn } from "./evaluation-rules.js";
+import { bindingsOf } from "../ir/visit.js";
+import { namesIn } from "./evaluation-rules.js";
 
 /* The rules by which both engines draw from ranges in a walk: see engine/draws.ts. */
 

@@ -3,8 +3,8 @@ import { present } from "../../base/present.js";
 import { type Component, callGraphOf } from "../ir/analysis/call-graph.js";
 import { ownLevelOf } from "../ir/analysis/levels.js";
 import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
-import type { Binder, Binding, Expr, Model, Pattern } from "../ir/ir.js";
-import { eachBinding, eachChild, eachExpr, hasPart } from "../ir/visit.js";
+import type { Binding, Expr, Model } from "../ir/ir.js";
+import { childrenOf, eachExpr, hasPart, namesBoundBy } from "../ir/visit.js";
 import { hasCollections } from "./domain.js";
 
 /*
@@ -122,26 +122,6 @@ function summaryOfComponent(definition: number, model: Model): Summary {
   });
 }
 
-/** Returns the names that an expression binds for its parts. No name is bound twice. */
-export function namesBoundBy(expr: Expr): readonly Binding[] {
-  if (expr.kind === "let") return bindingsOf(expr.pattern);
-  if (expr.kind === "match") return expr.arms.flatMap(({ pattern }) => bindingsOf(pattern));
-  if (expr.kind === "fold") return [expr.accumulator, ...namesOfBinders([expr.binder])];
-  if ("binder" in expr) return namesOfBinders([expr.binder]);
-  return "binders" in expr ? namesOfBinders(expr.binders) : [];
-}
-
-/** Returns the names that a pattern binds, in the order of the text. */
-export function bindingsOf(pattern: Pattern): readonly Binding[] {
-  const bindings: Binding[] = [];
-  eachBinding(pattern, (binding) => bindings.push(binding));
-  return bindings;
-}
-
-export function namesOfBinders(binders: readonly Binder[]): readonly Binding[] {
-  return binders.flatMap(({ patterns }) => patterns.flatMap(bindingsOf));
-}
-
 /** Returns the names that occur in an expression, without those in definitions. */
 export function namesIn(expr: Expr): readonly Binding[] {
   const names = new Set<Binding>();
@@ -158,11 +138,4 @@ export function freeNamesIn(expr: Expr): readonly Binding[] {
     for (const { number } of namesBoundBy(part)) inner.add(number);
   });
   return namesIn(expr).filter(({ number }) => !inner.has(number));
-}
-
-/** Returns the expressions directly inside an expression, in the order of evaluation. */
-export function childrenOf(expr: Expr): readonly Expr[] {
-  const children: Expr[] = [];
-  eachChild(expr, (child) => children.push(child));
-  return children;
 }

@@ -2,9 +2,8 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { callGraphOf } from "../ir/analysis/call-graph.js";
 import { componentsOf, type Expr, type ExprNode, mapComponents, type Type } from "../ir/ir.js";
-import { eachChild } from "../ir/visit.js";
+import { childrenOf, eachChild } from "../ir/visit.js";
 import { isEmptyType, isSameType, join, range, widen, withBounds } from "./bounded-types.js";
-import { childrenOf } from "./evaluation-rules.js";
 import type { Typing, TypingContext } from "./infer-bounds.js";
 
 /*

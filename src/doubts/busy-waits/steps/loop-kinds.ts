@@ -8,8 +8,8 @@ import {
   type StateAccess,
 } from "../../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { blocksOf, hasPart, ownExpressions } from "../../../typed/ir/visit.js";
-import { membersOf, statementsIn } from "../../../typed/program/program.js";
+import { blocksOf, hasPart, ownExpressions, statementsIn } from "../../../typed/ir/visit.js";
+import { membersOf } from "../../../typed/program/program.js";
 import { same, type Value } from "../../../typed/values/value.js";
 import { overlap, placeOf, sliceOf } from "./statistics.js";
 

@@ -1,8 +1,7 @@
 import type { Builder } from "../../../steps/memory/terms.js";
 import { AccessWalk } from "../../../typed/ir/analysis/accesses.js";
 import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { blocksOf, eachBinding, hasPart, ownExpressions } from "../../../typed/ir/visit.js";
-import { statementsIn } from "../../../typed/program/program.js";
+import { blocksOf, eachBinding, hasPart, ownExpressions, statementsIn } from "../../../typed/ir/visit.js";
 
 /*
  * A *statistic* is a global number that steers no step, such as a count of tries. Only claims, assertions and the

@@ -3,9 +3,9 @@ import { resultOrFault } from "../../../engine/transition-system.js";
 import { holds } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../../typed/interpreter/semantics/frame.js";
 import type { Binder, Definition, Expr, Model, Pattern } from "../../../typed/ir/ir.js";
-import { hasPart } from "../../../typed/ir/visit.js";
+import { childrenOf, hasPart, namesOfBinders } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
-import { childrenOf, namesIn, namesOfBinders, summaryOf } from "../../../typed/values/evaluation-rules.js";
+import { namesIn, summaryOf } from "../../../typed/values/evaluation-rules.js";
 import type { StateSample } from "../../shared/state-sample.js";
 
 /** What surrounds a part of a claim, the outermost first. */

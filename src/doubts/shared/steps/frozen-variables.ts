@@ -2,7 +2,8 @@ import { present } from "../../../base/present.js";
 import { shapeOf } from "../../../typed/interpreter/temporal/property-atoms.js";
 import { AccessWalk, changesOf } from "../../../typed/ir/analysis/accesses.js";
 import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { slotsWrittenIn, statementsIn } from "../../../typed/program/program.js";
+import { statementsIn } from "../../../typed/ir/visit.js";
+import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { freeNamesIn, summaryOf } from "../../../typed/values/evaluation-rules.js";
 
 /** See `ClaimTexts.frozenReads`. */

@@ -11,10 +11,10 @@ import { Frame, type State } from "../../../typed/interpreter/semantics/frame.js
 import { Interpreter } from "../../../typed/interpreter/semantics/interpreter.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
 import type { Binder, Block, Expr, Pattern, Statement, StatementNode, Type } from "../../../typed/ir/ir.js";
-import { blocksOf, hasPart } from "../../../typed/ir/visit.js";
+import { blocksOf, childrenOf, hasPart } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
 import { toDatum } from "../../../typed/values/datum.js";
-import { childrenOf, isLoop } from "../../../typed/values/evaluation-rules.js";
+import { isLoop } from "../../../typed/values/evaluation-rules.js";
 import {
   ALWAYS,
   type Atom,

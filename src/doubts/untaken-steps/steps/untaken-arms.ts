@@ -11,9 +11,9 @@ import { Frame } from "../../../typed/interpreter/semantics/frame.js";
 import { elementsIn, iterate } from "../../../typed/interpreter/semantics/sets.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
 import type { Action, Block, Expr, Pattern, Process, Statement, WrittenArm } from "../../../typed/ir/ir.js";
-import { blocksOf, hasPart } from "../../../typed/ir/visit.js";
+import { bindingsOf, blocksOf, childrenOf, hasPart } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
-import { bindingsOf, childrenOf, isLoop } from "../../../typed/values/evaluation-rules.js";
+import { isLoop } from "../../../typed/values/evaluation-rules.js";
 import type { Value } from "../../../typed/values/value.js";
 import { SwitchedOff } from "./switched-off.js";
 

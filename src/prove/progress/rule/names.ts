@@ -1,5 +1,5 @@
 import type { Binding, Expr, Type } from "../../../typed/ir/ir.js";
-import { namesBoundBy } from "../../../typed/values/evaluation-rules.js";
+import { namesBoundBy } from "../../../typed/ir/visit.js";
 
 /** Members without expressions or bindings. */
 const FOREIGN = ["span", "type", "of"];

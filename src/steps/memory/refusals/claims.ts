@@ -1,11 +1,11 @@
 /* Refuses the claims and the fairness that are about whole steps. */
+
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Claim, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { hasPart } from "../../../typed/ir/visit.js";
-import { statementsIn } from "../../../typed/program/program.js";
+import { hasPart, statementsIn } from "../../../typed/ir/visit.js";
 import {
   fairnessOfSplitStep,
   linearizableWhenSafe,

@@ -2,8 +2,7 @@ import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { StampObstacle } from "../../../engine/language.js";
 import type { Claim, Expr } from "../../../typed/ir/ir.js";
-import { hasPart, ownExpressions } from "../../../typed/ir/visit.js";
-import { statementsIn } from "../../../typed/program/program.js";
+import { hasPart, ownExpressions, statementsIn } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
 import { isEmpty, unchecked } from "../mailbox-uses.js";
 

@@ -4,7 +4,7 @@ import { present } from "../../../base/present.js";
 import type { StampRefusal, StampVariant } from "../../../engine/language.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
 import type { Block } from "../../../typed/ir/ir.js";
-import { statementsIn } from "../../../typed/program/program.js";
+import { statementsIn } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
 import { findFillingChannels } from "../filling.js";
 import { withSizeLimit } from "../size-limit.js";

@@ -1,9 +1,10 @@
 import { present } from "../../../base/present.js";
 import type { Label, Local } from "../../../wasm/function-builder.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
+import { childrenOf } from "../../ir/visit.js";
 import { BOOL, isEmptyType, unwrapped, withBounds } from "../../values/bounded-types.js";
 import { isSparse } from "../../values/domain.js";
-import { childrenOf, isEvaluatedOnce } from "../../values/evaluation-rules.js";
+import { isEvaluatedOnce } from "../../values/evaluation-rules.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { pushConstant } from "../values/constants.js";

@@ -2,10 +2,11 @@
  * Sets the bits of the arms that are taken (engine/arms.ts). A guard may still block a branch that has entered an arm,
  * so the bits wait in locals until it ends. Each is bound like a name, so that join points and loops pass it on.
  */
+
 import { masksOf } from "../../../engine/arms.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Block, Forking } from "../../ir/ir.js";
-import { statementsIn } from "../../program/program.js";
+import { statementsIn } from "../../ir/visit.js";
 import type { FunctionContext } from "../context/function-context.js";
 
 /** The name of the first word. It is above all binding numbers. */

@@ -3,10 +3,10 @@ import type { Induction, InductionCell, InductionCounterexample, InductionOption
 import { type Fault, resultOrFault, type Truth } from "../../../engine/transition-system.js";
 import { blankIn, predicateOfFact, scopeFactsOf } from "../../ir/analysis/scopes.js";
 import type { Binding, Expr, Model } from "../../ir/ir.js";
+import { namesOfBinders } from "../../ir/visit.js";
 import type { ExprChoices, ExprPart } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
 import { functionFrom, MAX_SET_SIZE } from "../../values/domain.js";
-import { namesOfBinders } from "../../values/evaluation-rules.js";
 import { withValueAt } from "../../values/maps.js";
 import type { Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/binders.js";

@@ -3,7 +3,7 @@ import { limits } from "../../../base/limits.js";
 import { present } from "../../../base/present.js";
 import type { Call } from "../../ir/analysis/call-graph.js";
 import type { Definition, Expr, Model } from "../../ir/ir.js";
-import { childrenOf } from "../../values/evaluation-rules.js";
+import { childrenOf } from "../../ir/visit.js";
 import type { Value } from "../../values/value.js";
 import { tooDeep } from "./errors.js";
 import { evaluate } from "./expressions.js";

@@ -1,7 +1,8 @@
 import type { Formula } from "../../../engine/ltl.js";
 import type { Case, Clause } from "../../../engine/temporal.js";
 import type { Binder, Expr, ExprNode } from "../../ir/ir.js";
-import { namesIn, namesOfBinders } from "../../values/evaluation-rules.js";
+import { namesOfBinders } from "../../ir/visit.js";
+import { namesIn } from "../../values/evaluation-rules.js";
 import type { Value } from "../../values/value.js";
 import type { Frame } from "../semantics/frame.js";
 

@@ -13,9 +13,10 @@ import {
 } from "../../../engine/temporal.js";
 import { catchFault, EvaluationFault } from "../../../engine/transition-system.js";
 import type { Binder, Expr, ExprNode, Pattern } from "../../ir/ir.js";
+import { namesOfBinders } from "../../ir/visit.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
-import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
+import { freeNamesIn } from "../../values/evaluation-rules.js";
 import type { Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
 import { evaluate } from "../semantics/expressions.js";
