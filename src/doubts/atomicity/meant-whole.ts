@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { statementsOf } from "../../steps/findings/ending.js";
 import { type Cells, type Place, placeOf } from "../../steps/memory/cells.js";
 import type { Block, Expr, Statement, Type } from "../../typed/ir/ir.js";
-import { blocksOf, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { allParts, blocksOf, ownExpressions } from "../../typed/ir/visit.js";
 
 /** True if the text suggests that a step stands for an atomic operation, and not for lines of a program. */
 export function isMeantWhole(body: Block, cells: Cells): boolean {
@@ -25,13 +25,8 @@ function isMadeOfWords(type: Type): boolean {
 
 /** Returns the shared places of a statement, without those of nested blocks. */
 function accessedBy(statement: Statement, { model, shared }: Cells): Place[] {
-  const places: Place[] = statement.kind === "assign" ? [statement] : [];
-  for (const expr of ownExpressions(statement))
-    hasPart(expr, model.definitions, (part) => {
-      const place = placeOf(part);
-      if (place !== undefined) places.push(place);
-      return false;
-    });
+  const parts = ownExpressions(statement).flatMap((expr) => allParts(expr, model.definitions));
+  const places = [...(statement.kind === "assign" ? [statement] : []), ...parts.flatMap((part) => placeOf(part) ?? [])];
   return places.filter(({ slot }) => shared.has(slot));
 }
 

@@ -17,7 +17,7 @@ import { modelsOf } from "../../steps/syntax/inheritance.js";
 import { labelListsOf } from "../../steps/syntax/memory.js";
 import { isClaim } from "../../steps/syntax/visit.js";
 import type { Block, Claim, Expr } from "../../typed/ir/ir.js";
-import { hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { allParts, hasPart, ownExpressions } from "../../typed/ir/visit.js";
 import { parseWith } from "../shared/steps/joined-steps.js";
 import { isMeantWhole } from "./meant-whole.js";
 
@@ -197,13 +197,8 @@ function withSize(model: Model): SizedModel {
 }
 
 function sizeOf(step: Block, model: Model): number {
-  let size = 0;
-  for (const expr of statementsOf(step).flatMap((each) => ownExpressions(each)))
-    hasPart(expr, model.definitions, () => {
-      size++;
-      return false;
-    });
-  return size;
+  const exprs = statementsOf(step).flatMap(ownExpressions);
+  return exprs.reduce((size, expr) => size + allParts(expr, model.definitions).length, 0);
 }
 
 function newModelName({ tree }: Model): string {

@@ -5,8 +5,8 @@ import type { Outline } from "../../engine/outline.js";
 import { asWritten, type Model } from "../../steps/model.js";
 import { toOneLine } from "../../steps/quote.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import type { Action, Block, Expr, Process } from "../../typed/ir/ir.js";
-import { blocksOf } from "../../typed/ir/visit.js";
+import type { Action, Expr, Process } from "../../typed/ir/ir.js";
+import { targetsIn } from "../../typed/ir/visit.js";
 
 /* A *false end* is a state without an enabled step in which all processes are done, but `done when` is false. */
 
@@ -51,9 +51,7 @@ function isTrueAtEnd(expr: Expr, model: Model): boolean {
 }
 
 function mayEnd({ labels }: Process): boolean {
-  const hasExit = (block: Block): boolean =>
-    block.some((each) => (each.kind === "goto" ? each.label === labels.length - 1 : blocksOf(each).some(hasExit)));
-  return labels.some(({ body }) => hasExit(body));
+  return labels.some(({ body }) => targetsIn(body).includes(labels.length - 1));
 }
 
 function claimOf(name: string, condition: string, model: Model): string {

@@ -1,10 +1,11 @@
 /* Finds the steps that send several messages, although their sender can crash. */
+
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { hasCrashes, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Binder, Block, Expr, Model, Statement } from "../../typed/ir/ir.js";
-import { hasPart, ownExpressions } from "../../typed/ir/visit.js";
-import { hasSend, hasStatement, type KnownValues } from "./known-values.js";
+import { hasPart, hasStatement, ownExpressions } from "../../typed/ir/visit.js";
+import { hasSend, type KnownValues } from "./known-values.js";
 
 /** Without `on crash`, only the name of an action, a branch or a variable shows that a spec has crashes. */
 const CRASH = /crash|^(alive|dead|die|kill)$/i;

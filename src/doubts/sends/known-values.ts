@@ -1,11 +1,12 @@
 /* Evaluates the parts of a step that depend on no state. A name whose value is unknown stays unbound. */
+
 import { catchFault } from "../../engine/transition-system.js";
 import { forEachChoice, matches } from "../../typed/interpreter/semantics/binders.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, UnboundName } from "../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { Binder, Block, Expr, Initialisation, Label, Process, Statement } from "../../typed/ir/ir.js";
-import { blocksOf, eachStatement, hasPart, withChildren } from "../../typed/ir/visit.js";
+import { blocksOf, eachStatement, hasPart, hasStatement, withChildren } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import type { Value } from "../../typed/values/value.js";
 
@@ -127,10 +128,6 @@ export class KnownValues {
       throw error;
     }
   }
-}
-
-export function hasStatement(block: Block, isSought: IsSought): boolean {
-  return block.some((each) => isSought(each) || blocksOf(each).some((inner) => hasStatement(inner, isSought)));
 }
 
 export function hasSend(block: Block): boolean {

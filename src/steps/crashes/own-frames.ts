@@ -5,7 +5,7 @@ import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { elementsIn, iterate } from "../../typed/interpreter/semantics/sets.js";
 import type { Binder, Block, Expr, Pattern, Statement } from "../../typed/ir/ir.js";
-import { bindingsOf, blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { bindingsOf, blocksOf, childrenOf, hasPart, ownExpressions } from "../../typed/ir/visit.js";
 import { membersOf, type Program } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
 import type { Value } from "../../typed/values/value.js";
@@ -139,9 +139,7 @@ class OwnReads {
           (!this.#isTrue(expr.condition) && this.#mayBeIn(expr.else))
         );
     }
-    const children: Expr[] = [];
-    eachChild(expr, (child) => children.push(child));
-    return children.some((child) => this.#mayBeIn(child));
+    return childrenOf(expr).some((child) => this.#mayBeIn(child));
   }
 
   #mayBeInScope(patterns: readonly Pattern[], bound: readonly Expr[], body: Expr): boolean {

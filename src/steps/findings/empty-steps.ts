@@ -1,6 +1,6 @@
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Label } from "../../typed/ir/ir.js";
-import { eachStatement } from "../../typed/ir/visit.js";
+import { targetsIn } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 import { isEndless } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
@@ -38,7 +38,5 @@ function startsWithEmptyStep({ body }: ast.ProcessDeclaration): boolean {
 
 /** Without `start`, such a step could stutter, and fairness would force another branch. */
 function mayRestart({ body }: Label): boolean {
-  const targets: number[] = [];
-  eachStatement(withoutCrash(body), { statement: (each) => each.kind === "goto" && targets.push(each.label) });
-  return targets.includes(0);
+  return targetsIn(withoutCrash(body)).includes(0);
 }

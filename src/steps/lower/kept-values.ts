@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import { isInside, type Span } from "../../base/source.js";
 import { type Level, ownLevelOf } from "../../typed/ir/analysis/levels.js";
 import type { Expr, ExprNode, Model, Pattern } from "../../typed/ir/ir.js";
-import { eachBinding, eachChild, eachExpr, hasPart } from "../../typed/ir/visit.js";
+import { allParts, childrenOf, eachBinding, eachChild, hasPart } from "../../typed/ir/visit.js";
 import { idleOnConstant, idleOnName, stepValueKept } from "../errors/warnings.js";
 import type { Naming } from "./patterns.js";
 
@@ -117,14 +117,14 @@ class KeptValues {
   }
 
   #isRepeated(value: Expr, within: Expr): boolean {
-    return partsOf(within).some((part) => this.#textOf(part) === this.#textOf(value));
+    return allParts(within, []).some((part) => this.#textOf(part) === this.#textOf(value));
   }
 
   #warnOfPrime(prime: Expr, origins: Origins): void {
     const uses = usesIn(prime, origins);
     for (const use of uses) this.#warnOfName(use, prime);
     if (uses.length > 0) return;
-    const argument = partsOf(prime).find(({ span }) => !isInside(span, prime.span));
+    const argument = allParts(prime, []).find(({ span }) => !isInside(span, prime.span));
     if (argument === undefined || !this.#hasUsefulSibling(prime))
       this.#add(idleOnConstant((argument ?? prime).span, prime.span));
   }
@@ -173,25 +173,18 @@ class KeptValues {
   }
 }
 
-function partsOf(expr: Expr): readonly Expr[] {
-  const parts: Expr[] = [];
-  eachExpr(expr, (part) => parts.push(part));
-  return parts;
-}
-
 const COMBINING: readonly Expr["kind"][] = ["prime", "arithmetic", "tuple", "record", "field", "union"];
 
 /** Returns what a value is made of. Keys, arguments and the sides of comparisons are often kept on purpose. */
 function termsOf(expr: Expr): readonly Expr[] {
-  const children: Expr[] = [];
-  eachChild(expr, (child) => children.push(child));
+  const children = childrenOf(expr);
   if (expr.kind === "apply" || expr.kind === "element") return termsOf(present(children[0]));
   const isMeasure = expr.kind === "builtin" && children.length === 1;
   return isMeasure || COMBINING.includes(expr.kind) ? children.flatMap(termsOf) : [expr];
 }
 
 function usesIn(expr: Expr, origins: Origins): readonly Use[] {
-  return partsOf(expr).flatMap((name) => {
+  return allParts(expr, []).flatMap((name) => {
     if (name.kind !== "binding") return [];
     const origin = origins.get(name.binding.number);
     return origin ? [{ name, origin }] : [];

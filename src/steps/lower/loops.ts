@@ -1,5 +1,5 @@
 import type * as ir from "../../typed/ir/ir.js";
-import { eachStatement, hasPart } from "../../typed/ir/visit.js";
+import { hasPart, statementsIn } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { type Context, readBinding } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase } from "./expressions.js";
@@ -118,10 +118,7 @@ export function lowerFor(loop: ast.StatementNode<"for">, lowerBody: () => ir.Blo
 function isChangedBy(block: ir.Block, expr: ir.Expr, { channelOf, slotOf }: Context): boolean {
   if (expr.kind !== "variable") return false;
   const channel = [...channelOf].find(([declaration]) => slotOf.get(declaration) === expr.slot)?.[1];
-  let isChanged = false;
-  const statement = (each: ir.Statement): void => {
-    isChanged ||= "slot" in each ? each.slot === expr.slot : "channel" in each && each.channel === channel;
-  };
-  eachStatement(block, { statement });
-  return isChanged;
+  return statementsIn(block).some((each) =>
+    "slot" in each ? each.slot === expr.slot : "channel" in each && each.channel === channel,
+  );
 }

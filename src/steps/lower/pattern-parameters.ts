@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
-import { eachBinding, subpatternsOf } from "../../typed/ir/visit.js";
+import { bindingsOf, subpatternsOf } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { type Context, readBinding } from "./context.js";
 import { lowerPattern, type Naming, withNaming } from "./patterns.js";
@@ -39,8 +39,7 @@ export function splitArguments(definition: ir.Definition, values: readonly ir.Ex
 }
 
 function split(pattern: ir.Pattern, value: ir.Expr): readonly Naming[] {
-  const names: ir.Binding[] = [];
-  eachBinding(pattern, (name) => names.push(name));
+  const names = bindingsOf(pattern);
   if (pattern.kind === "binding" || names.length === 0) return [{ pattern, value }];
   const parts = writtenParts(value, pattern);
   if (parts !== undefined) {

@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
 import { componentsOf } from "../../engine/types.js";
 import { crashIn } from "../../typed/ir/crashes.js";
-import type { Access, Block, Expr, Model, Statement, Type } from "../../typed/ir/ir.js";
+import type { Access, Block, Expr, Model, Type } from "../../typed/ir/ir.js";
 import { sizeOf } from "../../typed/ir/sizes.js";
-import { eachStatement, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { hasPart, ownExpressions, statementsIn, withAccess } from "../../typed/ir/visit.js";
 import { findObserved, readsOf } from "../reduce/live-locals.js";
 
 /** A function with more keys is one cell. */
@@ -29,6 +29,11 @@ export function placeOf(expr: Expr): Place | undefined {
 
 export function keysOf({ path }: Place): readonly Expr[] {
   return path.flatMap((access) => (access.kind === "field" ? [] : access.kind === "key" ? access.key : access.index));
+}
+
+/** Replaces the keys and positions of a place, from left to right. */
+export function withKeys({ slot, path }: Place, change: (key: Expr) => Expr): Place {
+  return { slot, path: path.map((access) => withAccess(access, change)) };
 }
 
 /** True if each entry or field of such a value is accessed on its own. */
@@ -57,15 +62,13 @@ export class Cells {
   }
 
   #noteWrites(body: Block, process: number | undefined): void {
-    eachStatement(body, {
-      statement: (write) => {
-        if (write.kind !== "assign") return;
-        if (write.implicit === undefined) this.#assignedInText.add(write.slot);
-        const isOnly = !this.#writers.has(write.slot) || this.#writers.get(write.slot) === process;
-        const isSingle = isOnly && process !== undefined && this.isOfSelf(write, process);
-        this.#writers.set(write.slot, isSingle ? process : undefined);
-      },
-    });
+    for (const write of statementsIn(body)) {
+      if (write.kind !== "assign") continue;
+      if (write.implicit === undefined) this.#assignedInText.add(write.slot);
+      const isOnly = !this.#writers.has(write.slot) || this.#writers.get(write.slot) === process;
+      const isSingle = isOnly && process !== undefined && this.isOfSelf(write, process);
+      this.#writers.set(write.slot, isSingle ? process : undefined);
+    }
   }
 
   /** Returns the only process that assigns a variable, if each of its members assigns only its own entry. */
@@ -130,10 +133,8 @@ export class Cells {
   #isObserved(slot: number): boolean {
     if (this.#observed === undefined) {
       const { model } = this;
-      const atCrashes: Expr[] = [];
-      const statement = (each: Statement) => atCrashes.push(...ownExpressions(each));
-      for (const { body } of model.processes.flatMap(({ labels }) => labels))
-        eachStatement(crashIn(body), { statement });
+      const crashes = model.processes.flatMap(({ labels }) => labels).flatMap(({ body }) => crashIn(body));
+      const atCrashes = statementsIn(crashes).flatMap(ownExpressions);
       this.#observed = new Set([...findObserved(model, [...model.claims.keys()]), ...readsOf(atCrashes, model)]);
     }
     return this.#observed.has(slot);

@@ -4,7 +4,7 @@ import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, Model } from "../../typed/ir/ir.js";
-import { eachStatement, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { allParts, ownExpressions, statementsIn } from "../../typed/ir/visit.js";
 import { stepNotAtomic } from "../errors/warnings.js";
 import { findSplitSteps } from "./accesses.js";
 import { Cells } from "./cells.js";
@@ -28,16 +28,11 @@ function firstUsesIn(body: Block, cells: Cells): ReadonlyMap<string, Span> {
   const add = (slot: number, span: Span): void => {
     if (cells.isCell(slot)) cached(uses, present(variables[slot]).name, () => span);
   };
-  eachStatement(body, {
-    statement: (statement) => {
-      for (const expr of ownExpressions(statement))
-        hasPart(expr, definitions, (part) => {
-          if (part.kind === "variable") add(part.slot, part.span);
-          return false;
-        });
-      if (statement.kind === "assign") add(statement.slot, statement.span);
-      if ("channel" in statement) add(present(channels[statement.channel]).slot, statement.span);
-    },
-  });
+  for (const statement of statementsIn(body)) {
+    for (const expr of ownExpressions(statement))
+      for (const part of allParts(expr, definitions)) if (part.kind === "variable") add(part.slot, part.span);
+    if (statement.kind === "assign") add(statement.slot, statement.span);
+    if ("channel" in statement) add(present(channels[statement.channel]).slot, statement.span);
+  }
   return uses;
 }

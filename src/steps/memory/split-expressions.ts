@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
-import type { Access, Block, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
-import { eachChild, hasPart, withChildren } from "../../typed/ir/visit.js";
+import type { Block, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
+import { childrenOf, hasPart, withChildren } from "../../typed/ir/visit.js";
 import { readsOf } from "../reduce/live-locals.js";
 import { type Accesses, repeatedPartsOf } from "./accesses.js";
-import { type Cells, keysOf, type Place, placeOf } from "./cells.js";
+import { type Cells, keysOf, type Place, placeOf, withKeys } from "./cells.js";
 import type { Replay } from "./replay.js";
 import { addSighting, asLost } from "./sightings.js";
 import { type Reader, splitLoop } from "./split-loops.js";
@@ -33,11 +33,8 @@ export class ExpressionSplitter implements Reader {
   isStable(expr: Expr): boolean {
     const place = placeOf(expr);
     if (place !== undefined) return this.#isStablePlace(place) && keysOf(place).every((key) => this.isStable(key));
-    let isStable = expr.kind === "call" ? !this.#readsState(expr) : expr.kind !== "at" && expr.kind !== "enabled";
-    eachChild(expr, (child) => {
-      isStable &&= this.isStable(child);
-    });
-    return isStable;
+    const isStable = expr.kind === "call" ? !this.#readsState(expr) : expr.kind !== "at" && expr.kind !== "enabled";
+    return isStable && childrenOf(expr).every((child) => this.isStable(child));
   }
 
   #isStablePlace(place: Place): boolean {
@@ -82,13 +79,9 @@ export class ExpressionSplitter implements Reader {
   }
 
   /** Evaluates the keys of a place, from left to right. */
-  located({ slot, path }: Place, out: Statement[]): Place {
+  located(place: Place, out: Statement[]): Place {
     const fix = (key: Expr): Expr => (key.kind === "binding" ? key : this.t.bind(this.value(key, out), out));
-    const locate = (access: Access): Access => {
-      if (access.kind === "field") return access;
-      return access.kind === "key" ? { ...access, key: fix(access.key) } : { ...access, index: fix(access.index) };
-    };
-    return { slot, path: path.map(locate) };
+    return withKeys(place, fix);
   }
 
   #split(expr: Expr, out: Statement[]): Expr {

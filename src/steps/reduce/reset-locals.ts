@@ -4,7 +4,7 @@ import type { Span } from "../../base/source.js";
 import { shownName } from "../../engine/scopes.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Access, Block, Expr, Process, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
-import { blocksOf, eachStatement, withParts } from "../../typed/ir/visit.js";
+import { blocksOf, eachStatement, hasStatement, targetsIn, withParts } from "../../typed/ir/visit.js";
 import { structureOf } from "../../typed/symmetry/totality.js";
 import type { Model } from "../model.js";
 import { assignsWhole, findLive, findObserved, readsOf, repeatWhileGrowing, type Slots } from "./live-locals.js";
@@ -22,7 +22,7 @@ export function resetDeadLocals(model: Model, selected: readonly number[]): Mode
   const isAboutStates = selected.every((at) => ["invariant", "reachable"].includes(present(model.claims[at]).kind));
   // Such claims cannot see stuttering. Specs with only ordered loops keep the counts that models and checkpoints store.
   const mayIgnoreStuttering =
-    isAboutStates && model.processes.some(({ labels }) => labels.some(({ body }) => contains(body, isLoopChoice)));
+    isAboutStates && model.processes.some(({ labels }) => labels.some(({ body }) => hasStatement(body, isLoopChoice)));
   const isStutteringSeen = (step: Block, label: number): boolean => !mayIgnoreStuttering || maySpin(step, label);
   const rewriters = model.processes.map(
     (process) => new ProcessRewriter(process, model, observed, findLive(process, model, isStutteringSeen)),
@@ -36,16 +36,11 @@ export function resetDeadLocals(model: Model, selected: readonly number[]): Mode
 
 /** True if a step may need the finding that it changes nothing. One that enters a loop changes the state. */
 function maySpin(step: Block, label: number): boolean {
-  const stays = (each: Statement): boolean => each.kind === "goto" && each.label === label;
-  return contains(withoutCrash(step), stays) && !contains(step, isLoopChoice);
+  return targetsIn(withoutCrash(step)).includes(label) && !hasStatement(step, isLoopChoice);
 }
 
 function isLoopChoice(statement: Statement): boolean {
   return statement.kind === "pick" && statement.isOfLoop === true;
-}
-
-function contains(block: Block, isWanted: (statement: Statement) => boolean): boolean {
-  return block.some((each) => isWanted(each) || blocksOf(each).some((inner) => contains(inner, isWanted)));
 }
 
 /** A hidden variable counts as the parameter or the loop name to which it belongs. */

@@ -1,5 +1,5 @@
 import type { Block, Statement } from "../../typed/ir/ir.js";
-import { statementsIn, withParts } from "../../typed/ir/visit.js";
+import { targetsIn, withParts } from "../../typed/ir/visit.js";
 import { type AddedVariable, type Builder, blockOf } from "../memory/terms.js";
 
 /*
@@ -23,7 +23,7 @@ export class SingleExit {
     return blockOf((out) => {
       out.push(this.#target.put(t.number(RUNNING)), ...this.#withoutJumps(body));
       const target = t.bind(this.#target.get(), out);
-      const jumps = targetsIn(body).map((label, at, all) => {
+      const jumps = [...new Set(targetsIn(body))].map((label, at, all) => {
         const jump = t.statement("goto", { label });
         return at === all.length - 1 ? jump : t.branch(t.equal(target, t.number(label)), [jump]);
       });
@@ -49,8 +49,4 @@ export class SingleExit {
     if (block.length === 0) return [];
     return [t.branch(t.equal(this.#target.get(), t.number(RUNNING)), this.#withoutJumps(block))];
   }
-}
-
-function targetsIn(block: Block): readonly number[] {
-  return [...new Set(statementsIn(block).flatMap((each) => (each.kind === "goto" ? each.label : [])))];
 }

@@ -1,17 +1,14 @@
 import type { Block, Expr, Model, Process } from "./ir.js";
-import { eachStatement } from "./visit.js";
+import { statementsIn } from "./visit.js";
 
 /** Adds the receivers that the text determines. Only diagrams use them. */
 export function withReceivers<M extends Model>(model: M): M {
   // Undefined stands for a `receive` that several participants could run.
   const found = model.channels.map(() => new Set<Process | undefined>());
-  const visit = (body: Block, process: Process | undefined): void =>
-    eachStatement(body, {
-      statement: (each) => {
-        if (each.kind === "receive")
-          found[each.channel]?.add(process && isOwn(each.key, process) ? process : undefined);
-      },
-    });
+  const visit = (body: Block, process: Process | undefined): void => {
+    for (const each of statementsIn(body))
+      if (each.kind === "receive") found[each.channel]?.add(process && isOwn(each.key, process) ? process : undefined);
+  };
   for (const { body } of model.actions) visit(body, undefined);
   for (const process of model.processes) {
     const isRenamed = process.labels.some(({ by }) => by !== undefined);

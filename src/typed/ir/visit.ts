@@ -153,7 +153,7 @@ export function withHoles(template: Template | undefined, change: Change): Templ
   };
 }
 
-function withAccess(access: Access, change: Change): Access {
+export function withAccess(access: Access, change: Change): Access {
   switch (access.kind) {
     case "key":
       return { ...access, key: change(access.key) };
@@ -197,19 +197,24 @@ export function eachExpr(expr: Expr, visit: (expr: Expr) => void): void {
   eachChild(expr, (child) => eachExpr(child, visit));
 }
 
-/** True if the expression, a subexpression, or one in a definition that they call, satisfies the condition. */
-export function hasPart(expr: Expr, definitions: readonly Definition[], isSought: (part: Expr) => boolean): boolean {
-  let isFound = false;
+/** Returns the expression, its subexpressions, and then those of each definition that they call. */
+export function allParts(expr: Expr, definitions: readonly Definition[]): readonly Expr[] {
+  const parts: Expr[] = [];
   // Iteration over a set includes the elements added meanwhile.
   const roots = new Set([expr]);
   for (const root of roots) {
     eachExpr(root, (part) => {
-      isFound ||= isSought(part);
+      parts.push(part);
       const called = part.kind === "call" || part.kind === "recursiveCall" ? definitions[part.definition] : undefined;
       if (called !== undefined) roots.add(called.body);
     });
   }
-  return isFound;
+  return parts;
+}
+
+/** True if the expression, a subexpression, or one in a definition that they call, satisfies the condition. */
+export function hasPart(expr: Expr, definitions: readonly Definition[], isSought: (part: Expr) => boolean): boolean {
+  return allParts(expr, definitions).some((part) => isSought(part));
 }
 
 /** Calls the visitor on all statements of a block and of nested blocks, outer ones first, and on their expressions. */
@@ -230,6 +235,10 @@ export function statementsIn(block: Block): readonly Statement[] {
   const statements: Statement[] = [];
   eachStatement(block, { statement: (statement) => statements.push(statement) });
   return statements;
+}
+
+export function hasStatement(block: Block, isSought: (statement: Statement) => boolean): boolean {
+  return block.some((each) => isSought(each) || blocksOf(each).some((inner) => hasStatement(inner, isSought)));
 }
 
 /** Returns the label of each `goto` in a block. */

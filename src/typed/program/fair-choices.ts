@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { type ArmSet, hasArm, wordsFor } from "../../engine/arms.js";
 import { withoutCrash } from "../ir/crashes.js";
 import type { Block, Fairness, Model, Statement, StepReference } from "../ir/ir.js";
-import { statementsIn } from "../ir/visit.js";
+import { hasStatement, targetsIn } from "../ir/visit.js";
 import type { Program } from "./program.js";
 
 /*
@@ -45,15 +45,11 @@ function isInFairGroup(kind: StepReference["kind"], index: number, { fairness }:
 }
 
 function mayStay(body: Block, label: number): boolean {
-  return hasStatement(body, (each) => each.kind === "goto" && each.label === label);
+  return targetsIn(withoutCrash(body)).includes(label);
 }
 
 function mayBranch(body: Block): boolean {
-  return hasStatement(body, ({ kind }) => kind === "either" || kind === "pick" || kind === "receive");
-}
-
-function hasStatement(body: Block, isWanted: (statement: Statement) => boolean): boolean {
-  return statementsIn(withoutCrash(body)).some(isWanted);
+  return hasStatement(withoutCrash(body), ({ kind }) => kind === "either" || kind === "pick" || kind === "receive");
 }
 
 const mailboxWords = new WeakMap<Model, number>();
@@ -62,7 +58,7 @@ const mailboxWords = new WeakMap<Model, number>();
 export function firstMailboxWordOf(model: Model): number {
   return cached(mailboxWords, model, () => {
     const isFormerChoice = (each: Statement) => each.kind === "either" || (each.kind === "pick" && !each.isOfLoop);
-    const hasUnusedWord = [...fairChoicesOf(model)].some((body) => hasStatement(body, isFormerChoice));
+    const hasUnusedWord = [...fairChoicesOf(model)].some((body) => hasStatement(withoutCrash(body), isFormerChoice));
     return wordsFor(model.arms?.length ?? 0) + (hasUnusedWord ? 1 : 0);
   });
 }

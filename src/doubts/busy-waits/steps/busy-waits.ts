@@ -1,3 +1,4 @@
+import { closureOf } from "../../../base/closure.js";
 import { hasLastingCycle } from "../../../base/cycles.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
@@ -14,7 +15,7 @@ import { AccessWalk, firstKeyOf, isRunningProcess, type StateAccess } from "../.
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Binder, Block, Claim, Expr, Process, Statement, StepReference } from "../../../typed/ir/ir.js";
-import { blocksOf, hasPart, withParts } from "../../../typed/ir/visit.js";
+import { blocksOf, hasPart, statementsIn, withParts } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { BOOL } from "../../../typed/values/bounded-types.js";
 import type { BusyWaitVariant, WaitLoop } from "../variant.js";
@@ -195,10 +196,6 @@ function withFewGuesses(model: Model, guessed: Expr, isNotStalled: Expr): Model 
   };
 }
 
-function statementsOf(block: Block): Block {
-  return block.flatMap((each) => [each, ...blocksOf(each).flatMap(statementsOf)]);
-}
-
 /** True if each cycle of the process is one step that writes no local, or gives a shared place two different values. */
 function idlesOnlyInPlace({ labels, pc, parameter }: Process, shared: ReadonlySet<number>, model: Model): boolean {
   const bodies = labels.map(({ body }) => withOneIteration(withoutConstantTests(body, model)));
@@ -209,14 +206,10 @@ function idlesOnlyInPlace({ labels, pc, parameter }: Process, shared: ReadonlySe
     const next = bodies.map((body, label) =>
       targetsOf(body, (each) => each === excluded).filter((target) => target !== label || writesLocal[label]),
     );
-    return next.some((targets, first) => {
-      const reached = new Set(targets);
-      for (const label of reached) for (const target of next[label] ?? []) reached.add(target);
-      return reached.has(first);
-    });
+    return next.some((targets, first) => closureOf(targets, (label) => next[label]).has(first));
   };
   const unavoidable = bodies.flatMap((body) =>
-    statementsOf(body).flatMap((each, at, all) => {
+    statementsIn(body).flatMap((each, at, all) => {
       const write = constantWriteOf(each, parameter);
       if (write === undefined || !shared.has(write.slot) || hasCycleWithout(each)) return [];
       const mayBeOverwritten = all.slice(at + 1).some((later) => later.kind === "assign" && later.slot === write.slot);
@@ -329,7 +322,7 @@ function loopsOf(process: number, shared: ReadonlySet<number>, touches: readonly
     kindOfLoop({ process, labels, code: labels.map((at) => withOneIteration(present(bodies[at]))) }, touches, model);
   // The jumps from the end of a `while` have its span or that of its label.
   const originsOf = (from: number, to: number): string[] =>
-    statementsOf(present(bodies[from])).flatMap((each) => {
+    statementsIn(present(bodies[from])).flatMap((each) => {
       if (each.kind !== "goto" || each.label !== to) return [];
       const { start, end } = /^while\b/.test(model.source.slice(each.span)) ? present(labels[to]).span : each.span;
       return `${start} ${end}`;
@@ -363,8 +356,7 @@ function labelsAround(
 ): number[] {
   const next = (label: number): number[] =>
     targetsOf(present(bodies[label]), isExcluded).filter((target) => first <= target && target <= last);
-  const reached = new Set(next(first));
-  for (const label of reached) for (const target of next(label)) reached.add(target);
+  const reached = closureOf(next(first), next);
   return reached.has(first) ? [...reached].filter((label) => !work?.includes(label)) : [];
 }
 

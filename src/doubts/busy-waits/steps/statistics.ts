@@ -1,7 +1,7 @@
 import type { Builder } from "../../../steps/memory/terms.js";
 import { AccessWalk } from "../../../typed/ir/analysis/accesses.js";
 import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { blocksOf, eachBinding, hasPart, ownExpressions, statementsIn } from "../../../typed/ir/visit.js";
+import { bindingsOf, blocksOf, hasPart, ownExpressions, statementsIn } from "../../../typed/ir/visit.js";
 
 /*
  * A *statistic* is a global number that steers no step, such as a count of tries. Only claims, assertions and the
@@ -31,11 +31,7 @@ export function sliceOf(
   });
   const steers = (statement: Statement): boolean => {
     if (statement.kind === "assign") return [...places].some((read) => overlap(read, placeOf(statement)));
-    if (statement.kind === "let") {
-      const bound: number[] = [];
-      eachBinding(statement.pattern, ({ number }) => bound.push(number));
-      return bound.some((number) => names.has(number));
-    }
+    if (statement.kind === "let") return bindingsOf(statement.pattern).some(({ number }) => names.has(number));
     return isNeeded(statement) || blocksOf(statement).flat().some(steers);
   };
   for (const expr of exprs) walk.visitExpr(expr);

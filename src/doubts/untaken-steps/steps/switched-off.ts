@@ -11,7 +11,7 @@ import { Frame, type State } from "../../../typed/interpreter/semantics/frame.js
 import { Interpreter } from "../../../typed/interpreter/semantics/interpreter.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
 import type { Binder, Block, Expr, Pattern, Statement, StatementNode, Type } from "../../../typed/ir/ir.js";
-import { blocksOf, childrenOf, hasPart } from "../../../typed/ir/visit.js";
+import { allParts, blocksOf, childrenOf, hasPart } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
 import { toDatum } from "../../../typed/values/datum.js";
 import { isLoop } from "../../../typed/values/evaluation-rules.js";
@@ -251,11 +251,10 @@ export class SwitchedOff {
   /** An expression that blocks in all initial states needs a change of a variable, or else of a constant. */
   #differsFromStart(expr: Expr, isBlocking: (value: Datum | undefined) => boolean, kind: SwitchKind): Condition {
     const changes: Condition[] = [];
-    this.#has(expr, (part) => {
+    for (const part of allParts(expr, this.program.model.definitions)) {
       if (part.kind === "variable") changes.push(changed(`${part.slot}`));
       if (part.kind === "at") changes.push(ALWAYS);
-      return false;
-    });
+    }
     if (!this.#starts.every((state) => isBlocking(this.#valueOf(expr, state)))) return ALWAYS;
     return changes.length === 0 && this.#has(expr, (part) => part.kind === "constant") ? opened(kind) : anyOf(changes);
   }

@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
 import { AccessWalk, changesOf } from "../../../typed/ir/analysis/accesses.js";
 import type * as ir from "../../../typed/ir/ir.js";
-import { eachStatement } from "../../../typed/ir/visit.js";
+import { statementsIn } from "../../../typed/ir/visit.js";
 import { fairnessSelectsElement, restartMayStutter, waitSelectsElement } from "../../errors/loops.js";
 import type * as ast from "../../syntax/ast.js";
 import { type Context, lookUp } from "../context.js";
@@ -29,8 +29,7 @@ export function checkLoopChoices(model: ir.Model, context: Context): readonly Di
   // Inner loops come first, and their labels may also repair the outer ones.
   const reported = new Set<ir.Statement>();
   for (const choice of context.loopChoices) {
-    const statements: ir.Statement[] = [];
-    eachStatement(choice.rest, { statement: (each) => reported.has(each) || statements.push(each) });
+    const statements = statementsIn(choice.rest).filter((each) => !reported.has(each));
     const wait = statements.find((each) => mayBlock(each, model));
     const error = wait ? waitSelectsElement(choice.loop, wait) : checkFairness(choice, statements, model, context);
     if (error === undefined) continue;

@@ -3,9 +3,9 @@ import { isInside, type Span } from "../../../base/source.js";
 import type * as ir from "../../../typed/ir/ir.js";
 import {
   type Change,
-  eachStatement,
   hasPart,
   ownExpressions,
+  statementsIn,
   withChildren,
   withHoles,
   withParts,
@@ -38,8 +38,7 @@ export function loseFrames(cells: readonly Cell[], recovery: ir.Block, span: Spa
 }
 
 function isReadIn(block: ir.Block, { slot }: Cell, { definitions }: Context): boolean {
-  const exprs: ir.Expr[] = [];
-  eachStatement(block, { statement: (each) => exprs.push(...ownExpressions(each)) });
+  const exprs = statementsIn(block).flatMap(ownExpressions);
   const isRead = (part: ir.Expr): boolean => part.kind === "variable" && part.slot === slot && isMemberRead(part);
   return exprs.some((expr) => hasPart(expr, definitions, isRead));
 }

@@ -4,7 +4,7 @@ import { type DeclaredLanes, fieldPart, type LaneSet, type LaneSource, type Part
 import { withoutAlias } from "../../../engine/types.js";
 import type * as ir from "../../../typed/ir/ir.js";
 import { isSparse } from "../../../typed/ir/sizes.js";
-import { eachExpr, eachTemplateExpr } from "../../../typed/ir/visit.js";
+import { eachTemplateExpr, hasPart } from "../../../typed/ir/visit.js";
 import type { ResolvedSpec } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf, expressionsIn } from "../../syntax/visit.js";
@@ -145,11 +145,9 @@ function candidatesOf(
 
 function isUsedIn(template: ir.Template, name: string): boolean {
   let isUsed = false;
-  eachTemplateExpr(template, (hole) =>
-    eachExpr(hole, (expr) => {
-      isUsed ||= expr.kind === "binding" && expr.binding.name === name;
-    }),
-  );
+  eachTemplateExpr(template, (hole) => {
+    isUsed ||= hasPart(hole, [], (part) => part.kind === "binding" && part.binding.name === name);
+  });
   return isUsed;
 }
 

@@ -5,7 +5,7 @@ import { present } from "../../../base/present.js";
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Claim, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { hasPart, statementsIn } from "../../../typed/ir/visit.js";
+import { allParts, statementsIn } from "../../../typed/ir/visit.js";
 import {
   fairnessOfSplitStep,
   linearizableWhenSafe,
@@ -16,9 +16,7 @@ import type { LabelPlace, MemorySettings } from "../settings.js";
 import { labelAt, stepNameOf } from "./steps.js";
 
 function findPart(expr: Expr | undefined, model: Model, isSought: (part: Expr) => boolean): Expr | undefined {
-  const found: Expr[] = [];
-  if (expr !== undefined) hasPart(expr, model.definitions, (part) => isSought(part) && found.push(part) > 0);
-  return found[0];
+  return expr && allParts(expr, model.definitions).find(isSought);
 }
 
 function refusalOfSteps(expr: Expr | undefined, user: string, model: Model): Diagnostic | undefined {

@@ -5,11 +5,11 @@ import type { Action, Binder, Block, Expr, StatementNode, Type } from "../../../
 import { hasPart, statementsIn, withChildren } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
 import { isAmong } from "../accesses.js";
-import type { Cells, Place } from "../cells.js";
+import { type Cells, type Place, withKeys } from "../cells.js";
 import type { MemorySettings } from "../settings.js";
 import type { ProcessStore, Store } from "../store.js";
 import { type AddedVariable, type Builder, blockOf, patternOf } from "../terms.js";
-import { updated, type Write, Writes, withKeys } from "./writes.js";
+import { updated, type Write, Writes } from "./writes.js";
 
 /*
  * Total store order. A write joins the queue of its process, which reads memory with that queue applied. A weakly fair

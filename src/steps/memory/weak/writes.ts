@@ -3,7 +3,7 @@ import { KEY_GAP } from "../../../engine/memory/buffers.js";
 import { type Access, componentsOf, type Expr, type Pattern, type Type } from "../../../typed/ir/ir.js";
 import { unwrapped } from "../../../typed/values/bounded-types.js";
 import { INT } from "../../lower/context.js";
-import { keysOf, type Place } from "../cells.js";
+import { keysOf, type Place, withKeys } from "../cells.js";
 import { type Builder, WILDCARD } from "../terms.js";
 
 export interface Write extends Place {
@@ -61,15 +61,6 @@ export class Writes {
     const arms = [...this.arms(build), { pattern: WILDCARD, body: otherwise }];
     return this.t.node("match", otherwise.type, { subject, arms });
   }
-}
-
-/** Replaces the keys and positions of a place, from left to right. */
-export function withKeys({ slot, path }: Place, change: (key: Expr) => Expr): Place {
-  const changed = path.map((access): Access => {
-    if (access.kind === "key") return { ...access, key: change(access.key) };
-    return access.kind === "element" ? { ...access, index: change(access.index) } : access;
-  });
-  return { slot, path: changed };
 }
 
 /** Returns a copy of `whole` that has `value` at the path. */

@@ -3,7 +3,7 @@ import { present } from "../../../base/present.js";
 import { MAX_ASLEEP, type SleepSetCells, type SleepSetEffect } from "../../../engine/abi/abi.js";
 import type { Code, Label, Local } from "../../../wasm/function-builder.js";
 import type { Block, Channel, Model, Statement } from "../../ir/ir.js";
-import { eachStatement } from "../../ir/visit.js";
+import { statementsIn } from "../../ir/visit.js";
 import type { Program } from "../../program/program.js";
 import type { ModuleContext } from "../context/module-context.js";
 import type { Profiling } from "../context/profiling.js";
@@ -139,14 +139,11 @@ function branchBoundsOf(model: Model): readonly BranchBounds[] {
 
 /** Returns bounds that may be too wide: both may be true for a block that always has one branch. */
 function blockBounds(block: Block, model: Model): BranchBounds {
-  const bounds = { mayBlock: false, mayBranch: false };
-  eachStatement(block, {
-    statement: (statement) => {
-      bounds.mayBlock ||= mayBlock(statement, model.channels);
-      bounds.mayBranch ||= mayBranch(statement, model.channels);
-    },
-  });
-  return bounds;
+  const statements = statementsIn(block);
+  return {
+    mayBlock: statements.some((each) => mayBlock(each, model.channels)),
+    mayBranch: statements.some((each) => mayBranch(each, model.channels)),
+  };
 }
 
 function mayBlock(statement: Statement, channels: readonly Channel[]): boolean {

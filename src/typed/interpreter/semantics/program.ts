@@ -5,7 +5,7 @@ import { briefText } from "../../../engine/datum-text.js";
 import { EvaluationFault, resultOrFault } from "../../../engine/transition-system.js";
 import { assumptionFails, constantFaults } from "../../ir/constant-errors.js";
 import type { Expr, Model, Process } from "../../ir/ir.js";
-import { eachExpr } from "../../ir/visit.js";
+import { allParts } from "../../ir/visit.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
@@ -32,10 +32,7 @@ const MAX_TEXT_LENGTH = 100;
 
 /** Lists the constants in an assumption with their values: `N = 1`. */
 function constantsIn(condition: Expr, { model, constants }: Program): readonly string[] {
-  const used = new Set<number>();
-  eachExpr(condition, (expr) => {
-    if (expr.kind === "constant") used.add(expr.index);
-  });
+  const used = new Set(allParts(condition, []).flatMap((expr) => (expr.kind === "constant" ? expr.index : [])));
   return [...used].map((index) => {
     const value = briefText(toDatum(present(constants[index])), MAX_TEXT_LENGTH);
     return `\`${present(model.constants[index]).name} = ${value}\``;

@@ -2,7 +2,7 @@ import { present } from "../../../base/present.js";
 import type { Formula, Formulas } from "../../../engine/ltl.js";
 import { ownLevelOf } from "../../ir/analysis/levels.js";
 import type { Expr, Model } from "../../ir/ir.js";
-import { eachChild, hasPart } from "../../ir/visit.js";
+import { childrenOf, hasPart } from "../../ir/visit.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
 
@@ -16,11 +16,8 @@ import { summaryOf } from "../../values/evaluation-rules.js";
 export function usesTaken(expr: Expr, model: Model): boolean {
   if (!summaryOf(expr, model).isTemporal) return hasPart(expr, model.definitions, ({ kind }) => kind === "taken");
   if (ownLevelOf(expr) === "temporal") return false;
-  let isUsed = expr.kind === "call" && usesTaken(present(model.definitions[expr.definition]).body, model);
-  eachChild(expr, (child) => {
-    isUsed ||= usesTaken(child, model);
-  });
-  return isUsed;
+  if (expr.kind === "call" && usesTaken(present(model.definitions[expr.definition]).body, model)) return true;
+  return childrenOf(expr).some((child) => usesTaken(child, model));
 }
 
 /** Returns the literal of an atom about steps in such an operand. The value of `taken` needs no evaluation. */

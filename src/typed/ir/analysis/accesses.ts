@@ -1,6 +1,6 @@
 import type { Span } from "../../../base/source.js";
 import type { Access, Block, Expr, Model, Statement } from "../ir.js";
-import { eachChild, eachStatement, ownExpressions } from "../visit.js";
+import { eachChild, ownExpressions, statementsIn } from "../visit.js";
 import { type Call, isCall } from "./call-graph.js";
 
 /*
@@ -66,12 +66,10 @@ export class AccessWalk<F = never> {
 
   /** Does not list the label of the running process, which each of its steps reads and assigns. */
   visitBlock(block: Block): void {
-    eachStatement(block, {
-      statement: (statement) => {
-        for (const change of changesOf(statement, this.#model)) this.#visitor.access(change, this.#facts);
-        for (const expr of ownExpressions(statement)) this.visitExpr(expr);
-      },
-    });
+    for (const statement of statementsIn(block)) {
+      for (const change of changesOf(statement, this.#model)) this.#visitor.access(change, this.#facts);
+      for (const expr of ownExpressions(statement)) this.visitExpr(expr);
+    }
   }
 
   /** `path` leads to the part of the expression's value that is used. */

@@ -1,6 +1,7 @@
+import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
-import type { Binding, Definition, Expr, ExprNode, Pattern } from "../ir.js";
-import { eachBinding, eachExpr } from "../visit.js";
+import type { Binding, Definition, Expr, ExprNode } from "../ir.js";
+import { allParts, eachExpr, namesBoundBy } from "../visit.js";
 import { cyclicComponents } from "./components.js";
 
 /*
@@ -38,9 +39,7 @@ interface Definitions {
 const graphs = new WeakMap<readonly Definition[], CallGraph>();
 
 export function callGraphOf({ definitions }: Definitions): CallGraph {
-  const graph = graphs.get(definitions) ?? buildCallGraph(definitions);
-  graphs.set(definitions, graph);
-  return graph;
+  return cached(graphs, definitions, buildCallGraph);
 }
 
 export function isRecursive(definition: number, model: Definitions): boolean {
@@ -67,17 +66,5 @@ function buildCallGraph(definitions: readonly Definition[]): CallGraph {
 
 /** Returns the parameters, and all names that are bound inside the body. */
 export function bindingsIn({ parameters, body }: Pick<Definition, "parameters" | "body">): readonly Binding[] {
-  const bindings = new Set(parameters);
-  eachExpr(body, (expr) => {
-    if (expr.kind === "fold") bindings.add(expr.accumulator);
-    for (const pattern of patternsOf(expr)) eachBinding(pattern, (binding) => bindings.add(binding));
-  });
-  return [...bindings];
-}
-
-function patternsOf(expr: Expr): readonly Pattern[] {
-  if (expr.kind === "let") return [expr.pattern];
-  if (expr.kind === "match") return expr.arms.map(({ pattern }) => pattern);
-  if ("binder" in expr) return expr.binder.patterns;
-  return "binders" in expr ? expr.binders.flatMap(({ patterns }) => patterns) : [];
+  return [...new Set([...parameters, ...allParts(body, []).flatMap(namesBoundBy)])];
 }

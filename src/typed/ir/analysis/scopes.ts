@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Block, Expr, Model, Process, Statement, Variable } from "../ir.js";
-import { blocksOf, eachStatement } from "../visit.js";
+import { blocksOf, statementsIn } from "../visit.js";
 
 /*
  * What an induction may assume of the variables that have a `Scope`. A user cannot name all of them in a lemma.
@@ -14,13 +14,10 @@ export function isTemporary({ scope }: Variable): boolean {
 
 /** Returns the slots of the temporaries whose whole scope is inside a block. The block must have no `goto`. */
 export function temporariesWithin(block: Block, { variables }: Model): ReadonlySet<number> {
-  const slots = new Set<number>();
-  const statement = (each: Statement): void => {
-    if (each.kind === "assign" && each.implicit === "blank" && isTemporary(present(variables[each.slot])))
-      slots.add(each.slot);
-  };
-  eachStatement(block, { statement });
-  return slots;
+  const blanked = statementsIn(block).flatMap((each) =>
+    each.kind === "assign" && each.implicit === "blank" ? each.slot : [],
+  );
+  return new Set(blanked.filter((slot) => isTemporary(present(variables[slot]))));
 }
 
 /** Returns the value outside the scope. It is constant, and the same for all members of a process. */

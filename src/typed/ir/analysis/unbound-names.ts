@@ -1,6 +1,6 @@
 import { present } from "../../../base/present.js";
 import type { Binding, Block, Expr, Pattern } from "../ir.js";
-import { blocksOf, eachBinding, hasPart, ownExpressions } from "../visit.js";
+import { bindingsOf, blocksOf, hasPart, ownExpressions } from "../visit.js";
 import { bindingsIn } from "./call-graph.js";
 
 /** True if the block uses a name that it has not bound, and that is not among `outer`. */
@@ -20,9 +20,7 @@ export function usesUnboundName(block: Block, outer: readonly Binding[]): boolea
 }
 
 function withNamesOf(patterns: readonly Pattern[], outer: readonly Binding[]): readonly Binding[] {
-  const names = [...outer];
-  for (const pattern of patterns) eachBinding(pattern, (name) => names.push(name));
-  return names;
+  return [...outer, ...patterns.flatMap(bindingsOf)];
 }
 
 function readsOtherName(expr: Expr, outer: readonly Binding[]): boolean {
