@@ -3,6 +3,7 @@ import type { Model } from "../../steps/model.js";
 import { withCrashChanged } from "../../typed/ir/crashes.js";
 import type { Block, Expr, Process, Type } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
+import { BOOL } from "../../typed/ir/terms.js";
 import { hasPart, withParts } from "../../typed/ir/visit.js";
 import { findEndingProcesses } from "./exits.js";
 import { lastLabelRepair } from "./repairs.js";
@@ -13,8 +14,6 @@ import type { CrashVariant } from "./variants.js";
  * last label is for a process that a crash has stopped, and which does not crash again. Both have the name `done`, and
  * `at done` is true of both. So claims and traces read as they do in the spec.
  */
-
-const BOOL: Type = { kind: "bool" };
 
 export function withCrashAtDone(original: Model): CrashVariant | undefined {
   const ending = findEndingProcesses(original);

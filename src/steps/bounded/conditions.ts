@@ -1,8 +1,7 @@
 import { isUnboundedInt } from "../../engine/types.js";
 import type { Expr, Pattern, Type } from "../../typed/ir/ir.js";
-import { BOOL } from "../lower/context.js";
+import { BOOL, setOf } from "../../typed/ir/terms.js";
 import type { Builder } from "../memory/terms.js";
-import { setOf } from "../monitor/terms.js";
 
 /*
  * The conditions of a rung, from the types of the variables. They never use the keys of a channel's value, or a

@@ -1,8 +1,10 @@
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { withoutAlias } from "../../engine/types.js";
 import * as ir from "../../typed/ir/ir.js";
 import { mayBeSparse } from "../../typed/ir/sizes.js";
-import { BOOL, type Context, INT, readBinding } from "./context.js";
+import { INT, patternOf, readBinding, setOf, Terms, WILDCARD } from "../../typed/ir/terms.js";
+import type { Context } from "./context.js";
 import { withAnyBounds, withoutMax } from "./range-checks.js";
 
 /*
@@ -75,18 +77,16 @@ function variantPositionsOf(from: readonly ir.FieldType[], to: readonly ir.Field
   return isMoved || from.length !== to.length ? positionsOf(from, to) : [...to.keys()];
 }
 
-function patternOf(binding: ir.Binding): ir.Pattern {
-  return { kind: "binding", binding };
-}
-
-class Converter {
+class Converter extends Terms {
   constructor(
-    readonly span: Span,
+    span: Span,
     readonly context: Context,
-  ) {}
+  ) {
+    super(span);
+  }
 
-  check(operand: ir.Expr, type: ir.Type): ir.Expr {
-    return { kind: "check", type, span: this.span, operand };
+  protected newBinding(type: ir.Type): ir.Binding {
+    return this.context.newBinding("item", type);
   }
 
   /** Returns a value that belongs to `to` if it passes a `check`. It may evaluate `value` several times. */
@@ -100,8 +100,8 @@ class Converter {
     if (from.kind === "variants" && to.kind === "variants") return this.#convertVariant(value, from, to);
     if (from.kind === "set" && to.kind === "set") return this.#map(value, to, (each) => this.convert(each, to.of));
     if (from.kind === "seq" && to.kind === "seq") {
-      return this.#fold(this.#positions(value), this.#empty(to), (converted, index) =>
-        this.#append(converted, this.convert(this.#element(value, from, index), to.of)),
+      return this.#fold(this.positions(value), this.#empty(to), (converted, index) =>
+        this.#append(converted, this.convert(this.element(value, index), to.of)),
       );
     }
     if (from.kind === "function" && to.kind === "function") return this.#convertFunction(value, from, to);
@@ -118,23 +118,21 @@ class Converter {
     if (type.kind === "function")
       return { ...node, body: this.#tabulate(type, (key) => this.sortMailboxes(this.#apply(whole, type, key))) };
     if (type.kind !== "seq") return this.#fail(type);
-    const at = (index: ir.Expr): ir.Expr => this.#element(whole, type, index);
-    const messages = this.#map(this.#positions(whole), { kind: "set", of: type.of }, at);
+    const at = (index: ir.Expr): ir.Expr => this.element(whole, index);
+    const messages = this.#map(this.positions(whole), { kind: "set", of: type.of }, at);
     const body = this.#fold(messages, this.#empty(type), (earlier, message) =>
-      this.#fold(this.#positions(whole), earlier, (sorted, index) => {
-        const condition: ir.Expr = { kind: "equal", type: BOOL, span, negated: false, left: at(index), right: message };
-        return { kind: "if", type, span, condition, then: this.#append(sorted, message), else: sorted };
-      }),
+      this.#fold(this.positions(whole), earlier, (sorted, index) =>
+        this.if(this.equal(at(index), message), this.#append(sorted, message), sorted),
+      ),
     );
     return { ...node, body };
   }
 
   #convertOptional(value: ir.Expr, from: TypeOf<"option">, to: ir.Type): ir.Expr {
-    const { span } = this;
-    const body = this.convert({ kind: "require", type: from.of, span, operand: value }, to);
+    const body = this.convert(this.node("require", from.of, { operand: value }), to);
     if (to.kind !== "option") return body;
-    const ofNone = { pattern: { kind: "literal", value: null }, body: this.#none(to.of) } as const;
-    return { kind: "match", type: to, span, subject: value, arms: [ofNone, { pattern: { kind: "wildcard" }, body }] };
+    const ofNone = { pattern: { kind: "literal", value: null }, body: this.none(to.of) } as const;
+    return this.node("match", to, { subject: value, arms: [ofNone, { pattern: WILDCARD, body }] });
   }
 
   /** An argument may have other keys than the type of its parameter. So the keys are checked first. */
@@ -143,13 +141,7 @@ class Converter {
     const checked = this.check(value, withAnyBounds(from));
     const binding = this.context.newBinding("table", checked.type);
     const table = readBinding(binding, span);
-    const held: ir.Expr = {
-      kind: "builtin",
-      type: { kind: "set", of: from.key },
-      span,
-      name: "domain",
-      arguments: [table],
-    };
+    const held = this.builtin("domain", setOf(from.key), table);
     const keys =
       mayBeSparse(to) || !isSameType(normalForm(from.key), normalForm(to.key))
         ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
@@ -162,9 +154,8 @@ class Converter {
   #convertRecord(value: ir.Expr, from: TypeOf<"record">, to: TypeOf<"record">): ir.Expr {
     const positions = positionsOf(from.fields, to.fields);
     if (positions === undefined) return this.#fail(to);
-    const { span } = this;
-    const own = from.fields.map(({ type }, field): ir.Expr => ({ kind: "field", type, span, target: value, field }));
-    return { kind: "record", type: to, span, fields: this.#convertItems(own, positions, ir.componentsOf(to)) };
+    const own = from.fields.map((_, field) => this.field(value, field));
+    return this.node("record", to, { fields: this.#convertItems(own, positions, ir.componentsOf(to)) });
   }
 
   #convertTuple(value: ir.Expr, from: TypeOf<"tuple">, to: TypeOf<"tuple">): ir.Expr {
@@ -195,11 +186,7 @@ class Converter {
   }
 
   #convertItems(items: readonly ir.Expr[], positions: readonly number[], types: readonly ir.Type[]): ir.Expr[] {
-    return types.map((type, at) => {
-      const item = items[positions[at] ?? -1];
-      if (item === undefined) throw new Error("lower: a field without a counterpart");
-      return this.check(this.convert(item, type), type);
-    });
+    return types.map((type, at) => this.check(this.convert(present(items[positions[at] ?? -1]), type), type));
   }
 
   #nameItems(types: readonly ir.Type[]): { readonly patterns: ir.Pattern[]; readonly values: ir.Expr[] } {
@@ -209,54 +196,29 @@ class Converter {
 
   /** Returns an expression that always ends in an error. `type` is not optional. */
   #fail(type: ir.Type): ir.Expr {
-    return this.check(this.#none(type), type);
-  }
-
-  #none(of: ir.Type): ir.Expr {
-    return { kind: "literal", type: { kind: "option", of }, span: this.span, value: null };
-  }
-
-  #binderOver(set: ir.Expr): readonly [ir.Binder, ir.Expr] {
-    const { patterns, values } = this.#nameItems(ir.componentsOf(set.type));
-    const [element] = values;
-    if (element === undefined) throw new Error("lower: a binder without a set");
-    return [{ patterns, set }, element];
+    return this.check(this.none(type), type);
   }
 
   #map(set: ir.Expr, type: ir.Type, image: (element: ir.Expr) => ir.Expr): ir.Expr {
-    const [binder, element] = this.#binderOver(set);
+    const [binder, element] = this.each(set);
     return { kind: "map", type, span: this.span, binders: [binder], element: image(element) };
   }
 
   #fold(set: ir.Expr, initial: ir.Expr, next: (accumulated: ir.Expr, element: ir.Expr) => ir.Expr): ir.Expr {
     const { type, span } = initial;
-    const [binder, element] = this.#binderOver(set);
+    const [binder, element] = this.each(set);
     const accumulator = this.context.newBinding("result", type);
     const body = next(readBinding(accumulator, span), element);
     return { kind: "fold", type, span, accumulator, initial, binder, body };
   }
 
   #tabulate(type: TypeOf<"function">, valueAt: (key: ir.Expr) => ir.Expr, keys?: ir.Expr): ir.Expr {
-    const { span } = this;
-    const [binder, key] = this.#binderOver(
-      keys ?? { kind: "domain", type: { kind: "set", of: type.key }, span, of: type.key },
-    );
-    return { kind: "function", type, span, binders: [binder], body: valueAt(key) };
+    const [binder, key] = this.each(keys ?? this.domain(type.key));
+    return this.node("function", type, { binders: [binder], body: valueAt(key) });
   }
 
   #apply(target: ir.Expr, { value }: TypeOf<"function">, key: ir.Expr): ir.Expr {
     return { kind: "apply", type: value, span: this.span, target, key };
-  }
-
-  #positions(sequence: ir.Expr): ir.Expr {
-    const node = { type: INT, span: this.span };
-    const low: ir.Expr = { kind: "literal", ...node, value: 1 };
-    const high: ir.Expr = { kind: "builtin", ...node, name: "len", arguments: [sequence] };
-    return { kind: "interval", type: { kind: "set", of: INT }, span: this.span, low, high };
-  }
-
-  #element(target: ir.Expr, { of }: TypeOf<"seq">, index: ir.Expr): ir.Expr {
-    return { kind: "element", type: of, span: this.span, target, index };
   }
 
   #empty(type: ir.Type): ir.Expr {
@@ -264,8 +226,6 @@ class Converter {
   }
 
   #append(sequence: ir.Expr, element: ir.Expr): ir.Expr {
-    const { type, span } = sequence;
-    const longer = withoutMax(type);
-    return this.check({ kind: "builtin", type: longer, span, name: "append", arguments: [sequence, element] }, type);
+    return this.check(this.builtin("append", withoutMax(sequence.type), sequence, element), sequence.type);
   }
 }

@@ -27,8 +27,7 @@ import type { GuestCode } from "./places.js";
 import type { SymbolicConstants } from "./symbolic-constants.js";
 import type { Target } from "./var-parameters.js";
 
-export const BOOL: ir.Type = { kind: "bool" };
-export const INT: ir.Type = { kind: "int" };
+export { BOOL, INT, readBinding } from "../../typed/ir/terms.js";
 
 /** Returns an entry that an earlier phase has made. */
 export function lookUp<K, V>(key: K, map: ReadonlyMap<K, V>): V {
@@ -41,11 +40,6 @@ export function lookUp<K, V>(key: K, map: ReadonlyMap<K, V>): V {
 export function asKind<T extends { readonly kind: string }, K extends T["kind"]>(value: T | undefined, ...kinds: K[]) {
   if (!kinds.some((kind) => kind === value?.kind)) throw new Error(`lower: a ${value?.kind} instead of a ${kinds}`);
   return value as Extract<T, { readonly kind: K }>;
-}
-
-/** Returns the expression that reads a binding. */
-export function readBinding(binding: ir.Binding, span: Span): ir.Expr {
-  return { kind: "binding", type: binding.type, span, binding };
 }
 
 /** The type arguments of one use of a generic definition, and its own bindings. */

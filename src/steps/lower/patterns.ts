@@ -1,14 +1,13 @@
 import { cover, type Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { componentsOf } from "../../typed/ir/ir.js";
+import { WILDCARD } from "../../typed/ir/terms.js";
 import { subpatternsOf } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { inFieldOrder, namesIn } from "../syntax/visit.js";
 import { asKind, BOOL, type Context, readBinding } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
 import { asSet, byPosition } from "./sequence-binders.js";
-
-export const WILDCARD: ir.Pattern = { kind: "wildcard" };
 
 /** A part of a value that has to equal an expression. */
 export interface ComparedPart {

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { WILDCARD } from "../../typed/ir/terms.js";
 import { type BindingSymbol, type Call, isTemporary } from "../names/symbols.js";
 import { hasSteps, isEndless, isLoop } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
@@ -22,7 +23,7 @@ import {
 import { lowerFirstIteration } from "./loops-with-steps.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
-import { lowerBinders, lowerPattern, namingBlock, WILDCARD } from "./patterns.js";
+import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
 import { noteGuest, type Place } from "./places.js";
 import { lowerAssignment, lowerTarget, nonOptional } from "./targets.js";
 import { flagsOf, lowerForInStep, lowerTemporary, raiseFlag, unless } from "./temporaries.js";

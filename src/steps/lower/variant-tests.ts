@@ -1,16 +1,10 @@
 import type * as ir from "../../typed/ir/ir.js";
+import { WILDCARD } from "../../typed/ir/terms.js";
 import type * as ast from "../syntax/ast.js";
 import { comparedIn, namesIn, testedPatterns } from "../syntax/visit.js";
 import { BOOL, type Context, readBinding } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase } from "./expressions.js";
-import {
-  booleanLiteral,
-  type ComparedPart,
-  lowerComparison,
-  lowerPattern,
-  lowerSelectingBinder,
-  WILDCARD,
-} from "./patterns.js";
+import { booleanLiteral, type ComparedPart, lowerComparison, lowerPattern, lowerSelectingBinder } from "./patterns.js";
 
 /*
  * Lowers `is`, and the conditions in which it binds names:

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import type { Expr, Pattern, Statement, Type, VariantType } from "../../typed/ir/ir.js";
-import { BOOL } from "../lower/context.js";
+import { BOOL } from "../../typed/ir/terms.js";
 import type { AddedVariable, Builder } from "./terms.js";
 
 /** A position in a log or in a loop. */

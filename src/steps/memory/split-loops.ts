@@ -1,10 +1,10 @@
 import { present } from "../../base/present.js";
 import type { Binder, Expr, ExprNode, Pattern, Statement, Type } from "../../typed/ir/ir.js";
+import { patternOf, WILDCARD } from "../../typed/ir/terms.js";
 import { withAnyBounds } from "../lower/range-checks.js";
 import { elementTypeIn, firstOf, hasSymmetricPart, type Loop, writeLoop } from "./loops.js";
 import type { Replay } from "./replay.js";
 import { storedTypeOf } from "./temporaries.js";
-import { patternOf, WILDCARD } from "./terms.js";
 
 /* Splits the expressions that read cells for each element of a set. */
 

@@ -2,12 +2,12 @@ import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { type Block, componentsOf, type Expr, type Statement, type Type } from "../../typed/ir/ir.js";
-import { BOOL, INT, readBinding } from "../lower/context.js";
-import { setOf, Terms } from "../monitor/terms.js";
+import { patternOf, readBinding, Terms } from "../../typed/ir/terms.js";
 import type { Place } from "./cells.js";
 import { withFreshNames } from "./fresh-names.js";
 
-export const WILDCARD: ir.Pattern = { kind: "wildcard" };
+/** Returns a call of a definition. */
+export type Callable = (...values: Expr[]) => Expr;
 
 /** A variable that the text does not have. In a process, all but `of` mean the part of the running member. */
 export interface AddedVariable {
@@ -19,10 +19,10 @@ export interface AddedVariable {
   blank(): Statement;
 }
 
-/** Also builds statements and variables. */
+/** Also builds statements, definitions and variables, for one model. */
 export class Builder extends Terms {
-  /** The span of new nodes. */
-  declare span: Span;
+  readonly definitions: ir.Definition[];
+  bindings: number;
   readonly variables: ir.Variable[];
   readonly #initialisations: ir.Initialisation[];
 
@@ -30,9 +30,34 @@ export class Builder extends Terms {
     readonly model: ir.Model,
     span: Span,
   ) {
-    super(model, span);
+    super(span);
+    this.definitions = [...model.definitions];
+    this.bindings = model.bindings;
     this.variables = [...model.variables];
     this.#initialisations = [...model.initialisations];
+  }
+
+  protected newBinding(type: Type): ir.Binding {
+    return { number: this.bindings++, name: "", type };
+  }
+
+  /** Adds a definition. One with a `result` is recursive, and its body has to add no other. */
+  define(
+    types: readonly Type[],
+    write: Callable,
+    more?: Pick<ir.Definition, "result" | "isOfMonitor" | "isOutlined">,
+  ): Callable {
+    const names = types.map((type) => this.name(type));
+    const body = write(...names.map(({ value }) => value));
+    const parameters = names.map(({ binding }) => binding);
+    const definition = this.definitions.length;
+    this.definitions.push({ name: "", doc: undefined, span: this.span, parameters, body, ...more });
+    return (...values) => this.node("call", body.type, { definition, arguments: values });
+  }
+
+  /** Calls the definition whose body is being written. */
+  recur(result: Type, ...values: Expr[]): Expr {
+    return this.node("recursiveCall", result, { definition: this.definitions.length, arguments: values });
   }
 
   /** Returns the model with the added variables, definitions and names. */
@@ -94,26 +119,6 @@ export class Builder extends Terms {
     return conditions.length === 0 ? this.truth(true) : this.join("and", ...conditions);
   }
 
-  less(left: Expr, right: Expr): Expr {
-    return this.node("compare", BOOL, { operator: "<", left, right });
-  }
-
-  builtin(name: ir.Builtin, type: Type, ...values: Expr[]): Expr {
-    return this.node("builtin", type, { name, arguments: values });
-  }
-
-  len(sequence: Expr): Expr {
-    return this.builtin("len", INT, sequence);
-  }
-
-  interval(low: Expr, high: Expr): Expr {
-    return this.node("interval", setOf(INT), { low, high });
-  }
-
-  domain(of: Type): Expr {
-    return this.node("domain", setOf(of), { of });
-  }
-
   /** Returns "the condition is true of each member". A single process has the member `undefined`. */
   forMembers({ set }: ir.Process, write: (member: Expr | undefined) => Expr): Expr {
     return set ? this.quantify("forall", this.renamed(set), write) : write(undefined);
@@ -128,7 +133,7 @@ export class Builder extends Terms {
     const target = whole.type.kind === "option" ? this.node("require", whole.type.of, { operand: whole }) : whole;
     if (access.kind === "key") return this.apply(target, access.key);
     if (access.kind === "field") return this.field(target, access.field);
-    return this.node("element", present(componentsOf(target.type)[0]), { target, index: access.index });
+    return this.element(target, access.index);
   }
 
   /** Returns the expression that reads a place. */
@@ -179,10 +184,6 @@ export class Builder extends Terms {
       blank: () => this.statement("assign", { ...own(), value: this.check(initial, type), implicit: "blank" }),
     };
   }
-}
-
-export function patternOf(binding: ir.Binding): ir.Pattern {
-  return { kind: "binding", binding };
 }
 
 /** Returns the statements that `write` appends. */

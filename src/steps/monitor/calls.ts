@@ -12,10 +12,10 @@ import type {
   SequentialObject,
   Type,
 } from "../../typed/ir/ir.js";
+import { readBinding } from "../../typed/ir/terms.js";
 import { membersOf } from "../../typed/program/program.js";
-import { readBinding } from "../lower/context.js";
 import { withAnyBounds } from "../lower/range-checks.js";
-import type { Callable, Terms } from "./terms.js";
+import type { Builder, Callable } from "../memory/terms.js";
 
 /** The call that a process is in at some label. The expressions read the state and the parameter of the process. */
 export interface OpenCall {
@@ -50,7 +50,7 @@ export class Calls {
     name: string,
     readonly object: SequentialObject,
     model: Model,
-    readonly terms: Terms,
+    readonly terms: Builder,
   ) {
     const { operations } = object;
     this.arms = operations.flatMap(({ arms }) => arms);

@@ -8,13 +8,13 @@ import type { Claim, Constraint, Expr, Variable } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { elementsOf } from "../../typed/values/bounded-types.js";
 import { sizeOf } from "../../typed/values/domain.js";
+import { Builder } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { Calls } from "./calls.js";
 import { addMarks } from "./findings.js";
 import { historyOf } from "./history.js";
 import { findEarlyReads, findMissingArms } from "./remarks.js";
 import { type MonitorParts, withUpdates } from "./steps.js";
-import { Terms } from "./terms.js";
 import { Ways } from "./ways.js";
 
 /** See `Language.monitor`. */
@@ -23,7 +23,7 @@ export function addMonitors(original: Model, claims: readonly number[]): Monitor
   const added = new Map<string, MonitorParts>();
   for (const index of claims) {
     const claim = present(model.claims[index]);
-    const calls = new Calls(claim.name, present(claim.linearizable), model, new Terms(model, claim.span));
+    const calls = new Calls(claim.name, present(claim.linearizable), model, new Builder(model, claim.span));
     const marks = addMarks(claim, calls.arms, model);
     const parts = { calls, marks, ways: new Ways(calls), slot: model.variables.length };
     added.set(claim.name, parts);

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Block, Expr, Label, Process, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { BOOL, readBinding } from "../../typed/ir/terms.js";
 import { statementsIn, withParts } from "../../typed/ir/visit.js";
-import { BOOL, readBinding } from "../lower/context.js";
 import type { Calls, OpenCall } from "./calls.js";
 import type { Marks } from "./findings.js";
 import type { Ways } from "./ways.js";

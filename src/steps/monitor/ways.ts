@@ -1,7 +1,8 @@
 import { limits } from "../../base/limits.js";
 import type { Expr, Operation, Type } from "../../typed/ir/ir.js";
+import { setOf } from "../../typed/ir/terms.js";
+import type { Builder, Callable } from "../memory/terms.js";
 import type { Calls } from "./calls.js";
-import { type Callable, setOf, type Terms } from "./terms.js";
 
 /*
  * A way explains the history so far by one order of its calls. The monitor is the set of all ways, so the history is
@@ -31,7 +32,7 @@ export class Ways {
   /** Takes a caller. Changes nothing if its call is not open. Undefined if no call can be abandoned. */
   readonly abandon: Callable | undefined;
   readonly isWithinBound: Callable | undefined;
-  readonly #t: Terms;
+  readonly #t: Builder;
   readonly #calls: Calls;
   readonly #count: Type;
   readonly #mayAbandon: boolean;

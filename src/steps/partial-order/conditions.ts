@@ -1,15 +1,15 @@
 /* Writes the expressions that say when a member of a process runs alone. None of them can end in an error. */
+
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { componentsOf, type Expr, type Model, type Process, type Type } from "../../typed/ir/ir.js";
+import { INT } from "../../typed/ir/terms.js";
 import { BOOL } from "../../typed/values/bounded-types.js";
 import { itemTypes, Product, type Value } from "../../typed/values/value.js";
 import type { End } from "./mailbox-ends.js";
 
 /** A sender stops running alone at this length of a mailbox without `max`, or it could go on for ever. */
 const MAX_UNBOUNDED_LENGTH = 32;
-
-const INT: Type = { kind: "int" };
 
 /** The members of a process that use the same ends at a label. */
 export interface PrivateLabel {

@@ -1,9 +1,8 @@
 import { present } from "../../base/present.js";
 import { componentsOf, type Expr, type Type } from "../../typed/ir/ir.js";
-import { INT } from "../lower/context.js";
+import { INT, setOf } from "../../typed/ir/terms.js";
 import type { Builder } from "../memory/terms.js";
-import { setOf } from "../monitor/terms.js";
-import { fold, STAMPS, type Tables, withFewOutcomes } from "./tables.js";
+import { STAMPS, type Tables, withFewOutcomes } from "./tables.js";
 
 /*
  * A *plan* combines one table of each owner whose stamps move. It is a set of triples: an owner, an old number and
@@ -30,7 +29,7 @@ export function plansFor(pairs: Expr, tables: Tables): Expr {
   };
   const write = (plans: Expr, owner: Expr): Expr =>
     t.let(stampsOf(owner, pairs, t), (stamps) => t.if(tables.mayMove(stamps), extend(plans, owner, stamps), plans));
-  return fold(t, owners, first, write, { isUnordered: true });
+  return t.fold(owners, first, write, { isUnordered: true });
 }
 
 /** Returns the new number of an owner's stamp. */

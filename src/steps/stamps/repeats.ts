@@ -1,11 +1,10 @@
 import { present } from "../../base/present.js";
 import type { Block, Channel, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { BOOL, setOf } from "../../typed/ir/terms.js";
 import { statementsIn, withParts } from "../../typed/ir/visit.js";
-import { BOOL } from "../lower/context.js";
 import type { Place } from "../memory/cells.js";
 import { type AddedVariable, Builder, blockOf } from "../memory/terms.js";
 import type { Model } from "../model.js";
-import { setOf } from "../monitor/terms.js";
 import { obstacleIn } from "./mailbox-uses.js";
 import type { Given, Rule } from "./rule.js";
 
@@ -109,7 +108,5 @@ function hadTwo(before: Expr, after: Expr, channel: Channel, t: Builder): Expr {
 function messagesIn(mailbox: Expr, { message }: Channel, t: Builder): Expr {
   if (message.kind !== "option") return t.builtin("range", setOf(message), mailbox);
   // `range` leaves out `none`.
-  return t.map(t.interval(t.number(1), t.len(mailbox)), (index) =>
-    t.node("element", message, { target: mailbox, index }),
-  );
+  return t.map(t.positions(mailbox), (index) => t.node("element", message, { target: mailbox, index }));
 }

@@ -14,12 +14,8 @@ export function sortMailboxes(family: StampFamily, t: Builder): Block {
       const body = blockOf((out) => {
         const old = t.bind(t.place({ slot, path }), out);
         const empty = t.check(t.node("seq", old.type, { elements: [] }), old.type);
-        const [binder, index] = t.each(t.interval(t.number(1), t.len(old)));
-        const send = t.statement("send", {
-          channel,
-          key,
-          message: t.node("element", message, { target: old, index }),
-        });
+        const [binder, index] = t.each(t.positions(old));
+        const send = t.statement("send", { channel, key, message: t.element(old, index) });
         out.push(
           t.statement("assign", { slot, path, value: empty }),
           t.statement("for", { binders: [binder], body: [send] }),

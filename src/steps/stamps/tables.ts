@@ -1,8 +1,7 @@
-import type { Expr, ExprNode, Type } from "../../typed/ir/ir.js";
-import { INT } from "../lower/context.js";
-import type { Builder } from "../memory/terms.js";
+import type { Expr, Type } from "../../typed/ir/ir.js";
+import { INT, setOf } from "../../typed/ir/terms.js";
+import type { Builder, Callable } from "../memory/terms.js";
 import type { StampFamily } from "../model.js";
-import { type Callable, setOf } from "../monitor/terms.js";
 
 /** Stands for each gap of `cap` or more. A step moves it by at most `cap`, so it can be recognised afterwards. */
 export const WIDE = 1000;
@@ -50,7 +49,7 @@ export class Tables {
     const { t } = this;
     const anchor = t.number(this.family.anchor);
     const first = t.check(t.set(TABLE, t.node("seq", TABLE, { elements: [anchor] })), setOf(TABLE));
-    return fold(t, stamps, first, (tables, stamp) => {
+    return t.fold(stamps, first, (tables, stamp) => {
       const lower = t.filter(stamps, (each) => t.less(each, stamp));
       const floor = this.family.isFloating ? this.#minus(t.builtin("min", INT, stamps), t.number(WIDE)) : anchor;
       const below = t.join("union", t.set(INT, floor), lower);
@@ -82,16 +81,4 @@ export class Tables {
 
 export function withFewOutcomes(outcomes: Expr, t: Builder): Expr {
   return t.let(outcomes, (all) => t.let(t.check(t.size(all), OUTCOMES), () => all));
-}
-
-export function fold(
-  t: Builder,
-  set: Expr,
-  initial: Expr,
-  write: (sum: Expr, element: Expr) => Expr,
-  more?: Pick<ExprNode<"fold">, "isUnordered">,
-): Expr {
-  const [binder, element] = t.each(set);
-  const { binding: accumulator, value } = t.name(initial.type);
-  return t.node("fold", initial.type, { accumulator, initial, binder, body: write(value, element), ...more });
 }

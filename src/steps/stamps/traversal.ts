@@ -5,7 +5,6 @@ import type { Places } from "../model.js";
 import { type Site, siteOfElement, siteOfField, siteOfValue } from "./owners/sites.js";
 import { placesAt } from "./places.js";
 import { fieldTypesOf } from "./shapes.js";
-import { fold } from "./tables.js";
 
 /** Returns what becomes of one stamp. */
 export type Visit = (stamp: Expr, site: Site<Expr>) => Expr;
@@ -32,10 +31,7 @@ export class Traversal {
       return this.unite(t.keys(value), (key) =>
         this.collect(t.apply(value, key), placesAt(places, 1), this.siteAt(site, type.key, key), visit),
       );
-    if (type.kind === "seq")
-      return this.unite(t.interval(t.number(1), t.len(value)), (index) =>
-        inner(t.node("element", type.of, { target: value, index })),
-      );
+    if (type.kind === "seq") return this.unite(t.positions(value), (index) => inner(t.element(value, index)));
     const arms = this.#armsOf(value, places, site);
     const sets = arms.map(({ parts }) =>
       parts.flatMap((part) => (part.places ? this.collect(part.value, part.places, part.site, visit) : [])),
@@ -78,12 +74,8 @@ export class Traversal {
       return t.node("function", type, { binders: [binder], body });
     }
     if (type.kind === "seq")
-      return fold(t, t.interval(t.number(1), t.len(value)), value, (target, index) =>
-        t.node("withElement", type, {
-          target,
-          index,
-          value: inner(t.node("element", type.of, { target: value, index })),
-        }),
+      return t.fold(t.positions(value), value, (target, index) =>
+        t.node("withElement", type, { target, index, value: inner(t.element(value, index)) }),
       );
     const arms = this.#armsOf(value, places, site);
     const bodies = arms.map(({ parts }, variant) => {

@@ -2,13 +2,14 @@ import { present } from "../../../base/present.js";
 import { MEMORY } from "../../../engine/memory/buffers.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Action, Binder, Block, Expr, StatementNode, Type } from "../../../typed/ir/ir.js";
+import { patternOf } from "../../../typed/ir/terms.js";
 import { hasPart, statementsIn, withChildren } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
 import { isAmong } from "../accesses.js";
 import { type Cells, type Place, withKeys } from "../cells.js";
 import type { MemorySettings } from "../settings.js";
 import type { ProcessStore, Store } from "../store.js";
-import { type AddedVariable, type Builder, blockOf, patternOf } from "../terms.js";
+import { type AddedVariable, type Builder, blockOf } from "../terms.js";
 import { updated, type Write, Writes } from "./writes.js";
 
 /*
@@ -119,7 +120,7 @@ export class Buffers implements Store {
   /** Returns a binder over the positions of a queue, and the write there. */
   protected eachWrite(queue: Expr): readonly [Binder, Expr] {
     const { t } = this;
-    const [binder, index] = t.each(t.interval(t.number(1), t.len(queue)));
+    const [binder, index] = t.each(t.positions(queue));
     return [binder, t.node("element", this.writes.type, { target: queue, index })];
   }
 

@@ -1,10 +1,10 @@
 import { present } from "../../../base/present.js";
 import { KEY_GAP } from "../../../engine/memory/buffers.js";
 import { type Access, componentsOf, type Expr, type Pattern, type Type } from "../../../typed/ir/ir.js";
+import { INT, WILDCARD } from "../../../typed/ir/terms.js";
 import { unwrapped } from "../../../typed/values/bounded-types.js";
-import { INT } from "../../lower/context.js";
 import { keysOf, type Place, withKeys } from "../cells.js";
-import { type Builder, WILDCARD } from "../terms.js";
+import type { Builder } from "../terms.js";
 
 export interface Write extends Place {
   readonly value: Expr;

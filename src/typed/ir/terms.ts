@@ -1,11 +1,11 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import type { Model, Pattern, Type } from "../../typed/ir/ir.js";
-import { type Binder, type Binding, componentsOf, type Definition, type Expr, type ExprOf } from "../../typed/ir/ir.js";
-import { BOOL, readBinding } from "../lower/context.js";
+import type { Pattern, Type } from "./ir.js";
+import { type Binder, type Binding, type Builtin, componentsOf, type Expr, type ExprOf } from "./ir.js";
 
-/** Returns a call of a definition. */
-export type Callable = (...values: Expr[]) => Expr;
+export const BOOL: Type = { kind: "bool" };
+export const INT: Type = { kind: "int" };
+export const WILDCARD: Pattern = { kind: "wildcard" };
 
 /** The body of a loop or a `let`, from the expression that reads its name. */
 type Body = (name: Expr) => Expr;
@@ -14,18 +14,21 @@ export function setOf(of: Type): Type {
   return { kind: "set", of };
 }
 
-/** Builds expressions and definitions that no text has, for one model. */
-export class Terms {
-  readonly definitions: Definition[];
-  bindings: number;
+/** Returns the expression that reads a binding. */
+export function readBinding(binding: Binding, span: Span): Expr {
+  return { kind: "binding", type: binding.type, span, binding };
+}
 
-  constructor(
-    model: Model,
-    readonly span: Span,
-  ) {
-    this.definitions = [...model.definitions];
-    this.bindings = model.bindings;
-  }
+export function patternOf(binding: Binding): Pattern {
+  return { kind: "binding", binding };
+}
+
+/** Builds expressions that no text has. */
+export abstract class Terms {
+  /** `span` is that of new nodes. */
+  constructor(public span: Span) {}
+
+  protected abstract newBinding(type: Type): Binding;
 
   node<K extends keyof ExprOf>(kind: K, type: Type, parts: ExprOf[K]): Expr {
     return { kind, type, span: this.span, ...parts } as unknown as Expr;
@@ -33,27 +36,8 @@ export class Terms {
 
   /** Returns a new name, as a pattern and as an expression. */
   name(type: Type): { readonly binding: Binding; readonly pattern: Pattern; readonly value: Expr } {
-    const binding = { number: this.bindings++, name: "", type };
+    const binding = this.newBinding(type);
     return { binding, pattern: { kind: "binding", binding }, value: readBinding(binding, this.span) };
-  }
-
-  /** Adds a definition. One with a `result` is recursive, and its body has to add no other. */
-  define(
-    types: readonly Type[],
-    write: Callable,
-    more?: Pick<Definition, "result" | "isOfMonitor" | "isOutlined">,
-  ): Callable {
-    const names = types.map((type) => this.name(type));
-    const body = write(...names.map(({ value }) => value));
-    const parameters = names.map(({ binding }) => binding);
-    const definition = this.definitions.length;
-    this.definitions.push({ name: "", doc: undefined, span: this.span, parameters, body, ...more });
-    return (...values) => this.node("call", body.type, { definition, arguments: values });
-  }
-
-  /** Calls the definition whose body is being written. */
-  recur(result: Type, ...values: Expr[]): Expr {
-    return this.node("recursiveCall", result, { definition: this.definitions.length, arguments: values });
   }
 
   truth(value: boolean): Expr {
@@ -61,7 +45,7 @@ export class Terms {
   }
 
   number(value: number): Expr {
-    return this.node("literal", { kind: "int" }, { value });
+    return this.node("literal", INT, { value });
   }
 
   none(of: Type): Expr {
@@ -105,7 +89,7 @@ export class Terms {
   }
 
   size(set: Expr): Expr {
-    return this.node("builtin", { kind: "int" }, { name: "size", arguments: [set] });
+    return this.node("builtin", INT, { name: "size", arguments: [set] });
   }
 
   isEmpty(set: Expr): Expr {
@@ -129,8 +113,36 @@ export class Terms {
     return this.node("compare", BOOL, { operator: "<=", left, right });
   }
 
+  less(left: Expr, right: Expr): Expr {
+    return this.node("compare", BOOL, { operator: "<", left, right });
+  }
+
+  builtin(name: Builtin, type: Type, ...values: Expr[]): Expr {
+    return this.node("builtin", type, { name, arguments: values });
+  }
+
+  len(sequence: Expr): Expr {
+    return this.builtin("len", INT, sequence);
+  }
+
+  interval(low: Expr, high: Expr): Expr {
+    return this.node("interval", setOf(INT), { low, high });
+  }
+
+  domain(of: Type): Expr {
+    return this.node("domain", setOf(of), { of });
+  }
+
+  positions(sequence: Expr): Expr {
+    return this.interval(this.number(1), this.len(sequence));
+  }
+
+  element(target: Expr, index: Expr): Expr {
+    return this.node("element", present(componentsOf(target.type)[0]), { target, index });
+  }
+
   plus(left: Expr, right: Expr): Expr {
-    return this.node("arithmetic", { kind: "int" }, { operator: "+", left, right });
+    return this.node("arithmetic", INT, { operator: "+", left, right });
   }
 
   if(condition: Expr, then: Expr, otherwise: Expr): Expr {
@@ -138,7 +150,7 @@ export class Terms {
   }
 
   ifMatches(subject: Expr, pattern: Pattern, body: Expr, otherwise: Expr): Expr {
-    const rest = { pattern: { kind: "wildcard" }, body: otherwise } as const;
+    const rest = { pattern: WILDCARD, body: otherwise };
     return this.node("match", otherwise.type, { subject, arms: [{ pattern, body }, rest] });
   }
 
@@ -173,10 +185,13 @@ export class Terms {
     return this.node("quantifier", BOOL, { quantifier, binders: [binder], body: write(element), site: undefined });
   }
 
-  sum(set: Expr, write: Body): Expr {
+  fold(set: Expr, initial: Expr, write: (sum: Expr, element: Expr) => Expr, more?: { isUnordered: true }): Expr {
     const [binder, element] = this.each(set);
-    const { binding: accumulator, value } = this.name({ kind: "int" });
-    const body = this.plus(value, write(element));
-    return this.node("fold", body.type, { accumulator, initial: this.number(0), binder, body });
+    const { binding: accumulator, value } = this.name(initial.type);
+    return this.node("fold", initial.type, { accumulator, initial, binder, body: write(value, element), ...more });
+  }
+
+  sum(set: Expr, write: Body): Expr {
+    return this.fold(set, this.number(0), (sum, element) => this.plus(sum, write(element)));
   }
 }
