@@ -3,7 +3,8 @@ import type { Model } from "../../steps/model.js";
 import { withCrashChanged } from "../../typed/ir/crashes.js";
 import type { Block, Expr, Process, Type } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
-import { BOOL } from "../../typed/ir/terms.js";
+import { overMembers } from "../../typed/ir/steps.js";
+import { BOOL, readBinding } from "../../typed/ir/terms.js";
 import { hasPart, withParts } from "../../typed/ir/visit.js";
 import { findEndingProcesses } from "./exits.js";
 import { lastLabelRepair } from "./repairs.js";
@@ -60,13 +61,11 @@ export function findSharingRefinements(model: Model): string[] {
 /** Adds to `done when` the rule that a spec may stop if all processes are at `done`. */
 function withExplicitEnd(model: Model): Model {
   const node = { type: BOOL, span: model.tree.spec.name.span };
-  const eachIsDone = model.processes.map(({ parameter, set, labels }, process): Expr => {
-    const test = { kind: "at", ...node, process, labels: [labels.length - 1] } as const;
-    if (parameter === undefined || set === undefined) return { ...test, instance: undefined };
-    const binding = { ...parameter, number: model.bindings + process };
-    const body: Expr = { ...test, instance: { kind: "binding", ...node, type: binding.type, binding } };
-    const binders = [{ patterns: [{ kind: "binding", binding } as const], set }];
-    return { kind: "quantifier", ...node, quantifier: "forall", binders, body, site: undefined };
+  const eachIsDone = model.processes.map((each, process) => {
+    const parameter = each.parameter && { ...each.parameter, number: model.bindings + process };
+    const instance = parameter && readBinding(parameter, node.span);
+    const test: Expr = { kind: "at", ...node, process, labels: [each.labels.length - 1], instance };
+    return overMembers("forall", { ...each, parameter }, test);
   });
   const allAreDone = eachIsDone.reduce((left, right) => ({ kind: "and", ...node, left, right }));
   const done: Expr = model.done ? { kind: "or", ...node, left: allAreDone, right: model.done } : allAreDone;

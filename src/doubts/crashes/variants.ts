@@ -3,6 +3,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { ClaimResult, TraceStep } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
+import { withBodies } from "../../typed/ir/steps.js";
 import { withEndOfCrashes } from "../shared/steps/end-of-crashes.js";
 import { withCrashAtDone } from "./crash-at-done.js";
 import { stopCrashesRepair } from "./repairs.js";
@@ -26,14 +27,6 @@ export function crashVariant(model: Model, kind: CrashCaveatKind): CrashVariant 
     case "possible only by crash":
       return { ...withEndOfCrashes(model), repair: () => stopCrashesRepair(model) };
     case "reachable only by crash":
-      return { model: withoutCrashes(model) };
+      return { model: withBodies(model, withoutCrash) };
   }
-}
-
-function withoutCrashes(model: Model): Model {
-  const processes = model.processes.map((process) => ({
-    ...process,
-    labels: process.labels.map((label) => ({ ...label, body: withoutCrash(label.body) })),
-  }));
-  return { ...model, processes };
 }

@@ -10,6 +10,7 @@ import { Frame, State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { eachBranch, type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { groupName } from "../../typed/interpreter/temporal/fairness.js";
+import { fairGroupsOf } from "../../typed/ir/steps.js";
 
 /*
  * Finds branches such as the second one of `away: either { skip } or { goto away }` in a fair process. It looks like
@@ -107,9 +108,7 @@ function placeOf({ source, stuttering, changing }: Choice, { arms = [] }: Model)
 function describeStep({ stepper, label, transition }: TransitionSource, model: Model) {
   if (stepper.kind !== "process") return { name: transition.name, instead: undefined };
   const { name, parameter, set, fairness, labels } = present(model.processes[stepper.process]);
-  const declared = model.fairness.find(({ group }) =>
-    group.some(({ kind, index }) => kind === "process" && index === stepper.process),
-  );
+  const [declared] = fairGroupsOf("process", stepper.process, model);
   const strength = fairness === "none" ? present(declared).strength : fairness;
   const binder = parameter && set ? `(${parameter.name} in ${model.source.slice(set.span)})` : "";
   const member = parameter ? `${name}(${parameter.name})` : name;

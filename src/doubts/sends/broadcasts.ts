@@ -4,6 +4,7 @@ import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { hasCrashes, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Binder, Block, Expr, Model, Statement } from "../../typed/ir/ir.js";
+import { allSteps } from "../../typed/ir/steps.js";
 import { hasPart, hasStatement, ownExpressions } from "../../typed/ir/visit.js";
 import { hasSend, type KnownValues } from "./known-values.js";
 
@@ -40,7 +41,7 @@ export function findAtomicBroadcasts(known: KnownValues, split: readonly Block[]
 
 /** True if the spec writes out its crashes, and no step sends to only some receivers. */
 function hasOnlyWholeCrashes(model: Model): boolean {
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
+  const steps = allSteps(model);
   const isCrash = (each: Statement): boolean =>
     each.kind === "either" && (each.names ?? []).some((branch) => CRASH.test(branch?.name ?? ""));
   const isNamed = [...steps, ...model.variables].some(({ name }) => CRASH.test(name));

@@ -6,7 +6,8 @@ import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, UnboundName } from "../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { Binder, Block, Expr, Initialisation, Label, Process, Statement } from "../../typed/ir/ir.js";
-import { blocksOf, eachStatement, hasPart, hasStatement, withChildren } from "../../typed/ir/visit.js";
+import { allStatements } from "../../typed/ir/steps.js";
+import { blocksOf, hasPart, hasStatement, statementsIn, withChildren } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import type { Value } from "../../typed/values/value.js";
 
@@ -29,10 +30,10 @@ export class KnownValues {
 
   constructor(readonly program: Program) {
     this.start = new Frame({ ...program });
-    const { initialisations, init, actions, processes } = program.model;
+    const { initialisations, init } = program.model;
     this.#fixed = new Map(initialisations.map((each) => [each.slot, each]));
-    for (const { body } of [{ body: init }, ...actions, ...processes.flatMap(({ labels }) => labels)])
-      eachStatement(body, { statement: (each) => each.kind === "assign" && this.#fixed.delete(each.slot) });
+    for (const each of [...statementsIn(init), ...allStatements(program.model)])
+      if (each.kind === "assign") this.#fixed.delete(each.slot);
   }
 
   of(expr: Expr, frame: Frame): Value | undefined {

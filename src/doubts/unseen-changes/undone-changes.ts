@@ -8,6 +8,7 @@ import { type Model, withDeadlockAllowed } from "../../steps/model.js";
 import { joined } from "../../steps/partial-order/conditions.js";
 import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Statement, StatementNode, StepReference } from "../../typed/ir/ir.js";
+import { allSteps, withBodies } from "../../typed/ir/steps.js";
 import { blocksOf, ownExpressions, statementsIn, withParts } from "../../typed/ir/visit.js";
 import { keepsValue, unchecked } from "../shared/steps/frozen-variables.js";
 import { isOverlapping, isWithin, type Place, placeOf } from "./places.js";
@@ -48,7 +49,7 @@ export interface UndoneChange {
 
 /** Returns the variables that only steps with two assignments to them can change. */
 export function findUndoneChanges(model: Model): UndoneChange[] {
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
+  const steps = allSteps(model).map(({ body }) => body);
   const byPlace = new Map<string, Pair[]>();
   for (const pair of steps.flatMap((step) => pairsIn(step, model)))
     cached(byPlace, keyOf(pair.place), (): Pair[] => []).push(pair);
@@ -233,8 +234,6 @@ function withKeptAssertions(pairs: readonly Pair[], model: Model): Model {
         { kind: "assert", condition, span },
       ];
     });
-  const probeStep = <T extends { readonly body: Block }>(step: T): T => ({ ...step, body: probe(step.body) });
-  const actions = model.actions.map(probeStep);
-  const processes = model.processes.map((process) => ({ ...process, labels: process.labels.map(probeStep) }));
-  return withDeadlockAllowed({ ...model, actions, processes, bindings });
+  const probed = withBodies(model, probe);
+  return withDeadlockAllowed({ ...probed, bindings });
 }

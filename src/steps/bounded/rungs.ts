@@ -7,7 +7,8 @@ import { isInternal, shownName } from "../../engine/scopes.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import type { Block, Claim, Expr, Statement, Type } from "../../typed/ir/ir.js";
-import { hasPart, ownExpressions, statementsIn, withChildren, withParts } from "../../typed/ir/visit.js";
+import { allStatements } from "../../typed/ir/steps.js";
+import { hasPart, ownExpressions, withChildren, withParts } from "../../typed/ir/visit.js";
 import { toDatum } from "../../typed/values/datum.js";
 import { Builder } from "../memory/terms.js";
 import { type Model, withTree } from "../model.js";
@@ -185,12 +186,9 @@ function entryTypeOf(slot: number, { variables }: Model): Type {
 }
 
 /** Without one, numbers need no lower bound. A missing bound could only keep a rung from ending. */
-function hasSubtraction({ actions, processes, definitions }: Model): boolean {
-  const bodies = [...actions, ...processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
+function hasSubtraction(model: Model): boolean {
   const isLowering = (part: Expr): boolean =>
     part.kind === "negate" || (part.kind === "arithmetic" && part.operator === "-");
-  return bodies
-    .flatMap(statementsIn)
-    .flatMap(ownExpressions)
-    .some((expr) => hasPart(expr, definitions, isLowering));
+  const exprs = allStatements(model).flatMap(ownExpressions);
+  return exprs.some((expr) => hasPart(expr, model.definitions, isLowering));
 }

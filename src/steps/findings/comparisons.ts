@@ -1,5 +1,6 @@
 import type { Comparison } from "../../engine/language.js";
 import type { Expr } from "../../typed/ir/ir.js";
+import { allSteps } from "../../typed/ir/steps.js";
 import { eachExpr, eachStatement, hasPart } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 
@@ -8,10 +9,9 @@ export function isConstant(expr: Expr, { definitions }: Model): boolean {
 }
 
 export function listComparisons(model: Model): readonly Comparison[] {
-  const { actions, processes, claims, definitions, source } = model;
+  const { claims, definitions, source } = model;
   const ofSteps = new Set<Expr>();
-  for (const { body } of [...actions, ...processes.flatMap(({ labels }) => labels)])
-    eachStatement(body, { expr: (expr) => ofSteps.add(expr) });
+  for (const { body } of allSteps(model)) eachStatement(body, { expr: (expr) => ofSteps.add(expr) });
   for (const expr of ofSteps) {
     const called = expr.kind === "call" ? definitions[expr.definition] : undefined;
     if (called) eachExpr(called.body, (part) => ofSteps.add(part));

@@ -1,5 +1,6 @@
 import type { Expr } from "../../typed/ir/ir.js";
-import { eachStatement, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import { allStatements } from "../../typed/ir/steps.js";
+import { hasPart, ownExpressions } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 
 function reads(expr: Expr, slot: number, { definitions }: Model): boolean {
@@ -13,13 +14,9 @@ export function isConstrained(slot: number, model: Model): boolean {
 /** True if a step reads a variable of a constraint, except to assign that variable. */
 export function readsConstrained(model: Model): boolean {
   const slots = [...model.variables.keys()].filter((slot) => isConstrained(slot, model));
-  let isRead = model.channels.some(({ slot }) => slots.includes(slot));
-  for (const { body } of [...model.actions, ...model.processes.flatMap(({ labels }) => labels)])
-    eachStatement(body, {
-      statement: (each) => {
-        const others = slots.filter((slot) => each.kind !== "assign" || each.slot !== slot);
-        isRead ||= ownExpressions(each).some((expr) => others.some((slot) => reads(expr, slot, model)));
-      },
-    });
-  return isRead;
+  if (model.channels.some(({ slot }) => slots.includes(slot))) return true;
+  return allStatements(model).some((each) => {
+    const others = slots.filter((slot) => each.kind !== "assign" || each.slot !== slot);
+    return ownExpressions(each).some((expr) => others.some((slot) => reads(expr, slot, model)));
+  });
 }

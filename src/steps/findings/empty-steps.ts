@@ -1,5 +1,6 @@
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Label } from "../../typed/ir/ir.js";
+import { fairGroupsOf } from "../../typed/ir/steps.js";
 import { targetsIn } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 import { isEndless } from "../processes/paths.js";
@@ -10,8 +11,8 @@ import { declarationStatements, declarationsOf, expressionsIn } from "../syntax/
  * Finds `start` in each process that begins `start: while true { next: … }`, if nothing can observe its step. A state
  * at `start` then has the predicates of the one at `next`, which is its only successor within the process.
  */
-export function findEmptySteps({ tree, processes, fairness }: Model): readonly Label[] {
-  const { declarations } = tree.spec;
+export function findEmptySteps(model: Model): readonly Label[] {
+  const { declarations } = model.tree.spec;
   const expressions = declarations.flatMap(expressionsIn);
   const isAboutSteps = ({ kind }: ast.Expr): boolean => kind === "prime" || kind === "enabled" || kind === "taken";
   const seesSteps = ({ kind }: ast.Declaration): boolean => ["refines", "progress", "linearizable"].includes(kind);
@@ -19,13 +20,11 @@ export function findEmptySteps({ tree, processes, fairness }: Model): readonly L
   const tested = expressions.flatMap((each) => (each.kind === "at" ? each.labels : []));
   const narrated = declarationsOf(declarations, "narration").flatMap(({ steps }) => steps.map(({ label }) => label));
   return declarationsOf(declarations, "process").flatMap((process, at) => {
-    const [start, next] = processes[at]?.labels ?? [];
+    const [start, next] = model.processes[at]?.labels ?? [];
     if (start === undefined || next === undefined || !startsWithEmptyStep(process)) return [];
     const targets = declarationStatements(process).flatMap((each) => (each.kind === "goto" ? each.label : []));
     const isNamed = [...tested, ...narrated, ...targets].some((name) => name?.text === start.name);
-    const isInFairness = fairness.some(({ group }) =>
-      group.some((each) => each.kind === "process" && each.index === at),
-    );
+    const isInFairness = fairGroupsOf("process", at, model).length > 0;
     return isNamed || isInFairness || tested.some(({ text }) => text === next.name) || mayRestart(next) ? [] : start;
   });
 }

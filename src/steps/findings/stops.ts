@@ -7,6 +7,7 @@ import type { TransitionSystem } from "../../engine/transition-system.js";
 import { isUnboundedInt } from "../../engine/types.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { Block, Expr } from "../../typed/ir/ir.js";
+import { withBodies } from "../../typed/ir/steps.js";
 import { withParts } from "../../typed/ir/visit.js";
 import { interpret } from "../engine.js";
 import type { Model } from "../model.js";
@@ -91,7 +92,5 @@ function withoutGuard(model: Model, guard: Expr): Model {
     return expr.kind === "and" ? { ...expr, left: relax(expr.left), right: relax(expr.right) } : expr;
   };
   const inBlock = (block: Block): Block => block.map((each) => withParts(each, relax, inBlock));
-  const inStep = <T extends { readonly body: Block }>(step: T): T => ({ ...step, body: inBlock(step.body) });
-  const processes = model.processes.map((each) => ({ ...each, labels: each.labels.map(inStep) }));
-  return { ...model, actions: model.actions.map(inStep), processes };
+  return withBodies(model, inBlock);
 }

@@ -1,6 +1,7 @@
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, CallSite, Expr, Label, Process } from "../../typed/ir/ir.js";
+import { allSteps } from "../../typed/ir/steps.js";
 import { blocksOf, hasPart, ownExpressions, statementsIn } from "../../typed/ir/visit.js";
 import { isMemberRead } from "../lower/calls/lasting-names.js";
 import { type Model, routineAt } from "../model.js";
@@ -55,7 +56,7 @@ function mayObserve(step: Block, { locals }: Process, model: Model): boolean {
 
 /** Finds steps that see a call before its first step, and so may give it an effect before the history has it. */
 export function findEarlyReads(claim: string, calls: Calls, model: Model): Remark[] {
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
+  const steps = allSteps(model);
   const found = new Map<string, Remark>();
   for (const [process, { labels }] of model.processes.entries()) {
     const entries = new Set([0, ...labels.flatMap(({ body }) => entriesIn(body, calls, false))]);

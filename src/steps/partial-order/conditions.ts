@@ -2,7 +2,8 @@
 
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import { componentsOf, type Expr, type Model, type Process, type Type } from "../../typed/ir/ir.js";
+import { componentsOf, type Expr, type Model, type Type } from "../../typed/ir/ir.js";
+import { overMembers } from "../../typed/ir/steps.js";
 import { INT } from "../../typed/ir/terms.js";
 import { BOOL } from "../../typed/values/bounded-types.js";
 import { itemTypes, Product, type Value } from "../../typed/values/value.js";
@@ -33,16 +34,10 @@ export function runsAloneAt(labels: readonly PrivateLabel[], index: number, mode
 
 /** Returns a predicate that is false exactly in the states in which a search leaves out steps. */
 export function isFullyExpanded({ processes, constraints }: Model, span: Span): Expr {
-  const isAnyAlone = joined("or", processes.flatMap(hasMemberAlone), span);
+  const cases = processes.flatMap((each) => (each.runsAlone ? overMembers("exists", each, each.runsAlone) : []));
+  const isAnyAlone = joined("or", cases, span);
   const operand = joined("and", [isAnyAlone, ...constraints.map(({ predicate }) => predicate)], span);
   return { kind: "not", operand, type: BOOL, span };
-}
-
-function hasMemberAlone({ runsAlone: body, parameter: binding, set, span }: Process): Expr[] {
-  if (body === undefined) return [];
-  if (binding === undefined || set === undefined) return [body];
-  const binders = [{ patterns: [{ kind: "binding", binding } as const], set }];
-  return [{ kind: "quantifier", quantifier: "exists", binders, body, site: undefined, type: BOOL, span }];
 }
 
 function neverWaitsAt({ kind, channel, key, count }: End, model: Model, span: Span): Expr {

@@ -4,6 +4,7 @@ import { catchFault } from "../../engine/transition-system.js";
 import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
 import { Frame, newEnvironment } from "../../typed/interpreter/semantics/frame.js";
 import { type Binder, type Expr, type Label, type Model, type Type, typeName } from "../../typed/ir/ir.js";
+import { memberBinders } from "../../typed/ir/steps.js";
 import { hasPart, namesOfBinders } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { fromDatum, toDatum } from "../../typed/values/datum.js";
@@ -36,9 +37,7 @@ export function actorsOf({ actions, processes, channels }: Model, all: readonly 
   };
   return [
     ...actions.map(({ name, parameters }) => actor(name, parameters)),
-    ...processes.map(({ name, parameter: binding, set, labels }) =>
-      actor(name, binding && set ? [{ patterns: [{ kind: "binding", binding }], set }] : [], labels),
-    ),
+    ...processes.map((process) => actor(process.name, memberBinders(process), process.labels)),
     ...channels.flatMap(({ name, lossy, key, message }) => (lossy ? { ...actor(`lose ${name}`), key, message } : [])),
   ];
 }

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { StampObstacle } from "../../engine/language.js";
 import type { Block, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
+import { allSteps } from "../../typed/ir/steps.js";
 import { blocksOf, eachChild, hasPart, ownExpressions, statementsIn } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 
@@ -15,7 +16,7 @@ export function obstacleIn(channel: number, model: Model, claims: readonly numbe
   if (max !== undefined) return { reason: "it has a `max`", span };
   if (model.memory) return { reason: "`memory` splits the steps that use it", span };
   const uses = new MailboxUses(channel, model);
-  for (const { body } of [...model.actions, ...model.processes.flatMap(({ labels }) => labels)]) uses.addStep(body);
+  for (const { body } of allSteps(model)) uses.addStep(body);
   for (const expr of exprsBesideSteps(model, claims)) uses.addExpr(expr);
   return uses.obstacles[0];
 }

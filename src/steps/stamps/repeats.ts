@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Block, Channel, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { withBodies } from "../../typed/ir/steps.js";
 import { BOOL, setOf } from "../../typed/ir/terms.js";
 import { statementsIn, withParts } from "../../typed/ir/visit.js";
 import type { Place } from "../memory/cells.js";
@@ -44,15 +45,10 @@ function withRepeats(model: Model, { filling }: Given, limit: Limit): Model | un
       out.push(...replace(body));
     });
   };
-  const actions = model.actions.map((action) => ({ ...action, body: rewrite(action.body) }));
-  const processes = model.processes.map((process) => ({
-    ...process,
-    labels: process.labels.map((label) => ({ ...label, body: rewrite(label.body) })),
-  }));
   const channels = model.channels.map((channel, at) =>
     limit === 1 && filling.includes(at) ? { ...channel, duplicating: true } : channel,
   );
-  return t.complete({ ...model, actions, processes, channels });
+  return t.complete({ ...withBodies(model, rewrite), channels });
 }
 
 export function addHiddenBit(name: string, t: Builder): AddedVariable {

@@ -15,6 +15,7 @@ import type { NamedValue, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { crashBlockOf, withoutCrash } from "../ir/crashes.js";
 import type { Binding, Block, CallSite, Label, Model, Pattern, Process, Statement, Stepper } from "../ir/ir.js";
+import { allStatements } from "../ir/steps.js";
 import { bindingsOf, namesOfBinders, statementsIn } from "../ir/visit.js";
 import { fromDatum, toDatum } from "../values/datum.js";
 import type { Value } from "../values/value.js";
@@ -162,10 +163,8 @@ function lostMessage(trail: readonly StepEvent[]): readonly NamedValue[] {
   return [...keys, { name: "message", value: toDatum(message) }];
 }
 
-function temporariesOf({ actions, processes }: Model): ReadonlySet<Binding> {
-  const steps = [...actions, ...processes.flatMap(({ labels }) => labels)];
-  const statements = steps.flatMap(({ body }) => statementsIn(body));
-  return new Set(statements.flatMap((each) => (each.kind === "assign" ? (each.shownAs ?? []) : [])));
+function temporariesOf(model: Model): ReadonlySet<Binding> {
+  return new Set(allStatements(model).flatMap((each) => (each.kind === "assign" ? (each.shownAs ?? []) : [])));
 }
 
 function sourceOf(stepper: Stepper, model: Model, temporaries: ReadonlySet<Binding>): Source {

@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { type ArmSet, hasArm, wordsFor } from "../../engine/arms.js";
 import { withoutCrash } from "../ir/crashes.js";
 import type { Block, Fairness, Model, Statement, StepReference } from "../ir/ir.js";
+import { fairGroupsOf } from "../ir/steps.js";
 import { hasStatement, targetsIn } from "../ir/visit.js";
 import type { Program } from "./program.js";
 
@@ -18,7 +19,9 @@ export function fairChoicesOf(model: Model): ReadonlySet<Block> {
   return cached(known, model, () => {
     if (!model.claims.some(({ kind }) => kind === "property" || kind === "refines")) return new Set<Block>();
     const select = (kind: StepReference["kind"], index: number, fairness: Fairness, bodies: readonly Block[]) =>
-      isInFairGroup(kind, index, model) ? bodies : bodies.filter((body) => fairness !== "none" && mayBranch(body));
+      fairGroupsOf(kind, index, model).length > 0
+        ? bodies
+        : bodies.filter((body) => fairness !== "none" && mayBranch(body));
     const actions = model.actions.flatMap(({ fairness, body }, index) => select("action", index, fairness, [body]));
     const labels = model.processes.flatMap((process, index) => {
       const staying = process.labels.map(({ body }) => body).filter(mayStay);
@@ -37,11 +40,6 @@ export function withoutDuplicates(program: Program): Program {
   if (!model.channels.some(({ duplicating }) => duplicating)) return program;
   const channels = model.channels.map((channel) => ({ ...channel, duplicating: false }));
   return { ...program, model: { ...model, channels } };
-}
-
-/** True if a `fairness` declaration names the action or the process. */
-function isInFairGroup(kind: StepReference["kind"], index: number, { fairness }: Model): boolean {
-  return fairness.some(({ group }) => group.some((step) => step.kind === kind && step.index === index));
 }
 
 function mayStay(body: Block, label: number): boolean {

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { changesOf } from "../ir/analysis/accesses.js";
 import type { Block, Expr, Initialisation, Model } from "../ir/ir.js";
+import { allSteps } from "../ir/steps.js";
 import { eachExpr, eachStatement, statementsIn } from "../ir/visit.js";
 import type { Value } from "../values/value.js";
 
@@ -76,6 +77,5 @@ export function eachSearchedPart(model: Model, visitor: Required<Parameters<type
     model.done,
   ];
   for (const expr of exprs) if (expr !== undefined) eachExpr(expr, visitor.expr);
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
-  for (const block of [model.init, ...steps.map(({ body }) => body)]) eachStatement(block, visitor);
+  for (const block of [model.init, ...allSteps(model).map(({ body }) => body)]) eachStatement(block, visitor);
 }

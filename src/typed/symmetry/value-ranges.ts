@@ -10,6 +10,7 @@ import {
   type Statement,
   type Type,
 } from "../ir/ir.js";
+import { memberBinders } from "../ir/steps.js";
 import { subpatternsOf } from "../ir/visit.js";
 import { eachSearchedPart, type Program } from "../program/program.js";
 import { itemTypes, type Value } from "../values/value.js";
@@ -144,9 +145,7 @@ function sourcesIn(model: Model): Sources {
     }
   };
   for (const { parameters } of model.actions) bindAll(parameters);
-  for (const { parameter, set } of model.processes) {
-    if (parameter && set) bindAll([{ patterns: [{ kind: "binding", binding: parameter }], set }]);
-  }
+  bindAll(model.processes.flatMap(memberBinders));
   eachSearchedPart(model, { statement: visit, expr: visit });
   return { bound, passed };
 }

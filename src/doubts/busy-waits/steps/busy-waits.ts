@@ -14,7 +14,9 @@ import { programOf } from "../../../typed/interpreter/semantics/program.js";
 import { AccessWalk, firstKeyOf, isRunningProcess, type StateAccess } from "../../../typed/ir/analysis/accesses.js";
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
-import type { Binder, Block, Claim, Expr, Process, Statement, StepReference } from "../../../typed/ir/ir.js";
+import type { Block, Claim, Expr, Process, Statement, StepReference } from "../../../typed/ir/ir.js";
+import { overMembers } from "../../../typed/ir/steps.js";
+import { readBinding } from "../../../typed/ir/terms.js";
 import { blocksOf, hasPart, statementsIn, withParts } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { BOOL } from "../../../typed/values/bounded-types.js";
@@ -450,14 +452,12 @@ function isNotStalled(model: Model, { changes, spins }: Stall, span: Span): Expr
 
 /** True if each member is done, or idles on purpose as in `halt: goto halt`. */
 function hasEnded(process: number, model: Model): Expr {
-  const { parameter, set, labels, span } = present(model.processes[process]);
+  const owner = present(model.processes[process]);
+  const { parameter, labels, span } = owner;
   const ends = labels.flatMap(({ body }, label) => {
     const [first] = withoutConstantTests(withoutCrash(body), model);
     return first === undefined || (first.kind === "goto" && first.label === label) ? [label] : [];
   });
-  const instance: Expr | undefined = parameter && { kind: "binding", type: parameter.type, span, binding: parameter };
-  const body: Expr = { kind: "at", type: BOOL, span, process, instance, labels: ends };
-  if (parameter === undefined) return body;
-  const binders: Binder[] = [{ patterns: [{ kind: "binding", binding: parameter }], set: present(set) }];
-  return { kind: "quantifier", type: BOOL, span, quantifier: "forall", binders, body, site: undefined };
+  const instance = parameter && readBinding(parameter, span);
+  return overMembers("forall", owner, { kind: "at", type: BOOL, span, process, instance, labels: ends });
 }

@@ -1,7 +1,8 @@
 import type { Builder } from "../../../steps/memory/terms.js";
 import { AccessWalk } from "../../../typed/ir/analysis/accesses.js";
 import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { bindingsOf, blocksOf, hasPart, ownExpressions, statementsIn } from "../../../typed/ir/visit.js";
+import { allStatements } from "../../../typed/ir/steps.js";
+import { bindingsOf, blocksOf, hasPart, ownExpressions } from "../../../typed/ir/visit.js";
 
 /*
  * A *statistic* is a global number that steers no step, such as a count of tries. Only claims, assertions and the
@@ -50,8 +51,7 @@ export function sliceOf(
 export function statisticsOf(model: Model, stamps?: readonly number[]): readonly string[] {
   const sets = model.actions.flatMap(({ parameters }) => parameters.map(({ set }) => set));
   const properties = model.claims.flatMap(({ kind, predicate }) => (!stamps && kind === "property" && predicate) || []);
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
-  const all = steps.flatMap(({ body }) => statementsIn(body));
+  const all = allStatements(model);
   const isNeeded = (each: Statement): boolean =>
     each.kind === "pick" || (each.kind !== "assert" && blocksOf(each).length === 0);
   const steering = new Set(sliceOf(all, isNeeded, model, [...sets, ...properties]));

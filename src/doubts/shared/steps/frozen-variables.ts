@@ -2,7 +2,7 @@ import { present } from "../../../base/present.js";
 import { shapeOf } from "../../../typed/interpreter/temporal/property-atoms.js";
 import { AccessWalk, changesOf } from "../../../typed/ir/analysis/accesses.js";
 import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
-import { statementsIn } from "../../../typed/ir/visit.js";
+import { allStatements } from "../../../typed/ir/steps.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { freeNamesIn, summaryOf } from "../../../typed/values/evaluation-rules.js";
 
@@ -24,8 +24,7 @@ function frozenSlots(model: Model): ReadonlySet<number> {
   const filled = slotsWrittenIn(model.init, model);
   // A channel may lose what `init` has sent.
   for (const { slot } of model.channels) if (filled.includes(slot)) frozen.delete(slot);
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
-  for (const statement of steps.flatMap(({ body }) => statementsIn(body))) {
+  for (const statement of allStatements(model)) {
     for (const { slot } of changesOf(statement, model))
       if (frozen.has(slot) && (filled.includes(slot) || !keepsValue(statement, model))) frozen.delete(slot);
   }

@@ -13,6 +13,7 @@ import type { Spec } from "../../../steps/syntax/ast.js";
 import { parse } from "../../../steps/syntax/parse.js";
 import type { Claim, Expr, Label } from "../../../typed/ir/ir.js";
 import { replaceExprs } from "../../../typed/ir/replace.js";
+import { fairGroupsOf } from "../../../typed/ir/steps.js";
 import { hasPart } from "../../../typed/ir/visit.js";
 
 /*
@@ -76,12 +77,10 @@ function stepsInto(trace: Trace | undefined): TraceStep[] {
 }
 
 /** True if a new label cannot change what the fairness of the process means: it is weak, and for all of its steps. */
-function hasPlainFairness(process: number, { processes, fairness }: Model): boolean {
-  const declared = fairness.filter(({ group }) =>
-    group.some((each) => each.kind === "process" && each.index === process),
-  );
+function hasPlainFairness(process: number, model: Model): boolean {
+  const declared = fairGroupsOf("process", process, model);
   return (
-    processes[process]?.fairness !== "strong" &&
+    model.processes[process]?.fairness !== "strong" &&
     declared.every(({ strength, condition }) => strength === "weak" && condition === undefined)
   );
 }

@@ -11,6 +11,7 @@ import { Frame } from "../../../typed/interpreter/semantics/frame.js";
 import { elementsIn, iterate } from "../../../typed/interpreter/semantics/sets.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
 import type { Action, Block, Expr, Pattern, Process, Statement, WrittenArm } from "../../../typed/ir/ir.js";
+import { memberBinders } from "../../../typed/ir/steps.js";
 import { bindingsOf, blocksOf, childrenOf, hasPart } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
 import { isLoop } from "../../../typed/values/evaluation-rules.js";
@@ -76,9 +77,8 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
   return [...found.values()].filter(({ span }) => !takenLabels.has(span.start) && !isInSync(span, model.source));
 }
 
-function stepAt(label: number, { parameter: binding, set, labels }: Process): Pick<Action, "parameters" | "body"> {
-  const { body } = present(labels[label]);
-  return { body, parameters: binding && set ? [{ patterns: [{ kind: "binding", binding }], set }] : [] };
+function stepAt(label: number, process: Process): Pick<Action, "parameters" | "body"> {
+  return { body: present(process.labels[label]).body, parameters: memberBinders(process) };
 }
 
 /** Parameters that would give a step more cases count as unknown. */

@@ -2,7 +2,7 @@ import { present } from "../../../base/present.js";
 import { MEMORY } from "../../../engine/memory/buffers.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Action, Binder, Block, Expr, StatementNode, Type } from "../../../typed/ir/ir.js";
-import { patternOf } from "../../../typed/ir/terms.js";
+import { memberBinders } from "../../../typed/ir/steps.js";
 import { hasPart, statementsIn, withChildren } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
 import { isAmong } from "../accesses.js";
@@ -221,7 +221,7 @@ export class Buffers implements Store {
       says: undefined,
       fairness: phase === "arrives" ? "weak" : "none",
       ofBuffer: { process, phase },
-      parameters: parameter && set ? [{ patterns: [patternOf(parameter)], set }] : [],
+      parameters: memberBinders({ parameter, set }),
       body: [
         t.when(t.not(this.#isEmpty(queue.get()))),
         t.statement("match", { subject, arms: this.writes.arms(build) }),

@@ -2,6 +2,7 @@ import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { StampObstacle } from "../../../engine/language.js";
 import type { Claim, Expr } from "../../../typed/ir/ir.js";
+import { allSteps } from "../../../typed/ir/steps.js";
 import { hasPart, ownExpressions, statementsIn } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
 import { isEmpty, unchecked } from "../mailbox-uses.js";
@@ -16,7 +17,7 @@ export function obstacleToSet(channel: number, model: Model): StampObstacle | un
   const { span } = present(model.variables[slot]);
   if (!ORDERS[order].isBag) return { reason: `it is \`${order}\``, span };
   if (max !== undefined) return { reason: "it has a `max`", span };
-  const bodies = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)].map(({ body }) => body);
+  const bodies = allSteps(model).map(({ body }) => body);
   const read = [
     ...bodies.flatMap(statementsIn).flatMap(ownExpressions),
     ...model.actions.flatMap(({ parameters }) => parameters.map(({ set }) => set)),

@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import type { Action, Block, Expr, Statement } from "../../../typed/ir/ir.js";
+import { withBodies } from "../../../typed/ir/steps.js";
 import { withParts } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { type AddedVariable, Builder, blockOf } from "../../memory/terms.js";
@@ -25,14 +26,11 @@ export function withSets(model: Model, sets: readonly number[], hasQuiet: boolea
       return [{ ...first, branches: first.branches.map((each) => rewrite(each, label)) }];
     return [t.branch(quiet.get(), withoutEffect(body, label, sets, t), onSets(body))];
   };
-  const actions = model.actions.map((action) => ({ ...action, body: rewrite(action.body) }));
-  const processes = model.processes.map((process) => ({
-    ...process,
-    labels: process.labels.map((label, at) => ({ ...label, body: rewrite(label.body, at) })),
-  }));
+  const rewritten = withBodies(model, rewrite);
+  const actions = [...rewritten.actions];
   const steppers = model.steppers.filter((each) => each.kind !== "lose" || !sets.includes(each.channel));
   if (quiet !== undefined) steppers.push({ kind: "action", action: actions.push(loseAll(sets, quiet, t)) - 1 });
-  return t.complete({ ...model, actions, processes, steppers });
+  return t.complete({ ...rewritten, actions, steppers });
 }
 
 /** Returns the block with `isOfSet` in the statements of these kinds and channels. */

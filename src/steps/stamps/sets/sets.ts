@@ -3,7 +3,7 @@ import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { StampRefusal, StampVariant } from "../../../engine/language.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
-import type { Block } from "../../../typed/ir/ir.js";
+import { withBodies } from "../../../typed/ir/steps.js";
 import { statementsIn } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
 import { findFillingChannels } from "../filling.js";
@@ -103,14 +103,8 @@ function withoutLosses(model: Model): Model {
     duplicating && ORDERS[order].isBag ? at : [],
   );
   if (copying.length === 0) return model;
-  const rewrite = (block: Block): Block => withTransfersOfSets(block, copying, ["receive"]);
   return cached(losslessModels, model, () => ({
-    ...model,
-    actions: model.actions.map((action) => ({ ...action, body: rewrite(action.body) })),
-    processes: model.processes.map((process) => ({
-      ...process,
-      labels: process.labels.map((label) => ({ ...label, body: rewrite(label.body) })),
-    })),
+    ...withBodies(model, (body) => withTransfersOfSets(body, copying, ["receive"])),
     steppers: model.steppers.filter(({ kind }) => kind !== "lose"),
   }));
 }

@@ -2,7 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { AvoidedBranch } from "../../../engine/result.js";
 import type { Binder, Model, Stepper } from "../../ir/ir.js";
-import { statementsIn } from "../../ir/visit.js";
+import { allStatements, memberBinders } from "../../ir/steps.js";
 import type { Program } from "../../program/program.js";
 import { Frame, State } from "../semantics/frame.js";
 import { eachBranch, transitionSources } from "../semantics/successors.js";
@@ -83,11 +83,8 @@ export function findIdleWithoutFairness(
   return (idle ?? []).map((stepper) => headOf(stepper, program.model).name);
 }
 
-function hasNamedBranches({ actions, processes }: Model): boolean {
-  const steps = [...actions, ...processes.flatMap(({ labels }) => labels)];
-  return steps
-    .flatMap(({ body }) => statementsIn(body))
-    .some((each) => each.kind === "either" && each.names !== undefined && !each.hasCrash);
+function hasNamedBranches(model: Model): boolean {
+  return allStatements(model).some((each) => each.kind === "either" && each.names !== undefined && !each.hasCrash);
 }
 
 function candidatesOn(frame: Frame, stepper: Stepper): readonly Candidate[] {
@@ -113,8 +110,8 @@ function headOf(
   { actions, processes }: Model,
 ): { readonly name: string; readonly parameters: readonly Binder[] } {
   if (stepper.kind === "action") return present(actions[stepper.action]);
-  const { name, parameter: binding, set } = present(processes[stepper.process]);
-  return { name, parameters: binding && set ? [{ patterns: [{ kind: "binding", binding }], set }] : [] };
+  const process = present(processes[stepper.process]);
+  return { name: process.name, parameters: memberBinders(process) };
 }
 
 function inParentheses(items: readonly string[]): string {
