@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { AccessWalk, firstKeyOf, isRunningProcess } from "../../typed/ir/analysis/accesses.js";
+import { walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
 import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
@@ -127,21 +127,12 @@ export class Accesses {
   /** True if it reads a cell that others write, a ghost, or another process's label or local. */
   #readsOthers(condition: Expr): boolean {
     const { cells, process } = this;
-    const { parameter } = present(cells.model.processes[process]);
     let reads = this.inExpr(condition) > 0;
-    const walk = new AccessWalk<boolean>(
-      cells.model,
-      {
-        factOf: isRunningProcess,
-        access(access, own) {
-          const { role, scope } = present(cells.model.variables[access.slot]);
-          const isOfSelf = !parameter || isRunningProcess(firstKeyOf(access), own);
-          const isOfPeer = "process" in role && scope?.kind !== "temporary" && !(role.process === process && isOfSelf);
-          reads ||= isOfPeer || cells.isGhost(access.slot);
-        },
-      },
-      new Map(parameter ? [[parameter.number, true]] : []),
-    );
+    const walk = walkAsMember(cells.model, present(cells.model.processes[process]), (access, isOfSelf) => {
+      const { role, scope } = present(cells.model.variables[access.slot]);
+      const isOfPeer = "process" in role && scope?.kind !== "temporary" && !(role.process === process && isOfSelf);
+      reads ||= isOfPeer || cells.isGhost(access.slot);
+    });
     walk.visitExpr(condition);
     return reads;
   }

@@ -2,13 +2,7 @@
 
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import {
-  AccessWalk,
-  firstKeyOf,
-  isChange,
-  isRunningProcess,
-  type StateAccess,
-} from "../../typed/ir/analysis/accesses.js";
+import { isChange, type StateAccess, walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process } from "../../typed/ir/ir.js";
 import { targetsIn } from "../../typed/ir/visit.js";
 
@@ -59,19 +53,9 @@ export class PrivateSteps {
   #visit(exprs: readonly Expr[], body: Block, running?: Process): readonly Use[] {
     const uses: Use[] = [];
     const slots = running === undefined ? [] : [running.pc, ...running.locals];
-    const parameter = running?.parameter;
-    const walk = new AccessWalk<boolean>(
-      this.#model,
-      {
-        factOf: isRunningProcess,
-        expr: (expr) => this.#addLabelTest(expr),
-        access: (access, facts) => {
-          const hasOwnKey = parameter === undefined || isRunningProcess(firstKeyOf(access), facts);
-          uses.push({ ...access, isOwn: slots.includes(access.slot) && hasOwnKey });
-        },
-      },
-      new Map(parameter && [[parameter.number, true]]),
-    );
+    const add = (access: StateAccess, hasOwnKey: boolean) =>
+      uses.push({ ...access, isOwn: slots.includes(access.slot) && hasOwnKey });
+    const walk = walkAsMember(this.#model, running, add, { expr: (expr) => this.#addLabelTest(expr) });
     for (const expr of exprs) walk.visitExpr(expr);
     walk.visitBlock(body);
     for (const use of uses) this.#addUse(use);

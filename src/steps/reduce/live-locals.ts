@@ -1,12 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import {
-  AccessWalk,
-  type Facts,
-  firstKeyOf,
-  isRunningProcess,
-  type StateAccess,
-} from "../../typed/ir/analysis/accesses.js";
+import { AccessWalk, walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process, Statement, StatementNode } from "../../typed/ir/ir.js";
 import { blocksOf, ownExpressions } from "../../typed/ir/visit.js";
 
@@ -29,15 +23,12 @@ export function findObserved(model: Model, selected: readonly number[]): Slots {
   const observed = new Set(readsOf(listObservers(model, selected), model));
   const ofActions = new AccessWalk(model, { access: ({ slot }) => observed.add(slot) });
   for (const { body } of model.actions) ofActions.visitBlock(body);
-  for (const { parameter, locals, labels } of model.processes) {
-    const access = (each: StateAccess, facts: Facts<boolean>): void => {
-      const isOwn =
-        locals.includes(each.slot) && (parameter === undefined || isRunningProcess(firstKeyOf(each), facts));
+  for (const process of model.processes) {
+    const walk = walkAsMember(model, process, (each, isOwnKey) => {
+      const isOwn = process.locals.includes(each.slot) && isOwnKey;
       if (!isOwn || each.mode === "enabled") observed.add(each.slot);
-    };
-    const facts = new Map(parameter && [[parameter.number, true]]);
-    const walk = new AccessWalk(model, { access, factOf: isRunningProcess }, facts);
-    for (const { body } of labels) walk.visitBlock(body);
+    });
+    for (const { body } of process.labels) walk.visitBlock(body);
   }
   return observed;
 }

@@ -11,7 +11,7 @@ import { type Watched, withRealChanges } from "../../../steps/stamps/rewrite.js"
 import { holds } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../../typed/interpreter/semantics/program.js";
-import { AccessWalk, firstKeyOf, isRunningProcess, type StateAccess } from "../../../typed/ir/analysis/accesses.js";
+import { AccessWalk, isRunningProcess, walkAsMember } from "../../../typed/ir/analysis/accesses.js";
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Block, Claim, Expr, Process, Statement, StepReference } from "../../../typed/ir/ir.js";
@@ -276,15 +276,13 @@ function sharedSlotsOf(model: Model): ReadonlySet<number> {
   const shared = new Set(model.variables.flatMap(({ role }, slot) => ("process" in role ? [] : slot)));
   const ofActions = new AccessWalk(model, { access: ({ slot }) => shared.add(slot) });
   for (const { body } of model.actions) ofActions.visitBlock(body);
-  for (const [index, { parameter, labels }] of model.processes.entries()) {
-    const access = (each: StateAccess, own: ReadonlyMap<number, boolean>): void => {
-      const { role } = present(model.variables[each.slot]);
+  for (const [index, process] of model.processes.entries()) {
+    const walk = walkAsMember(model, process, ({ slot }, isOwnKey) => {
+      const { role } = present(model.variables[slot]);
       const isOwn = "process" in role && role.process === index;
-      if (!isOwn || (parameter && !isRunningProcess(firstKeyOf(each), own))) shared.add(each.slot);
-    };
-    const facts = new Map<number, boolean>(parameter ? [[parameter.number, true]] : []);
-    const walk = new AccessWalk<boolean>(model, { access, factOf: isRunningProcess }, facts);
-    for (const { body } of labels) walk.visitBlock(body);
+      if (!isOwn || !isOwnKey) shared.add(slot);
+    });
+    for (const { body } of process.labels) walk.visitBlock(body);
   }
   return new Set([...shared].filter((slot) => model.variables[slot]?.scope?.kind !== "temporary"));
 }

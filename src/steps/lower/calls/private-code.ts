@@ -1,13 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import type { JoinedCode } from "../../../base/joined-code.js";
 import { present } from "../../../base/present.js";
-import {
-  AccessWalk,
-  type Facts,
-  firstKeyOf,
-  isRunningProcess,
-  type StateAccess,
-} from "../../../typed/ir/analysis/accesses.js";
+import { AccessWalk, type StateAccess, walkAsMember } from "../../../typed/ir/analysis/accesses.js";
 import { crashBlockOf } from "../../../typed/ir/crashes.js";
 import type * as ir from "../../../typed/ir/ir.js";
 import { blocksOf, withParts } from "../../../typed/ir/visit.js";
@@ -125,12 +119,11 @@ function offencesOf(statement: ir.Statement, privacy: Privacy, model: ir.Model):
   if (kind === "pick" && statement.isOfWhen) return [{ kind: "blocks", name: "when", span }];
   if (kind === "when" || kind === "pick" || kind === "receive") return [{ kind: "blocks", name: kind, span }];
   if (kind === "assign" && statement.implicit === "blank") return [];
-  const { parameter, locals } = privacy.process;
   const found: Offence[] = [];
-  const access = (each: StateAccess, facts: Facts<boolean>): void => {
+  const access = (each: StateAccess, isOwnKey: boolean): void => {
     const { slot, mode } = each;
     const { name, scope } = present(model.variables[slot]);
-    const isOwn = locals.includes(slot) && (parameter === undefined || isRunningProcess(firstKeyOf(each), facts));
+    const isOwn = privacy.process.locals.includes(slot) && isOwnKey;
     const add = (reason: Offence["kind"]) => found.push({ kind: reason, name, span: each.span });
     if (!isOwn) add("shared");
     if (!isOwn || mode !== "assign") return;
@@ -139,12 +132,11 @@ function offencesOf(statement: ir.Statement, privacy: Privacy, model: ir.Model):
     if (scope === undefined && privacy.durable.has(slot)) add("durable");
     if (scope === undefined && privacy.claimed.has(slot)) add("claimed");
   };
-  const facts = new Map(parameter && [[parameter.number, true]]);
   const head = withParts(
     kind === "assert" ? { ...statement, says: undefined } : statement,
     (expr) => expr,
     () => [],
   );
-  new AccessWalk(model, { access, factOf: isRunningProcess }, facts).visitBlock([head]);
+  walkAsMember(model, privacy.process, access).visitBlock([head]);
   return found;
 }

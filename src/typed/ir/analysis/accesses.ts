@@ -1,5 +1,5 @@
 import type { Span } from "../../../base/source.js";
-import type { Access, Block, Expr, Model, Statement } from "../ir.js";
+import type { Access, Block, Expr, Model, Process, Statement } from "../ir.js";
 import { eachChild, ownExpressions, statementsIn } from "../visit.js";
 import { type Call, isCall } from "./call-graph.js";
 
@@ -44,6 +44,23 @@ export function firstKeyOf({ path: [first] }: StateAccess): Expr | undefined {
 export function isRunningProcess(key: Expr | undefined, own: Facts<boolean>): boolean {
   if (key?.kind === "check") return isRunningProcess(key.operand, own);
   return key?.kind === "binding" && own.get(key.binding.number) === true;
+}
+
+/**
+ * Returns a walk of code that a process runs. `isOwnKey` is true if the first key of the access is the running member,
+ * or if there are no members to tell apart.
+ */
+export function walkAsMember(
+  model: Model,
+  running: Process | undefined,
+  visit: (access: StateAccess, isOwnKey: boolean) => void,
+  more?: Pick<AccessVisitor<boolean>, "expr">,
+): AccessWalk<boolean> {
+  const parameter = running?.parameter;
+  const access = (each: StateAccess, own: Facts<boolean>): void =>
+    visit(each, parameter === undefined || isRunningProcess(firstKeyOf(each), own));
+  const facts = new Map(parameter && [[parameter.number, true]]);
+  return new AccessWalk(model, { ...more, access, factOf: isRunningProcess }, facts);
 }
 
 export class AccessWalk<F = never> {
