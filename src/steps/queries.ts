@@ -1,11 +1,11 @@
+import { cached } from "../base/cached.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import type { Query } from "../engine/engine.js";
-import { EvaluationFault } from "../engine/transition-system.js";
+import { catchFault } from "../engine/transition-system.js";
 import { evaluateConstants } from "../typed/interpreter/semantics/abstract-program.js";
 import { evaluate } from "../typed/interpreter/semantics/expressions.js";
-import type { State } from "../typed/interpreter/semantics/frame.js";
-import { Frame, newEnvironment } from "../typed/interpreter/semantics/frame.js";
+import { Frame, newEnvironment, type State } from "../typed/interpreter/semantics/frame.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import type { Expr } from "../typed/ir/ir.js";
 import type { Program } from "../typed/program/program.js";
@@ -27,9 +27,9 @@ export class QueryCompiler {
   /** A condition has to be true or false. */
   compile(text: string, kind: "value" | "condition"): CompiledQuery {
     const key = `${kind} ${text}`;
-    const query = this.#compiled.get(key) ?? this.#compile(text, kind === "value" ? compileQueries : compileConditions);
-    this.#compiled.set(key, query);
-    return query;
+    return cached(this.#compiled, key, () =>
+      this.#compile(text, kind === "value" ? compileQueries : compileConditions),
+    );
   }
 
   #compile(text: string, compile: typeof compileQueries): CompiledQuery {
@@ -55,13 +55,10 @@ export function programOfCopy(copy: Model, { model, constants }: Program): Progr
 export function queryOf(expr: Expr, program: Program): Query<State> {
   return {
     type: expr.type,
-    valueIn: (state) => {
-      try {
-        return { value: toDatum(evaluate(expr, new Frame(program, state.values, newEnvironment(program)))) };
-      } catch (error) {
-        if (error instanceof EvaluationFault) return { fault: error.fault };
-        throw error;
-      }
-    },
+    valueIn: (state) =>
+      catchFault(
+        () => ({ value: toDatum(evaluate(expr, new Frame(program, state.values, newEnvironment(program)))) }),
+        (fault) => ({ fault }),
+      ),
   };
 }

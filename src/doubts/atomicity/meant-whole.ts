@@ -1,8 +1,8 @@
 import { present } from "../../base/present.js";
 import { statementsOf } from "../../steps/findings/ending.js";
 import { type Cells, type Place, placeOf } from "../../steps/memory/cells.js";
-import type { Block, Expr, Statement, Type } from "../../typed/ir/ir.js";
-import { allParts, blocksOf, ownExpressions } from "../../typed/ir/visit.js";
+import type { Block, Statement, Type } from "../../typed/ir/ir.js";
+import { allParts, blocksOf, ownExpressions, unchecked } from "../../typed/ir/visit.js";
 
 /** True if the text suggests that a step stands for an atomic operation, and not for lines of a program. */
 export function isMeantWhole(body: Block, cells: Cells): boolean {
@@ -52,7 +52,7 @@ function hasSwap(block: Block, { model, shared }: Cells): boolean {
   return block.some((read, at) => {
     const write = block[at + 1];
     if (read.kind !== "assign" || write?.kind !== "assign" || !shared.has(write.slot)) return false;
-    const [cell, mine] = [read, write].map(({ value }) => placeOf(withoutChecks(value)));
+    const [cell, mine] = [read, write].map(({ value }) => placeOf(unchecked(value)));
     if (cell === undefined || mine === undefined) return false;
     return isWriteOf(cell, write) && isLocal(read) && isLocal(mine) && mine.slot !== read.slot;
   });
@@ -64,10 +64,6 @@ function isWriteOf(place: Place, statement: Statement): boolean {
 
 /** Is equal for keys and fields that are written alike. */
 function shapeOf({ path }: Place): string {
-  const keys = path.map((access) => (access.kind === "key" ? withoutChecks(access.key) : access));
+  const keys = path.map((access) => (access.kind === "key" ? unchecked(access.key) : access));
   return JSON.stringify(keys, (name, value: unknown) => (name === "span" || name === "type" ? undefined : value));
-}
-
-function withoutChecks(expr: Expr): Expr {
-  return expr.kind === "check" ? withoutChecks(expr.operand) : expr;
 }

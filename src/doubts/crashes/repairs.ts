@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { Source, Span } from "../../base/source.js";
 import { lineAt } from "../../base/sources/locate.js";
 import type { CrashEdit, CrashRepair } from "../../engine/crash-caveat.js";
+import { insertion } from "../../steps/errors/fixes.js";
 import type { Model } from "../../steps/model.js";
 import { crashOf } from "../../steps/processes/labels.js";
 import type * as ast from "../../steps/syntax/ast.js";
@@ -64,7 +65,9 @@ function addLastLabel(ending: EndingProcess, model: Model): CrashRepair {
   const statement = `${label}: skip`;
   const separator = separatorBefore(crash.span.start, source);
   const added =
-    last === crash ? insert(crash.span.start, statement + separator) : insert(last.span.end, separator + statement);
+    last === crash
+      ? insertion(crash.span.start, statement + separator)
+      : insertion(last.span.end, separator + statement);
   const written = exits.filter(({ span }) => span.start !== process.span.start);
   const jumps = written.map(({ span }) => ({ span, text: `goto ${label}` }));
   const sentences = [
@@ -82,7 +85,7 @@ function rankLastLabel(ranking: ast.ExprNode<"at">, ending: EndingProcess, model
   const label = lastLabelOf(ending, model.source);
   const levels = isMeasure ? `${label} > done` : `{${label}, done}`;
   const done = ranking.labels.find(({ text }) => text === "done");
-  if (done === undefined) return [insert(ranking.span.end, ` > ${levels}`)];
+  if (done === undefined) return [insertion(ranking.span.end, ` > ${levels}`)];
   const isInBraces = levelsOf(ranking).some(({ labels, hasBraces }) => hasBraces && labels.includes(done));
   return [{ span: done.span, text: isInBraces ? `${label}, done` : levels }];
 }
@@ -96,18 +99,14 @@ export function stopCrashesRepair({ source, tree }: Model): CrashRepair {
   const crashes = declarationsOf(tree.spec.declarations, "process").flatMap((each) => crashOf(each) ?? []);
   const guards = crashes.map(({ body }) => {
     const { start } = present(body.statements[0]).span;
-    return insert(start, guard + separatorBefore(start, source));
+    return insertion(start, guard + separatorBefore(start, source));
   });
   return {
     advice:
       `To require a path without a crash, add \`${variable}\` and \`${action}\`. ` +
       `Then begin ${crashes.length > 1 ? "each " : ""}\`on crash\` with \`${guard}\`.`,
-    edits: inTextOrder([...guards, insert(source.text.trimEnd().length, `\n\n${variable}\n${action}`)]),
+    edits: inTextOrder([...guards, insertion(source.text.trimEnd().length, `\n\n${variable}\n${action}`)]),
   };
-}
-
-function insert(offset: number, text: string): CrashEdit {
-  return { span: { start: offset, end: offset }, text };
 }
 
 /** Returns a line break with the indentation of a statement that begins its line, and otherwise two blanks. */

@@ -1,6 +1,7 @@
 /* Evaluates the parts of a step that depend on no state. A name whose value is unknown stays unbound. */
 
-import { catchFault } from "../../engine/transition-system.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import { forEachChoice, matches } from "../../typed/interpreter/semantics/binders.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, UnboundName } from "../../typed/interpreter/semantics/frame.js";
@@ -119,15 +120,7 @@ export class KnownValues {
     const readsState = (expr: Expr): boolean =>
       hasPart(expr, this.program.model.definitions, ({ kind }) => READS_STATE.includes(kind));
     if (++this.#evaluations > MAX_EVALUATIONS || exprs.some(readsState)) return undefined;
-    try {
-      return catchFault(
-        () => withinWork(MAX_WORK, compute),
-        () => undefined,
-      );
-    } catch (error) {
-      if (error instanceof UnboundName) return undefined;
-      throw error;
-    }
+    return unlessThrown([EvaluationFault, UnboundName], () => withinWork(MAX_WORK, compute));
   }
 }
 

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { StateAccess } from "../../typed/ir/analysis/accesses.js";
 import type { Expr, FieldType, Model } from "../../typed/ir/ir.js";
-import { unchecked } from "../shared/steps/frozen-variables.js";
+import { unchecked } from "../../typed/ir/visit.js";
 
 /** A variable, or a part of it that is the same in every state: `stats.inside`, `count[Readers]`. */
 export interface Place {

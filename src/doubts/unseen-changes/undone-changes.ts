@@ -9,8 +9,8 @@ import { joined } from "../../steps/partial-order/conditions.js";
 import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Statement, StatementNode, StepReference } from "../../typed/ir/ir.js";
 import { allSteps, withBodies } from "../../typed/ir/steps.js";
-import { blocksOf, ownExpressions, statementsIn, withParts } from "../../typed/ir/visit.js";
-import { keepsValue, unchecked } from "../shared/steps/frozen-variables.js";
+import { blocksOf, ownExpressions, statementsIn, unchecked, withParts } from "../../typed/ir/visit.js";
+import { keepsValue } from "../shared/steps/frozen-variables.js";
 import { isOverlapping, isWithin, type Place, placeOf } from "./places.js";
 
 type Assignment = StatementNode<"assign">;

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
-import { catchFault } from "../../engine/transition-system.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
+import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
 import { matches } from "../../typed/interpreter/semantics/binders.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
@@ -177,9 +178,6 @@ class OwnReads {
 
   #valueOf(expr: Expr): Value | undefined {
     if (!this.#isConstant(expr)) return undefined;
-    return catchFault(
-      () => evaluate(expr, this.frame),
-      () => undefined,
-    );
+    return unlessThrown([EvaluationFault], () => evaluate(expr, this.frame));
   }
 }

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
 import type * as ast from "../syntax/ast.js";
 import { rangeIn } from "../syntax/visit.js";
@@ -99,9 +100,7 @@ function lowerSharedField(
 }
 
 export function fieldType(type: ir.Type, field: number): ir.Type {
-  const found = type.kind === "record" ? type.fields[field] : undefined;
-  if (found === undefined) throw new Error("lower: a record without that field");
-  return found.type;
+  return present(asKind(type, "record").fields[field]).type;
 }
 
 export function fieldIndex(type: ir.Type, name: string): number {

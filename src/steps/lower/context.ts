@@ -1,5 +1,7 @@
+import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { type BOUND_MEMBERS, hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
@@ -31,9 +33,7 @@ export { BOOL, INT, readBinding } from "../../typed/ir/terms.js";
 
 /** Returns an entry that an earlier phase has made. */
 export function lookUp<K, V>(key: K, map: ReadonlyMap<K, V>): V {
-  const value = map.get(key);
-  if (value === undefined) throw new Error("lower: an entry is missing");
-  return value;
+  return present(map.get(key));
 }
 
 /** Narrows a type or a symbol to the kinds that the earlier phases allow there. */
@@ -192,8 +192,8 @@ export class Context {
 
   binding(symbol: BindingSymbol): ir.Binding {
     const outer = this.hasDisplayTypes ? undefined : this.#root.bindings.get(symbol);
-    const cached = this.#rebound.get(symbol) ?? this.#instance.bindings.get(symbol) ?? outer;
-    if (cached !== undefined) return cached;
+    const known = this.#rebound.get(symbol) ?? this.#instance.bindings.get(symbol) ?? outer;
+    if (known !== undefined) return known;
     const binding = { number: this.#bindings++, name: symbol.name, type: this.bindingType(symbol) };
     this.#instance.bindings.set(symbol, binding);
     return binding;
@@ -304,8 +304,7 @@ export class Context {
 
   /** Returns the same key for the same definition at the same types. */
   definitionKey(symbol: DefinitionSymbol, substitution: ReadonlyMap<TypeVariable, ir.Type>): string {
-    const id = this.#definitionIds.get(symbol) ?? this.#definitionIds.size;
-    this.#definitionIds.set(symbol, id);
+    const id = cached(this.#definitionIds, symbol, () => this.#definitionIds.size);
     return `${id} ${this.hasDisplayTypes} ${JSON.stringify([...substitution.values()])}`;
   }
 
@@ -324,9 +323,7 @@ export class Context {
     const built = this.#concreteNode(type);
     this.usesSymbolic ||= this.symbolic !== undefined && hasSymbolicBound(built);
     const key = JSON.stringify(built);
-    const cached = this.#types.get(key);
-    if (cached === undefined) this.#types.set(key, built);
-    return cached ?? built;
+    return cached(this.#types, key, () => built);
   }
 
   #concreteNode(type: Type): ir.Type {

@@ -3,7 +3,7 @@ import { componentsOf } from "../../engine/types.js";
 import { crashIn } from "../../typed/ir/crashes.js";
 import type { Access, Block, Expr, Model, Type } from "../../typed/ir/ir.js";
 import { sizeOf } from "../../typed/ir/sizes.js";
-import { hasPart, ownExpressions, statementsIn, withAccess } from "../../typed/ir/visit.js";
+import { hasPart, ownExpressions, statementsIn, unchecked, withAccess } from "../../typed/ir/visit.js";
 import { findObserved, readsOf } from "../reduce/live-locals.js";
 
 /** A function with more keys is one cell. */
@@ -80,8 +80,7 @@ export class Cells {
   isOfSelf({ path: [first] }: Place, process: number): boolean {
     const { parameter } = present(this.model.processes[process]);
     if (parameter === undefined) return true;
-    let key = first?.kind === "key" ? first.key : undefined;
-    while (key?.kind === "check") key = key.operand;
+    const key = first?.kind === "key" ? unchecked(first.key) : undefined;
     return key?.kind === "binding" && key.binding.number === parameter.number;
   }
 

@@ -184,6 +184,10 @@ export function childrenOf(expr: Expr): readonly Expr[] {
   return children;
 }
 
+export function unchecked(expr: Expr): Expr {
+  return expr.kind === "check" ? unchecked(expr.operand) : expr;
+}
+
 function asChange(visit: (child: Expr) => void): Change {
   return (child) => {
     visit(child);

@@ -3,6 +3,7 @@ import { shapeOf } from "../../../typed/interpreter/temporal/property-atoms.js";
 import { AccessWalk, changesOf } from "../../../typed/ir/analysis/accesses.js";
 import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
 import { allStatements } from "../../../typed/ir/steps.js";
+import { unchecked } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { freeNamesIn, summaryOf } from "../../../typed/values/evaluation-rules.js";
 
@@ -49,8 +50,4 @@ function entryOf(whole: Expr, [access, ...rest]: readonly Access[]): Expr | unde
   if (access.kind === "field" && expr.kind === "record") return entryOf(present(expr.fields[access.field]), rest);
   const isTotal = expr.kind === "function" && expr.binders.every(({ set }) => set.kind === "domain");
   return isTotal ? entryOf(expr.body, rest) : undefined;
-}
-
-export function unchecked(expr: Expr): Expr {
-  return expr.kind === "check" ? unchecked(expr.operand) : expr;
 }

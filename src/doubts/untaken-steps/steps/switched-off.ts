@@ -1,11 +1,12 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Datum } from "../../../engine/datum.js";
 import { isFairTo } from "../../../engine/finding.js";
 import type { CheckNote } from "../../../engine/note.js";
 import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
-import { catchFault } from "../../../engine/transition-system.js";
+import { EvaluationFault } from "../../../engine/transition-system.js";
 import { evaluate } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../../typed/interpreter/semantics/frame.js";
 import { Interpreter } from "../../../typed/interpreter/semantics/interpreter.js";
@@ -266,10 +267,7 @@ export class SwitchedOff {
       return isLoop(part) || UNEVALUATED.includes(part.kind) || (part.kind === "builtin" && part.name === "powerset");
     };
     if (this.#has(expr, isUnknown)) return undefined;
-    return catchFault(
-      () => toDatum(evaluate(expr, new Frame(this.program, state?.values ?? []))),
-      () => undefined,
-    );
+    return unlessThrown([EvaluationFault], () => toDatum(evaluate(expr, new Frame(this.program, state?.values ?? []))));
   }
 
   #has(expr: Expr, isSought: (part: Expr) => boolean): boolean {

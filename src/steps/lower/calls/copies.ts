@@ -1,4 +1,5 @@
 import { limits } from "../../../base/limits.js";
+import { present } from "../../../base/present.js";
 import { callsTooDeep, tooManyCopies } from "../../errors/calls.js";
 import {
   type CallGraph,
@@ -154,9 +155,7 @@ export function statementsAround(innermost: Position | undefined): readonly ast.
 }
 
 export function statementAt({ block, index }: Position): ast.Statement {
-  const statement = block.statements[index];
-  if (statement === undefined) throw new Error("lower: a position after the end of its block");
-  return statement;
+  return present(block.statements[index]);
 }
 
 /** Returns the indices of the labels of a copy and of those below it. */

@@ -2,8 +2,9 @@ import { Set as ImmutableSet, List } from "immutable";
 import { cached } from "../../../base/cached.js";
 import { hasSortedMailboxes, ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { InductionCell } from "../../../engine/temporal.js";
-import { catchFault } from "../../../engine/transition-system.js";
+import { EvaluationFault } from "../../../engine/transition-system.js";
 import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../ir/analysis/accesses.js";
 import { componentsOf, type Expr, type Model, type Type } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
@@ -118,10 +119,7 @@ function constantValue(expr: Expr, frame: Frame, values: Facts<Value>): Value | 
     if (value === undefined) return undefined;
     frame.bind(name, value);
   }
-  return catchFault(
-    () => evaluate(expr, frame),
-    () => undefined,
-  );
+  return unlessThrown([EvaluationFault], () => evaluate(expr, frame));
 }
 
 /** Range of random ints. Specs mostly use small ones. */

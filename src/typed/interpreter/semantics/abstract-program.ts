@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { briefText } from "../../../engine/datum-text.js";
 import { catchFault, EvaluationFault } from "../../../engine/transition-system.js";
 import { constantFaults, differentConstant, missingMember } from "../../ir/constant-errors.js";
@@ -39,10 +40,7 @@ export function convert(value: Value, conversion: Conversion | undefined, frame:
 }
 
 function counterpartOf(value: Value, conversion: Conversion | undefined, frame: Frame): Value | undefined {
-  return catchFault(
-    () => convert(value, conversion, frame),
-    () => undefined,
-  );
+  return unlessThrown([EvaluationFault], () => convert(value, conversion, frame));
 }
 
 /** Returns the values of the constants of a model, or the error in one of them. `given` replaces the first ones. */

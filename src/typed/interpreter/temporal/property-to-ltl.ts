@@ -122,18 +122,10 @@ class PropertyTranslator {
     return {
       frame: this.#frame,
       formula: (expr, isTrueOnStutter) => this.#formulas.withStutterValue(this.#translate(expr), isTrueOnStutter),
-      choicesOf: (binders) =>
-        catchFault(
-          () => this.#rigidChoices(binders),
-          () => undefined,
-        ),
+      choicesOf: (binders) => unlessThrown([EvaluationFault], () => this.#rigidChoices(binders)),
       inOperand: (operand, clause) => this.#inOperand(operand, clause),
       rebind: (environment) => this.#rebind(environment),
-      bindCall: (expr) =>
-        catchFault(
-          () => this.#rigidCall(expr),
-          () => undefined,
-        ),
+      bindCall: (expr) => unlessThrown([EvaluationFault], () => this.#rigidCall(expr)),
     };
   }
 

@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Access, Block, Expr, Model, Process, Statement } from "../ir.js";
 import { eachChild, ownExpressions, statementsIn } from "../visit.js";
@@ -95,7 +96,7 @@ export class AccessWalk<F = never> {
     visitor.expr?.(expr);
     if (expr.kind === "variable") visitor.access({ slot: expr.slot, path, mode: "read", span }, facts);
     if (expr.kind === "at") {
-      const slot = itemAt(model.processes, expr.process).pc;
+      const slot = present(model.processes[expr.process]).pc;
       visitor.access({ slot, path: pathTo(expr.instance), mode: "read", span }, facts);
     }
     if (expr.kind === "enabled" || expr.kind === "taken") {
@@ -106,12 +107,12 @@ export class AccessWalk<F = never> {
   }
 
   #visitCall(call: Call, facts: Facts<F>, span: Span): void {
-    const { parameters, body } = itemAt(this.#model.definitions, call.definition);
+    const { parameters, body } = present(this.#model.definitions[call.definition]);
     const passed = new Map<number, F>();
     let key = `${call.definition}`;
     for (const [at, { number }] of parameters.entries()) {
       // A recursive call passes no facts, because it could make new ones without end.
-      const fact = call.kind === "call" ? this.#visitor.factOf?.(itemAt(call.arguments, at), facts) : undefined;
+      const fact = call.kind === "call" ? this.#visitor.factOf?.(present(call.arguments[at]), facts) : undefined;
       if (fact === undefined) continue;
       passed.set(number, fact);
       if (!this.#factNumbers.has(fact)) this.#factNumbers.set(fact, this.#factNumbers.size);
@@ -148,7 +149,7 @@ export function changesOf(statement: Statement, { channels }: Model): readonly S
       return [{ slot: statement.slot, path: statement.path, mode: "assign", span }];
     case "send":
     case "receive": {
-      const { slot } = itemAt(channels, statement.channel);
+      const { slot } = present(channels[statement.channel]);
       return [{ slot, path: pathTo(statement.key), mode: statement.kind, span }];
     }
     case "when":
@@ -166,10 +167,4 @@ export function changesOf(statement: Statement, { channels }: Model): readonly S
 
 function pathTo(key: Expr | undefined): readonly Access[] {
   return key === undefined ? [] : [{ kind: "key", key, span: key.span }];
-}
-
-function itemAt<T>(items: readonly T[], index: number): T {
-  const item = items[index];
-  if (item === undefined) throw new Error("internal error: the model refers to a part that it does not have");
-  return item;
 }
