@@ -1,6 +1,5 @@
 import { present } from "../../base/present.js";
-import type { HostFunctions } from "../../engine/abi/abi.js";
-import { FAULT } from "../../engine/abi/abi.js";
+import { FAULT, type HostFunctions } from "../../engine/abi/abi.js";
 import { withSpan } from "../../engine/abi/unsupported.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { MappedPart } from "../ir/ir.js";
@@ -9,7 +8,7 @@ import { withBoundsFor } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
 import { same } from "../values/value.js";
-import { FunctionContext } from "./context/function-context.js";
+import type { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { evaluate } from "./expressions/expressions.js";
 import { layoutOf } from "./layout/state-layout.js";
@@ -83,9 +82,7 @@ export function writeAbstractSpec(
 
 /** `pack(isSource) → state` packs the state in the frame. */
 function writePack(frame: number, abstract: ModuleContext): DefinedFunction {
-  const defined = abstract.function(["i32"], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(abstract, code, undefined);
+  const { defined, code, f } = abstract.beginFunction(["i32"], ["i32"]);
   f.frame = frame;
   code.get(present(code.parameters[0])).if("none", () => {
     const state = code.local("i32");
@@ -110,9 +107,7 @@ function writeMap(
   { from, mapped, frame, pack }: MappingFrames,
   context: ModuleContext,
 ): DefinedFunction {
-  const defined = context.function(["i32"], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32"], ["i32"]);
   f.frame = from;
   code.block("none", (fault) => {
     f.catching(fault, () => {

@@ -59,10 +59,8 @@ export function writeCheckState(claimIndices: ClaimIndices, evaluation: Evaluati
     writeTruth(present(present(context.model.claims[claim]).predicate), evaluation),
   );
   const constraints = context.model.constraints.map(({ predicate }) => writeTruth(predicate, evaluation));
-  const defined = context.function(["i32", "i32"], ["i32"]);
-  const { code } = defined;
+  const { defined, code, f } = context.beginFunction(["i32", "i32"], ["i32"]);
   const [state, number] = code.parameters;
-  const f = new FunctionContext(context, code, undefined);
   unpackState(state, evaluation.frame, f);
   const found = code.local("i32");
   const isInside = code.local("i32");
@@ -107,9 +105,8 @@ export function writeCheckStep(
     writeTruth(present(present(context.model.claims[claim]).predicate), { context, frame, next, counting }),
   );
   const refined = refinements.map((each) => writeRefinedStep(each, { frame, next }, context));
-  const defined = context.function(["i32"], []);
-  const { code } = defined;
-  new FunctionContext(context, code, undefined).copyState(code.parameters[0], next);
+  const { defined, code, f } = context.beginFunction(["i32"], []);
+  f.copyState(code.parameters[0], next);
   const found = code.local("i32");
   for (const [index, truth] of [...predicates, ...refined.map((each) => each.truth)].entries()) {
     code.i32(undecided + invariants.length + reachables.length + index).memory("i32.load8_u");
@@ -154,9 +151,7 @@ export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunctio
   const { context, frame } = evaluation;
   const { processes, done, isDoneRequired } = context.model;
   const predicate = done && writeTruth(done, evaluation);
-  const defined = context.function(["i32"], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32"], ["i32"]);
   unpackState(code.parameters[0], frame, f);
   f.frame = frame;
   if (hasCrashes(context.model)) {

@@ -7,7 +7,6 @@ import {
 import type { ExprAtom } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import type { StateSymmetry } from "../symmetry/orbits.js";
-import { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { writeAtom, writeStateTruth } from "./predicates.js";
@@ -69,9 +68,8 @@ function writeStepTruths(atoms: readonly ExprAtom[], label: number, context: Mod
   const truths = atoms.map((atom) =>
     writeAtom(atom, { context, frame: context.frames.at(0), next, counting: undefined }),
   );
-  const defined = context.function(["i32"], []);
-  const { code } = defined;
-  new FunctionContext(context, code, undefined).copyState(code.parameters[0], next);
+  const { defined, code, f } = context.beginFunction(["i32"], []);
+  f.copyState(code.parameters[0], next);
   code
     .i32(label)
     .i32(next)

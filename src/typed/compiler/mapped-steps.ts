@@ -6,7 +6,7 @@ import type { RefinedModel } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import type { StateSymmetry } from "../symmetry/orbits.js";
 import { writeAbstractSpec } from "./abstract-spec.js";
-import { FunctionContext } from "./context/function-context.js";
+import type { FunctionContext } from "./context/function-context.js";
 import { ModuleContext } from "./context/module-context.js";
 import { storageOf } from "./layout/decode-states.js";
 import { layoutOf } from "./layout/state-layout.js";
@@ -54,11 +54,9 @@ function emitMappedSteps(
   pushNumber(emit.code, present(emit.code.parameters[0]));
   emit.code.i32(0).memory("i32.load", present(actors).cell).call(context.host.emit);
 
-  const numberOf = context.function(["i32", "i32"], ["i32"]);
-  const { code } = numberOf;
+  const { defined: numberOf, code, f } = context.beginFunction(["i32", "i32"], ["i32"]);
   const state = code.local("i32");
   const [packed, isPermuted] = code.parameters;
-  const f = new FunctionContext(context, code, undefined);
   unpackState(packed, from, f);
   const permutation = symmetry === undefined ? new Map() : permuteIf(isPermuted, from, symmetry, f);
   code.i32(1).call(map).i32(1).op("i32.ne");

@@ -16,7 +16,7 @@ import type { Program } from "../program/program.js";
 import { withBoundsFor } from "../values/bounded-types.js";
 import { kindOf } from "../values/infer-bounds.js";
 import type { Value } from "../values/value.js";
-import { FunctionContext } from "./context/function-context.js";
+import type { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { evaluateAs } from "./expressions/expressions.js";
 import { type ConstantName, type PredicateContext, writeTruth } from "./invariants.js";
@@ -71,9 +71,7 @@ function emitStatePredicates(
 export function writeStateTruth(atom: ExprAtom, evaluation: PredicateContext): DefinedFunction {
   const { context } = evaluation;
   const predicate = writeAtom(atom, evaluation);
-  const defined = context.function(["i32"], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32"], ["i32"]);
   unpackState(present(code.parameters[0]), evaluation.frame, f);
   code.call(predicate);
   return defined;
@@ -84,9 +82,7 @@ export function writeStepTruth(atom: ExprAtom, evaluation: PredicateContext): De
   const { context, frame } = evaluation;
   const next = context.allocate(context.frames.bytes);
   const predicate = writeAtom(atom, { ...evaluation, next });
-  const defined = context.function(["i32", "i32"], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32", "i32"], ["i32"]);
   unpackState(code.parameters[0], frame, f);
   unpackState(code.parameters[1], next, f);
   code.call(predicate);
@@ -132,8 +128,8 @@ function emitTruths(context: ModuleContext, atoms: readonly ExprAtom[]): Emitted
 }
 
 function writeUnpack(frame: number, context: ModuleContext): DefinedFunction {
-  const defined = context.function(["i32"], []);
-  unpackState(present(defined.code.parameters[0]), frame, new FunctionContext(context, defined.code, undefined));
+  const { defined, code, f } = context.beginFunction(["i32"], []);
+  unpackState(present(code.parameters[0]), frame, f);
   return defined;
 }
 
@@ -179,9 +175,7 @@ function emitView(context: ModuleContext, parts: readonly ExprPart[]): EmittedVi
 }
 
 function writeView(parts: readonly ExprPart[], frame: number, context: ModuleContext): DefinedFunction {
-  const defined = context.function(["i32"], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32"], ["i32"]);
   f.frame = frame;
   unpackState(present(code.parameters[0]), frame, f);
   const types = parts.map((each) => withNames(each, f, () => f.typing.of(each.expr)));

@@ -3,7 +3,6 @@ import type { Code, Local } from "../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { RefinedModel } from "../program/atoms.js";
 import { type AbstractSpec, writeAbstractSpec } from "./abstract-spec.js";
-import { FunctionContext } from "./context/function-context.js";
 import type { ModuleContext } from "./context/module-context.js";
 
 /*
@@ -41,9 +40,7 @@ export function writeRefinedStep(
 
   const source = context.allocate(context.frames.bytes);
   const isMapped = context.allocate(4);
-  const defined = context.function([], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction([], ["i32"]);
   const [truth, state] = code.locals("i32", "i32");
   const mapOrReturn = (address: number, isSource: number): void => {
     f.copyState(address, abstract.from);

@@ -224,6 +224,12 @@ export class ModuleContext {
     return this.module.function({ parameters, results }, exported);
   }
 
+  /** Adds a function that counts no sites. Returns it with the context in which to write its body. */
+  beginFunction<const Parameters extends readonly ValueType[]>(parameters: Parameters, results: readonly ValueType[]) {
+    const defined = this.function(parameters, results);
+    return { defined, code: defined.code, f: new FunctionContext(this, defined.code, undefined) };
+  }
+
   /** Returns the function with this name. On first use, `write` writes its body. */
   define<const Parameters extends readonly ValueType[]>(
     name: string,
@@ -233,9 +239,9 @@ export class ModuleContext {
   ): DefinedFunction {
     const known = this.#functions.get(name);
     if (known !== undefined) return known;
-    const defined = this.function(parameters, results);
+    const { defined, code, f } = this.beginFunction(parameters, results);
     this.#functions.set(name, defined);
-    write(new FunctionContext(this, defined.code, undefined), ...defined.code.parameters);
+    write(f, ...code.parameters);
     return defined;
   }
 

@@ -2,7 +2,7 @@ import { present } from "../../../base/present.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Expr, Initialisation, Type } from "../../ir/ir.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { FunctionContext } from "../context/function-context.js";
+import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { memberPlace, variablePlace } from "../expressions/access.js";
 import { evaluateAs } from "../expressions/expressions.js";
@@ -19,8 +19,7 @@ import { writeStatements } from "./statements.js";
  * `init`. In a state of all 0 bits, mailboxes are empty and processes are at their first labels.
  */
 export function writeInitial(context: ModuleContext, armsAddress: number): DefinedFunction {
-  const branches = context.function([], ["i32"]);
-  const f = new FunctionContext(context, branches.code, undefined);
+  const { defined: branches, f } = context.beginFunction([], ["i32"]);
   f.frame = f.frames.at(0);
   f.code
     .i32(f.frame)

@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Expr, Process, Type } from "../../ir/ir.js";
-import { FunctionContext, stackType } from "../context/function-context.js";
+import { type FunctionContext, stackType } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { evaluate } from "../expressions/expressions.js";
 import { pushConstant } from "../values/constants.js";
@@ -44,9 +44,7 @@ function keysOf({ pc }: Process, context: ModuleContext): Type | undefined {
 
 function writeCondition(condition: Expr, process: Process, context: ModuleContext): DefinedFunction {
   const keys = keysOf(process, context);
-  const defined = context.function(keys === undefined ? [] : [stackType(keys)], ["i32"]);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction(keys === undefined ? [] : [stackType(keys)], ["i32"]);
   f.frame = context.frames.at(0);
   if (keys !== undefined) f.bind(present(process.parameter), keys, present(code.parameters[0]));
   code.block("none", (fault) => {

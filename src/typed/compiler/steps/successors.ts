@@ -95,9 +95,7 @@ function writeMembers(stepContext: StepContext): readonly MemberCode[] {
 }
 
 function writeExpand(steppers: readonly MemberCode[], context: ModuleContext, plan?: SleepSetPlan): DefinedFunction {
-  const defined = context.function(["i32"], []);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32"], []);
   unpackSource(code.parameters[0], f);
   context.profiling?.beginState(code);
   const { sleepSets: cells } = context.host;

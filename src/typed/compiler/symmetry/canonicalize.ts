@@ -15,7 +15,7 @@ import { elementsOf, unwrapped } from "../../values/bounded-types.js";
 import { sizeOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { symmetricIn } from "../../values/permute.js";
-import { FunctionContext } from "../context/function-context.js";
+import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { isInterned, partsOf } from "../layout/value-encoding.js";
 import { comparePlaces } from "../values/compare.js";
@@ -155,24 +155,19 @@ function writeNextOrder(orderings: readonly Ordering[], f: FunctionContext): voi
   });
 }
 
-/** Returns a function that compares variables of two states. */
+/** Returns a function that compares variables of two states. Its result is below, equal to or above 0. */
 function compareVariables(slots: readonly number[], context: ModuleContext): DefinedFunction {
-  const defined = context.function(["i32", "i32"], ["i32"]);
-  pushComparison(slots, ...defined.code.parameters, new FunctionContext(context, defined.code, undefined));
-  return defined;
-}
-
-/** Pushes a number below, equal to or above 0: the given variables of one state against those of another. */
-function pushComparison(slots: readonly number[], one: Local, other: Local, f: FunctionContext): void {
-  const { code } = f;
+  const { defined, code, f } = context.beginFunction(["i32", "i32"], ["i32"]);
+  const [one, other] = code.parameters;
   const order = f.local("i32");
   code.block("none", (differ) => {
     for (const slot of slots) {
-      comparePlaces(placeIn(one, slot, f.context), placeIn(other, slot, f.context), f);
+      comparePlaces(placeIn(one, slot, context), placeIn(other, slot, context), f);
       code.tee(order).brIf(differ);
     }
   });
   code.get(order);
+  return defined;
 }
 
 function placeIn(state: Local, slot: number, context: ModuleContext): Place {
@@ -183,9 +178,8 @@ function placeIn(state: Local, slot: number, context: ModuleContext): Place {
 /** Returns a function that permutes variables from one state into another. */
 export function permuteVariables(slots: readonly number[], permuter: ValuePermuter): DefinedFunction {
   const { context } = permuter;
-  const defined = context.function(["i32", "i32"], []);
-  const [from, into] = defined.code.parameters;
-  const f = new FunctionContext(context, defined.code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32", "i32"], []);
+  const [from, into] = code.parameters;
   for (const slot of slots) {
     const { role } = present(context.model.variables[slot]);
     f.scoped(() => {
@@ -204,10 +198,8 @@ export function permuteVariables(slots: readonly number[], permuter: ValuePermut
 function permuteIfMoved(slot: number, orderings: readonly Ordering[], permuter: ValuePermuter): DefinedFunction {
   const { context } = permuter;
   const permute = permuteVariables([slot], permuter);
-  const defined = context.function(["i32", "i32"], []);
-  const { code } = defined;
+  const { defined, code, f } = context.beginFunction(["i32", "i32"], []);
   const [from, into] = code.parameters;
-  const f = new FunctionContext(context, code, undefined);
   const names = symmetricIn(present(context.model.variables[slot]).type);
   code.block("none", (moved) => {
     for (const { type, to } of orderings.filter(({ type }) => names.has(type.name))) {
@@ -240,10 +232,8 @@ function permuteIfLess(
   permutes: readonly DefinedFunction[],
   context: ModuleContext,
 ): DefinedFunction {
-  const defined = context.function(["i32", "i32", "i32"], ["i32"]);
-  const { code } = defined;
+  const { defined, code, f } = context.beginFunction(["i32", "i32", "i32"], ["i32"]);
   const [state, candidate, best] = code.parameters;
-  const f = new FunctionContext(context, code, undefined);
   const order = f.local("i32");
   code.i32(0).set(order);
   code.block("none", (greater) => {
@@ -263,9 +253,7 @@ function permuteIfLess(
 /** Returns a function that computes the permutation that sorts the members. */
 function writePermutation(orderings: readonly Ordering[], permuter: ValuePermuter): DefinedFunction {
   const { context } = permuter;
-  const defined = context.function([], []);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction([], []);
   for (const { type, order, to } of orderings) {
     for (let position = 0; position < type.size; position++) {
       code.i32(0).memory("i32.load", order + 4 * position);

@@ -11,7 +11,7 @@ import { sizeOf, valuesOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { symmetricIn } from "../../values/permute.js";
 import { setOfSorted, type Value } from "../../values/value.js";
-import { FunctionContext } from "../context/function-context.js";
+import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import {
   elementWords,
@@ -86,8 +86,7 @@ export class ValuePermuter {
   }
 
   #writeTableUpdate(type: Type, address: number, context: ModuleContext): DefinedFunction {
-    const defined = context.function([], []);
-    const f = new FunctionContext(context, defined.code, undefined);
+    const { defined, f } = context.beginFunction([], []);
     f.forEachIndex(sizeOf(type), (at) => {
       f.code.get(at).i32(2).op("i32.shl");
       fromRank(type, at, f);

@@ -11,7 +11,7 @@ import type { TypeOf } from "../../values/bounded-types.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
 import { symmetricIn } from "../../values/permute.js";
 import { setOfSorted } from "../../values/value.js";
-import { FunctionContext } from "../context/function-context.js";
+import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { isInterned, isWide, nodeElementOf } from "../layout/value-encoding.js";
 import { elementIn, forEachElement, popNode, pushLength } from "../values/heap-nodes.js";
@@ -44,13 +44,12 @@ export function writeSignatures(
   symmetry: StateSymmetry,
   arrays: SignatureArrays,
 ): DefinedFunction {
-  const defined = context.function(["i32"], []);
-  const f = new FunctionContext(context, defined.code, undefined);
+  const { defined, code, f } = context.beginFunction(["i32"], []);
   const signer = new Signer(firstMembersOf(symmetry), arrays, f);
   symmetry.undetermined.forEach((slot, at) => {
     const { type, bit } = context.slot(slot);
     const variable = { isUnordered: hasSortedMailboxes(slot, context.model), hasKey: storeKeys(slot, context) };
-    signer.sign(inMemory(type, defined.code.parameters[0], 0, bit), () => f.code.i32(mix(0, at)), variable);
+    signer.sign(inMemory(type, code.parameters[0], 0, bit), () => f.code.i32(mix(0, at)), variable);
   });
   return defined;
 }
