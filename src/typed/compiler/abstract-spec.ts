@@ -9,13 +9,13 @@ import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
 import { same } from "../values/value.js";
 import type { FunctionContext } from "./context/function-context.js";
-import { countTransitions, ModuleContext } from "./context/module-context.js";
+import { ModuleContext } from "./context/module-context.js";
 import { evaluate } from "./expressions/expressions.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { Actors } from "./steps/actor-numbers.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { pushPacked, unpackSource } from "./steps/pack-states.js";
-import { expand } from "./steps/successors.js";
+import { emittingIn, expand } from "./steps/successors.js";
 import { convert } from "./values/convert.js";
 import { discardAll } from "./values/heap-nodes.js";
 import { element, inMemory, type Place, write } from "./values/places.js";
@@ -65,12 +65,7 @@ export function writeAbstractSpec(
   const layout = layoutOf(refined.program);
   const abstract = new ModuleContext(refined.program, layout, { module, host, base: context.end }, evaluateEnabled);
   const actors = writeConditions && new Actors(abstract);
-  const steps = expand({
-    context: abstract,
-    frames: abstract.frames,
-    tried: abstract.allocate(4 * countTransitions(abstract.model)),
-    actors,
-  });
+  const steps = expand(emittingIn(abstract, actors));
   const frame = abstract.allocate(abstract.frames.bytes);
   const pack = writePack(frame, abstract);
   const conditions = writeConditions?.(abstract) ?? [];

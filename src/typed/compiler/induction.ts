@@ -16,18 +16,16 @@ import { Module } from "../../wasm/module-builder.js";
 import type { Type } from "../ir/ir.js";
 import type { ExprChoices, ExprPart } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
-import { withBoundsFor } from "../values/bounded-types.js";
-import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
 import type { Value } from "../values/value.js";
-import { same } from "../values/value.js";
 import { FunctionContext } from "./context/function-context.js";
-import { countTransitions, ModuleContext } from "./context/module-context.js";
+import { ModuleContext } from "./context/module-context.js";
+import { rankOfKey } from "./expressions/access.js";
 import { writeTruth } from "./invariants.js";
 import { isScratch, layoutOf } from "./layout/state-layout.js";
 import { hasInterned, imageOf, wordsOf, wordsOfImage } from "./layout/value-encoding.js";
 import { evaluateEnabled } from "./steps/enabled.js";
-import { expand } from "./steps/successors.js";
+import { emittingIn, expand } from "./steps/successors.js";
 import { element, inMemory, type Place, read, write } from "./values/places.js";
 
 /** The most memory of a module with the images of all values. */
@@ -65,8 +63,7 @@ export function compileInduction(program: Program, choices: ExprChoices): Induct
   const [state, successor] = [context.allocate(context.frames.bytes), context.allocate(context.frames.bytes)];
   const steps = module.global("i32");
 
-  const tried = context.allocate(4 * countTransitions(program.model));
-  const expandState = expand({ context, frames: context.frames, tried });
+  const expandState = expand(emittingIn(context));
   const checkSteps = context.function([], ["i32"]);
   checkSteps.code.i32(0).setGlobal(steps).i32(state).call(expandState).getGlobal(steps);
 
@@ -176,16 +173,14 @@ function writeChoose(at: number, { context, choices, state, truths, tables }: Se
 }
 
 function writePart({ expr, names }: ExprPart, frame: number, context: ModuleContext): Callee {
-  const constants = names.map((name) => ({ ...name, type: withBoundsFor(name.value, name.binding.type) }));
-  return writeTruth(expr, { context, frame, counting: undefined }, constants);
+  return writeTruth(expr, { context, frame, counting: undefined }, names);
 }
 
 function placeOfCell({ slot, key }: InductionCell<Value>, state: number, f: FunctionContext): Place {
   const { type, bit } = f.context.slot(slot);
   const variable = inMemory(type, undefined, state, bit);
   if (key === undefined) return variable;
-  const rank = valuesOf(kindOf(type, "function").key).findIndex((each) => same(each, key));
-  return element(variable, rank, f);
+  return element(variable, rankOfKey(key, kindOf(type, "function").key), f);
 }
 
 function imagesOf(cell: InductionCell<Value>, type: Type, { end }: ModuleContext): Uint32Array {

@@ -4,9 +4,9 @@ import { withSpan } from "../../engine/abi/unsupported.js";
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import { hasCrashes } from "../ir/crashes.js";
-import type { Binding, Expr, Type } from "../ir/ir.js";
-import type { RefinedModel } from "../program/atoms.js";
-import type { Value } from "../values/value.js";
+import type { Expr } from "../ir/ir.js";
+import type { ExprPart, RefinedModel } from "../program/atoms.js";
+import { withBoundsFor } from "../values/bounded-types.js";
 import type { AbstractSpec } from "./abstract-spec.js";
 import { FunctionContext } from "./context/function-context.js";
 import type { ModuleContext } from "./context/module-context.js";
@@ -35,12 +35,6 @@ export interface EvaluationContext {
 /** The context of a predicate. For a predicate of steps, `next` is the address of the state after the step. */
 export interface PredicateContext extends Pick<EvaluationContext, "context" | "frame" | "counting"> {
   readonly next?: number | undefined;
-}
-
-export interface ConstantName {
-  readonly binding: Binding;
-  readonly type: Type;
-  readonly value: Value;
 }
 
 /** The claims that the search decides, as indices into `Model.claims`, and the refinements. */
@@ -129,14 +123,14 @@ function countExcluded(at: number, number: Local, code: Code): void {
 export function writeTruth(
   predicate: Expr,
   { context, frame, next, counting }: PredicateContext,
-  names: readonly ConstantName[] = [],
+  names: ExprPart["names"] = [],
 ): DefinedFunction {
   const defined = context.function([], ["i32"]);
   const { code } = defined;
   const f = new FunctionContext(context, code, counting);
   f.frame = frame;
   f.next = next;
-  for (const { binding, type, value } of names) f.bindConstant(binding, type, value);
+  for (const { binding, value } of names) f.bindConstant(binding, withBoundsFor(value, binding.type), value);
   code.block("none", (fault) => {
     f.catching(fault, () => withSpan(predicate.span, () => evaluate(predicate, f)));
     code.op("return");

@@ -7,13 +7,13 @@ import {
 import type { ExprAtom } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import type { StateSymmetry } from "../symmetry/orbits.js";
-import { countTransitions, ModuleContext } from "./context/module-context.js";
+import { ModuleContext } from "./context/module-context.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { writeAtom, writeStateTruth } from "./predicates.js";
 import { Actors } from "./steps/actor-numbers.js";
 import { defineDiffers } from "./steps/branches.js";
 import { evaluateEnabled } from "./steps/enabled.js";
-import { expand } from "./steps/successors.js";
+import { emittingIn, expand } from "./steps/successors.js";
 import { defineRepresentative } from "./symmetry/canonicalize.js";
 import { defineIntern } from "./values/intern.js";
 
@@ -54,9 +54,9 @@ function emitLabelledSteps(
   emit.code.i32(node).i32(label).i32(words).call(defineIntern(context)).memory("i32.store");
   emit.code.get(state).get(transition).call(target.host.emit);
 
-  const tried = context.allocate(4 * countTransitions(context.model));
+  const emitting = emittingIn(context, actors);
   const checkStep = writeStepTruths(ofSteps, label, context);
-  const steps = expand({ context, frames: context.frames, tried, actors, checkStep });
+  const steps = expand({ ...emitting, checkStep });
   const frame = context.allocate(context.frames.bytes);
   const truths = ofStates.map((atom) => writeStateTruth(atom, { context, frame, counting: undefined }));
   return { expand: steps, actor: node, actors: 0, truths, end: context.end, heap: context.heap.functions };

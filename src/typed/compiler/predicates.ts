@@ -13,19 +13,19 @@ import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { Expr, Type } from "../ir/ir.js";
 import type { ExprAtom, ExprPart } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
-import { withBoundsFor } from "../values/bounded-types.js";
+import { BOOL, withBoundsFor } from "../values/bounded-types.js";
 import { kindOf } from "../values/infer-bounds.js";
 import type { Value } from "../values/value.js";
 import type { FunctionContext } from "./context/function-context.js";
-import { countTransitions, ModuleContext } from "./context/module-context.js";
+import { ModuleContext } from "./context/module-context.js";
 import { evaluateAs } from "./expressions/expressions.js";
-import { type ConstantName, type PredicateContext, writeTruth } from "./invariants.js";
+import { type PredicateContext, writeTruth } from "./invariants.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { partsOf, widthOf } from "./layout/value-encoding.js";
 import { Actors } from "./steps/actor-numbers.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { unpackState } from "./steps/pack-states.js";
-import { expand, expandByMember } from "./steps/successors.js";
+import { emittingIn, expand, expandByMember } from "./steps/successors.js";
 import { discardAll } from "./values/heap-nodes.js";
 import { defineIntern } from "./values/intern.js";
 import { fill, inMemory, type Place, part } from "./values/places.js";
@@ -50,12 +50,7 @@ function emitStatePredicates(
 ): EmittedStatePredicates {
   const frame = context.allocate(context.layout.words * 4 + 8);
   const actors = new Actors(context, hasActors ? "fair" : "none");
-  const steps = expandByMember({
-    context,
-    frames: context.frames,
-    tried: context.allocate(4 * countTransitions(context.model)),
-    actors,
-  });
+  const steps = expandByMember(emittingIn(context, actors));
   const truths = atoms.map((atom) => writeStateTruth(atom, { context, frame, counting: undefined }));
   return {
     ...steps,
@@ -90,11 +85,7 @@ export function writeStepTruth(atom: ExprAtom, evaluation: PredicateContext): De
 }
 
 export function writeAtom(atom: ExprAtom, evaluation: PredicateContext): DefinedFunction {
-  const names: ConstantName[] = atom.names.map(({ binding, value }) => ({
-    binding,
-    type: withBoundsFor(value, binding.type),
-    value,
-  }));
+  const names = [...atom.names];
   const expr = predicateOf(atom, evaluation.context, (each) => names.push(each));
   return writeTruth(expr, evaluation, names);
 }
@@ -109,11 +100,7 @@ export function stepPredicates(program: Program, atoms: readonly ExprAtom[]): Co
 }
 
 function emitStepPredicates(context: ModuleContext, atoms: readonly ExprAtom[]): EmittedStepPredicates {
-  const steps = expand({
-    context,
-    frames: context.frames,
-    tried: context.allocate(4 * countTransitions(context.model)),
-  });
+  const steps = expand(emittingIn(context));
   return { expand: steps, ...emitTruths(context, atoms) };
 }
 
@@ -133,20 +120,21 @@ function writeUnpack(frame: number, context: ModuleContext): DefinedFunction {
   return defined;
 }
 
-function predicateOf({ expr, is, has }: ExprAtom, context: ModuleContext, named: (name: ConstantName) => void): Expr {
+type BoundName = ExprAtom["names"][number];
+
+function predicateOf({ expr, is, has }: ExprAtom, context: ModuleContext, named: (name: BoundName) => void): Expr {
   const { span } = expr;
   const name = (value: Value, type: Type): Expr => {
     const binding = { number: context.freshBindingNumber(), name: "it", type };
-    named({ binding, type: withBoundsFor(value, type), value });
+    named({ binding, value });
     return { kind: "binding", binding, type, span };
   };
-  const type: Type = { kind: "bool" };
   if (has !== undefined) {
     const element = name(has, kindOf(expr.type, "set").of);
-    return { kind: "member", negated: false, element, set: expr, type, span };
+    return { kind: "member", negated: false, element, set: expr, type: BOOL, span };
   }
   if (is === undefined) return expr;
-  return { kind: "equal", negated: false, left: expr, right: name(is, expr.type), type, span };
+  return { kind: "equal", negated: false, left: expr, right: name(is, expr.type), type: BOOL, span };
 }
 
 /*
@@ -163,12 +151,7 @@ export function stateView(program: Program, parts: readonly ExprPart[]): Compile
 function emitView(context: ModuleContext, parts: readonly ExprPart[]): EmittedView {
   const frame = context.allocate(context.layout.words * 4 + 8);
   const actors = new Actors(context, "few");
-  const steps = expand({
-    context,
-    frames: context.frames,
-    tried: context.allocate(4 * countTransitions(context.model)),
-    actors,
-  });
+  const steps = expand(emittingIn(context, actors));
   const view = writeView(parts, frame, context);
   const instances = { actor: actors.cell, actors: actors.count };
   return { expand: steps, view, instances, end: context.end, heap: context.heap.functions };

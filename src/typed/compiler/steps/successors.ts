@@ -10,7 +10,7 @@ import { fairChoicesOf, stutterWordOf } from "../../program/fair-choices.js";
 import { sizeOf } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
-import type { Frames, ModuleContext } from "../context/module-context.js";
+import { countTransitions, type Frames, type ModuleContext } from "../context/module-context.js";
 import { memberPlace } from "../expressions/access.js";
 import type { Choice } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
@@ -48,6 +48,11 @@ export interface StepContext {
   readonly actors?: Actors | undefined;
   /** Defined if sleep sets are possible. The search decides whether to use them. */
   readonly sleepSets?: SleepSetPlan | undefined;
+}
+
+/** Returns a context for steps that emit their successors, with new counters. */
+export function emittingIn(context: ModuleContext, actors?: Actors): StepContext {
+  return { context, frames: context.frames, tried: context.allocate(4 * countTransitions(context.model)), actors };
 }
 
 /** `expand(state)` emits all successors of a state in a fixed order. */
