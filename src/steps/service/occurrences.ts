@@ -2,7 +2,6 @@ import type { Source, Span } from "../../base/source.js";
 import { followWrittenPath } from "../names/label-paths.js";
 import {
   type AnySymbol,
-  declarationSpan,
   type ProcessSymbol,
   processNamedBy,
   type ResolvedSpec,
@@ -169,10 +168,8 @@ function usesIn({ symbolOf, members }: ResolvedSpec): readonly Occurrence[] {
 
 /** Returns the span of a name where it is declared; undefined for a built-in function. */
 export function spanOfDeclaration(named: Named): Span | undefined {
-  if (named.kind === "model" || named.kind === "run") return named.declaration.name.span;
-  if (named.kind === "label" || named.kind === "branch" || named.kind === "field" || named.kind === "alias")
-    return named.declaration.name.span;
-  return named.kind === "binding" ? nameSpan(named.node) : declarationSpan(named);
+  if (named.kind === "builtin") return undefined;
+  return named.kind === "binding" ? nameSpan(named.node) : named.declaration.name.span;
 }
 
 /** Returns the span of the name. A parameter also has a type. */

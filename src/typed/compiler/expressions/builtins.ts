@@ -245,26 +245,22 @@ function evaluateDomain(argument: Expr, expr: ExprNode<"builtin">, f: FunctionCo
       code.get(at).op("i64.extend_i32_u").i64(1).op("i64.add");
       add(builder, type.of, f);
     });
-    finishSortedSet(builder, f);
-    return type;
-  }
-  if (isSparse(source)) {
+  } else if (isSparse(source)) {
     forEachEntry(place, f, (key) => {
       read(key, f);
       add(builder, source.key, f);
     });
-    finishSortedSet(builder, f);
-    return type;
-  }
-  const at = f.local("i32");
-  code.i32(0).set(at);
-  allValues(source.key, f).each((key) => {
-    ifPresent(element(place, at, f), "none", f, () => {
-      code.get(key);
-      add(builder, source.key, f);
+  } else {
+    const at = f.local("i32");
+    code.i32(0).set(at);
+    allValues(source.key, f).each((key) => {
+      ifPresent(element(place, at, f), "none", f, () => {
+        code.get(key);
+        add(builder, source.key, f);
+      });
+      code.add(at, 1);
     });
-    code.add(at, 1);
-  });
+  }
   finishSortedSet(builder, f);
   return type;
 }
