@@ -13,6 +13,7 @@ import { findLocalsAroundAccess, labelAt } from "../../steps/memory/refusals/ste
 import type { LabelPlace, MemorySettings } from "../../steps/memory/settings.js";
 import { type Model, withDeadlockAllowed } from "../../steps/model.js";
 import type { ModelDeclaration } from "../../steps/syntax/ast.js";
+import { takeName } from "../../steps/syntax/fresh-names.js";
 import { modelsOf } from "../../steps/syntax/inheritance.js";
 import { labelListsOf } from "../../steps/syntax/memory.js";
 import { isClaim } from "../../steps/syntax/visit.js";
@@ -203,7 +204,5 @@ function sizeOf(step: Block, model: Model): number {
 
 function newModelName({ tree }: Model): string {
   const taken = tree.spec.declarations.flatMap((each) => (each.kind === "model" ? each.name.text : []));
-  let name = "machine";
-  for (let number = 2; taken.includes(name); number++) name = `machine${number}`;
-  return name;
+  return takeName("machine", new Set(taken));
 }

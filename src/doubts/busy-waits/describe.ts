@@ -1,3 +1,4 @@
+import { joinList } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { claimResult } from "../../check/outcome/claim-outcome.js";
 import { describeActor, traceOf } from "../../check/outcome/trace.js";
@@ -106,6 +107,5 @@ function describeLoops(loops: ReadonlyMap<string, readonly TraceStep[]>): string
 }
 
 function listSome(all: readonly string[]): string {
-  const names = all.length > MAX_NAMED ? [...all.slice(0, MAX_NAMED - 1), "others"] : all;
-  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+  return joinList(all.length > MAX_NAMED ? [...all.slice(0, MAX_NAMED - 1), "others"] : all);
 }

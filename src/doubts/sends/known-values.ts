@@ -6,9 +6,10 @@ import { forEachChoice, matches } from "../../typed/interpreter/semantics/binder
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, UnboundName } from "../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
+import { readsState } from "../../typed/ir/analysis/levels.js";
 import type { Binder, Block, Expr, Initialisation, Label, Process, Statement } from "../../typed/ir/ir.js";
 import { allStatements } from "../../typed/ir/steps.js";
-import { blocksOf, hasPart, hasStatement, statementsIn, withChildren } from "../../typed/ir/visit.js";
+import { blocksOf, hasStatement, statementsIn, withChildren } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import type { Value } from "../../typed/values/value.js";
 
@@ -18,8 +19,6 @@ const MAX_CHOICES = 64;
 const MAX_EVALUATIONS = 20_000;
 /** The members of a process that are examined. */
 const MAX_MEMBERS = 16;
-
-const READS_STATE: readonly Expr["kind"][] = ["variable", "at", "enabled"];
 
 type IsSought = (statement: Statement) => boolean;
 
@@ -117,9 +116,8 @@ export class KnownValues {
   }
 
   #attempt<T>(exprs: readonly Expr[], compute: () => T): T | undefined {
-    const readsState = (expr: Expr): boolean =>
-      hasPart(expr, this.program.model.definitions, ({ kind }) => READS_STATE.includes(kind));
-    if (++this.#evaluations > MAX_EVALUATIONS || exprs.some(readsState)) return undefined;
+    const { model } = this.program;
+    if (++this.#evaluations > MAX_EVALUATIONS || exprs.some((expr) => readsState(expr, model))) return undefined;
     return unlessThrown([EvaluationFault, UnboundName], () => withinWork(MAX_WORK, compute));
   }
 }

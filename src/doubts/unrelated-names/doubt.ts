@@ -5,8 +5,9 @@ import type { Finding } from "../../engine/result.js";
 import { asWritten, isImported, type Model } from "../../steps/model.js";
 import { AccessWalk, type StateAccess } from "../../typed/ir/analysis/accesses.js";
 import type { Action, Block, Expr, Process, Statement } from "../../typed/ir/ir.js";
+import { fairnessExprsOf } from "../../typed/ir/steps.js";
 import { statementsIn } from "../../typed/ir/visit.js";
-import { fairnessExprsOf, initialExprOf, slotsWrittenIn } from "../../typed/program/program.js";
+import { initialExprOf, slotsWrittenIn } from "../../typed/program/program.js";
 import { summaryOf } from "../../typed/values/evaluation-rules.js";
 
 /*

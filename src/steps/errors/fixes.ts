@@ -1,14 +1,12 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
-import type { Source, Span } from "../../base/source.js";
+import type { Source } from "../../base/source.js";
+import type { CrashEdit } from "../../engine/crash-caveat.js";
 import type * as ast from "../syntax/ast.js";
 import type { Body, RepairWriter } from "./repairs.js";
 
 /* The edits that follow a hint. Only an editor builds them, and it offers those that remove their error. */
 
-export interface Edit {
-  readonly span: Span;
-  readonly text: string;
-}
+export type Edit = CrashEdit;
 
 export interface Fix {
   /** It mentions each step that the edits add. */

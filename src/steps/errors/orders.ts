@@ -2,6 +2,7 @@ import { type Diagnostic, warning } from "../../base/diagnostic.js";
 import { isInside } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import type * as ast from "../syntax/ast.js";
+import { takeName } from "../syntax/fresh-names.js";
 import { lineOf } from "../syntax/print/expressions.js";
 import { allExpressions } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
@@ -84,7 +85,5 @@ function freshName(stem: string, e: ast.Expr, { resolved, bindingType, declaredT
   const bound = [...bindingType.keys()].filter(({ node }) => isInside(node.span, around.span));
   const declared = [...declaredType.keys()].map(({ name }) => name.text);
   const taken = new Set([...resolved.globals.keys(), ...declared, ...bound.map(({ name }) => name)]);
-  let name = stem;
-  for (let number = 2; taken.has(name); number++) name = `${stem}${number}`;
-  return name;
+  return takeName(stem, taken);
 }

@@ -3,6 +3,7 @@ import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
 import type { BindingSymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { takeName } from "../syntax/fresh-names.js";
 import { branchNamesOf } from "../syntax/narration.js";
 import { typeText } from "../syntax/print/types.js";
 import { blocksOf, declarationStatements, labelsIn, variantsIn } from "../syntax/visit.js";
@@ -122,13 +123,6 @@ export class RepairWriter {
 function camelCase(first: string, second: string): string {
   const plain = second.replace(/.*\./, "");
   return `${first}${plain.charAt(0).toUpperCase()}${plain.slice(1)}`;
-}
-
-function takeName(stem: string, taken: Set<string>): string {
-  let name = stem;
-  for (let number = 2; taken.has(name); number++) name = `${stem}${number}`;
-  taken.add(name);
-  return name;
 }
 
 const FIRST_VALUES = { bool: "false", int: "0", option: "none", set: "{}", seq: "[]", symmetric: "…", unknown: "…" };

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
+import { readsState } from "../../typed/ir/analysis/levels.js";
 import type { Block, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
-import { childrenOf, hasPart, withChildren } from "../../typed/ir/visit.js";
+import { childrenOf, withChildren } from "../../typed/ir/visit.js";
 import { readsOf } from "../reduce/live-locals.js";
 import { type Accesses, repeatedPartsOf } from "./accesses.js";
 import { type Cells, keysOf, type Place, placeOf, withKeys } from "./cells.js";
@@ -44,8 +45,7 @@ export class ExpressionSplitter implements Reader {
   }
 
   #readsState(call: ExprNode<"call">): boolean {
-    const isState = ({ kind }: Expr) => kind === "variable" || kind === "at" || kind === "enabled";
-    return hasPart({ ...call, arguments: [] }, this.t.definitions, isState);
+    return readsState({ ...call, arguments: [] }, this.t);
   }
 
   value(expr: Expr, out: Statement[]): Expr {

@@ -1,4 +1,5 @@
 import type * as ast from "../syntax/ast.js";
+import { takeName } from "../syntax/fresh-names.js";
 import { declaredNames, type Exports, exportsOf } from "./exports.js";
 import { withImportedExits } from "./imported-exits.js";
 import type { Loaded, Module } from "./load.js";
@@ -59,7 +60,8 @@ export function flatten({ root, imported }: Loaded, shared: readonly Part[]): Fl
   for (const { part, name, wish } of wishes.toSorted((one, other) => one.rank - other.rank)) {
     const { text } = name;
     // A name that its file declares twice stays so, and is reported later.
-    const unique = part.names.get(text) ?? takeName(wish, `${part.module.spec.name.text}.${text}`, taken);
+    const unique =
+      part.names.get(text) ?? takeName(taken.has(wish) ? `${part.module.spec.name.text}.${text}` : wish, taken);
     part.names.set(text, unique);
     rename(name, unique);
   }
@@ -72,17 +74,9 @@ function prefixesOf(root: Module, imported: readonly Module[]): ReadonlyMap<Modu
   const taken = new Set(prefixes.values());
   for (const module of imported) {
     const { text } = module.spec.name;
-    if (!prefixes.has(module)) prefixes.set(module, takeName(text, text, taken));
+    if (!prefixes.has(module)) prefixes.set(module, takeName(text, taken));
   }
   return new Map([...prefixes].map(([module, prefix]) => [module, prefix && `${prefix}.`]));
-}
-
-/** Returns the first free one of `wish`, `other`, `other2`, `other3` and so on, and adds it to `taken`. */
-function takeName(wish: string, other: string, taken: Set<string>): string {
-  let name = taken.has(wish) ? other : wish;
-  for (let number = 2; taken.has(name); number++) name = `${other}${number}`;
-  taken.add(name);
-  return name;
 }
 
 /** Changes a node in place. Only names in copied trees ever differ. */

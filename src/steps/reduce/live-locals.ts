@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { AccessWalk, walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { fairnessExprsOf } from "../../typed/ir/steps.js";
 import { blocksOf, ownExpressions } from "../../typed/ir/visit.js";
 
 /* A local is live at a label if some path from there may read it before assigning it. Otherwise it is dead. */
@@ -40,11 +41,7 @@ function listObservers(model: Model, selected: readonly number[]): readonly Expr
     ...[...claims, ...model.constraints].map(({ predicate }) => predicate),
     ...claims.flatMap(({ refinement }) => refinement?.parts.map(({ value }) => value) ?? []),
     ...model.actions.flatMap(({ parameters }) => parameters.map(({ set }) => set)),
-    ...model.fairness.flatMap(({ binders, group, condition }) => [
-      ...binders.map(({ set }) => set),
-      ...group.flatMap((step) => step.arguments),
-      condition,
-    ]),
+    ...fairnessExprsOf(model),
     model.done,
   ].filter((expr) => expr !== undefined);
 }

@@ -3,6 +3,7 @@ import type { Datum } from "../../engine/datum.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
 import { Frame, newEnvironment } from "../../typed/interpreter/semantics/frame.js";
+import { readsState } from "../../typed/ir/analysis/levels.js";
 import { type Binder, type Expr, type Label, type Model, type Type, typeName } from "../../typed/ir/ir.js";
 import { memberBinders } from "../../typed/ir/steps.js";
 import { hasPart, namesOfBinders } from "../../typed/ir/visit.js";
@@ -44,10 +45,6 @@ export function actorsOf({ actions, processes, channels }: Model, all: readonly 
 
 export function isSame(one: unknown, other: unknown): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
-}
-
-export function readsState(expr: Expr, { definitions }: Model): boolean {
-  return hasPart(expr, definitions, ({ kind }) => kind === "variable" || kind === "at" || kind === "enabled");
 }
 
 /** Returns why no state has a step with these values; undefined if one may. */

@@ -7,13 +7,14 @@ import type { WantedStep } from "../../engine/runs/run.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { BRANCH_CHOICE } from "../../typed/interpreter/branch-choice.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
+import { readsState } from "../../typed/ir/analysis/levels.js";
 import type { Expr, Model } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
 import { impossibleStep, unknownPartOfStep, unknownStepOfRun, wrongCountOfArguments } from "../errors/runs.js";
 import { queryOf } from "../queries.js";
 import type * as ast from "../syntax/ast.js";
 import { isLoss } from "../syntax/runs.js";
-import { type Actor, actorsOf, findImpossible, type Given, isSame, readsState } from "./actors.js";
+import { type Actor, actorsOf, findImpossible, type Given, isSame } from "./actors.js";
 
 export interface RunContext {
   /** Of the copy of the model that has the expressions of the run. */

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { isError } from "../../base/diagnostic.js";
 import { rangeOf } from "../../base/editor/positions.js";
 import type { TextEdit, WorkspaceEdit } from "../../base/editor/protocol.js";
@@ -96,9 +97,6 @@ function newError(before: Analysis, after: Analysis): string | undefined {
 function meanings({ occurrences, fields }: Analysis): string {
   const first = new Map<object, number>();
   return [...occurrences, ...fields]
-    .map(({ named }, index) => {
-      if (!first.has(named)) first.set(named, index);
-      return `${named.kind} ${first.get(named)}`;
-    })
+    .map(({ named }, index) => `${named.kind} ${cached(first, named, () => index)}`)
     .join();
 }

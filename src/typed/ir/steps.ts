@@ -38,3 +38,14 @@ export function overMembers(quantifier: "forall" | "exists", process: Process, b
   if (binders.length === 0) return body;
   return { kind: "quantifier", type: BOOL, span: body.span, quantifier, binders, body, site: undefined };
 }
+
+/** Returns the sets, arguments and conditions of the `fairness` declarations. */
+export function fairnessExprsOf({ fairness }: Model): readonly Expr[] {
+  return fairness
+    .flatMap(({ binders, group, condition }) => [
+      ...binders.map(({ set }) => set),
+      ...group.flatMap((step) => step.arguments),
+      condition,
+    ])
+    .filter((expr) => expr !== undefined);
+}

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { changesOf } from "../ir/analysis/accesses.js";
 import type { Block, Expr, Initialisation, Model } from "../ir/ir.js";
-import { allSteps } from "../ir/steps.js";
+import { allSteps, fairnessExprsOf } from "../ir/steps.js";
 import { eachExpr, eachStatement, statementsIn } from "../ir/visit.js";
 import type { Value } from "../values/value.js";
 
@@ -52,17 +52,6 @@ export function slotsWrittenIn(block: Block, model: Model): readonly number[] {
 export function initialExprOf({ initial }: Initialisation): Expr | undefined {
   if (initial.kind === "any") return undefined;
   return initial.kind === "value" ? initial.value : initial.set;
-}
-
-/** Returns the sets, arguments and conditions of the `fairness` declarations. */
-export function fairnessExprsOf({ fairness }: Model): readonly Expr[] {
-  return fairness
-    .flatMap(({ binders, group, condition }) => [
-      ...binders.map(({ set }) => set),
-      ...group.flatMap((step) => step.arguments),
-      condition,
-    ])
-    .filter((expr) => expr !== undefined);
 }
 
 /** Visits the statements and subexpressions of definitions, predicates, mappings, fairness, initial states, steps. */

@@ -6,6 +6,7 @@ import { examine } from "../../../steps/compile.js";
 import { type Edit, fixOf, replacement } from "../../../steps/errors/fixes.js";
 import { RepairWriter } from "../../../steps/errors/repairs.js";
 import type { Model } from "../../../steps/model.js";
+import { takeName } from "../../../steps/syntax/fresh-names.js";
 import { scan } from "../../../steps/syntax/tokens.js";
 import { TypeDescriber } from "../../../steps/typing/describe-types.js";
 import { Unifier } from "../../../steps/typing/unify.js";
@@ -53,7 +54,5 @@ function composeEdits(first: readonly Edit[], second: readonly Edit[]): readonly
 export function unusedName(wanted: string, source: Source): string {
   const texts = [source.text, ...source.others.map((file) => file.source.text)];
   const words = new Set(texts.flatMap((text) => scan(text).tokens).map(({ text }) => text));
-  let name = wanted;
-  for (let number = 2; words.has(name); number++) name = `${wanted}${number}`;
-  return name;
+  return takeName(wanted, words);
 }

@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
+import { readsOf } from "../../../steps/reduce/live-locals.js";
 import { shapeOf } from "../../../typed/interpreter/temporal/property-atoms.js";
-import { AccessWalk, changesOf } from "../../../typed/ir/analysis/accesses.js";
+import { changesOf } from "../../../typed/ir/analysis/accesses.js";
 import type { Access, Expr, Model, Statement } from "../../../typed/ir/ir.js";
 import { allStatements } from "../../../typed/ir/steps.js";
 import { unchecked } from "../../../typed/ir/visit.js";
@@ -12,9 +13,7 @@ export function frozenReads(model: Model): readonly (readonly string[])[] {
   const frozen = frozenSlots(model);
   if (frozen.size === 0 || frozen.size === model.variables.length) return [];
   return model.claims.map(({ predicate }) => {
-    const read = new Set<number>();
-    if (predicate !== undefined) new AccessWalk(model, { access: ({ slot }) => read.add(slot) }).visitExpr(predicate);
-    const slots = [...read];
+    const slots = predicate === undefined ? [] : [...readsOf([predicate], model)];
     return slots.every((slot) => frozen.has(slot)) ? slots.map((slot) => present(model.variables[slot]).name) : [];
   });
 }

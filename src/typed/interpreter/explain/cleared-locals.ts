@@ -1,7 +1,8 @@
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
+import { readsState } from "../../ir/analysis/levels.js";
 import type { Block, Expr, NamedBranch, Statement, Template } from "../../ir/ir.js";
-import { blocksOf, hasPart } from "../../ir/visit.js";
+import { blocksOf } from "../../ir/visit.js";
 import { same, type Value } from "../../values/value.js";
 import { evaluate } from "../semantics/expressions.js";
 import { type Frame, UnboundName } from "../semantics/frame.js";
@@ -13,8 +14,6 @@ import { type Frame, UnboundName } from "../semantics/frame.js";
  * A reset assigns a constant that is empty, or is the local's initial value. It clears the local unless the described
  * code can also end with a new value: in `if hit { got := cache } else { got := none }`, `none` is a result.
  */
-
-const STATE_READS: readonly Expr["kind"][] = ["variable", "at", "enabled"];
 
 /** The code that a sentence describes: that of a label, as far as it leads through these branches. */
 export interface DescribedCode {
@@ -93,8 +92,7 @@ function isReset(slot: number, assigned: Expr, step: Frame): boolean {
 
 /** Undefined if the expression depends on the state, or on a name of the step. */
 function constantValueOf(expr: Expr, step: Frame): Value | undefined {
-  const readsState = hasPart(expr, step.program.model.definitions, ({ kind }) => STATE_READS.includes(kind));
-  return readsState ? undefined : tryEvaluate(expr, step.withoutBindings());
+  return readsState(expr, step.program.model) ? undefined : tryEvaluate(expr, step.withoutBindings());
 }
 
 function tryEvaluate(expr: Expr, frame: Frame): Value | undefined {

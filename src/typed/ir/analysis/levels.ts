@@ -1,4 +1,5 @@
-import type { Expr } from "../ir.js";
+import type { Expr, Model } from "../ir.js";
+import { hasPart } from "../visit.js";
 
 /** The levels of TLA+: a value depends on constants and names, on a state, on a step, or on a behaviour. */
 export type Level = "constant" | "state" | "step" | "temporal";
@@ -30,4 +31,8 @@ export function ownLevelOf({ kind }: Expr): Level {
   if (CONSTANT.has(kind)) return "constant";
   if (TEMPORAL.has(kind)) return "temporal";
   return kind === "prime" || kind === "taken" ? "step" : "state";
+}
+
+export function readsState(expr: Expr, { definitions }: Pick<Model, "definitions">): boolean {
+  return hasPart(expr, definitions, (part) => ownLevelOf(part) === "state");
 }
