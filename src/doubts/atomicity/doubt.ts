@@ -1,11 +1,11 @@
 import { present } from "../../base/present.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
-import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import { NO_PLACE } from "../../engine/note.js";
 import { type DetailedRemark, type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { Doubt, Question, QuestionContext } from "../../engine/remarks/doubt.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
+import { failuresBefore } from "../shared/claims.js";
 import { type Race, RaceSearch } from "./race-search.js";
 import { resumable, withAtomicityAssumed } from "./renumbered.js";
 import { type CoarseStep, type MachineModel, type SplitVariants, splitVariants } from "./split-variants.js";
@@ -146,12 +146,4 @@ function repairOf(
 
 function evidenceOf(race: Race, { name, edits }: MachineModel): RemarkEvidence {
   return { ...failuresBefore(edits, race), premise: PREMISE, isRepaired: true, model: name };
-}
-
-/** Gives the failures of an edited text the spans of the old one. */
-export function failuresBefore(edits: readonly CrashEdit[], { claims, faults }: RemarkEvidence): RemarkEvidence {
-  return {
-    claims: claims.map((each) => ({ ...each, span: each.span && spanBefore(edits, each.span) })),
-    faults: faults.map((each) => ({ ...each, fault: { ...each.fault, span: spanBefore(edits, each.fault.span) } })),
-  };
 }

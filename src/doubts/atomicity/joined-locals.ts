@@ -5,9 +5,8 @@ import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../e
 import type { CheckVariant, Doubt, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
-import { faultsOf, hasPassed } from "../shared/claims.js";
+import { failuresBefore, faultsOf, hasPassed } from "../shared/claims.js";
 import { withoutNeedlessLabels } from "../shared/needed-labels.js";
-import { failuresBefore } from "./doubt.js";
 import { type JoinedLocal, type LocalVariants, localVariants } from "./local-variants.js";
 import { isTiny } from "./race-search.js";
 

@@ -1,5 +1,6 @@
 import { isGranted } from "../../check/outcome/grant-holds.js";
-import { isOfForm, withoutRemarks } from "../../engine/remark.js";
+import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
+import { isOfForm, type RemarkEvidence, withoutRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, CrashCaveat, FaultResult } from "../../engine/result.js";
 
 export const DEADLOCK = "deadlock";
@@ -38,4 +39,12 @@ export function undecidedIn(
 /** The limits of a check beside a proof are not the user's. So a caveat replaces the remarks that say they were met. */
 export function withoutOpenRemarks(result: CheckResult): CheckResult {
   return withoutRemarks(result, (each) => isOfForm("worded", each) && each.level === "open");
+}
+
+/** Gives the failures of an edited text the spans of the old one. */
+export function failuresBefore(edits: readonly CrashEdit[], { claims, faults }: RemarkEvidence): RemarkEvidence {
+  return {
+    claims: claims.map((each) => ({ ...each, span: each.span && spanBefore(edits, each.span) })),
+    faults: faults.map((each) => ({ ...each, fault: { ...each.fault, span: spanBefore(edits, each.fault.span) } })),
+  };
 }

@@ -1,7 +1,6 @@
 import { closureOf } from "../../../base/closure.js";
 import { hasLastingCycle } from "../../../base/cycles.js";
 import { present } from "../../../base/present.js";
-import type { Span } from "../../../base/source.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
 import { Builder } from "../../../steps/memory/terms.js";
 import { asWritten, type Model } from "../../../steps/model.js";
@@ -162,7 +161,7 @@ function withClaim(
   written: Model,
 ): BusyWaitVariant {
   const { span } = model.tree.spec.name;
-  const predicate = isNotStalled(model, stall, span);
+  const predicate = isNotStalled(model, stall, t);
   const claim: Claim<never> = { kind: "always possible", name: NAME, doc: undefined, predicate, span };
   const variant: Model = { ...model, bindings: t.bindings, claims: [claim], fairness: [] };
   const described = loops
@@ -430,19 +429,18 @@ function stepOf({ parameter }: Process, index: number): StepReference {
   return { kind: "process", index, arguments: parameter ? [undefined] : [] };
 }
 
-function isNotStalled(model: Model, { changes, spins }: Stall, span: Span): Expr {
-  const node = { type: BOOL, span };
-  const some = (parts: readonly Expr[]): Expr => joined("or", parts, span);
-  const all = (parts: readonly Expr[]): Expr => joined("and", parts, span);
+function isNotStalled(model: Model, { changes, spins }: Stall, t: Builder): Expr {
+  const some = (parts: readonly Expr[]): Expr => joined("or", parts, t.span);
+  const all = (parts: readonly Expr[]): Expr => joined("and", parts, t.span);
   const processes = model.processes.map(stepOf);
   const actions = model.actions.map(({ parameters }, index): StepReference => {
     return { kind: "action", index, arguments: parameters.flatMap(({ patterns }) => patterns.map(() => undefined)) };
   });
   const mayMove = (how: { readonly outcome?: Expr }): Expr =>
-    some([...processes, ...actions].map((step): Expr => ({ kind: "enabled", ...node, step, moves: true, ...how })));
+    some([...processes, ...actions].map((step) => t.node("enabled", BOOL, { step, moves: true, ...how })));
   return some([
     mayMove({ outcome: some(changes) }),
-    all([{ kind: "not", ...node, operand: some(spins) }, mayMove({})]),
+    all([t.not(some(spins)), mayMove({})]),
     all(model.processes.map((_, process) => hasEnded(process, asWritten(model.renumbering?.original ?? model)))),
     ...(model.done ? [model.done] : []),
   ]);

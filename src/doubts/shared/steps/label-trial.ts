@@ -1,11 +1,9 @@
 import type { AddedLabels } from "../../../base/joined-code.js";
-import type { Span } from "../../../base/source.js";
-import { spanBefore } from "../../../engine/crash-caveat.js";
 import type { Outline } from "../../../engine/outline.js";
 import type { CheckVariant } from "../../../engine/remarks/doubt.js";
 import type { CallCaveat, ClaimResult } from "../../../engine/result.js";
 import type { Model } from "../../../steps/model.js";
-import { DEADLOCK, faultsOf, hasPassed, isUnrefuted, undecidedIn } from "../claims.js";
+import { DEADLOCK, failuresBefore, faultsOf, hasPassed, isUnrefuted, undecidedIn } from "../claims.js";
 import { labelVariant } from "./joined-steps.js";
 
 /** The outcome of the claims with some labels. */
@@ -57,22 +55,19 @@ export async function tryLabels(
     unconfirmed.push(...unknown);
     broken = broken.filter((claim) => !holding.includes(claim.name) && !unknown.includes(claim));
   }
-  const restore = (span: Span): Span => spanBefore(added.edits, span);
   const open = [
     ...lost.filter((claim) => !failed.includes(claim)),
     ...unconfirmed,
     ...missing.map((name) => ({ name })),
   ];
-  const failuresOf = (claims: readonly ClaimResult[]): ClaimResult[] =>
-    claims
-      .filter(({ status }) => status === "fails")
-      .map((each) => ({ ...each, span: each.span && restore(each.span) }));
+  const failuresOf = (claims: readonly ClaimResult[]) =>
+    failuresBefore(added.edits, {
+      claims: claims.filter(({ status }) => status === "fails"),
+      faults: claims.flatMap((claim) => faultsOf(claim, found)),
+    });
   return {
-    claims: failuresOf(broken),
-    suspected: failuresOf(suspected),
-    faults: broken
-      .flatMap((claim) => faultsOf(claim, found))
-      .map((each) => ({ ...each, fault: { ...each.fault, span: restore(each.fault.span) } })),
+    ...failuresOf(broken),
+    suspected: failuresOf(suspected).claims,
     broken: namesOf(broken),
     outdated: namesOf(failed.filter((claim) => !broken.includes(claim))),
     undecided: undecidedIn(unfinished, open, missing.length > 0 ? NEEDS_CHANGES : "that search ended in an error"),
