@@ -1,9 +1,4 @@
-import {
-  type CompiledStatePredicates,
-  type EmitTarget,
-  type EmittedStatePredicates,
-  labelWords,
-} from "../../engine/abi/abi.js";
+import { type EmitTarget, type EmittedStatePredicates, labelWords } from "../../engine/abi/abi.js";
 import type { ExprAtom } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import type { StateSymmetry } from "../symmetry/orbits.js";
@@ -18,17 +13,7 @@ import { defineRepresentative } from "./symmetry/canonicalize.js";
 import { defineIntern } from "./values/intern.js";
 
 /** See `CompiledModel.labelledSteps`. */
-export function labelledSteps(
-  program: Program,
-  symmetry: StateSymmetry,
-  ofStates: readonly ExprAtom[],
-  ofSteps: readonly ExprAtom[],
-  hasActors: boolean,
-): CompiledStatePredicates {
-  return { write: (target) => emitLabelledSteps(program, symmetry, ofStates, ofSteps, hasActors, target) };
-}
-
-function emitLabelledSteps(
+export function emitLabelledSteps(
   program: Program,
   symmetry: StateSymmetry,
   ofStates: readonly ExprAtom[],

@@ -1,17 +1,15 @@
 import { present } from "../../base/present.js";
-import type { CompiledMappedSteps, EmittedMappedSteps } from "../../engine/abi/abi.js";
+import type { EmittedMappedSteps } from "../../engine/abi/abi.js";
 import { NODE_HEADER } from "../../engine/abi/heap-layout.js";
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { RefinedModel } from "../program/atoms.js";
-import type { Program } from "../program/program.js";
 import type { StateSymmetry } from "../symmetry/orbits.js";
 import { writeAbstractSpec } from "./abstract-spec.js";
 import type { FunctionContext } from "./context/function-context.js";
-import { ModuleContext } from "./context/module-context.js";
+import type { ModuleContext } from "./context/module-context.js";
 import { storageOf } from "./layout/decode-states.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { writeStateTruth, writeStepTruth } from "./predicates.js";
-import { evaluateEnabled } from "./steps/enabled.js";
 import { unpackState } from "./steps/pack-states.js";
 import { permuteVariables } from "./symmetry/canonicalize.js";
 import { ValuePermuter } from "./symmetry/permute-values.js";
@@ -22,18 +20,7 @@ import { defineIntern } from "./values/intern.js";
  * number is that of the node.
  */
 
-export function mappedSteps(
-  program: Program,
-  refined: RefinedModel,
-  symmetry: StateSymmetry | undefined,
-): CompiledMappedSteps {
-  const layout = layoutOf(program);
-  return {
-    write: (target) => emitMappedSteps(new ModuleContext(program, layout, target, evaluateEnabled), refined, symmetry),
-  };
-}
-
-function emitMappedSteps(
+export function emitMappedSteps(
   context: ModuleContext,
   refined: RefinedModel,
   symmetry: StateSymmetry | undefined,

@@ -1,8 +1,5 @@
 import { present } from "../../base/present.js";
 import type {
-  CompiledStatePredicates,
-  CompiledStepPredicates,
-  CompiledView,
   EmittedPredicates,
   EmittedStatePredicates,
   EmittedStepPredicates,
@@ -12,18 +9,15 @@ import { withSpan } from "../../engine/abi/unsupported.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { Expr, Type } from "../ir/ir.js";
 import type { ExprAtom, ExprPart } from "../program/atoms.js";
-import type { Program } from "../program/program.js";
 import { BOOL, withBoundsFor } from "../values/bounded-types.js";
 import { kindOf } from "../values/infer-bounds.js";
 import type { Value } from "../values/value.js";
 import type { FunctionContext } from "./context/function-context.js";
-import { ModuleContext } from "./context/module-context.js";
+import type { ModuleContext } from "./context/module-context.js";
 import { evaluateAs } from "./expressions/expressions.js";
 import { type PredicateContext, writeTruth } from "./invariants.js";
-import { layoutOf } from "./layout/state-layout.js";
 import { partsOf, widthOf } from "./layout/value-encoding.js";
 import { Actors } from "./steps/actor-numbers.js";
-import { evaluateEnabled } from "./steps/enabled.js";
 import { unpackState } from "./steps/pack-states.js";
 import { emittingIn, expand, expandByMember } from "./steps/successors.js";
 import { discardAll } from "./values/heap-nodes.js";
@@ -31,19 +25,7 @@ import { defineIntern } from "./values/intern.js";
 import { fill, inMemory, type Place, part } from "./values/places.js";
 
 /** Compiles a model's steps with their actors, and predicates of states. */
-export function statePredicates(
-  program: Program,
-  atoms: readonly ExprAtom[],
-  hasActors: boolean,
-): CompiledStatePredicates {
-  const layout = layoutOf(program);
-  return {
-    write: (target) =>
-      emitStatePredicates(new ModuleContext(program, layout, target, evaluateEnabled), atoms, hasActors),
-  };
-}
-
-function emitStatePredicates(
+export function emitStatePredicates(
   context: ModuleContext,
   atoms: readonly ExprAtom[],
   hasActors: boolean,
@@ -91,20 +73,12 @@ export function writeAtom(atom: ExprAtom, evaluation: PredicateContext): Defined
 }
 
 /** Compiles a model's steps, and predicates of them. */
-export function stepPredicates(program: Program, atoms: readonly ExprAtom[]): CompiledStepPredicates {
-  const layout = layoutOf(program);
-  return {
-    write: (target) => emitStepPredicates(new ModuleContext(program, layout, target, evaluateEnabled), atoms),
-    writeTruths: (target) => emitTruths(new ModuleContext(program, layout, target, evaluateEnabled), atoms),
-  };
-}
-
-function emitStepPredicates(context: ModuleContext, atoms: readonly ExprAtom[]): EmittedStepPredicates {
+export function emitStepPredicates(context: ModuleContext, atoms: readonly ExprAtom[]): EmittedStepPredicates {
   const steps = expand(emittingIn(context));
   return { expand: steps, ...emitTruths(context, atoms) };
 }
 
-function emitTruths(context: ModuleContext, atoms: readonly ExprAtom[]): EmittedPredicates {
+export function emitTruths(context: ModuleContext, atoms: readonly ExprAtom[]): EmittedPredicates {
   const { sites } = context.model;
   const bytes = context.layout.words * 4 + 8;
   const [frame, next] = [context.allocate(bytes), context.allocate(bytes)];
@@ -143,12 +117,7 @@ function predicateOf({ expr, is, has }: ExprAtom, context: ModuleContext, named:
  */
 
 /** Compiles a model's steps and the view of its states. */
-export function stateView(program: Program, parts: readonly ExprPart[]): CompiledView {
-  const layout = layoutOf(program);
-  return { write: (target) => emitView(new ModuleContext(program, layout, target, evaluateEnabled), parts) };
-}
-
-function emitView(context: ModuleContext, parts: readonly ExprPart[]): EmittedView {
+export function emitView(context: ModuleContext, parts: readonly ExprPart[]): EmittedView {
   const frame = context.allocate(context.layout.words * 4 + 8);
   const actors = new Actors(context, "few");
   const steps = expand(emittingIn(context, actors));
