@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Expr, Model, Process } from "../../../typed/ir/ir.js";
-import { targetsIn } from "../../../typed/program/program.js";
+import { targetsIn } from "../../../typed/ir/visit.js";
 import { BOOL, binderOf, not, quantified, read } from "./formulas.js";
 
 /** Returns the labels to which the `goto`s lead from some, with those of crashes. No path enters an avoided label. */
