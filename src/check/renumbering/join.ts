@@ -30,20 +30,19 @@ export function listGained(first: CheckResult, renumbered: Renumbered): ClaimRes
 export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: CheckResult): CheckResult {
   const claims = joinClaims(first, renumbered);
   const cutting = first.constraints.map(({ name }) => name);
-  const later = doubts.remarks.filter((each) => !(first.exact && isOfForm("note", each)));
-  const added = listNew(later, first.remarks);
+  const later = doubts.remarks.filter((each) => isWorthAdding(each, first));
   // If no status changes, neither does that of `--strict`. So the further claim gets a caveat, or is not made.
   const isSame = first.exact && claims.every(({ status }, at) => status === first.claims[at]?.status);
   const isObstacle = (each: AnyRemark): boolean =>
     each.code === "variant unfinished" || isOfForm("finding", each) || isOfForm("caveat", each);
-  if (isSame && added.some(isObstacle)) return { ...first, seconds: doubts.seconds };
+  if (isSame && later.some(isObstacle)) return { ...first, seconds: doubts.seconds };
 
   const restated = later.map((each) => {
     if (!isOfForm("worded", each)) return each;
     return restateWithout(cutting, isSame && each.level === "doubt" ? { ...each, level: "caveat" } : each);
   });
   // The assumptions of the variant cover more states. A caveat on calls precedes those on crashes.
-  const leading = [...listRemarks("assumption", doubts), ...added.filter(({ code }) => code === "label at a call")];
+  const leading = [...listRemarks("assumption", doubts), ...later.filter(({ code }) => code === "label at a call")];
   const { isCutAmongInitial, ...kept } = first;
   return {
     ...kept,
@@ -54,6 +53,16 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
     remarks: joinRemarks(joinRemarks(leading, first.remarks), restated),
     renumbering: recordOf(renumbered),
   };
+}
+
+/** The doubts have examined both searches. A second example for the same claims says nothing new. */
+function isWorthAdding(remark: AnyRemark, first: CheckResult): boolean {
+  if (first.exact && isOfForm("note", remark)) return false;
+  if (!isOfForm("worded", remark)) return listNew([remark], first.remarks).length > 0;
+  // A check reports only one race within steps.
+  const isSaidOnce = remark.level === "assumption" || remark.code === "depends on atomicity";
+  const known = listRemarks("worded", first).filter(({ code }) => code === remark.code);
+  return !known.some(({ claims }) => isSaidOnce || claims.join() === remark.claims.join());
 }
 
 function recordOf({ name, growing, found, variant: { channels } }: Renumbered): Renumbering {

@@ -23,10 +23,8 @@ export function listNew<R extends AnyRemark>(remarks: readonly R[], known: reado
 }
 
 function covers(known: Remark, remark: Remark): boolean {
-  if (known.code !== remark.code) return false;
-  // A check reports only one race within steps.
-  const isSaidOnce = known.level === "assumption" || known.code === "depends on atomicity";
-  return isSaidOnce || isAlike(known, remark) || known.claims.join() === remark.claims.join();
+  if (known.code !== remark.code || known.span.start !== remark.span.start) return false;
+  return known.message === remark.message || remark.claims.every((name) => known.claims.includes(name));
 }
 
 function isAlike(one: Remark, other: Remark): boolean {

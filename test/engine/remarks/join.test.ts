@@ -22,9 +22,9 @@ it("keeps a remark on a further claim, and two that the later list has on the sa
   expect(joinRemarks([onGhost(["A"])], later)).toEqual([onGhost(["A"]), ...later]);
 });
 
-it("keeps a remark at another place on fewer claims", () => {
-  const later = [onGhost(["B"], 2)];
-  expect(listNew(later, [onGhost(["A", "B"])])).toEqual(later);
+it.each([[["B"]], [["A", "B"]]])("a remark on %j is covered only at the same place", (claims) => {
+  const [here, elsewhere] = [onGhost(claims, 1, "other words"), onGhost(claims, 2)];
+  expect(listNew([here, elsewhere], [onGhost(["A", "B"])])).toEqual([elsewhere]);
 });
 
 it("tells apart the growing parts of one variable", () => {
