@@ -46,6 +46,16 @@ export interface CompiledSource<S> {
 
 type Stop = (() => boolean) | undefined;
 
+export function compiledGraph<S>(
+  source: CompiledSource<S>,
+  claims: readonly number[],
+  semantics: TemporalSemantics<S>,
+  stop: Stop,
+): CompiledGraph<S> {
+  const requested = new Map(claims.map((claim) => [claim, requestedPredicates(claim, source.engine, semantics)]));
+  return new CompiledGraph(source, requested, semantics, stop);
+}
+
 interface RequestedPredicate {
   readonly atom: Atom;
   /** `actor`: a predicate of steps whose value follows from the actor. */
@@ -115,7 +125,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
    */
   constructor(
     source: CompiledSource<S>,
-    claims: readonly number[],
+    requested: ReadonlyMap<number, readonly RequestedPredicate[]>,
     semantics: TemporalSemantics<S>,
     stop: Stop,
     previous?: CompiledGraph<S>,
@@ -124,11 +134,9 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.isComplete = retained.isComplete;
     this.#source = source;
     this.#semantics = semantics;
-    this.#requested = previous
-      ? previous.#requested
-      : new Map(claims.map((claim) => [claim, requestedPredicates(claim, source.engine, semantics)]));
+    this.#requested = requested;
     this.#stop = stop;
-    this.claims = [...this.#requested.keys()];
+    this.claims = [...requested.keys()];
     this.states = retained.states.length;
     this.initial =
       previous?.initial.length === retained.initial
@@ -136,7 +144,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
         : Array.from({ length: retained.initial }, (_, number) => number);
     const atoms: Record<RequestedPredicate["about"], Atom[]> = { state: [], step: [], actor: [] };
     const indices = new Map<Atom, number>();
-    for (const [claim, each] of this.#requested) {
+    for (const [claim, each] of requested) {
       this.#numbers.set(
         claim,
         each.map(({ atom, about }) => cached(indices, atom, () => atoms[about].push(atom) - 1)),
@@ -179,7 +187,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.#built.grow(retained);
     this.#stepTable?.grow(retained);
     for (const steps of this.#mappedSteps.values()) steps.grow(retained);
-    return new CompiledGraph({ ...this.#source, retained }, this.claims, this.#semantics, stop, this);
+    return new CompiledGraph({ ...this.#source, retained }, this.#requested, this.#semantics, stop, this);
   }
 
   /** Gives up all memory. The graph cannot be used afterwards. */

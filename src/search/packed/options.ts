@@ -60,16 +60,21 @@ export function workersOptions(given: PackedOptions, isHosted = false): WorkersO
   const isFree = saved?.heap === undefined || (saved.store !== undefined && options.workers !== saved.workers);
   const { workers, sizes } = isFree ? options : saved;
   const memory = isFree ? options.memory : undefined;
+  const { threads, dismissal, growth, disk, recordedAtoms, memory: storeBytes } = options;
   const threadLimit = processLimit === undefined ? undefined : { count: maxThreads, bytesEach: threadBytes };
   return {
-    ...options,
     workers,
     shards,
     sizes,
     memory,
-    storeBytes: options.memory,
+    storeBytes,
+    threads,
     threadLimit,
+    dismissal,
+    growth,
     isResumed: saved !== undefined,
     heapStart: saved?.store === undefined ? saved?.heap?.[0] : undefined,
+    disk,
+    recordedAtoms,
   };
 }

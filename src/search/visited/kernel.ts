@@ -25,8 +25,18 @@ const kernels = new Map<string, Uint8Array<ArrayBuffer>>();
 
 export function instantiateKernel(words64: number, isShared: boolean, memory: Memory, keyWords64 = words64): Calls {
   const instance = new Instance(prepareKernel(words64, isShared, keyWords64), memory);
-  const lookUps = ["probe", "add", "mark", "unmarked"] as const;
-  return instance.functions(...lookUps, "move", "putAside", "take", "range", "note", "keepNoted");
+  return instance.functions(
+    "probe",
+    "add",
+    "mark",
+    "unmarked",
+    "move",
+    "putAside",
+    "take",
+    "range",
+    "note",
+    "keepNoted",
+  );
 }
 
 /** Returns the code of a kernel, which each thread writes once. */

@@ -277,8 +277,11 @@ export function orderDependentSites({ claims, definitions }: Model): ReadonlySet
     if ("site" in expr && expr.site !== undefined && mayStop) found.add(expr.site);
     switch (expr.kind) {
       case "and":
+        visit(expr.left, isTrue, mayStop);
+        visit(expr.right, isTrue, mayStop);
+        return;
       case "implies":
-        visit(expr.left, isTrue && expr.kind === "and", mayStop);
+        visit(expr.left, false, mayStop);
         visit(expr.right, isTrue, mayStop);
         return;
       case "quantifier": {
