@@ -102,10 +102,17 @@ export function nameOfCaller(
   );
 }
 
+export const LOST_NAME = "E0511";
+
 export function temporaryPassed(root: ast.Name, symbol: AnySymbol, { name }: Call): Diagnostic {
-  return error("E0511", root.span, `\`${root.text}\` ends with its step, but \`${name.text}\` needs it in later ones`, {
-    notes: declarationNote(symbol),
-  });
+  return error(
+    LOST_NAME,
+    root.span,
+    `\`${root.text}\` ends with its step, but \`${name.text}\` needs it in later ones`,
+    {
+      notes: declarationNote(symbol),
+    },
+  );
 }
 
 export function storedWithoutType({ name }: ast.Parameter, argument: ast.Expr, type: string): Diagnostic {

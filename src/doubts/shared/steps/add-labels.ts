@@ -3,6 +3,7 @@ import { isInside, type Source } from "../../../base/source.js";
 import { applyEdits, spanBefore } from "../../../engine/crash-caveat.js";
 import { chooseModel } from "../../../steps/choose-model.js";
 import { examine } from "../../../steps/compile.js";
+import { LOST_NAME } from "../../../steps/errors/calls.js";
 import { type Edit, fixOf, replacement } from "../../../steps/errors/fixes.js";
 import { RepairWriter } from "../../../steps/errors/repairs.js";
 import type { Model } from "../../../steps/model.js";
@@ -11,8 +12,6 @@ import { scan } from "../../../steps/syntax/tokens.js";
 import { TypeDescriber } from "../../../steps/typing/describe-types.js";
 import { Unifier } from "../../../steps/typing/unify.js";
 import { compileWith, parseWith } from "./joined-steps.js";
-
-const LOST_NAME = "E0511";
 
 /** Also stores the names that would be lost at the labels. Returns undefined if the spec would have errors. */
 export function addLabels(labelling: readonly Edit[], model: Model) {
