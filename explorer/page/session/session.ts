@@ -252,7 +252,9 @@ export class Session {
   /** Shows the trace of an outcome at its last state, or before the step that breaks an induction. */
   async showOutcome(spec: SpecInput, outcome: Outcome): Promise<void> {
     if (outcome.trace === undefined) return;
+    const wasHidden = this.verdict.peek() === "hidden";
     const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
+    if (!wasHidden && this.verdict.peek() === "hidden") return this.#showStart(spec);
     await this.#show(spec, walk, outcome.weakness ? 0 : walk.steps.length, outcome);
   }
 
@@ -456,6 +458,7 @@ export class Session {
     const isCurrent = (): boolean => spec === this.#checkedSpec || spec === this.#hintRun.peek()?.spec;
     if (!isCurrent()) return;
     const viewId = ++this.#lastViewId;
+    const givesAway = (outcome ?? run) !== undefined && this.verdict.peek() !== "hidden";
     const step = walk.steps[position - 1];
     const state = step?.state ?? walk.start;
     const before = position < 2 ? walk.start : walk.steps[position - 2]?.state;
@@ -466,6 +469,8 @@ export class Session {
         this.#specCalls,
       );
       if (viewId !== this.#lastViewId || !isCurrent()) return;
+      // The user may have hidden the verdict meanwhile.
+      if (givesAway && this.verdict.peek() === "hidden") return await this.#showStart(spec);
       const shown = { spec, walk, position, view, outcome, run };
       this.#lastRun = run?.name ?? this.#lastRun;
       if (outcome !== undefined) this.isPlaying.value = false;
