@@ -105,14 +105,8 @@ export function nameOfCaller(
 export const LOST_NAME = "E0511";
 
 export function temporaryPassed(root: ast.Name, symbol: AnySymbol, { name }: Call): Diagnostic {
-  return error(
-    LOST_NAME,
-    root.span,
-    `\`${root.text}\` ends with its step, but \`${name.text}\` needs it in later ones`,
-    {
-      notes: declarationNote(symbol),
-    },
-  );
+  const message = `\`${root.text}\` ends with its step, but \`${name.text}\` needs it in later ones`;
+  return error(LOST_NAME, root.span, message, { notes: declarationNote(symbol) });
 }
 
 export function storedWithoutType({ name }: ast.Parameter, argument: ast.Expr, type: string): Diagnostic {
