@@ -45,6 +45,20 @@ it("a property is unrefuted inside the constraints only after a complete search,
   expect(claims.map(isUnrefutedInside)).toEqual([true, false]);
 });
 
+it("a property that renumbering decides loses the mark of an undecided one", async () => {
+  const text = `spec S
+var n: int = 0
+var b: bool = false
+fair action Count { n += 1 }
+fair action Flip { b := not b }
+constraint Small: n <= 3
+property P: always eventually b
+`;
+  const { claims } = await check(present(compile(text).model));
+  expect(claims.at(-1)).toMatchObject({ name: "P", status: "holds", holdsWithout: ["Small"] });
+  expect(claims.at(-1)).not.toHaveProperty("isUnrefutedInside");
+});
+
 it.each([
   ["9007199254740991 * size({1, 2})", "limit of checker"],
   ["size(powerset(1..40))", "limit of checker"],

@@ -15,7 +15,8 @@ export function joinClaims(first: CheckResult, { variant, found, growing }: Renu
     const isPreserved = position === 0 || variant.claims.includes(position - 1);
     const granted = grantHolds({ of: "renumbering", found, position, isPreserved, isEndless: growing.length > 0 });
     if (!isOpen(claim) || granted.status !== "holds") return claim;
-    const decided = claim.status === "undecided" ? { ...claim, ...granted, reason: undefined } : claim;
+    const { isUnrefutedInside, ...open } = claim;
+    const decided = claim.status === "undecided" ? { ...open, ...granted, reason: undefined } : claim;
     return cutting.length === 0 ? decided : { ...decided, holdsWithout: cutting };
   });
 }
