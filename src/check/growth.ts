@@ -94,7 +94,10 @@ export function noteOnGrowth(
   const amount = unit === "number" || unit === "sum" ? `a ${UNITS[unit]} of ${most}` : `${most} ${UNITS[unit]}`;
   const growth = `${label} keeps growing, and has reached ${amount}`;
   const message = isEarly ? `${growth}, as it may in a finite model` : `${growth}. That may be a bug`;
-  const details = { gainsElements: unit === "members" || unit === "elements" };
+  const details = {
+    gainsElements: unit === "members" || unit === "elements",
+    ...(unit === "number" && { reached: most }),
+  };
   const note = { code: "variable grows", name, span, message, details } as const;
   return { ...note, ...(label !== name && { part: label }), ...(isEarly && { isEarly }) };
 }

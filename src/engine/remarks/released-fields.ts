@@ -149,8 +149,11 @@ function withCode(released: ReleasedFinding | ReleasedNote): Finding | CheckNote
 function withFormerDetails(remark: AnyRemark): AnyRemark {
   if (!(isOfForm("worded", remark) || isOfForm("note", remark)) || remark.details) return remark;
   const { code, message } = remark;
-  if (code === "variable grows")
-    return { ...remark, details: { gainsElements: / elements|nested values/.test(message) } };
+  if (code === "variable grows") {
+    const size = /a size of (\d+)/.exec(message)?.[1];
+    const gainsElements = / elements|nested values/.test(message);
+    return { ...remark, details: { gainsElements, ...(size && { reached: Number(size) }) } };
+  }
   if (message.startsWith("the search for races at calls")) return { ...remark, details: { caveat: "label at a call" } };
   const twin =
     "repair" in remark ? /race, check with `--model ([^\s`]+)/.exec(remark.repair?.advice ?? "")?.[1] : undefined;

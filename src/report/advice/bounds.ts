@@ -40,7 +40,7 @@ export function findBounds(model: Outline, notes: readonly CheckNote[], endless:
     const mayRise = kind === "number" && endless.includes(name) && !isWithinGuard(part, usual, model);
     if (note === undefined ? !mayRise : kind !== "number" && !gainsElements(note)) return [];
     const ofSteps = greatestCompared(part, model, ({ isInStep }) => isInStep);
-    const reached = Number(/a size of (\d+)/.exec(note?.message ?? "")?.[1]);
+    const reached = note?.details?.reached ?? Number.NaN;
     const measured = kind === "number" ? place : `${measures[kind]}(${place})`;
     const bound = {
       subject: [...quantifiers, measured].join(": "),

@@ -17,6 +17,7 @@ import {
 import type { CheckResult } from "../../../src/engine/result.js";
 import { loadRun } from "../../../src/node/saved-run.js";
 import { listAdvice } from "../../../src/report/advice/after-check.js";
+import { findBounds } from "../../../src/report/advice/bounds.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { formatJson } from "../../../src/report/formats/json.js";
 import { listHeadlineSentences } from "../../../src/report/remarks/placement.js";
@@ -83,6 +84,12 @@ it.each([
   const result = await check(modelOf(`spec S\n${text}`), { maxStates: 100 });
   for (const each of otherFormsOf(result)) expect(listRemarks("note", each).map(gainsElements)).toEqual([isFilling]);
   expect(formatJson(result, undefined)).not.toContain("details");
+});
+
+it("the advice on a number that has passed a constant does not depend on the words", async () => {
+  const model = modelOf("spec S\nvar v: int = 0\naction A { when v != 20  v += 3 }");
+  for (const each of otherFormsOf(await check(model, { maxStates: 100 })))
+    expect(findBounds(model, listRemarks("note", each), [])).toMatchObject([{ label: "v", passed: 20 }]);
 });
 
 it("the button for a race chooses the model that the spec has, whatever the advice says", async () => {
