@@ -230,6 +230,8 @@ class ObstacleFinder {
     const { role } = present(variables[slot]);
     if (role.kind !== "channel") return false;
     const { order, message } = present(channels[role.channel]);
+    // `receive` is among the `UNORDERED_STATEMENTS`. That would be false with an order that compares messages.
+    order satisfies "unordered" | "fifo";
     return ORDERS[order].isSorted && this.#hasSymmetricValues(message);
   }
 

@@ -129,7 +129,9 @@ class Runner {
 
   #transfer(statement: StatementNode<"send" | "receive">, scope: Scope): Scope {
     const { evaluator } = this;
-    const { slot, message } = present(this.model.channels[statement.channel]);
+    const { slot, message, order } = present(this.model.channels[statement.channel]);
+    // With an order that compares messages, their stamps would meet here.
+    order satisfies "unordered" | "fifo";
     const { type } = present(this.model.variables[slot]);
     const whole = siteOfSlot<Term>(slot);
     const site = siteOfElement(statement.key ? siteAtKey(whole, type, evaluator.of(statement.key, scope)) : whole);

@@ -283,7 +283,8 @@ export const declarations: EverystepActionDict<Declaration> = {
       key: optional(key, typeOf),
       message: typeOf(message),
       max: bound === undefined ? undefined : exprOf(bound.child(2)),
-      order: words.find(isChannelOrder) ?? DEFAULT_ORDER,
+      // A further order needs an error for a channel that names two.
+      order: (words.find(isChannelOrder) ?? DEFAULT_ORDER) satisfies "unordered" | "fifo",
       lossy: hasFairLoss || words.includes("lossy"),
       ...(hasFairLoss && { hasFairLoss }),
       duplicating: words.includes("duplicating"),
