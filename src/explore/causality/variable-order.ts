@@ -102,8 +102,9 @@ function arrowOf(conflicts: readonly [Conflict, ...Conflict[]], shown: readonly 
 function formatPartsRead({ earlier, later, pair, part }: Conflict): string | undefined {
   if (pair === "write-write") return undefined;
   const [reader, writer] = pair === "read-write" ? [earlier, later] : [later, earlier];
-  const used = reader.access.recorded().filter((each) => isOverlapping(each, part.place));
-  if (used.length === 0 || used.some((each) => isWithin(part.place, each))) return undefined;
+  const recorded = reader.access.recorded();
+  const used = recorded.filter((each) => isOverlapping(each, part.place));
+  if (recorded.length === 0 || used.some((each) => isWithin(part.place, each))) return undefined;
   const writes = writer.access.recorded().filter(({ kind }) => kind === "write");
   const text = used
     .filter((each) => each.kind === "read" && writes.some((write) => isOverlapping(each, write)))
