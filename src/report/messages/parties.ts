@@ -7,7 +7,7 @@ import type { StepMeaning } from "./set-messages.js";
 
 /*
  * An action that names no participant has a lane of its own. Such actions are one party if they share a variable that
- * no other participant uses, unless one of them receives a message of another. A trace without messages has no parties:
+ * no other participant uses, unless one of them receives a message of another. A group without messages is no party:
  * its actions may well be the threads of a shared memory.
  */
 
@@ -50,7 +50,8 @@ export function findParties(
     if (party.length > 1 && !talksToItself(party)) for (const lane of party) parties.set(lane, party);
   }
   const all = [...new Set(taken.map(({ lane }) => lane))];
-  return new Map([...parties].map(([lane, party]) => [lane, nameOf(party, all)]));
+  const talking = [...parties].filter(([, party]) => events.some(({ lane }) => party.includes(lane)));
+  return new Map(talking.map(([lane, party]) => [lane, nameOf(party, all)]));
 }
 
 /** `TM` for `TMCommit` and `TMAbort`, if no other lane begins with that word. Otherwise `Ask/Hear`. */
