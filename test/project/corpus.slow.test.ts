@@ -71,7 +71,15 @@ test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))
     // Without a violation, both results of the reference interpreter are the same.
     const hasViolation = reference.status === "fails";
     const stopped = hasViolation ? await resultOf(model, { engine: "reference", continue: false }) : reference;
-    expect(compared(first)).toEqual(compared(stopped));
+    if (file === "specs/replicas.steps" && stopped.countsAfterDeadlock !== undefined) {
+      // Past the deadlock, only the compiled engine has the budget for all states.
+      expect([first.counts, first.claims[0]]).toEqual([stopped.counts, stopped.claims[0]]);
+      expect([first.countsAfterDeadlock, first.claims, first.findings]).toEqual([
+        reference.counts,
+        reference.claims,
+        reference.findings,
+      ]);
+    } else expect(compared(first)).toEqual(compared(stopped));
   },
 );
 
