@@ -39,10 +39,11 @@ function compareStates({ variables, states, loop }: Trace, row: number) {
 function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
   const steps = [...trace.states.slice(1).map(({ step }) => present(step)), ...[trace.loop?.back ?? []].flat()];
   expect(layout.rows, "a row for each step").toHaveLength(steps.length + 1);
-  for (const [event, { says, process, name }] of steps.entries()) {
+  for (const [event, { kind, says, process, name }] of steps.entries()) {
     const text = textOfRow(layout, event + 1);
     const facts = present(story.facts?.[event]);
-    expect(squeeze(text), "the sentence").toContain(squeeze(says ?? process?.name ?? name));
+    const loss = kind === "lose" && trace.states.some(({ step }) => step?.says) ? "is lost on its way to" : undefined;
+    expect(squeeze(text), "the sentence").toContain(squeeze(says ?? loss ?? process?.name ?? name));
     const { changed, unchanged } = compareStates(trace, event + 1);
     const labels = story.causality.events[event]?.labels ?? [];
     const isShown = says !== undefined && labels.length > 0;

@@ -68,6 +68,16 @@ const OF_MEMORY = /^([Mm]emory|ModelLine$|ListedLabel$|AtomicMark$|undeclaredAto
 /** ../syntax/short-forms.gate.test.ts tests these forms. */
 const SHORT_FORMS = /^(Tail_notAt|Postfix_suffix|(Says|Other)?Reason|ReasonCondition)$/;
 
+/** No search reads a `run`. test/explore/runs.test.ts follows them. */
+const OF_RUNS = /^([Rr]un|Lost(Key|Message)$|lineWord$|afterBlank$|symmetricValue$)/;
+
+/** These become other forms before an engine sees them. ../language/ compares them with twins. */
+const WRITTEN_OUT =
+  /^(PartOf|Include|ModelBase|Variants_barred|Tail_is|IsWord|undeclaredIs|VariantPattern|Pattern_fields)$/;
+
+/** test/check/ladder/ and test/check/temporal/fair-loss.slow.test.ts test these. */
+const OF_CHECKS = /^(Expectation_bounded|RungBound|dimensionWord|ChannelOption_fair)$/;
+
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
   const excused = [
@@ -80,6 +90,9 @@ test("random specs use every rule of the grammar", () => {
     OF_PROCEDURES,
     OF_OBJECTS,
     SHORT_FORMS,
+    OF_RUNS,
+    WRITTEN_OUT,
+    OF_CHECKS,
   ];
   expect(unusedRules(specs).filter((rule) => !excused.some((rules) => rules.test(rule)))).toEqual([]);
 });
