@@ -66,3 +66,16 @@ it.each([
   expect(earlierRun.value?.second?.walk.steps).toHaveLength(1);
   expect([session.shown.value?.outcome?.name, session.shown.value?.position]).toEqual(["Low", 3]);
 });
+
+it.each(["checkSpec", "checkSpec replayTrace"])(
+  "shows only the initial state if the verdict is hidden after the replies %s",
+  async (order) => {
+    const worker = new HeldWorker();
+    const session = new Session({ search: worker, service: worker, stepper: worker, startup: Promise.resolve() });
+    void session.open({ file: "climb.steps", text, model: "low", constants: {} });
+    await worker.reply(...order.split(" "));
+    void session.setVerdict("hidden");
+    await worker.replyToAll();
+    expect(session.shown.value).toMatchObject({ walk: { steps: [] }, outcome: undefined });
+  },
+);

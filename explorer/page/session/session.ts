@@ -254,7 +254,7 @@ export class Session {
     if (outcome.trace === undefined) return;
     const wasHidden = this.verdict.peek() === "hidden";
     const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
-    if (!wasHidden && this.verdict.peek() === "hidden") return this.#showStart(spec);
+    if (!wasHidden && this.verdict.peek() === "hidden") return this.#showStart(this.#checkedSpec ?? spec);
     await this.#show(spec, walk, outcome.weakness ? 0 : walk.steps.length, outcome);
   }
 
@@ -446,7 +446,7 @@ export class Session {
   async #replaceWalk({ spec, walk, position }: Shown, link: LinkedWalk, outcome: Outcome | undefined): Promise<void> {
     if (outcome?.trace !== undefined) {
       const present = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
-      if (this.#walk.peek() !== walk) return;
+      if (this.#walk.peek() !== walk || this.verdict.peek() === "hidden") return;
       const last = present.steps.length;
       this.notice.value = `This check found another trace for ${outcome.name}. It replaces that of the link.`;
       await this.#show(spec, present, position === walk.steps.length ? last : Math.min(position, last), outcome);
@@ -470,7 +470,7 @@ export class Session {
       );
       if (viewId !== this.#lastViewId || !isCurrent()) return;
       // The user may have hidden the verdict meanwhile.
-      if (givesAway && this.verdict.peek() === "hidden") return await this.#showStart(spec);
+      if (givesAway && this.verdict.peek() === "hidden") return await this.#showStart(this.#checkedSpec ?? spec);
       const shown = { spec, walk, position, view, outcome, run };
       this.#lastRun = run?.name ?? this.#lastRun;
       if (outcome !== undefined) this.isPlaying.value = false;
