@@ -86,8 +86,15 @@ function expectCertainReads(trace: Trace, row: number, text: string): void {
   // The read in `n := n + 1` is recorded as its write.
   const certain = accessesOf(trace, step).filter(({ isAssumed }) => !isAssumed);
   const places = certain.flatMap((access) => {
-    const parts = entriesOf(valueAt(before, access) ?? null);
-    return [access, ...parts.map(([key]) => ({ slot: access.slot, keys: [...access.keys, key], seen: undefined }))];
+    // The read of a whole map includes the keys that it lacks, and that an earlier or later state has.
+    const entries = trace.states.flatMap(({ values }) => entriesOf(valueAt(values, access) ?? null));
+    const keys = new Map(entries.map(([key]) => [JSON.stringify(key), key]));
+    const parts = [...keys.values()].map((key) => ({
+      slot: access.slot,
+      keys: [...access.keys, key],
+      seen: undefined,
+    }));
+    return [access, ...parts.filter((part) => valueAt(before, part) !== undefined)];
   });
   const reads = places.map((place) => {
     const value = place.seen === undefined ? valueAt(before, place) : place.seen;
