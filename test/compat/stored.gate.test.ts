@@ -22,6 +22,7 @@ it("there is a release to compare with", () => {
       "197e6e62",
       "88e6d12f",
       "182b76f8",
+      "902c2683",
     ]),
   );
 });
@@ -43,6 +44,31 @@ describe("the release 182b76f8", () => {
   ])("has a run %s that is shown as %j", (name, format, word) => {
     const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
     expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+});
+
+describe("the release 902c2683", () => {
+  const cwd = join(here, "902c2683/specs");
+
+  it.each([
+    ["lost_order", ["csv", "--column", "4710 + size(owners)"], ",4711"],
+    ["parts_failure", ["scene"], "OneOwner is violated"],
+    ["rung_failure", ["csv", "--column", "4708 + size(heard[1])"], ",4711"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("takes the lines of a run in `step`", () => {
+    const input = "Order(1)\nlose orders: 1\nrefused Sell\nexpect stock is Free\nrun mine\n";
+    const { status, stdout } = everystep(["step", "kiosk/kiosk.steps"], { cwd, input });
+    expect(status).toBe(0);
+    expect(stdout).toMatch(/run mine in model right \{\s+Order\(1\)\s+lose orders: 1/);
+  });
+
+  it("takes one of the steps that a name in a script fits, and says so", () => {
+    const { status, stdout } = everystep(["step", "kiosk/kiosk.steps"], { cwd, input: "Order\n" });
+    expect([status, stdout]).toEqual([0, expect.stringContaining("Other states fit too")]);
   });
 });
 
