@@ -121,8 +121,11 @@ export class FollowedSpec {
     const log = new ReadLog(this.#path, this.#read);
     const others = otherFiles({ name: this.#path, text }, log);
     this.#text = text;
-    this.#others = new Map(others.map((other) => [other.path, other.text]));
-    return withFiles(this.#path, text, log.stored, this.#options);
+    const onDisk = new Map(log.stored.map((file) => [file.path, file.text]));
+    this.#others = new Map(others.map(({ path }) => [path, onDisk.get(path)]));
+    // The log also has the texts of refused files.
+    const links = log.stored.filter(({ sameAs }) => sameAs !== undefined).map(({ path, sameAs }) => ({ path, sameAs }));
+    return withFiles(this.#path, text, [...others, ...links], this.#options);
   }
 }
 

@@ -1,10 +1,11 @@
 import type { Source, Span } from "../../base/source.js";
+import { importGraph } from "../../base/sources/import-graph.js";
 import { resolvePath } from "../../base/sources/paths.js";
 import { storedReader } from "../../base/sources/read-log.js";
 import type { AnySymbol, ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { referencesIn } from "../syntax/references.js";
-import { otherFiles } from "../syntax/spec-graph.js";
+import { neededBy } from "../syntax/spec-graph.js";
 
 /* A resolved spec has the declarations of all its files in one list. These functions tell the files apart. */
 
@@ -30,7 +31,9 @@ export function isOwn({ start }: Span, table: Source): boolean {
 /** Returns the paths of the files in a table that an import of the main text leads to, its own file first. */
 export function filesBehind(path: string, table: Source): readonly string[] {
   const files = table.others.flatMap(({ path, source }) => (path === undefined ? [] : [{ path, text: source.text }]));
-  return otherFiles({ name: table.name, text: `import "${path}"` }, { read: storedReader(files) }).map((f) => f.path);
+  const root = { name: table.name, text: `import "${path}"` };
+  const [, ...others] = importGraph(root, neededBy, { read: storedReader(files) });
+  return others.map((file) => file.path);
 }
 
 /** Returns the span of the path in the `import`, `include` or `part of` of the main text that leads to a file. */

@@ -31,6 +31,12 @@ export function specOfPart(text: string): string | undefined {
   return first?.kind === "part of" ? first.path : undefined;
 }
 
+/** True if a text begins with `spec` and a name. It may have errors after that. */
+export function beginsAsSpec(text: string): boolean {
+  const [keyword, name] = /\bspec\s/.test(text) ? scan(text).tokens : [];
+  return keyword?.text === "spec" && name?.kind === "word";
+}
+
 export function includesIn(text: string): readonly SpecReference[] {
   return referencesIn(text).filter(({ kind }) => kind === "include");
 }
