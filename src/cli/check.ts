@@ -8,10 +8,9 @@ import type { Outline } from "../engine/outline.js";
 import { toReleasedCheck } from "../engine/remarks/released-fields.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Profile, Progress } from "../index.js";
-import { type FileCompilation, filesOf } from "../node/compile-file.js";
-import { cannotWrite } from "../node/errors.js";
+import { type FileCompilation, filesOf, inputsOf } from "../node/compile-file.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
-import { isSameFile, refuseUnwritable } from "../node/files.js";
+import { refuseOutput, SAVED_RUN } from "../node/outputs.js";
 import { settingsOf, storedOptionsOf } from "../node/result-options.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
@@ -96,7 +95,9 @@ interface SearchedSpec extends Checked<FileCompilation<Outline>> {
 
 /** Prints the diagnostics. Returns undefined if the spec or a column is wrong. */
 async function compileSpec(check: FileCheck, command: CheckCommand): Promise<CompiledSpec | undefined> {
-  if (command.out !== undefined) refuseOutput(command.out, check.file, command);
+  const { out, checkpoint, resume } = command;
+  const named = [check.file, checkpoint, resume].filter((path) => path !== undefined);
+  if (out !== undefined) refuseOutput(out, SAVED_RUN, named);
   if (isProgressShown(command)) showPhase(`reading ${sanitize(check.file)}`);
   const start = process.uptime();
   useLanguage(languageOfFile(check.file));
@@ -105,7 +106,7 @@ async function compileSpec(check: FileCheck, command: CheckCommand): Promise<Com
   const compile = process.uptime() - start;
   printDiagnostics(compiled, command.format);
   if (compiled.model === undefined || !acceptColumns(compiled.model, command)) return undefined;
-  if (command.out !== undefined) refuseInputs(command.out, compiled);
+  if (out !== undefined) refuseOutput(out, SAVED_RUN, inputsOf(compiled));
   if (expectsOnlyProofs(compiled.model.chosen)) host.onNotice(sanitize(describeProofs(compiled.model)));
   return { compiled, start, compile };
 }
@@ -161,19 +162,6 @@ export function printReport(report: string | undefined): void {
   else writeOut(report);
 }
 
-/** Refuses a file for the run that cannot be written, or that the check needs. */
-export function refuseOutput(out: string, spec: string, { resume, checkpoint = resume }: CheckCommand): void {
-  refuseUnwritable(out);
-  if (isSameFile(out, spec)) throw cannotWrite(out, "it is the spec");
-  if (checkpoint !== undefined && isSameFile(out, checkpoint)) throw cannotWrite(out, "it is the checkpoint");
-}
-
-function refuseInputs(out: string, { input, dataPaths = [] }: FileCompilation<Outline>): void {
-  const files = input === undefined ? [] : [input, input.config, ...input.modules];
-  const paths = [...files.map(({ name }) => name), ...dataPaths];
-  if (paths.some((path) => isSameFile(out, path))) throw cannotWrite(out, "it is a file of the model");
-}
-
 /** Prints how to resume the check, or that it cannot be resumed. */
 function printResumeHint({ writer, from }: ResumableCheck, check: FileCheck, result: CheckResult): void {
   if (writer === undefined) return;
@@ -188,7 +176,7 @@ function printResumeHint({ writer, from }: ResumableCheck, check: FileCheck, res
   const omitted = Object.fromEntries([...names, "--workers"].map((name) => [name, false]));
   const options = { ...omitted, "--resume": [path], "--time": seconds === undefined ? [] : [`${seconds}s`] };
   if (isSaved) writeError(`To resume the search: ${sanitize(formatCommand("check", check.file, options))}\n`);
-  else if (!writer.hasFailed) writeError(`${writer.describeUnsaved()}\n`);
+  else if (!writer.hasFailed) writeError(`${writer.describeUnsaved(termination()?.cut === "time")}\n`);
 }
 
 /** Prints the verdict to standard error, for formats that contain only a trace. */

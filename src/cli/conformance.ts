@@ -5,7 +5,7 @@ import { formatDriverTypes, writeTypes } from "../conformance/driver-types.js";
 import { type PathOptions, writePaths } from "../conformance/itf-paths.js";
 import type { MatchOptions } from "../conformance/log-matcher.js";
 import type { Outline } from "../engine/outline.js";
-import { compileAnyFile, refuseTla, type SpecOptions } from "../node/compile-file.js";
+import { compileAnyFile, type FileCompilation, inputsOf, refuseTla, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
 import { errorCode, unreadable } from "../node/errors.js";
 import { readError } from "../node/files.js";
@@ -20,17 +20,17 @@ interface ConformCommand extends SpecOptions, MatchOptions {
 }
 
 /** Prints errors, and warnings about `--env`. The others are about a check, for example that the spec has no claims. */
-async function load(path: string, options: SpecOptions, format = "text"): Promise<Outline | undefined> {
+async function load(path: string, options: SpecOptions, format = "text"): Promise<FileCompilation<Outline>> {
   const compilation = await compileAnyFile(path, { ...options, onPrint });
   const { model, diagnostics, source } = compilation;
   printDiagnostics({ diagnostics: model ? diagnostics.filter(isIdleVariable) : diagnostics, source }, format);
   if (model !== undefined) requireWholeSteps(model, "a test of a program");
-  return model;
+  return compilation;
 }
 
 export async function runConform(path: string, command: ConformCommand): Promise<ExitStatus> {
   const { log, ignore, format } = command;
-  const model = await load(path, command, format);
+  const { model } = await load(path, command, format);
   if (model === undefined) return status.wrong;
   const name = log === "-" ? "standard input" : log;
   const result = await checkLog(model, { name, chunks: chunksOf(log), ignore }, command);
@@ -50,16 +50,17 @@ export async function runPaths(
   path: string,
   command: SpecOptions & PathOptions & { out: string },
 ): Promise<ExitStatus> {
-  const model = await load(path, command);
-  if (model === undefined) return status.wrong;
-  writeOut(`${writePaths(model, path, command.out, command).report}\n`);
+  const compilation = await load(path, command);
+  if (compilation.model === undefined) return status.wrong;
+  const { report } = writePaths(compilation.model, path, command.out, { ...command, inputs: inputsOf(compilation) });
+  writeOut(`${report}\n`);
   return status.holds;
 }
 
 export async function runTypes(path: string, command: SpecOptions & { readonly out?: string }): Promise<ExitStatus> {
   refuseTla("types", path, "TLA+ declares no types; a driver needs none");
   const { out } = command;
-  const model = await load(path, command);
+  const { model } = await load(path, command);
   if (model === undefined) return status.wrong;
   if (out === undefined) writeOut(formatDriverTypes(model));
   else writeTypes(model, out);

@@ -1,4 +1,6 @@
 import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
+import { TextDecoder } from "node:util";
 import { toReleasedCheck } from "../engine/remarks/released-fields.js";
 import { firstRunOf } from "../explore/first-run.js";
 import { replay } from "../explore/replay.js";
@@ -6,10 +8,12 @@ import { createStepper, type Stepper } from "../explore/stepper.js";
 import { describeReplay } from "../explore/two-runs.js";
 import { formatResultLines, formatTwoRuns } from "../explore/two-runs-text.js";
 import { Walk } from "../explore/walk.js";
-import { walkResult } from "../explore/walk-result.js";
+import { isWalkResult, walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
-import { filesOf, type SpecOptions } from "../node/compile-file.js";
+import { filesOf, inputsOf, type SpecOptions } from "../node/compile-file.js";
 import { noTrace, runOfOtherSpec } from "../node/errors.js";
+import { utf16Of } from "../node/files.js";
+import { refuseOutput, SAVED_RUN } from "../node/outputs.js";
 import { loadRun, saveRun } from "../node/saved-run.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
 import type { Style } from "../report/style.js";
@@ -38,8 +42,11 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   const stepper = createStepper(model);
   const loaded = command.from === undefined ? undefined : await loadWalk(command.from, stepper, style, command.root);
   const files = await withoutUnreadVariables(filesOf(compilation));
-  const save = (file: string, visits: readonly Visit[]) =>
+  const inputs = [...inputsOf(compilation), "/dev/stdin", ...(loaded?.inputs ?? [])];
+  const save = (file: string, visits: readonly Visit[]): void => {
+    refuseOutput(file, SAVED_RUN, inputs);
     saveRun(file, { result: toReleasedCheck(walkResult(visits, stepper)), source: model.source, ...files });
+  };
   const hasOtherConstants = Object.keys(command.constants ?? {}).length > 0;
   const walk = new Walk(stepper, { style, start: loaded?.visits, hasOtherConstants, save });
   const heading = formatHeadingLines(stepper.about, style, model.source);
@@ -50,7 +57,7 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
 
 async function runPiped(walk: Walk): Promise<ExitStatus> {
   let hasError = false;
-  for await (const line of createInterface({ input: process.stdin })) {
+  for await (const line of createInterface({ input: Readable.from(decode(process.stdin)) })) {
     writeOut(`\n${PROMPT}${line.trim()}\n`);
     const { text, isError, isEnd } = await walk.answer(line);
     writeOut(text);
@@ -58,6 +65,15 @@ async function runPiped(walk: Walk): Promise<ExitStatus> {
     if (isEnd) break;
   }
   return hasError ? status.wrong : status.holds;
+}
+
+/** Decodes a script while it arrives, because a program may wait for each answer. */
+async function* decode(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
+  let decoder: TextDecoder | undefined;
+  for await (const chunk of chunks) {
+    decoder ??= new TextDecoder(utf16Of(chunk));
+    yield decoder.decode(chunk, { stream: true });
+  }
 }
 
 async function runInteractively(walk: Walk): Promise<ExitStatus> {
@@ -91,7 +107,7 @@ async function loadWalk(
   stepper: Stepper,
   style: Style,
   root: string | undefined,
-): Promise<{ visits: readonly Visit[]; report: string }> {
+): Promise<{ visits: readonly Visit[]; report: string; inputs: readonly string[] }> {
   const saved = loadRun(path);
   const { result, source } = saved;
   const run = firstRunOf(result);
@@ -103,8 +119,10 @@ async function loadWalk(
   const after = replayed.steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
   const visits = [{ state: replayed.start, step: undefined }, ...after];
   const isSameModel = wholeText(source) === wholeText(stepper.model.source) && result.model === stepper.about.model;
-  if (isSameModel && replayed.isIdentical) return { visits, report: "" };
+  // A walk may be continued in its own file.
+  const inputs = isWalkResult(result) ? [] : [path];
+  if (isSameModel && replayed.isIdentical) return { visits, report: "", inputs };
   const runs = describeReplay(run, stepper, replayed);
   const report = replayed.isIdentical ? `${formatResultLines(runs, style).join("\n")}\n` : formatTwoRuns(runs, style);
-  return { visits, report: `\n${report}` };
+  return { visits, report: `\n${report}`, inputs };
 }

@@ -11,6 +11,7 @@ import { readWithin } from "../node/text-memory.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { isDoubt } from "../report/strict.js";
 import { plain } from "../report/style.js";
+import type { TestOutcome } from "../report/test-results.js";
 import { type Compilation, declaredModels } from "../steps/compile.js";
 import { importOf } from "../steps/service/imports.js";
 import { declaredRuns } from "../steps/syntax/declared-runs.js";
@@ -26,6 +27,7 @@ export interface TestCase {
   readonly model: string | undefined;
   readonly run?: string | undefined;
   readonly line?: number | undefined;
+  readonly origin?: TestOutcome["origin"];
   /** True for a TLA+ configuration. `model` is then the name of its module. */
   readonly isConfig?: boolean;
   /** Undefined if the spec has errors, and for a configuration. */
@@ -83,7 +85,7 @@ function casesOf(file: string, text: string, root: string | undefined, read: typ
   const hasSameErrors = (model: string): boolean => errorsIn(compile({ model })) === errors;
   // An error that occurs with every model is reported once.
   if (errors !== undefined && first.models.slice(1).every(hasSameErrors))
-    return [{ file, model: undefined, line: lineOf(first), error: errors }];
+    return [{ file, model: undefined, ...placeOf(first), error: errors }];
   const all = first.models.map((model) => () => compile({ model }).model);
   const compiled = first.model ?? all.map((each) => each()).find((model) => model !== undefined);
   const runs = compiled?.tree.spec.runs ?? [];
@@ -127,15 +129,24 @@ export function doubtsIn({ diagnostics, source }: FileCompilation<Outline>): str
   return doubts.length === 0 ? undefined : formatDiagnostics(doubts, source, plain).trimEnd();
 }
 
-/** Returns the line of the chosen model, or of the first error. That of a model in a part is the line of `include`. */
-export function lineOf({ model, diagnostics, source }: Compilation): number | undefined {
-  const error = diagnostics.find((each) => each.severity === "error" && each.source === undefined);
-  return lineInSpec(model?.chosen?.span ?? error?.span, source);
+type Place = Pick<TestOutcome, "line" | "origin">;
+
+/** Returns the place of the chosen model, or of the first error. */
+export function placeOf({ model, diagnostics, source }: Compilation): Place {
+  const errors = diagnostics.filter(isError);
+  const place = placeInSpec(model?.chosen?.span ?? errors.find((each) => each.source === undefined)?.span, source);
+  // A syntax error in another file has that file as its source.
+  const [{ source: own, span } = {}] = errors;
+  if (own === undefined || span === undefined) return place;
+  return { ...place, origin: { file: own.name, line: own.position(span.start).line } };
 }
 
-/** Returns the line of a span, or of the declaration that names its file. */
-export function lineInSpec(span: Span | undefined, source: Source): number | undefined {
-  const { path } = source.fileAt(span?.start ?? 0);
-  const own = path === undefined ? span : importOf(path, source);
-  return own && source.position(own.start).line;
+/** If the span is in another file, `line` is that of the declaration that names the file. */
+export function placeInSpec(span: Span | undefined, source: Source): Place {
+  if (span === undefined) return {};
+  const { path, source: own } = source.fileAt(span.start);
+  const { line } = source.position(span.start);
+  if (path === undefined) return { line };
+  const reference = importOf(path, source);
+  return { line: reference && source.position(reference.start).line, origin: { file: own.name, line } };
 }

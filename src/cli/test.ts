@@ -11,9 +11,10 @@ import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
-import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
-import { CallError, cannotWrite } from "../node/errors.js";
-import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, writeOutput } from "../node/files.js";
+import { type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
+import { CANNOT_WRITE, CallError, cannotWrite } from "../node/errors.js";
+import { isStandardOutput, pathInCheckout, refuseEmptyPath, writeOutput } from "../node/files.js";
+import { type Output, refuseOutput } from "../node/outputs.js";
 import {
   checkResources,
   type EngineName,
@@ -53,8 +54,8 @@ import {
   doubtsIn,
   errorsIn,
   errorText,
-  lineInSpec,
-  lineOf,
+  placeInSpec,
+  placeOf,
   readSuites,
   type TestCase,
   type TestSuite,
@@ -72,9 +73,11 @@ export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "a
   readonly engine: EngineName | undefined;
 }
 
+const JUNIT: Output = { isOwn: (start) => start.startsWith("<?xml ") };
+
 export async function runTest(paths: readonly string[], command: TestCommand): Promise<ExitStatus> {
   if (command.root !== undefined) refuseEmptyPath(command.root, "--root");
-  if (command.junit !== undefined) refuseUnwritable(command.junit);
+  if (command.junit !== undefined) refuseOutput(command.junit, JUNIT, paths);
   if (command.junit !== undefined && command.format === "json" && isStandardOutput(command.junit))
     throw cannotWrite(command.junit, "the JSON goes there");
   checkResources(command.engine, command);
@@ -176,8 +179,9 @@ async function testFiles(
   return isOver() || hasUndecided ? status.incomplete : status.holds;
 }
 
-function inCheckout<T extends { readonly file: string }>(test: T): T {
-  return { ...test, file: pathInCheckout(test.file) };
+function inCheckout<T extends Pick<TestOutcome, "file" | "origin">>(test: T): T {
+  const origin = test.origin && { ...test.origin, file: pathInCheckout(test.origin.file) };
+  return { ...test, file: pathInCheckout(test.file), origin };
 }
 
 interface CaseResult {
@@ -198,16 +202,17 @@ async function tryCase(each: TestCase, command: TestCommand, signal: AbortSignal
   try {
     return await (each.isConfig ? runConfig : runCase)(each, command, signal);
   } catch (error) {
-    if (!(error instanceof CallError)) throw error;
+    // A refused report ends the command.
+    if (!(error instanceof CallError) || error.diagnostic.code === CANNOT_WRITE) throw error;
     const { source, span } = error.diagnostic;
     const line = each.isConfig && source?.name === each.file && span ? source.position(span.start).line : each.line;
     return notRun({ ...each, line }, errorText(error));
   }
 }
 
-function notRun({ file, model, run, line }: TestCase, failure: string): CaseResult {
+function notRun({ file, model, run, line, origin }: TestCase, failure: string): CaseResult {
   return {
-    outcome: { file, model, run, line, failures: [failure], counts: undefined, seconds: 0 },
+    outcome: { file, model, run, line, origin, failures: [failure], counts: undefined, seconds: 0 },
     hasRun: false,
     isUndecided: false,
   };
@@ -217,7 +222,7 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   if (each.compilation === undefined) return notRun(each, each.error ?? "");
   const compilation = each.compilation();
   const { model, diagnostics } = compilation;
-  const place = { file: each.file, model: each.model, run: each.run, line: lineOf(compilation) };
+  const place = { file: each.file, model: each.model, run: each.run, ...placeOf(compilation) };
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
   if (each.run !== undefined) return testRun(each, each.run, model, command, signal);
   const searched = expectsOnlyProofs(model.chosen)
@@ -244,7 +249,7 @@ async function testRun(
       .runs?.declared(model)
       .find(({ name }) => name === run),
   );
-  const place = { file, model: model.chosen?.name, run, line: lineInSpec(declared.span, source) };
+  const place = { file, model: model.chosen?.name, run, ...placeInSpec(declared.span, source) };
   const end = reasonForEnd(undefined, signal);
   if (end !== undefined) return { ...notRun(place, end), hasRun: true, isUndecided: true };
   const result = await followRun(run, model, { time: command.time }, signal);
@@ -255,6 +260,7 @@ async function testRun(
   const outcome = {
     ...place,
     line: misfit === undefined || misfit.file ? place.line : misfit.line,
+    origin: misfit?.file ? { file: misfit.file, line: misfit.line } : place.origin,
     failures,
     counts: undefined,
     steps: counts.steps,
@@ -277,6 +283,7 @@ async function runConfig(
   send({ kind: "begun", seconds: command.time, isResumed: false });
   const test = await compileTest(file, command, readWithin(command.memory, readSpec));
   const { compilation, chosen, line } = test;
+  if (command.junit !== undefined) refuseOutput(command.junit, JUNIT, inputsOf(compilation));
   const [{ model, input }, place] = [compilation, { file, model: name, line }];
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
   const claims = [...new Set(model.claims.map(({ name }) => name))];

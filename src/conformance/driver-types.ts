@@ -1,4 +1,3 @@
-import { statSync } from "node:fs";
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Calls, Parameter, Signature } from "../engine/calls.js";
@@ -6,8 +5,8 @@ import type { Outline } from "../engine/outline.js";
 import { isInternal } from "../engine/scopes.js";
 import type { Type } from "../engine/types.js";
 import { languageOf } from "../languages.js";
-import { attempt } from "../node/attempt.js";
-import { readBytes, writeOutput } from "../node/files.js";
+import { writeOutput } from "../node/files.js";
+import { refuseOutput } from "../node/outputs.js";
 import { groupBy } from "../report/plain-data.js";
 import { foreignFile } from "./errors.js";
 import { viewOf } from "./shown-values.js";
@@ -16,8 +15,7 @@ const MARK = "// Written by `everystep types`";
 
 /** @throws CallError if the file cannot be written, or has another content than such types */
 export function writeTypes(model: Outline, path: string): void {
-  const old = attempt(() => statSync(path));
-  if (old?.isFile() && old.size > 0 && readBytes(path, Infinity).indexOf(MARK) !== 0) throw foreignFile(path);
+  refuseOutput(path, { isOwn: (start) => start === "" || start.startsWith(MARK), foreign: foreignFile });
   writeOutput(path, formatDriverTypes(model));
 }
 

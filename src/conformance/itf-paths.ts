@@ -9,7 +9,8 @@ import { isInternal } from "../engine/scopes.js";
 import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
 import { cannotWrite } from "../node/errors.js";
-import { orCannotWrite, readBytes } from "../node/files.js";
+import { orCannotWrite } from "../node/files.js";
+import { type Output, refuseOutput } from "../node/outputs.js";
 import { itfHead, itfText, toItf, UNIT } from "../report/formats/itf.js";
 import { type Coverage, coverageOf } from "./coverage.js";
 import { foreignFile, pathsTooLong } from "./errors.js";
@@ -18,6 +19,8 @@ import { Tour, type TourOptions } from "./tour.js";
 
 export interface PathOptions extends Omit<TourOptions, "attempts"> {
   readonly maxStates?: number | undefined;
+  /** The files of the model, which no path replaces. */
+  readonly inputs?: readonly string[];
 }
 
 /** The members in which Quint writes the name of a step and its arguments. Its drivers read them. */
@@ -25,6 +28,7 @@ export const ACTION = "mbt::actionTaken";
 export const PICKS = "mbt::nondetPicks";
 
 const TITLE = "a path written by everystep paths";
+const PATH: Output = { isOwn: (start) => start.includes(`"description":"${TITLE}"`), foreign: foreignFile };
 
 /** Returns the paths of a test whose program always takes the planned outcome. */
 export function planPaths(model: Outline, options: PathOptions) {
@@ -54,7 +58,7 @@ export function writePaths(model: Outline, file: string, folder: string, options
   const old = (attempt(() => readdirSync(folder)) ?? [])
     .filter((name) => name.startsWith(prefix) && /^\d+\.itf\.json$/.test(name.slice(prefix.length)))
     .map((name) => join(folder, name));
-  for (const path of old) if (!readBytes(path, Infinity).includes(`"description":"${TITLE}"`)) throw foreignFile(path);
+  for (const path of old) refuseOutput(path, PATH, options.inputs);
   const { graph, paths, coverage } = planPaths(model, options);
   const format = itfFormatter(graph, file);
   orCannotWrite(folder, () => {

@@ -68,6 +68,11 @@ export function runResult(
   return { ...walk, status: "fails", cut: undefined, run: { ...run, misfit } };
 }
 
+/** True for the result of `walkResult`, which is the only one that took no time. */
+export function isWalkResult({ seconds, run }: Pick<CheckResult, "seconds" | "run">): boolean {
+  return seconds === 0 && run === undefined;
+}
+
 function withoutStates(stepper: Stepper): CheckResult {
   return {
     ...stepper.about,

@@ -163,13 +163,14 @@ function overwrite(target: string, write: (file: number) => void): void {
   });
 }
 
-/** Follows links, including dangling ones. */
-function followLinks(path: string): string {
+/** Follows links, including dangling ones. Only the native call reads `link/..` as the operating system does. */
+export function followLinks(path: string): string {
   try {
-    return realpathSync(path);
+    return realpathSync.native(path);
   } catch (error) {
     if (errorCode(error) !== "ENOENT") throw error;
   }
+  const folder = realpathSync.native(dirname(path));
   const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-  return isLink ? followLinks(resolve(realpathSync(dirname(path)), readlinkSync(path))) : path;
+  return isLink ? followLinks(resolve(folder, readlinkSync(path))) : join(folder, basename(path));
 }

@@ -1,4 +1,4 @@
-import { closeSync, existsSync, fsyncSync, openSync, readSync, writeSync } from "node:fs";
+import { closeSync, fsyncSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { Packr } from "msgpackr";
 import { fromReleased } from "../engine/remarks/released-fields.js";
@@ -14,8 +14,9 @@ import {
   newerCheckpoint,
   notACheckpoint,
 } from "./errors.js";
-import { readError, refuseUnwritable } from "./files.js";
+import { readError } from "./files.js";
 import { decodeLoneSurrogates, encodeLoneSurrogates } from "./lone-surrogates.js";
+import { refuseOutput } from "./outputs.js";
 import { describeError, loadValidators, type SavedHead } from "./saved-file-types.js";
 import { findInconsistentTrace } from "./saved-run.js";
 
@@ -76,13 +77,11 @@ export function saveCheckpoint(path: string, head: Omit<SavedHead, "search">, se
  * @throws CallError E0702, E0711, E0760
  */
 export function refuseForeignFile(path: string): boolean {
-  refuseUnwritable(path);
-  if (!existsSync(path)) return false;
-  const file = openForReading(path);
-  const isCheckpoint = hasMagic(file);
-  closeSync(file);
-  if (!isCheckpoint) throw notACheckpoint(path);
-  return true;
+  refuseOutput(path, { isOwn: (start) => start.startsWith(MAGIC.toString()), foreign: notACheckpoint });
+  const existing = statSync(path, { throwIfNoEntry: false });
+  // Other outputs may be devices, but a checkpoint is removed at the end.
+  if (existing?.isFile() === false) throw notACheckpoint(path);
+  return existing !== undefined;
 }
 
 function hasMagic(file: number): boolean {

@@ -1,13 +1,15 @@
+import { existsSync } from "node:fs";
 import { withMemoryObserver } from "../base/memory-observer.js";
 import type { PlusCalChoice, Renewed } from "../base/pluscal.js";
 import type { Source } from "../base/source.js";
+import { resolvePath } from "../base/sources/paths.js";
 import { type StoredFile, storedReader } from "../base/sources/read-log.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
 import { isStepsModel } from "../languages.js";
-import { type Compilation, createCompiler } from "../steps/compile.js";
+import { type Compilation, createCompiler, findMissingSpecs } from "../steps/compile.js";
 import type { SpecInput } from "../tla/core.js";
 import type { DataOptions } from "./data-files.js";
 import {
@@ -83,6 +85,12 @@ export function filesOf({ model, input }: FileCompilation<Outline>): Pick<Run, "
   return { files: model !== undefined && isStepsModel(model) ? model.tree.files : [], ...(input && { input }) };
 }
 
+/** Returns the paths of the files that a compilation has read or looked for. */
+export function inputsOf({ source, input, paths, dataPaths = [] }: FileCompilation<Outline>): readonly string[] {
+  if (input !== undefined) return [...[input, input.config, ...input.modules].map(({ name }) => name), ...dataPaths];
+  return paths.map((path, at) => (at === 0 ? path : resolvePath(source.name, path)));
+}
+
 /** @throws CallError if the file is TLA+. `what`: a command or a function. */
 export function refuseTla(what: string, path: string, hint?: string): void {
   if (languageOfFile(path) === "tla") throw onlyForSteps(what, path, hint);
@@ -132,7 +140,10 @@ export function createFileCompiler(
     const compilation = withMemoryObserver(observer, () => compile({ model, constants, atomicity, checksDeadlock }));
     // Further models reuse the tree, and the memory may then be that of a search.
     observer = undefined;
-    return { ...compilation, texts, paths };
+    // The files of a saved run need not be on the disk.
+    const isOnDisk = stored === undefined && compilation.model !== undefined;
+    const missing = isOnDisk ? findMissingSpecs(compilation.source, existsSync) : [];
+    return { ...compilation, diagnostics: [...compilation.diagnostics, ...missing], texts, paths };
   };
 }
 

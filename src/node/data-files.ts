@@ -5,10 +5,11 @@ import { limits } from "../base/limits.js";
 import type { DataHost, WriteMode } from "../tla/core.js";
 import { writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
-import { reserveWithin } from "./data-memory.js";
 import { confinedVariables, inheritedVariables } from "./data-variables.js";
 import { callError, unreadable } from "./errors.js";
 import { isInside, orCannotWrite, readText, refuseEmptyPath, refuseMissingFolder } from "./files.js";
+import { refuseOutput } from "./outputs.js";
+import { reserveWithin } from "./text-memory.js";
 
 /* The files and the environment that a TLA+ module may use. */
 
@@ -32,6 +33,8 @@ const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW, O_TRUNC, O_WRONLY } = constants;
 const FLAGS = { replace: O_TRUNC, append: O_APPEND, overwrite: 0, fail: O_EXCL };
 
 let isRepeating = false;
+/** The files that this thread has written. */
+const written = new Set<string>();
 
 /** Makes all writes of this thread do nothing, because it repeats the work of a terminated one. */
 export function skipWrites(): void {
@@ -80,6 +83,8 @@ function write(file: string, text: string, { existing, missing }: WriteMode): bo
   if (isRepeating) return true;
   const isThere = existsSync(file);
   if ((isThere ? existing : missing) === "fail") return false;
+  if (isThere && !written.has(file)) refuseOutput(file, { isOwn: (start) => firstLine(start) === firstLine(text) });
+  written.add(file);
   orCannotWrite(file, () => {
     if (!isThere) mkdirSync(dirname(file), { recursive: true });
     const opened = openSync(file, O_WRONLY | O_CREAT | O_NOFOLLOW | FLAGS[existing]);
@@ -92,6 +97,11 @@ function write(file: string, text: string, { existing, missing }: WriteMode): bo
   return true;
 }
 
+/** A module may generate a spec, and replace it in the next check. */
+function firstLine(text: string): string | undefined {
+  return text.trimStart().split("\n", 1)[0];
+}
+
 /** True if the path is `start`, or continues it as a folder. Windows has `/` besides its own separator. */
 export function startsAt(path: string, start: string, separator: string = sep): boolean {
   const asFolder = (text: string): string => text.replaceAll(separator, "/").replace(/\/?$/, "/");
@@ -99,13 +109,16 @@ export function startsAt(path: string, start: string, separator: string = sep): 
 }
 
 /** Reads any file and variable, as TLC does. Paths start in the working directory. */
-export function tlcHost({ allowWrite = [], memory }: DataOptions): DataHost {
+export function tlcHost({ allowWrite = [], memory }: DataOptions, onRead?: (path: string) => void): DataHost {
   const writable = writableFolders(allowWrite);
   const reserve = reserveWithin(memory);
   return {
     isLenient: true,
     reserve,
-    read: (path) => read(path, (bytes) => reserve(path, bytes)),
+    read(path) {
+      onRead?.(path);
+      return read(path, (bytes) => reserve(path, bytes));
+    },
     write: (path, text, mode) => write(confine("write", path, realPathOf(resolve(path)), writable), text, mode),
     environment: () => inheritedVariables(Object.keys(process.env)),
   };

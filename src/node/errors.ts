@@ -82,8 +82,18 @@ export function outsideRoot(path: string, root: string): CallError {
   return callError("E0708", `\`${path}\` is outside the folder \`${root}\``, hint);
 }
 
+export function absolutePath(path: string): CallError {
+  return callError("E0708", `\`${path}\` is an absolute path`);
+}
+
+export function otherCase(path: string, actual: string): CallError {
+  return callError(FILE_NOT_FOUND, `there is no file \`${path}\`, but \`${actual}\`: the case of its letters differs`);
+}
+
+export const CANNOT_WRITE = "E0710";
+
 export function cannotWrite(path: string, reason: string): CallError {
-  return callError("E0710", `\`${path}\` cannot be written (${reason})`);
+  return callError(CANNOT_WRITE, `\`${path}\` cannot be written (${reason})`);
 }
 
 export function folderNotFound(path: string, folder: string): CallError {

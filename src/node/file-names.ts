@@ -22,3 +22,15 @@ export function withActualEnding(path: string): string {
   const found = files.find((each) => parse(each).name === name);
   return found === undefined ? path : join(dirname(path), found);
 }
+
+/** Returns a path from `folder` as it is spelt on the disk, if only the case of its letters differs. */
+export function findInAnyCase(folder: string, path: string): string | undefined {
+  const found: string[] = [];
+  for (const part of path.split("/")) {
+    const names = ["..", ...(attempt(() => readdirSync(join(folder, ...found))) ?? [])];
+    const name = names.includes(part) ? part : names.find((each) => each.toLowerCase() === part.toLowerCase());
+    if (name === undefined) return undefined;
+    found.push(name);
+  }
+  return found.join("/");
+}

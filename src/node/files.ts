@@ -18,9 +18,10 @@ import { UNDECODABLE } from "../base/source.js";
 import type { Read } from "../base/sources/read-log.js";
 import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
-import { isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
+import { followLinks, isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import {
+  absolutePath,
   binaryFile,
   callError,
   cannotWrite,
@@ -31,11 +32,12 @@ import {
   folderNotFound,
   noSpecs,
   notUtf8,
+  otherCase,
   outsideRoot,
   tooLarge,
   unreadable,
 } from "./errors.js";
-import { hasEnding } from "./file-names.js";
+import { findInAnyCase, hasEnding } from "./file-names.js";
 import { packageFolder } from "./version.js";
 
 /** Bytes of the first read from a pipe. */
@@ -64,9 +66,10 @@ export function readText(path: string, limit: number = limits.fileSize.value, on
 }
 
 function decodeText(bytes: Buffer, path: string, decode: typeof decodeUtf8): string {
-  const utf16 = decodeUtf16(bytes);
-  if (utf16 === undefined && bytes.includes(0)) throw binaryFile(path);
-  return utf16 ?? decode(bytes, path);
+  const utf16 = utf16Of(bytes);
+  if (utf16 !== undefined) return new TextDecoder(utf16).decode(bytes);
+  if (bytes.includes(0)) throw binaryFile(path);
+  return decode(bytes, path);
 }
 
 /**
@@ -143,11 +146,9 @@ function findLikelyModule(folder: string): string | undefined {
   return likely === undefined ? undefined : join(folder, likely);
 }
 
-/** Decodes a file that begins with the byte order mark of UTF-16, which some editors and shells of Windows write. */
-function decodeUtf16(bytes: Buffer): string | undefined {
-  const mark = bytes.subarray(0, 2).toString("hex");
-  if (mark !== "fffe" && mark !== "feff") return undefined;
-  return new TextDecoder(mark === "fffe" ? "utf-16le" : "utf-16be").decode(bytes);
+/** Returns the encoding that a byte order mark of UTF-16 names. Some editors and shells of Windows write one. */
+export function utf16Of(bytes: Buffer): string | undefined {
+  return { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)];
 }
 
 function decodeUtf8(bytes: Buffer, path: string): string {
@@ -183,12 +184,19 @@ export function createFileReader(spec: string, root: string | undefined, read = 
   const confine = (path: string): string => {
     const limit = realpathSync(named);
     const wanted = resolve(realpathSync(dirname(spec)), path);
-    if (isAbsolute(path) || !isInside(wanted, limit)) throw outsideRoot(path, named);
+    if (isAbsolute(path)) throw absolutePath(path);
+    if (!isInside(wanted, limit)) throw outsideRoot(path, named);
     if (existsSync(wanted) && !isInside(realpathSync(wanted), limit)) throw outsideRoot(path, named);
     return wanted;
   };
   const identify = (path: string): string => attempt(() => realpathSync.native(confine(path))) ?? `unreadable ${path}`;
-  return Object.assign((path: string) => read(confine(path)), { identify });
+  const readConfined = (path: string): string => {
+    const file = confine(path);
+    const actual = existsSync(file) ? undefined : findInAnyCase(dirname(spec), path);
+    if (actual !== undefined && actual !== path) throw otherCase(path, actual);
+    return read(file);
+  };
+  return Object.assign(readConfined, { identify });
 }
 
 /** @throws CallError E0734, because Node would take an empty path for the working directory */
@@ -251,8 +259,14 @@ export function refuseUnwritable(path: string): void {
 
 /** True if two paths lead to the same file, which need not exist. */
 export function isSameFile(one: string, other: string): boolean {
-  const locate = (path: string): string => attempt(() => realpathSync(path)) ?? resolve(path);
-  return locate(one) === locate(other);
+  const locate = (path: string): string => attempt(() => followLinks(path)) ?? resolve(path);
+  return isSameInode(one, other) || locate(one) === locate(other);
+}
+
+/** True if two paths lead to one existing file, through symbolic or hard links. */
+export function isSameInode(one: string, other: string): boolean {
+  const [a, b] = [one, other].map((path) => attempt(() => statSync(path, { bigint: true })));
+  return a !== undefined && b !== undefined && a.ino !== 0n && a.ino === b.ino && a.dev === b.dev;
 }
 
 /** Reports a failure of the file system as the reason why `path` cannot be written. */

@@ -245,9 +245,16 @@ export class CheckpointSaver implements CheckpointWriter {
     this.hasFailed = true;
   }
 
-  /** Returns the sentence for a search that ended early without a checkpoint. */
-  describeUnsaved(): string {
-    return `Nothing was saved in ${sanitize(this.path)}: a search that ends like this cannot be resumed.`;
+  /**
+   * Returns the sentence for a search that ended early without a checkpoint.
+   *
+   * @param isOverdue true if its thread was terminated for missing the time limit, as can happen on a busy machine
+   */
+  describeUnsaved(isOverdue = false): string {
+    const reason = isOverdue
+      ? "the search did not pause soon enough after the time limit. Raise `--time`"
+      : "a search that ends like this cannot be resumed";
+    return `Nothing was saved in ${sanitize(this.path)}: ${reason}.`;
   }
 
   remove(): void {

@@ -1,5 +1,5 @@
 import { getHeapStatistics } from "node:v8";
-import { CallError, callError, SPEC_EXCEEDS_MEMORY } from "../base/call-error.js";
+import { CallError, callError, DATA_EXCEEDS_MEMORY, SPEC_EXCEEDS_MEMORY } from "../base/call-error.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { MemoryWatch } from "../check/memory-watch.js";
 import { languageOfFile } from "../engine/language.js";
@@ -7,7 +7,7 @@ import { formatSize } from "../report/phrases.js";
 import { defaultMemory } from "./free-memory.js";
 import { collectGarbage, isHeapExhausted } from "./heap-watch.js";
 
-/* The memory that compiling a spec takes, estimated from the number of its tokens. */
+/* The memory for data files, and for compiling a spec, which is estimated from the number of its tokens. */
 
 const MIB = 2 ** 20;
 /** Fewer characters are read without a look at the memory. */
@@ -121,4 +121,18 @@ function codeOfModule(text: string): string {
     at = index + sign.length;
   }
   return pieces.join(" ");
+}
+
+/** Returns `DataHost.reserve` for a limit on the resident bytes of the process, by default that of `--memory`. */
+export function reserveWithin(memory: number | undefined): (path: string, bytes: number) => void {
+  let limit = memory;
+  return (path, bytes) => {
+    limit ??= defaultMemory().bytes;
+    const most = limit - bytes;
+    if (process.memoryUsage.rss() <= most) return;
+    collectGarbage();
+    if (process.memoryUsage.rss() <= most) return;
+    const message = `the data of \`${path}\` does not fit into ${Math.round(limit / 2 ** 20)} MiB of memory`;
+    throw callError(DATA_EXCEEDS_MEMORY, message, "allow more memory, or check a part of the file");
+  };
 }

@@ -21,6 +21,8 @@ export interface TestOutcome {
   readonly steps?: number | undefined;
   /** The line of the model or the run in the file, or of the first error. */
   readonly line?: number | undefined;
+  /** The place itself, if it is in a part or an imported file. `line` is then that of the `include` or `import`. */
+  readonly origin?: { readonly file: string; readonly line: number } | undefined;
   /** Unmet expectations, one sentence each. Empty if the model passed. */
   readonly failures: readonly string[];
   readonly counts: Counts | undefined;
@@ -40,7 +42,7 @@ export interface TestOutcome {
 }
 
 /** A file, a model or a claim that was not tested. */
-export interface SkippedTest extends Pick<TestOutcome, "file" | "model" | "run" | "line"> {
+export interface SkippedTest extends Pick<TestOutcome, "file" | "model" | "run" | "line" | "origin"> {
   readonly reason: string;
 }
 
@@ -111,9 +113,9 @@ function indent(text: string): string {
 
 /** Returns the document of `test --format json`, which docs/cli.md describes. It has the cases of the JUnit file. */
 export function formatTestJson(outcomes: readonly TestOutcome[], skipped: readonly SkippedTest[]): string {
-  const tests = outcomes.map(({ file, model, run, line, failures, counts, steps, seconds }) => {
+  const tests = outcomes.map(({ file, model, run, line, origin, failures, counts, steps, seconds }) => {
     const status = failures.length === 0 ? "passed" : "failed";
-    return { file, model, run, line, status, failures, counts, steps, seconds };
+    return { file, model, run, line, origin, status, failures, counts, steps, seconds };
   });
   const document = {
     format: "everystep-test",
@@ -148,9 +150,9 @@ export function formatJunit(outcomes: readonly TestOutcome[], skipped: readonly 
   return `${lines.join("\n")}\n`;
 }
 
-function listUndecided({ file, line, model, undecided = [], unconfirmed = [] }: TestOutcome): SkippedTest[] {
+function listUndecided({ file, line, origin, model, undecided = [], unconfirmed = [] }: TestOutcome): SkippedTest[] {
   const parts = [...undecided, ...unconfirmed.map((name) => `the proof's self-check for ${name}`)];
-  return parts.map((part) => ({ file, line, model: `${model}: ${part}`, reason: `not decided: ${part}` }));
+  return parts.map((part) => ({ file, line, origin, model: `${model}: ${part}`, reason: `not decided: ${part}` }));
 }
 
 function formatTotals(outcomes: readonly JunitCase[]): string {
@@ -162,9 +164,10 @@ function formatTotals(outcomes: readonly JunitCase[]): string {
 }
 
 function formatCaseLines(test: JunitCase): string[] {
-  const { file, line = 1, failures, seconds, reason, remarks = [] } = test;
+  const { failures, seconds, reason, remarks = [] } = test;
+  const { file, line = 1 } = test.origin ?? test;
   const name = nameOf(test) ?? "spec";
-  const place = `classname="${escapeXml(toClassName(file))}" file="${escapeXml(file)}" line="${line}"`;
+  const place = `classname="${escapeXml(toClassName(test.file))}" file="${escapeXml(file)}" line="${line}"`;
   const open = `    <testcase name="${escapeXml(name)}" ${place} time="${seconds.toFixed(3)}"`;
   if (reason !== undefined) return [`${open}>`, `      <skipped message="${escapeXml(reason)}"/>`, "    </testcase>"];
   const remarked = remarks.map(formatRemark).map(escapeXml).join("\n");

@@ -34,6 +34,9 @@ import { findCommentedDivisors } from "./typing/commented-divisors.js";
 import { inferTypes } from "./typing/infer-types.js";
 import type { TypedSpec } from "./typing/typed-spec.js";
 
+export { findMissingSpecs } from "./modules/parts.js";
+export { beginsAsSpec, specOfPart } from "./syntax/references.js";
+
 export interface CompileOptions extends ModelChoice {
   readonly name?: string;
   /**

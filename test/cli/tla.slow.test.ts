@@ -107,7 +107,7 @@ describe("a TLA+ module", () => {
     ["check short.cfg", "E0771", "no module `short.tla`"],
     ["check Count.tla --root .", "E0770", "`--root`"],
     ["check light.steps --library .", "E0770", "`--library`"],
-    ["check Count.tla --out Limit.tla", "E0710", "a file of the model"],
+    ["check Count.tla --out Limit.tla", "E0710", "it is a spec"],
     ["fmt Count.tla", "E0770", "`everystep fmt`"],
     ["layout Count.tla", "E0770", "`everystep layout`"],
   ])("refuses %s", (line, ...texts) => {

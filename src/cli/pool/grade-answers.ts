@@ -2,7 +2,7 @@ import { lstatSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { attempt } from "../../node/attempt.js";
 import { CallError, errorCode, orCallError } from "../../node/errors.js";
-import { isInside, readSpec } from "../../node/files.js";
+import { isInside, isSameInode, readSpec } from "../../node/files.js";
 import { joinWords } from "../../report/phrases.js";
 
 /* Finds the answers that the arguments of `grade` stand for. docs/cli.md has the rules. */
@@ -44,12 +44,6 @@ export function findSubmissions(paths: readonly string[], search: Search): Submi
   const counts = new Map<string, number>();
   for (const { name } of found) counts.set(name, (counts.get(name) ?? 0) + 1);
   return found.map((each) => (counts.get(each.name) === 1 ? each : { ...each, name: each.file }));
-}
-
-/** True if two paths lead to one existing file, through symbolic or hard links. */
-export function isSameInode(one: string, other: string): boolean {
-  const [a, b] = [one, other].map((path) => attempt(() => statSync(path, { bigint: true })));
-  return a !== undefined && b !== undefined && a.ino !== 0n && a.ino === b.ino && a.dev === b.dev;
 }
 
 function isTeachers(path: string, { lab, output }: Search): boolean {

@@ -8,15 +8,9 @@ import { type Lab, REMARKS_SKIPPED } from "../../lab/lab.js";
 import { readLab } from "../../lab/read-lab.js";
 import { attempt } from "../../node/attempt.js";
 import { refuseTla } from "../../node/compile-file.js";
-import { type CallError, callError, cannotWrite, fileExists } from "../../node/errors.js";
-import {
-  createFileReader,
-  isStandardOutput,
-  readSpec,
-  refuseMissingFolder,
-  refuseUnwritable,
-  writeOutput,
-} from "../../node/files.js";
+import { type CallError, callError, fileExists } from "../../node/errors.js";
+import { createFileReader, isStandardOutput, readSpec, refuseMissingFolder, writeOutput } from "../../node/files.js";
+import { type Output, refuseOutput } from "../../node/outputs.js";
 import { formatDuration, formatSize, formatTimeLimit } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
@@ -25,7 +19,7 @@ import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import { printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
-import { findSubmissions, isSameInode, type Submission } from "./grade-answers.js";
+import { findSubmissions, type Submission } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
 import type { GradeJob, GradeSetup } from "./grade-job.js";
 import { formatGrades, formatRow, formatTally, type GradeRow, measureColumn, type Verdict } from "./grade-report.js";
@@ -51,6 +45,9 @@ const MAX_COSTLY = 3;
 /** The default time limit in a lab with `@prove`. */
 const PROOF_SECONDS = 60;
 
+/** In the folder of a class, such a name would be taken for an answer. */
+const REPORT: Output = { refusedNames: /\.steps$/i };
+
 type Graded = Verdict & { readonly seconds: number };
 type Grader = (job: GradeJob) => Promise<Graded>;
 
@@ -64,7 +61,7 @@ export async function runGrade(path: string, paths: readonly string[], flags: Gr
   const answers = paths.length === 0 && !lab.hasSolution ? [path] : paths;
   const submissions = findSubmissions(answers, { lab: path, wanted: command.name ?? basename(path), output });
   if (answers.length > 0 && submissions.length === 0) throw noAnswers(answers);
-  if (output !== undefined) refuseAsReport(output, [path, ...submissions.map(({ file }) => file)]);
+  if (output !== undefined) refuseOutput(output, REPORT, [path, ...submissions.map(({ file }) => file)]);
   const isColoured = command.format === "table" && output === undefined && styleFor(process.stdout) !== plain;
   const setup: GradeSetup = { path, text: lab.source.text, files: lab.resolved.files, isColoured };
   const pool = new ProcessPool<GradeJob, Verdict>("grade", setup, { ...command, seconds: command.time });
@@ -120,12 +117,6 @@ function writeHandout(lab: Lab, output: string | undefined): ExitStatus {
     throw fileExists(output);
   writeOutput(output, text);
   return status.holds;
-}
-
-function refuseAsReport(output: string, inputs: readonly string[]): void {
-  if (/\.steps$/i.test(output) || inputs.some((input) => isSameInode(input, output)))
-    throw cannotWrite(output, "a report never takes the place of a lab or an answer");
-  refuseUnwritable(output);
 }
 
 async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, command: GradeCommand): Promise<Graded> {

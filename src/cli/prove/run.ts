@@ -1,8 +1,8 @@
 import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
-import type { FileCompilation, SpecOptions } from "../../node/compile-file.js";
-import { cannotWrite } from "../../node/errors.js";
-import { isSameFile, isStandardOutput, refuseUnwritable, writeOutput } from "../../node/files.js";
+import { type FileCompilation, inputsOf, type SpecOptions } from "../../node/compile-file.js";
+import { isStandardOutput, writeOutput } from "../../node/files.js";
+import { refuseOutput, SPEC_NAME } from "../../node/outputs.js";
 import { type ProvedVersion, proveVersions } from "../../node/prove-versions.js";
 import type { ProofOptions } from "../../prove/options.js";
 import { formatProofJson } from "../../prove/report/json.js";
@@ -34,7 +34,7 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
   const compilation = await loadFile(path, { ...command, claims, varying: [every].flat() }, format);
   const { model } = compilation;
   if (model === undefined) return status.wrong;
-  if (smt !== undefined) refuseOutput(smt, model);
+  if (smt !== undefined) refuseOutput(smt, { refusedNames: SPEC_NAME }, inputsOf(compilation));
   const proved = await proveOrRefuse(compilation, command);
   if (proved === undefined) return status.wrong;
   const { result, source } = proved;
@@ -49,11 +49,6 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
     else writeError(`The proof ended without obligations, so ${sanitize(smt)} was not written.\n`);
   }
   return STATUSES[result.status];
-}
-
-function refuseOutput(path: string, { source }: Outline): void {
-  refuseUnwritable(path);
-  if (/\.(steps|tla|cfg)$/i.test(path) || isSameFile(path, source.name)) throw cannotWrite(path, "it names a spec");
 }
 
 /** If the proof is refused, prints the reasons and returns undefined. */

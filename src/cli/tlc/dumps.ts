@@ -10,10 +10,12 @@ import { replaceFile, writeFully } from "../../node/atomic-write.js";
 import { orCannotWrite, writeOutput } from "../../node/files.js";
 import { defaultMemory } from "../../node/free-memory.js";
 import { isHeapExhausted, reclaimMemory } from "../../node/heap-watch.js";
+import { refuseOutput } from "../../node/outputs.js";
 import { escapeDot } from "../../report/printable-text.js";
 import { withRoomBesideHeap } from "./heap-size.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
+import { snapshotOf, TRACE } from "./outputs.js";
 import { formatAction, formatState, formatValue } from "./traces.js";
 
 /* `-dump`, `-coverage` and `-dumpTrace`. The first two visit the states of the check again, in one thread. */
@@ -50,8 +52,8 @@ export function writeDump(job: Job, result: CheckResult): void {
     else writeGraph(job, result, dump.dot, write);
     flush();
   });
-  if (dump.dot?.includes("snapshot"))
-    replaceFile(dump.file.replace(/\.dot$/, "_snapshot.dot"), (file) => writeFully(file, readFileSync(dump.file)));
+  const snapshot = snapshotOf(dump);
+  if (snapshot !== undefined) replaceFile(snapshot, (file) => writeFully(file, readFileSync(dump.file)));
 }
 
 function quoteForDot(text: string): string {
@@ -139,6 +141,7 @@ export function writeTraceFiles(job: Job, trace: TlcTrace): void {
       dot: () => formatDot(job, trace),
     };
     orCannotWrite(file, () => mkdirSync(dirname(file), { recursive: true }));
+    refuseOutput(file, TRACE, job.inputs);
     writeOutput(file, formats[format]());
     job.out.line(JSON.stringify(`CounterExample written: ${file}`));
   }

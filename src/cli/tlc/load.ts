@@ -6,9 +6,8 @@ import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
 import { tlcHost } from "../../node/data-files.js";
-import { cannotWrite, orCallError } from "../../node/errors.js";
+import { orCallError } from "../../node/errors.js";
 import { hasEnding, withActualEnding } from "../../node/file-names.js";
-import { isSameFile, refuseUnwritable } from "../../node/files.js";
 import { readWithin } from "../../node/text-memory.js";
 import { javaClassFinder, readConfig } from "../../node/tla-files.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
@@ -18,6 +17,7 @@ import { onLargeSpec, readSpec } from "../read-spec.js";
 import type { TlcFlags } from "./flags.js";
 import { withRoomBesideHeap } from "./heap-size.js";
 import { codes, formatLocation, formatNow, type Messages } from "./messages.js";
+import { refuseOutputs } from "./outputs.js";
 import type { UserOutput } from "./user-output.js";
 
 /** What the parts of the command share. */
@@ -27,6 +27,8 @@ export interface Job {
   readonly prints: UserOutput;
   readonly model: Outline;
   readonly view: TlcView;
+  /** The paths of the files that the model reads. */
+  readonly inputs: readonly string[];
 }
 
 type Refused = Pick<TlaCompilation, "diagnostics"> & Partial<TlaCompilation>;
@@ -39,14 +41,13 @@ type Refused = Pick<TlaCompilation, "diagnostics"> & Partial<TlaCompilation>;
 export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput): Promise<Job | number> {
   const { compileTla, statusOfRefusal, TlcView } = await loadTla();
   const readFitting = readWithin(flags.memory && withRoomBesideHeap(flags.memory), readSpec, onLargeSpec);
+  const inputs: string[] = [];
   const read = (path: string): string => {
-    refuseOverwriting(path, flags);
+    inputs.push(path);
     return readFitting(path);
   };
   const { name, folders, files, findModule } = moduleFinder(flags, read);
-  // The folder of a trace is created with it.
-  const traceFiles = flags.traceFiles.filter(({ file }) => existsSync(dirname(file)));
-  for (const file of outputsOf({ ...flags, traceFiles })) refuseUnwritable(file);
+  refuseOutputs(flags, []);
   const configName = configOf(name, flags.config);
   const config = readConfig(configName, read);
   const text = orCallError(() => read(name));
@@ -65,7 +66,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
       findModule,
       findJavaClass: javaClassFinder(folders),
       folders,
-      host: tlcHost(flags),
+      host: tlcHost(flags, (path) => inputs.push(path)),
       // An assumption prints only after all modules have been read.
       onPrint: (line) => {
         start();
@@ -95,13 +96,14 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
     wrong = syntaxErrorOf(compilation.diagnostics, before);
   }
   start(compilation);
+  refuseOutputs(flags, inputs);
   const { model, diagnostics, source } = compilation;
   // TLC takes a comma for a name.
   if (wrong !== undefined) return refuse(compilation, wrong.sign === "," ? 151 : 255, out);
   if (model === undefined) return refuse(compilation, statusOfRefusal(diagnostics), out);
   if (model.dataError !== undefined) throw model.dataError;
   for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
-  return { flags, out, prints, model, view: new TlcView(model) };
+  return { flags, out, prints, model, view: new TlcView(model), inputs };
 }
 
 /** `name` is the file of the root module. `files` grows by those that `findModule` finds. */
@@ -132,15 +134,6 @@ function printParsing(files: ReadonlySet<string>, refused: Refused | undefined, 
   }
   // The extension for VS Code takes any other text for a part of the last error.
   out.note(codes.parsed, "SANY finished.");
-}
-
-function outputsOf({ dump, traceFiles, userFile }: TlcFlags): readonly string[] {
-  return [dump?.file, userFile, ...traceFiles.map(({ file }) => file)].filter((file) => file !== undefined);
-}
-
-function refuseOverwriting(input: string, flags: TlcFlags): void {
-  const same = outputsOf(flags).find((file) => isSameFile(file, input));
-  if (same !== undefined) throw cannotWrite(same, "it is a file of the model");
 }
 
 function configOf(module: string, given: string | undefined): string {

@@ -1,4 +1,5 @@
 import { writeOutput } from "../../node/files.js";
+import { refuseOutput } from "../../node/outputs.js";
 import type { Job } from "./load.js";
 import { formatLabel, formatState } from "./traces.js";
 
@@ -14,6 +15,7 @@ export function walkWriter(job: Job, prefix: string): (path: readonly unknown[])
       const label = formatLabel(job, state.action ?? initial);
       return `\\* ${label}\nSTATE_${at + 1} == \n${formatState(job, state)}\n\n\n`;
     });
+    refuseOutput(name, {}, job.inputs);
     writeOutput(name, `${"-".repeat(16)} MODULE ${name} ${"-".repeat(17)}\n${definitions.join("")}${"=".repeat(49)}\n`);
   };
 }

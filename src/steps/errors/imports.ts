@@ -8,6 +8,7 @@ import {
   warning,
 } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import { isAbsolutePath } from "../../base/sources/paths.js";
 import type { Withheld } from "../modules/exports.js";
 import {
   type AnySymbol,
@@ -20,8 +21,14 @@ import {
 import type * as ast from "../syntax/ast.js";
 
 export function unreadableImport(span: Span, file: string, reason: string): Diagnostic {
-  const hint = /^[^.]+$/.test(file) ? `write the whole name of the file: \`"${file}.steps"\`` : undefined;
-  return error("E0227", span, `\`${file}\` cannot be imported: ${reason}`, { hint });
+  return error("E0227", span, `\`${file}\` cannot be imported: ${reason}`, { hint: hintOnPath(file) });
+}
+
+/** Returns what may be wrong with the path of a file that cannot be read. */
+export function hintOnPath(path: string): string | undefined {
+  if (isAbsolutePath(path)) return "write the path from the folder of this file";
+  if (path.includes("\\")) return `write \`/\` between folders, on Windows too: \`"${path.replace(/\\+/g, "/")}"\``;
+  return /^[^.]+$/.test(path) ? `write the whole name of the file: \`"${path}.steps"\`` : undefined;
 }
 
 /** `cycle`: the files, each with the span of its import of the next one. The last one imports the first. */

@@ -1,13 +1,13 @@
-import { correcting, type Diagnostic, error } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, error, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { firstNote } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { hintOnPath } from "./imports.js";
 
 type File = ast.IncludeDeclaration["file"];
 
 export function unreadablePart({ text, span }: File, reason: string): Diagnostic {
-  const hint = /^[^.]+$/.test(text) ? `write the whole name of the file: \`"${text}.steps"\`` : undefined;
-  return error("E0240", span, `\`${text}\` cannot be included: ${reason}`, { hint });
+  return error("E0240", span, `\`${text}\` cannot be included: ${reason}`, { hint: hintOnPath(text) });
 }
 
 /** `cycle`: each file includes the next one, and the last includes the first, at `span`. */
@@ -40,6 +40,12 @@ export function notASpec({ text, span }: File, spec: string): Diagnostic {
 export function wrongSpecOfPart({ text, span }: File, reason: string): Diagnostic {
   return error("E0242", span, `this file is no part of \`${text}\`: ${reason}`, {
     hint: "name the file that begins with `spec`, and add an `include` of this file there",
+  });
+}
+
+export function missingSpecOfPart({ text, span }: File, spec: string): Diagnostic {
+  return warning("W0701", span, `this file is declared a part of \`${text}\`, which does not exist`, {
+    hint: `an editor needs the spec of a part: write \`part of "${spec}"\``,
   });
 }
 

@@ -1,11 +1,11 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import { isInside, type Span } from "../../base/source.js";
+import { isInside, type Source, type Span } from "../../base/source.js";
 import type { GraphFile } from "../../base/sources/import-graph.js";
 import { relativePath, resolvePath } from "../../base/sources/paths.js";
 import * as errors from "../errors/parts.js";
 import type * as ast from "../syntax/ast.js";
-import { specOfPart } from "../syntax/references.js";
+import { referencesIn, specOfPart } from "../syntax/references.js";
 
 /*
  * Replaces each `include` by the declarations of its part. The later phases see one spec, in which only the spans tell
@@ -89,6 +89,17 @@ export function includeParts(
   const head = (startTree.partOf && addSpecOf(startTree.partOf)) ?? startTree;
   if (!included.has(start)) add(start, startTree, []);
   return { spec: { ...head, declarations, ...(runs.length > 0 && { runs }) }, imports };
+}
+
+/** Warns of each part whose `part of` names no file. Specs may share a part, so a compilation never reads that file. */
+export function findMissingSpecs({ name, others }: Source, exists: (name: string) => boolean): readonly Diagnostic[] {
+  return others.flatMap(({ source, path }) => {
+    if (path === undefined || specOfPart(source.text) === undefined) return [];
+    const { path: text, span } = present(referencesIn(source.text)[0]);
+    if (exists(resolvePath(source.name, text))) return [];
+    const spec = relativePath(path, name.replace(/^.*[/\\]/s, ""));
+    return { ...errors.missingSpecOfPart({ text, span }, spec), source };
+  });
 }
 
 function targetOf({ edges }: GraphFile, { text }: ast.IncludeDeclaration["file"]): GraphFile {
