@@ -56,6 +56,19 @@ test("`mutate` names the part of a change", () => {
   expect(mutants).toContainEqual(expect.objectContaining({ file: "steps.steps", line: 3, description: "`<` to `<=`" }));
 });
 
+test("`fmt` lists the parts that it skips", () => {
+  const { run } = project({
+    "steps.steps": `${FILES["steps.steps"]}include "more.steps"\ninclude "missing.steps"\n`,
+    "more.steps": 'part of "main.steps"\nconst   M=1\n',
+  });
+  for (const options of [["--check"], []]) {
+    const { status, stdout } = run("fmt", ...options, "main.steps", "./models.steps");
+    expect([status, stdout.split("their folder too:\n")[1]]).toEqual([0, "  steps.steps\n  more.steps\n"]);
+  }
+  const { status, stdout } = run("fmt", "--check", ".");
+  expect([status, stdout]).toEqual([1, "not formatted: more.steps\n4 files, 1 not formatted\n"]);
+});
+
 test("--root confines parts", () => {
   const { run } = project({
     "other/spec.steps": 'spec Other\nconst N = 1\ninclude "../steps.steps"\ndone when true\n',
