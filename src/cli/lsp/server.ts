@@ -120,10 +120,15 @@ export function serve(connection: Connection): void {
     }
   }
 
+  function diagnosticsOf(uri: string): readonly EditorDiagnostic[] {
+    if (documents.isTla(uri)) return documents.serviceOf(uri).diagnostics(uri);
+    return documents.service.diagnostics(uri, { includeParts: false });
+  }
+
   /** Sends the diagnostics of a file if they have changed. `imported`: those that its importers have found. */
   async function send(uri: string, imported: readonly EditorDiagnostic[]): Promise<void> {
     const version = documents.version(uri);
-    const own = version === undefined ? [] : documents.serviceOf(uri).diagnostics(uri);
+    const own = version === undefined ? [] : diagnosticsOf(uri);
     const keyOf = ({ code, range }: EditorDiagnostic): string => JSON.stringify([code, range]);
     const others = new Map(imported.map((each) => [keyOf(each), each]));
     for (const each of own) others.delete(keyOf(each));

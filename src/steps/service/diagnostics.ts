@@ -8,7 +8,7 @@ import { fixOf } from "../errors/fixes.js";
 import { SYNC_TEXT } from "../modules/sync.js";
 import { specOfPart } from "../syntax/references.js";
 import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
-import { importOf } from "./imports.js";
+import { importOf, isImported } from "./imports.js";
 
 const START: Span = { start: 0, end: 0 };
 
@@ -51,6 +51,13 @@ export function importedDiagnostics(
     return own.length === 0 || source.text === SYNC_TEXT ? [] : [[resolveUri(uri, path), own]];
   });
   return Object.fromEntries(byFile);
+}
+
+/** True if a diagnostic is in another file of the spec, or in a file that only those import. */
+export function isLeftToParts({ source }: Diagnostic, table: Source): boolean {
+  // The built-in file has no place of its own.
+  const path = source && source.text !== SYNC_TEXT ? pathOf(source, table) : undefined;
+  return path !== undefined && !isImported(path, table);
 }
 
 /** Returns the path of an imported file; undefined for another source. */

@@ -43,6 +43,13 @@ export function importOf(path: string, table: Source): Span | undefined {
   return (direct ?? imports.find((each) => filesBehind(each.path, table).includes(path)) ?? imports[0])?.span;
 }
 
+/** True if an `import` of the main text leads to a file. */
+export function isImported(path: string, table: Source): boolean {
+  return referencesIn(table.text).some(
+    (each) => each.kind === "import" && filesBehind(each.path, table).includes(path),
+  );
+}
+
 /** Returns the alias and its dot if they stand directly before an offset, or else an empty text. */
 export function aliasBefore(text: string, offset: number, { declarations }: ast.Spec): string {
   const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);

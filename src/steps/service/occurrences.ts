@@ -14,7 +14,7 @@ import { stepGroupsIn } from "../syntax/progress.js";
 import { declarationsOf, definedOnly, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isOwn } from "./imports.js";
-import { branchesOfRuns, namesInRuns, type StepOfRun, sectionsIn, stepsOfRuns } from "./run-names.js";
+import { bindingsOfChoice, branchesOfRuns, namesInRuns, type StepOfRun, sectionsIn, stepsOfRuns } from "./run-names.js";
 
 /** A label of a process or a procedure. There is one object for each. */
 export interface LabelSymbol {
@@ -94,6 +94,14 @@ export function occurrencesIn(resolved: ResolvedSpec, runs: readonly ast.RunDecl
   const own = all.filter(({ span }) => isOwn(span, source));
   const found = aliases.length === 0 ? own : [...aliases, ...own.flatMap((each) => splitAtDot(each, aliases, source))];
   return found.toSorted((left, right) => left.span.start - right.span.start);
+}
+
+/** Returns, for each name after a `with` in the runs, the bindings that it can mean. */
+export function choicesOfRuns(resolved: ResolvedSpec, runs: readonly ast.RunDeclaration[] = []): readonly Named[][] {
+  const uses = runs.length === 0 ? [] : usesIn(resolved);
+  return stepsOfRuns(runs, resolved).flatMap((each) =>
+    each.step.choices.map(({ name }) => bindingsOfChoice(name.text, each, uses)),
+  );
 }
 
 function branchesIn(resolved: ResolvedSpec, steps: readonly StepOfRun[]): readonly Occurrence[] {

@@ -3,7 +3,7 @@ import type * as ast from "../syntax/ast.js";
 import { referencesIn } from "../syntax/references.js";
 import { placeOfDeclaration } from "./definition.js";
 import type { SpecDocument } from "./document.js";
-import type { Named, Occurrence } from "./occurrences.js";
+import { choicesOfRuns, type Named, type Occurrence } from "./occurrences.js";
 
 /** A name in the spec that declares it. */
 export interface DeclaredName {
@@ -60,8 +60,7 @@ export class RelatedSpecs {
     const own = document.analysis.occurrencesOf(named);
     const starts = new Set(own.map(({ span }) => span.start));
     const found = new Map([[document, own]]);
-    const isPrivate = named.kind === "alias" || (named.kind === "binding" && !named.isLasting);
-    for (const other of isPrivate ? [] : this.findDependent(document)) {
+    for (const other of named.kind === "alias" ? [] : this.findDependent(document)) {
       const same =
         named.kind === "field" ? fieldsAt(other, document.uri, starts) : namesAt(other, document.uri, starts);
       const used = [...same].flatMap((each) => other.analysis.occurrencesOf(each));
@@ -77,9 +76,11 @@ export class RelatedSpecs {
   findNamesakes(first: DeclaredName): readonly DeclaredName[] {
     const found = [first];
     for (const { document, named } of found) {
-      if (named.kind === "field") {
+      if (named.kind === "field" || named.kind === "binding") {
         const isKnown = (name: DeclaredName): boolean => found.some((each) => each.named === name.named);
-        for (const name of this.#joinedFields({ document, named })) if (!isKnown(name)) found.push(name);
+        const joined =
+          named.kind === "field" ? this.#joinedFields({ document, named }) : this.#joinedChoices({ document, named });
+        for (const name of joined) if (!isKnown(name)) found.push(name);
         continue;
       }
       const above = abstractsIn(document).flatMap(({ uri, declaration, resolved }) => {
@@ -98,6 +99,20 @@ export class RelatedSpecs {
       }
     }
     return found;
+  }
+
+  /** Returns the bindings that some run takes for one: `with v = 1` fits the `v` of each branch of its step. */
+  #joinedChoices({ document, named }: DeclaredName): readonly DeclaredName[] {
+    const start = placeOfDeclaration(document, named)?.span.start;
+    return [document, ...this.findDependent(document)].flatMap((user) => {
+      const isNamed = (binding: Named): boolean => {
+        const place = placeOfDeclaration(user, binding);
+        return place?.uri === document.uri && place.span.start === start;
+      };
+      return choicesOfRuns(user.analysis.resolved, user.analysis.parsed.spec.runs)
+        .filter((bindings) => bindings.some(isNamed))
+        .flatMap((bindings) => bindings.flatMap((binding) => this.findDeclaration(user, binding) ?? []));
+    });
   }
 
   /** Returns the fields that some spec takes for one: `m.from` joins `from` of all variants of an imported type. */

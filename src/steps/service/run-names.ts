@@ -1,4 +1,4 @@
-import { isInside } from "../../base/source.js";
+import { isInside, type Span } from "../../base/source.js";
 import { followWrittenPath, proceduresBelow } from "../names/label-paths.js";
 import type { AnySymbol, ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -59,7 +59,9 @@ export function namesInRuns(
   const ofSteps = stepsOfRuns(runs, resolved).flatMap(({ step, actor }) => {
     const { start, end } = step.name.span;
     const span = { start: start + source.slice(step.name.span).search(/\S+$/), end };
-    const choices = step.choices.flatMap(({ name }) => useOf(name.span, findChoice(name.text, step, actor, known)));
+    const choices = step.choices.flatMap(({ name }) =>
+      useOf(name.span, bindingsOfChoice(name.text, { step, actor }, known)[0]),
+    );
     return [...useOf(span, actor), ...choices];
   });
   const claims = runs.flatMap(({ lines }) => lines).flatMap((line) => (line.kind === "fails" ? [line.claim] : []));
@@ -71,17 +73,32 @@ export function namesInRuns(
   return [...ofSteps, ...others];
 }
 
-/** Returns the binding that `with` names. Of several, it is the first one after the label of the step. */
-function findChoice(name: string, { from }: ast.RunStep, actor: AnySymbol, known: readonly Occurrence[]) {
-  if (actor.kind !== "action" && actor.kind !== "process") return undefined;
-  const bodies = [actor, ...(actor.kind === "process" ? proceduresBelow(actor) : [])];
-  const bindings = known
-    .filter(({ named, isDeclaration }) => isDeclaration && named.name === name)
-    .filter(({ span }) => bodies.some(({ declaration }) => isInside(span, declaration.span)))
-    .toSorted((one, other) => one.span.start - other.span.start);
-  const [start] = actor.kind === "process" && from ? followWrittenPath(from.text, actor) : [];
-  const label = start?.node.labels.find(({ text }) => text === start.label);
-  return (bindings.find(({ span }) => span.start > (label?.span.start ?? 0)) ?? bindings[0])?.named;
+/** Returns the bindings that `with` can name. If the step has a label, those at that label hide the others. */
+export function bindingsOfChoice(name: string, { step, actor }: StepOfRun, known: readonly Occurrence[]): Named[] {
+  if (actor.kind !== "action" && actor.kind !== "process") return [];
+  const routines = [actor, ...(actor.kind === "process" ? proceduresBelow(actor) : [])];
+  const [start] = actor.kind === "process" && step.from ? followWrittenPath(step.from.text, actor) : [];
+  const labels = start?.node.labels ?? [];
+  const label = labels.find(({ text }) => text === start?.label)?.span;
+  const later = labels.map(({ span }) => span.start).filter((at) => label !== undefined && at > label.start);
+  const end = Math.min(...later, start?.node.declaration.span.end ?? 0);
+  const near = label === undefined ? [] : bindingsIn([{ start: label.start, end }], name, known);
+  const bodies = routines.map(({ declaration }) => declaration.span);
+  return near.length > 0 ? near : bindingsIn(bodies, name, known);
+}
+
+/** Returns the bindings of a name in some spans, and then those in the macros that these use. */
+function bindingsIn(spans: readonly Span[], name: string, known: readonly Occurrence[]): Named[] {
+  const bodies = new Set(spans);
+  const bindings: Named[] = [];
+  for (const body of bodies) {
+    const inside = known.filter(({ span }) => isInside(span, body));
+    for (const { named, isDeclaration } of inside.sort((one, other) => one.span.start - other.span.start)) {
+      if (named.kind === "macro") bodies.add(named.declaration.span);
+      else if (isDeclaration && named.name === name) bindings.push(named);
+    }
+  }
+  return bindings;
 }
 
 function useOf(span: ast.Name["span"], named: Named | undefined): readonly Occurrence[] {

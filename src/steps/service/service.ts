@@ -22,7 +22,7 @@ import { format } from "../syntax/print.js";
 import { builtFixesIn } from "./built-fixes.js";
 import { completionAt } from "./completion.js";
 import { definitionAt, linksIn, referencesAt } from "./definition.js";
-import { editorDiagnostics, fixesIn, importedDiagnostics } from "./diagnostics.js";
+import { editorDiagnostics, fixesIn, importedDiagnostics, isLeftToParts } from "./diagnostics.js";
 import { SpecDocument } from "./document.js";
 import { fileCompletionAt } from "./file-completion.js";
 import { foldingRanges } from "./folding.js";
@@ -67,8 +67,11 @@ export interface LanguageService {
   text(uri: string): string;
   /** Chooses the model whose constants count. Undefined means the first of the spec. */
   chooseModel(uri: string, name: string | undefined): void;
-  /** The errors and warnings of a document. Those of an imported file stand at the `import` that leads to it. */
-  diagnostics(uri: string): readonly EditorDiagnostic[];
+  /**
+   * The errors and warnings of a document. Those of an imported file stand at the `import` that leads to it. Those of
+   * the spec's other files stand at the `include` or the `part of`, unless `includeParts` is false.
+   */
+  diagnostics(uri: string, options?: { readonly includeParts?: boolean }): readonly EditorDiagnostic[];
   /** The diagnostics of a document that are in the files that it imports, at their own places, by URI. */
   importedDiagnostics(uri: string): Readonly<Record<string, readonly EditorDiagnostic[]>>;
   /** The paths after `import` and `refines`. */
@@ -156,17 +159,18 @@ class Service implements LanguageService {
     this.#document(uri).model = name;
   }
 
-  diagnostics(uri: string): readonly EditorDiagnostic[] {
+  diagnostics(uri: string, { includeParts = true } = {}): readonly EditorDiagnostic[] {
     const { analysis, source } = this.#document(uri);
+    const shown = () => analysis.diagnostics.filter((each) => includeParts || !isLeftToParts(each, analysis.table));
     return (
-      withinStack(() => editorDiagnostics(analysis.diagnostics, analysis.table, uri)) ??
+      withinStack(() => editorDiagnostics(shown(), analysis.table, uri)) ??
       editorDiagnostics([stackTooSmall()], source, uri)
     );
   }
 
   importedDiagnostics(uri: string): Readonly<Record<string, readonly EditorDiagnostic[]>> {
     const { analysis } = this.#document(uri);
-    return withinStack(() => importedDiagnostics(analysis.compilation.diagnostics, analysis.table, uri)) ?? {};
+    return withinStack(() => importedDiagnostics(analysis.diagnostics, analysis.table, uri)) ?? {};
   }
 
   links(uri: string): readonly DocumentLink[] {

@@ -12,6 +12,7 @@ import {
   SymbolKind,
   WorkspaceSymbolRequest,
 } from "vscode-languageserver-protocol/node";
+import { diagnosticsFor } from "../../../src/cli/lsp/basic-forms.js";
 import { Editor, positionOf } from "../../support/editor.js";
 import { temporaryFolder } from "../../support/files.js";
 import { VOTING, writeFiles } from "../../support/imports.js";
@@ -118,6 +119,26 @@ it("shows the errors of an imported file in both files, and checks its unsaved t
   expect(fault?.relatedInformation?.[0]?.location).toMatchObject({ uri: counting, range: { start: { line: 1 } } });
   await editor.change(counting, { text: countingWith("2 * n") });
   await editor.diagnostics(vote, ({ diagnostics }) => String(diagnostics[0]?.message).startsWith("Out of date"));
+});
+
+it("shows an error of a closed part only in that part", async () => {
+  const files = {
+    "parts/main.steps": 'spec S\ninclude "good.steps"\ninclude "bad.steps"\ndone when true\n',
+    "parts/good.steps": 'part of "main.steps"\nvar x: 0..1 = 0\n',
+    "parts/bad.steps": 'part of "main.steps"\naction A { x := missing }\n',
+  };
+  writeFiles(join(folder, "work"), files);
+  for (const name of ["parts/good.steps", "parts/main.steps"] as const)
+    expect(await editor.open(uriOf(`work/${name}`), files[name])).toEqual([]);
+  const found = await editor.diagnostics(uriOf("work/parts/bad.steps"), ({ diagnostics }) => diagnostics.length > 0);
+  expect(found).toMatchObject([{ code: "E0203", range: { start: { line: 1 } } }]);
+});
+
+it("does not repeat the error of an imported file for a client without links", () => {
+  const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };
+  const relatedInformation = ["wrong", "a note"].map((message) => ({ location: { uri: "a.steps", range }, message }));
+  const [shown] = diagnosticsFor({}, [{ range, message: "a.steps:1: wrong\na hint", relatedInformation }]);
+  expect(shown?.message).toBe("a.steps:1: wrong\na hint\na note");
 });
 
 it("renames in a closed importer outside of the workspace", async () => {

@@ -257,6 +257,46 @@ describe("an editor with an open part", () => {
     expect(wrong.service.diagnostics(wrong.uri)).toMatchObject([{ range: { start: wrong.at("Sennd") } }]);
   });
 
+  test.each([
+    ["an action", "action Get { receive data(v) from wire  got := v }", 2],
+    ["a macro", "def Take { receive data(v) from wire  got := v }\naction Get { Take }", 2],
+    [
+      "two branches",
+      "action Get { either { receive data(v) from wire  got := v } or { pick v in 1..N { got := v } } }",
+      4,
+    ],
+  ])("renames a choice of %s in the run of another part", (_, declarations, count) => {
+    const changes = {
+      ...appended("sender.steps", declarations),
+      ...appended("models.steps", "run once { Send  Get with v = 1 }"),
+    };
+    for (const [file, word] of [
+      ["sender.steps", "v) from"],
+      ["models.steps", "v = 1"],
+    ] as const) {
+      const { service, uri, at } = open(file, changes);
+      expect(service.diagnostics(uri)).toEqual([]);
+      expect(service.rename(uri, at(word), "fresh")).toMatchObject({
+        changes: { [uriOf("sender.steps")]: { length: count }, [uriOf("models.steps")]: { length: 1 } },
+      });
+    }
+  });
+
+  test("can leave an error to the file that has it, and to the `import` of that file", () => {
+    const filesWithErrors = (changes: Files) =>
+      Object.keys(FILES).filter((file) => {
+        const { service, uri } = open(file, changes);
+        expect(service.diagnostics(uri)).toHaveLength(1);
+        return service.diagnostics(uri, { includeParts: false }).length > 0;
+      });
+    for (const file of ["main.steps", "parts/claims.steps"])
+      expect(filesWithErrors(appended(file, "invariant I: missing"))).toEqual([file]);
+    const library = { "lib.steps": "spec Lib\nconst Most = missing" };
+    expect(filesWithErrors({ ...library, ...appended("sender.steps", 'import "lib.steps"') })).toEqual([
+      "sender.steps",
+    ]);
+  });
+
   test("refuses a name that another part has", () => {
     const { service, uri, at } = open("sender.steps");
     expect(service.rename(uri, at("sent"), "Behind")).toHaveProperty("refused");
