@@ -69,6 +69,22 @@ describe("the vocabulary", () => {
   });
 });
 
+test.each([
+  ["Node? = [_: none]", 0, "action Adopt(p, q in Node) { when parent[q] == none  parent[q] := p  children[p] += 1 }"],
+  ["Node = [p in Node: p]", 1, ""],
+])("a counter equals the number of nodes that point to its owner: %s", (pointer, first, adopt) => {
+  const { candidates } = vocabularyOf(
+    modelOf(`spec Tree
+    type Node = 1..3
+    var parent: Node -> ${pointer}
+    var children: Node -> int = [_: ${first}]
+    action Move(p, q, old in Node) { when parent[q] == old  parent[q] := p  children[old] -= 1  children[p] += 1 }
+    ${adopt}`),
+  );
+  const counts = candidates.map(({ text }) => text).filter((text) => text.includes("parent[q] == p then 1"));
+  expect(counts).toEqual([expect.stringMatching(/^(?=.*parent\[p\] == p then 1)(?=.*children\[p\])/)]);
+});
+
 test("a term that does not compile, or ends in an error, has no value", () => {
   const terms = ["x + 1", "missing", "x + true", "1 div (x - 4)", "x > 0"].map((text) => ({
     text,

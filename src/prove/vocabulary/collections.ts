@@ -125,6 +125,17 @@ function messagesIn(collection: Term, values: readonly Term[], survey: Survey): 
   });
 }
 
+/** Returns `next[q] == p` for a scope of the processes p and q, or `next[p] == p` for p alone. Totals count these. */
+export function pointersOf(scope: readonly Bound[], terms: readonly Term[]): Term[] {
+  const [target, source = target] = scope.map((binder) => binder.terms[0]);
+  if (scope.length > 2 || scope.some(({ terms }) => terms.length !== 1)) return [];
+  if (target?.index === undefined || source?.index === undefined) return [];
+  return terms
+    .filter((term) => isScalar(term) && term.index === undefined && term.role === undefined)
+    .filter(({ sort, binders }) => sort.is(target.sort) && `${binders}` === `${source.binders}`)
+    .map((term) => conditionOf(`${term.text} == ${target.text}`, `${term.text} != ${target.text}`, [term, target]));
+}
+
 /** Returns sums of the terms of a scope over its binders from `first` on. A condition counts as 0 or 1. */
 export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first: number, survey: Survey): Term[] {
   const summed = scope.slice(first);

@@ -5,7 +5,7 @@ import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { Sampler } from "../samples/sampler.js";
 import { TermReader } from "../samples/term-reader.js";
 import { type Atom, type Binder, bindersText, type Scope, sizeOfText, type Vocabulary } from "./atom.js";
-import { contentsOf, totalsOf } from "./collections.js";
+import { contentsOf, pointersOf, totalsOf } from "./collections.js";
 import { arithmeticTerms, comparisonsOf, constantTerm, cyclicOrder, fieldEquations } from "./comparisons.js";
 import { isLeanTerm } from "./lean.js";
 import { placesOf } from "./places.js";
@@ -122,7 +122,10 @@ function draftsOf(survey: Survey, thresholds: readonly Threshold[]): Draft[] {
     const isSummable = binders.length < 2 || binders.every((binder) => binder.terms[0]?.index !== undefined);
     const totals = drafts
       .filter((outer) => isSummable && isPartOf(binders, outer.binders.slice(0, binders.length)))
-      .flatMap((outer) => totalsOf(outer.binders, outer.terms, binders.length, survey));
+      .flatMap((outer) => {
+        const pointers = binders.length === 1 ? pointersOf(outer.binders, outer.terms) : [];
+        return totalsOf(outer.binders, [...outer.terms, ...pointers], binders.length, survey);
+      });
     return { binders, terms: distinct(cheapest([...terms, ...cheapest(totals, MAX_TOTALS)], Infinity)) };
   });
 }
