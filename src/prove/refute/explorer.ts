@@ -1,6 +1,7 @@
 import { first } from "../../search/walk/policies.js";
 import { walkFrom } from "../../search/walk/take-steps.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
+import type { Value } from "../../typed/values/value.js";
 import { eachNumber, thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
 import { type Actor, Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
@@ -28,7 +29,7 @@ export interface Violation {
 /** A breadth-first search from the initial states reaches smaller thresholds. */
 const MIN_THRESHOLD = 8;
 const NUMBERS_OF_SMALL_STATE = 100;
-const NUMBERS_PER_NODE = 5;
+const SAMPLED_BRANCH = 16;
 const MAX_NUMBERS = 18;
 const STATES_AT_THRESHOLD = 1500;
 
@@ -44,9 +45,13 @@ export function movesOf(visits: readonly Visit[]): Move[] {
 
 /** Estimates the work for the claims, which often compare all pairs of a growing set. It is 1 for a small state. */
 export function costOf({ state }: Visit): number {
+  return Math.ceil((countNumbers(state.values) / NUMBERS_OF_SMALL_STATE) ** 2);
+}
+
+function countNumbers(values: readonly Value[]): number {
   let count = 0;
-  for (const value of state.values) eachNumber(value, () => count++);
-  return Math.ceil((count / NUMBERS_OF_SMALL_STATE) ** 2);
+  for (const value of values) eachNumber(value, () => count++);
+  return count;
 }
 
 /** Takes steps in the interpreter, and keeps the first violation of an open goal. */
@@ -62,6 +67,7 @@ export class Explorer {
   hasLead = false;
   /** The large thresholds, and the numbers shortly before them. */
   readonly near = new Set<number>();
+  #branches = 0;
 
   constructor(
     readonly goals: Goals,
@@ -87,6 +93,11 @@ export class Explorer {
   stepsOf(before: Visit, actor: Actor): Visit[] {
     const visits: Visit[] = [];
     for (const { result } of this.runner.expand(before.state, actor).ends) {
+      if (result instanceof State && ++this.#branches % SAMPLED_BRANCH === 0) {
+        // The interpreter counts one node for copying and hashing a long sequence. Measuring each would cost as much.
+        const changed = result.values.filter((value, slot) => value !== before.state.values[slot]);
+        spend("interpretedNode", SAMPLED_BRANCH * countNumbers(changed));
+      }
       if (!(result instanceof State)) this.violation ??= { goal: "errors", visit: before };
       else if (!result.equals(before.state))
         visits.push({ state: result, before, move: { actor, branch: visits.length } });
@@ -142,8 +153,6 @@ export class Explorer {
       if (++unchecked >= cost) unchecked = 0;
       if (unchecked === 0) this.check(visit);
       if (taken % 16 === 0) cost = costOf(visit);
-      // The interpreter counts one node for an operation that copies a long sequence.
-      if (cost > 1) spend("interpretedNode", (NUMBERS_OF_SMALL_STATE * Math.sqrt(cost)) / NUMBERS_PER_NODE);
       if (this.#passesThreshold(last.state, visit.state, passed)) this.lookAround(last);
       last = visit;
       if (++taken < length && this.isStopped) return last;
@@ -155,6 +164,7 @@ export class Explorer {
 
   #passesThreshold(before: State, state: State, passed: Set<number>): boolean {
     const { size } = passed;
+    if (size === this.near.size) return false;
     state.values.forEach((value, slot) => {
       if (value !== before.values[slot]) eachNumber(value, (number) => this.near.has(number) && passed.add(number));
     });
