@@ -27,7 +27,7 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const obstacles = unlessRefused(() => new Obstacles(state, room));
   if (obstacles === undefined) return;
   const lacksBound = proof === undefined && written?.failures.get("room")?.kind === "broken";
-  const common = doubt ?? (lacksBound && !obstacles.isKept("room") ? NO_BOUND : undefined);
+  const common = doubt ?? (lacksBound && !obstacles.isKept("room") ? (state.growth ?? NO_BOUND) : undefined);
 
   const dropped = [...(written?.failures.keys() ?? [])].filter((goal) => goal !== "room");
   const isAssumed = (goal: Subject): boolean => goal === "errors" || isHypothesis(goal, state.problem.model);

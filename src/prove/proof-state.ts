@@ -55,6 +55,8 @@ export interface ProofState {
   partialSearch?: SmallSearch | undefined;
   /** Why `proved` was withheld although the solver had discharged all obligations. */
   doubt?: string | undefined;
+  /** Replaces `NO_BOUND` once walks have exceeded each room that the finder can take. */
+  growth?: string | undefined;
 }
 
 export function problemAt({ problem, sizes }: ProofState, size: Size | undefined): Problem {

@@ -128,6 +128,7 @@ function withLemmas(
   let [isCut, open] = [true, 0];
   const run = async (seconds: number): Promise<void> => {
     let { proof, proposal } = state;
+    const { growth } = state;
     while (mayLackLemma(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds))) {
       // The time limit may come before the end of the turn, and the shown states have to satisfy the shown lemmas.
       if (state.proof !== proof && isOpen(state) && lacksOnlyPremises(state)) {
@@ -138,8 +139,8 @@ function withLemmas(
       await violations.shrinkFinds();
     }
     [isCut, open] = [lemmas.isCut, state.verdicts.open.length];
-    const hasChanged = state.proof !== proof || state.proposal !== proposal || isExplanationStale(state);
-    if (isOpen(state) && hasChanged) explain(state, "checking the lemmas");
+    const hasChanged = state.proof !== proof || state.proposal !== proposal || state.growth !== growth;
+    if (isOpen(state) && (hasChanged || isExplanationStale(state))) explain(state, "checking the lemmas");
   };
   return {
     isDue: () => goals() !== undefined && mayLackLemma(state) && (isCut || state.verdicts.open.length < open),

@@ -87,7 +87,7 @@ export function mayBeBag({ order, max, message }: Channel): boolean {
   return ORDERS[order].isBag && max === undefined && message.kind !== "option" && !needsRoom(message);
 }
 
-function storedTypeOf({ type, role }: Variable, { channels, processes }: Model, isBag: boolean): Type {
+export function storedTypeOf({ type, role }: Variable, { channels, processes }: Model, isBag: boolean): Type {
   if (role.kind === "variable") return type;
   if (role.kind !== "channel")
     return type.kind === "function" && processes[role.process]?.set ? { ...type, isDense: true } : type;

@@ -4,12 +4,16 @@ import { uniform } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
 import { walkFrom } from "../../search/walk/take-steps.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
-import type { Model } from "../../typed/ir/ir.js";
-import { FunctionValue, Product, type Value } from "../../typed/values/value.js";
+import type { Model, Type } from "../../typed/ir/ir.js";
+import { FunctionValue, Product, typedPartsOf, type Value } from "../../typed/values/value.js";
 import { Runner, statesOf } from "../concrete/runner.js";
+import { mayBeBag, storedTypeOf } from "../encode/spec.js";
+import { needsRoom } from "../encode/types.js";
 
 const MAX_STEPS = 200;
 const MAX_BRANCHES = 100;
+/** The percentage of steps that ignore the lengths, for each walk. A sequence may have to shrink before it grows. */
+const DETOURS = [0, 10, 40];
 
 /** True if a walk that prefers long mailboxes reaches one without `max` that has more messages than `room`. */
 export function outgrows(room: number, model: Model): boolean {
@@ -19,20 +23,46 @@ export function outgrows(room: number, model: Model): boolean {
 
 /** Returns the greatest length of a sequence on a walk that prefers long ones. It ends beyond `room`. */
 export function longestReached(room: number, model: Model, slots = [...model.variables.keys()]): number {
-  const runner = new Runner(model, []);
   const lengthIn = ({ values }: State) => Math.max(...slots.map((slot) => longestIn(present(values[slot]))));
+  return climbTo(room, new Runner(model, []), lengthIn, 0);
+}
+
+/** Like `longestReached`, with several walks, and for exactly the sequences that have to fit into the room. */
+export function roomNeeded(room: number, model: Model, hasBags: boolean): number {
+  const bags = model.channels.filter((each) => hasBags && mayBeBag(each)).map(({ slot }) => slot);
+  const types = model.variables.map((variable) => storedTypeOf(variable, model, false));
+  const slots = [...types.keys()].filter((slot) => !bags.includes(slot) && needsRoom(present(types[slot])));
+  if (slots.length === 0) return 0;
+  const runner = new Runner(model, []);
+  const lengthIn = ({ values }: State) =>
+    Math.max(...slots.map((slot) => roomOf(present(values[slot]), present(types[slot]))));
+  let reached = 0;
+  for (const detours of DETOURS)
+    if (reached <= room) reached = Math.max(reached, climbTo(room, runner, lengthIn, detours));
+  return reached;
+}
+
+function climbTo(room: number, runner: Runner, lengthIn: (state: State) => number, detours: number): number {
+  const random = new Random(1 + detours);
   const longestAfter = (state: State | undefined): State[] => {
     const actors = state === undefined ? [undefined] : runner.actors;
     const successors = actors.flatMap((actor) => statesOf(runner.expand(state, actor, MAX_BRANCHES)));
+    if (detours > 0 && random.below(100) < detours) return successors;
     const longest = Math.max(...successors.map(lengthIn));
     return successors.filter((each) => lengthIn(each) === longest);
   };
   let reached = 0;
-  for (const state of walkFrom(undefined, longestAfter, uniform(new Random(1)), MAX_STEPS)) {
+  for (const state of walkFrom(undefined, longestAfter, uniform(random), MAX_STEPS)) {
     reached = Math.max(reached, lengthIn(state));
     if (reached > room) break;
   }
   return reached;
+}
+
+function roomOf(value: Value, type: Type): number {
+  if (type.kind === "option") return roomOf(value, type.of);
+  const own = type.kind === "seq" && type.max === undefined && List.isList(value) ? value.size : 0;
+  return typedPartsOf(value, type).reduce((most, [part, of]) => Math.max(most, roomOf(part, of)), own);
 }
 
 function longestIn(value: Value): number {

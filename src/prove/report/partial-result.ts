@@ -6,11 +6,11 @@ import {
   type ClaimProof,
   type LineProof,
   NO_ANSWER,
-  NO_BOUND,
   NO_TLA_BOUND,
   type ProofProgress,
   type ProofResult,
   type ProofVerdict,
+  UNBOUNDED,
 } from "../result.js";
 
 /** Returns the result of a proof that has reported nothing yet. */
@@ -47,7 +47,7 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   if (isTrusted && isSettled(known)) return known;
   const open = { status: "undecided", reason: describeCut(cut) } as const;
   const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
-    const lacksBound = verdict.reason === NO_BOUND || verdict.reason === NO_TLA_BOUND;
+    const lacksBound = verdict.reason?.startsWith(UNBOUNDED) || verdict.reason === NO_TLA_BOUND;
     const namesCause = verdict.waitsFor || isUnanswered(verdict);
     const isFinal = verdict.refusal || verdict.noInitialState || lacksBound || (isTrusted && namesCause);
     if (verdict.status === "undecided") return isFinal ? verdict : { ...verdict, ...open };

@@ -2,7 +2,7 @@
 import { type Diagnostic, joinList } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import type { TlaModel } from "../../tla/engine/model.js";
-import { NO_BOUND, NO_TLA_BOUND } from "../result.js";
+import { NO_TLA_BOUND, UNBOUNDED } from "../result.js";
 import { cannotTake } from "./errors.js";
 import { ANY_CHOICE, type Site, type Translation } from "./translate/translation.js";
 
@@ -44,7 +44,7 @@ export function restateCondition(condition: string, translation: Translation): s
 
 /** Restates an activity or a reason. */
 export function restateClause(clause: string, translation: Translation): string {
-  if (clause === NO_BOUND) return NO_TLA_BOUND;
+  if (clause.startsWith(UNBOUNDED)) return NO_TLA_BOUND;
   const restateSize = (size: string, before: string, after = ""): string => {
     const values = [...size.matchAll(/(\w+)( = -?\d+)/g)].flatMap(
       ([, id = "", value = ""]) => integerOf(id, translation)?.concat(value) ?? [],
