@@ -44,14 +44,15 @@ export function compareExpectations(
   return [...written, ...all, ...listRefutedProofs(result, model), ...implicitExpectations(result, model)];
 }
 
-/** In a model with bounds, `holds` expects that its rung covers the claim. */
-function asSeenFromRung(result: CheckVerdicts): CheckVerdicts {
+/** In a model with bounds, `holds` expects that its rung covers the claim. No rung checks an inductive step. */
+export function asSeenFromRung<R extends CheckVerdicts>(result: R): R {
   const rung = result.bounded?.rung ?? result.bounded?.renumbered;
   if (rung === undefined) return result;
   const covered = [...rung.claims, ...rung.loops];
   const { within = [] } = rung;
   const claims = result.claims.map((claim): ClaimResult => {
-    if (claim.status !== "undecided" || !covered.includes(claim.name)) return claim;
+    const isCovered = covered.includes(claim.name) && claim.kind !== "inductive invariant";
+    if (claim.status !== "undecided" || !isCovered) return claim;
     return { ...claim, status: within.length === 0 ? "holds" : "holds within", within };
   });
   return { ...result, claims, exact: true };

@@ -5,7 +5,13 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
-import { expectsOnlyProofs, listSkippedCounts, listUnmet, unreducedOptions } from "../check/expectations.js";
+import {
+  asSeenFromRung,
+  expectsOnlyProofs,
+  listSkippedCounts,
+  listUnmet,
+  unreducedOptions,
+} from "../check/expectations.js";
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
@@ -388,7 +394,7 @@ async function runSearch(
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
   const shown =
     end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
-  const remarks = listTestRemarks(shown, model.source, warnings);
+  const remarks = listTestRemarks(chosen?.bounds ? asSeenFromRung(shown) : shown, model.source, warnings);
   const boundLines = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
   const counts = shownCountsOf(result);
   const searched = { ...compared, failures, remarks, boundLines, counts, seconds: result.seconds, isUndecided };

@@ -6,6 +6,8 @@ export type Finding = (Coded<UnplacedFinding> | WordedFinding) & {
   readonly span: Span;
   /** The code that a later release has given it. */
   readonly laterCode?: string | undefined;
+  /** True if the step is taken, but never ends inside a rung. Only the search of that rung has such a finding. */
+  readonly isOfRung?: true;
 };
 
 type Coded<F> = F extends UnplacedFinding

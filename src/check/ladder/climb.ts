@@ -44,14 +44,18 @@ export class Climb {
   /** The highest complete rung, unless that has only initial states. */
   rung: Rung | undefined;
   /** The latest search, and the conditions of its rung. */
-  latest: { readonly found: CheckResult; readonly conditions: readonly string[] } | undefined;
+  latest:
+    | { readonly found: CheckResult; readonly written: RungModel; readonly conditions: readonly string[] }
+    | undefined;
+  /** The first trace that any of its searches has found for each `reachable`. A variant has no real traces. */
+  readonly witnesses = new Map<string, ClaimResult>();
   /** The dimensions that have ever cut a state. */
   readonly cutting = new Set<Dimension>();
   /** In steps. */
   work = 0;
   readonly #rising: RisingBounds;
   readonly #claims: readonly string[];
-  /** The steps that have never ended inside a rung, and the properties that a fair run inside has tested. */
+  /** The steps that have never ended inside a rung, and the claims whose probes have spoken. */
   #watched: readonly string[];
   #tested: readonly string[] = [];
 
@@ -80,9 +84,11 @@ export class Climb {
       const cutting = [...new Set(cut.flatMap((name) => written.dimensions.get(name) ?? []))];
       const conditions = [...written.dimensions.keys()].filter((name) => cut.includes(name));
       const own = model.constraints.map(({ name }) => name).filter((name) => cut.includes(name));
-      this.latest = { found, conditions };
-      if (found.faults.length > 0 || found.claims.slice(0, 1 + model.claims.length).some(isViolated))
-        this.end = "failed";
+      this.latest = { found, written, conditions };
+      const claims = found.claims.slice(0, 1 + model.claims.length);
+      for (const claim of this.variant ? [] : claims.filter(isWitnessed))
+        if (!this.witnesses.has(claim.name)) this.witnesses.set(claim.name, { ...claim, within: [] });
+      if (found.faults.length > 0 || claims.some(isViolated)) this.end = "failed";
       // The size limit of a variant, or the bound of a monitor, may have cut states too.
       else if (!found.exact || found.cut || (this.variant && conditions.length + own.length < cut.length))
         this.end = "stopped";
@@ -142,12 +148,11 @@ export class Climb {
 
   #describe(found: CheckResult, { probes }: RungModel, bounds: Bounds): Omit<Rung, "conditions"> {
     const { model } = this.ground;
-    const hasFailed = (name: string | undefined): boolean =>
-      found.claims.some((claim) => claim.name === name && claim.status === "fails");
+    const hasTrace = (probe: string): boolean => found.claims.some(({ name, trace }) => name === probe && trace);
     const claims = found.claims.slice(0, 1 + model.claims.length);
     const namesOf = (isSought: (claim: ClaimResult) => boolean): string[] =>
       claims.filter(isSought).map(({ name }) => name);
-    const tested = [...probes].flatMap(([name, probe]) => (hasFailed(probe) ? name : []));
+    const tested = [...probes].flatMap(([name, probe]) => (hasTrace(probe) ? name : []));
     this.#tested = [...this.#tested, ...tested];
     this.#watched = listRemarks("finding", found).flatMap((each) =>
       each.code === "step never taken" || each.code === "label never reached" || each.code === "procedure never called"
@@ -156,6 +161,8 @@ export class Climb {
     );
     const isLive = ({ kind, name }: ClaimResult): boolean =>
       kind === "refines" || (kind === "property" && (probes.has(name) || this.#tested.includes(name)));
+    const witnessed = namesOf(isWitnessed);
+    const reachedOutside = witnessed.filter((name) => !this.#tested.includes(name));
     return {
       bounds,
       counts: found.counts,
@@ -166,10 +173,15 @@ export class Climb {
       branches: listRemarks("note", found)
         .filter(needsAllStates)
         .map(({ details, message }) => details?.unscoped ?? message),
-      reached: namesOf(({ kind, trace }) => kind === "reachable" && trace !== undefined),
+      reached: witnessed.filter((name) => this.#tested.includes(name)),
+      ...(reachedOutside.length > 0 && { reachedOutside }),
       unreached: namesOf(({ kind, status }) => kind === "reachable" && status === "fails"),
     };
   }
+}
+
+function isWitnessed({ kind, trace }: ClaimResult): boolean {
+  return kind === "reachable" && trace !== undefined;
 }
 
 /** A `reachable` fails if the rung has no witness, but one may lie beyond it. */

@@ -1,3 +1,4 @@
+import type { StampVariant } from "../../engine/language.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, needsAllStates, type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
@@ -34,8 +35,7 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
     ...attempts.options,
     onProvisional: onProvisional && ((doubts) => onProvisional(finish(doubts))),
   };
-  const found = rules.reduce((result, rule) => rule.carry?.(result, variant) ?? result, renumbered.found);
-  const base = carriedFrom(found, first);
+  const base = withWitnessesOf(first, carryRemarks(renumbered.found, variant));
   const context = contextOf(options, clock);
   const viaVariant = (question: Question): Question => ({
     ...question,
@@ -69,15 +69,23 @@ function withoutConstraints(model: Outline, names: readonly string[]): Outline {
   return { ...model, constraints: model.constraints.filter(({ name }) => !names.includes(name)) };
 }
 
-/** Keeps what the variant says about the claims that hold. A search that has ended early adds its witnesses. */
-function carriedFrom(found: CheckResult, first: CheckResult): CheckResult {
+/** A search that has ended early adds its witnesses. */
+function withWitnessesOf(first: CheckResult, found: CheckResult): CheckResult {
+  const claims = found.claims.map(
+    (claim, at) => (claim.kind === "reachable" && !first.exact && first.claims[at]) || claim,
+  );
+  return { ...found, status: "holds", claims };
+}
+
+/** Keeps what a variant says about the claims that hold. */
+export function carryRemarks(ofVariant: CheckResult, variant: StampVariant): CheckResult {
+  const rules = languageOf(variant.real).doubts.flatMap((doubt) => doubt.renumbered ?? []);
+  const found = rules.reduce((result, rule) => rule.carry?.(result, variant) ?? result, ofVariant);
   const holding = found.claims.filter(isGranted).map(({ name }) => name);
   const isOfHolding = ({ claims }: Remark): boolean =>
     claims.length === 0 || claims.some((name) => holding.includes(name));
   return {
     ...found,
-    status: "holds",
-    claims: found.claims.map((claim, at) => (claim.kind === "reachable" && !first.exact && first.claims[at]) || claim),
     remarks: [
       ...listRemarks("finding", found),
       ...listRemarks("note", found).filter(needsAllStates),

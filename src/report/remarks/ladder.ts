@@ -22,9 +22,13 @@ export function describeRungs({ bounded, status, claims }: CheckResult, hasFlags
     ({ kind, status, name }) => kind !== "reachable" && status === "undecided" && !covered.includes(name),
   );
   const unchecked = open.length === 0 ? [] : [`This says nothing about ${joinWords(open.map(({ name }) => name))}.`];
+  const inductive = claims.flatMap(({ kind, name }) =>
+    kind === "inductive invariant" && covered.includes(name) ? name : [],
+  );
   return [
     ...rungs.flatMap((each) => describeRung(each, hasFlags)),
     ...unchecked,
+    ...(inductive.length === 0 ? [] : [`No inductive step of ${joinWords(inductive, "or")} was checked.`]),
     "A bug that needs more is not ruled out.",
   ].map(sanitize);
 }
@@ -45,7 +49,7 @@ export function describeNewRungs({ rung, renumbered }: Bounded, before: Bounded 
 }
 
 function describeRung(rung: Rung, hasFlags: boolean): readonly string[] {
-  const { bounds, counts, claims, loops, untaken, branches, reached, unreached } = rung;
+  const { bounds, counts, claims, loops, untaken, branches, reached, reachedOutside, unreached } = rung;
   const named = claims.filter((name, at) => name !== "deadlock" || at > 0);
   const failures = [
     ...(named.length > 0 ? [`violation of ${joinWords(named, "or")}`] : []),
@@ -70,6 +74,7 @@ function describeRung(rung: Rung, hasFlags: boolean): readonly string[] {
     `  That search is complete: ${states}, depth ${counts.depth}${flag}.`,
     ...(loops.length > 0 ? [`  ${ofLoops}`] : []),
     ...(reached.length > 0 ? [`  Its runs reach ${joinWords(reached)}.`] : []),
+    ...(reachedOutside ? [`  Only a step out of these bounds reaches ${joinWords(reachedOutside, "or")}.`] : []),
     ...(lacks.length > 0 ? [`  Within these bounds, ${lacks.join("; ")}.`] : []),
   ];
 }

@@ -96,7 +96,12 @@ function write(base: Model, limitsOf: (t: Builder) => readonly Limit[], request:
     const predicate = t.join("or", present(tests[at])(), t.not(meets(at)));
     return { name, doc: undefined, predicate, span: t.span };
   });
-  const probes = base.claims.flatMap((claim) => (request.probed.includes(claim.name) ? probeOf(claim, t) : []));
+  const isInside = (): Expr =>
+    t.all([...base.constraints.map(({ predicate }) => t.renamed(predicate)), meets(tests.length)]);
+  const probed = base.claims.filter(({ name }) => request.probed.includes(name));
+  const probes = probed.flatMap((claim) =>
+    claim.kind === "reachable" ? witnessOf(claim, isInside(), t) : probeOf(claim, t),
+  );
   const claims = base.claims.map((each) => (each.kind === "inductive invariant" ? asInvariant(each) : each));
   const marked = base.memory ? base : withMarks(base, request.watched, () => meets(tests.length), t);
   const constraints = [...base.constraints, ...added];
@@ -126,6 +131,13 @@ function probeOf<C extends Claim>(claim: C, t: Builder): { name: string; probe: 
   return [{ name, probe: { ...claim, name: `${name} is tested`, predicate: t.renamed(never(predicate)) } }];
 }
 
+/** Claims are also checked one step beyond the bounds. This copy of a `reachable` needs a witness inside. */
+function witnessOf<C extends Claim>(claim: C, isInside: Expr, t: Builder): { name: string; probe: C } {
+  const { name } = claim;
+  const predicate = t.all([isInside, t.renamed(present(claim.predicate))]);
+  return { name, probe: { ...claim, name: `${name} is inside`, predicate } };
+}
+
 function listSteps(model: Model) {
   return transitionSources(model).flatMap(
     ({ stepper, label, transition: { name, copyOf = name, span, isOfBuffer } }) =>
@@ -140,7 +152,7 @@ function withMarks(model: Model, watched: readonly string[], isInside: () => Exp
   const actions = [...model.actions];
   const processes = model.processes.map((process) => ({ ...process, labels: [...process.labels] }));
   for (const { stepper, label, name, span } of listSteps(model).filter((step) => watched.includes(step.name))) {
-    const reports = { finding: { code: "step never taken", name, span }, ifTaken: false } as const;
+    const reports = { finding: { code: "step never taken", name, span, isOfRung: true }, ifTaken: false } as const;
     const arm = cached(armsByName, name, () => arms.push({ kind: "if", span, reports }) - 1);
     const mark = (): Statement =>
       t.statement("if", { condition: isInside(), then: [], else: [], marks: [[arm], []], isSilent: true });
