@@ -60,8 +60,6 @@ async function expectAsWritten(model: Model, whole: CheckResult): Promise<void> 
 
 test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))(
   "$file $model: both engines agree",
-  // The interpreter can need more than six minutes for the seven generals.
-  { timeout: 1_800_000 },
   async ({ file, model: name }) => {
     const model = present(compileSpec(file, name).model);
     const whole = await resultOf(model, { engine: "generated", continue: true, memory: 2 ** 28 });
