@@ -4,7 +4,7 @@ import type { Finding } from "../engine/finding.js";
 import { FEW_ORDERS } from "../engine/history.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
 import type { Searched, UnforcedCheck } from "../engine/remarks/doubt.js";
-import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
+import type { CheckResult, Cut, EngineUsed, FaultResult, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { withDoubtsOnSearch } from "./ask-doubts.js";
 import { withAssumed } from "./outcome/assumed.js";
@@ -56,8 +56,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     noStart: hasNoInitialState(search) ? engine.whyNoInitialState() : undefined,
     claims,
     faults: [
-      ...verdicts.faults.map((found, at) => {
-        const fault = faultResult(engine, found, pathToFault(engine.system, search, found));
+      ...describeFaults(engine, search).map((fault, at) => {
         const choicesHere = choices.faults[at];
         return choicesHere === undefined ? fault : { ...fault, choices: choicesHere };
       }),
@@ -78,6 +77,10 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   };
   const searched = searchedBy(engine, search, context);
   return withAssumed(withDoubtsOnSearch(result, searched), engine, searched.counters.arms ?? []);
+}
+
+export function describeFaults<S>(engine: Engine<S>, search: SearchResult<S>): FaultResult[] {
+  return search.verdicts.faults.map((found) => faultResult(engine, found, pathToFault(engine.system, search, found)));
 }
 
 function searchedBy<S>(engine: Engine<S>, search: SearchResult<S>, context: ResultContext): Searched {

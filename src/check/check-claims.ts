@@ -30,6 +30,7 @@ import { selectClaims } from "./select-claims.js";
  */
 const PREVIEW = { alone: { from: 0.75, to: 0.9 }, shared: { from: 0.5, to: 1 } };
 
+const NOT_ALL_VISITED = "not every state was visited";
 const LATER_SEARCH = "the search for the other claims";
 
 type CheckLater = (model: Outline, first: SearchSize, own: InternalOptions) => Promise<CheckResult>;
@@ -67,10 +68,16 @@ export async function checkClaims(
   };
 
   const preview = previewOf(others, PREVIEW[hasLeftOut ? "shared" : "alone"], options, clock, checkLater);
-  const first = await log.run(checkFirst, monitored.model, withPause(options, preview));
+  const restateKnown = (known: CheckResult) => withUndecided(restate(known, monitored), selected, NOT_ALL_VISITED);
+  const pauses = options.pauses?.map(
+    (pause): Pause =>
+      (search) =>
+        pause({ ...search, result: () => restateKnown(search.result()) }),
+  );
+  const first = await log.run(checkFirst, monitored.model, withPause({ ...options, pauses }, preview));
   if (isReplacement(first)) return first;
   const isAtViolation = !first.exact && first.cut === undefined;
-  const reason = isAtViolation ? "the search stopped at the first violation" : "not every state was visited";
+  const reason = isAtViolation ? "the search stopped at the first violation" : NOT_ALL_VISITED;
   let result = withUndecided(restate(first, monitored), selected, reason);
   const finished = (): CheckResult => ({ ...withTimeLimit(result, options.seconds), seconds: clock.totalSeconds() });
   const isBounded = first.constraints.some(({ name }) => name === PENDING || name === FEW_ORDERS);

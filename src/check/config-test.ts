@@ -3,6 +3,7 @@ import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { listUnmet } from "./expectations.js";
 import { isGranted, isUnrefutedInside } from "./outcome/grant-holds.js";
+import { hasEndedAtAnswer } from "./test-answer.js";
 
 /** True if the search can stop at the first violation, as TLC does. The states after that may be infinitely many. */
 export function expectsOneFailure({ expectations: [only, other] }: ChosenModel): boolean {
@@ -12,7 +13,7 @@ export function expectsOneFailure({ expectations: [only, other] }: ChosenModel):
 /** Returns a sentence for each unmet expectation, and the unnamed claims that may stay undecided and do. */
 export function compareConfig(result: CheckResult, chosen: ChosenModel, unreduced?: CheckResult) {
   const named = new Set(chosen.expectations.map((each) => ("claim" in each ? each.claim : each.kind)));
-  const hasStopped = expectsOneFailure(chosen) && result.status === "fails";
+  const hasStopped = (expectsOneFailure(chosen) && result.status === "fails") || hasEndedAtAnswer(result, chosen);
   const others = result.claims.filter((claim) => named.size > 0 && !named.has(claim.name) && !isGranted(claim));
   // Liveness has no verdict if a constraint cuts off states.
   const open = others.filter((claim) => claim.status === "undecided" && (hasStopped || isUnrefutedInside(claim)));

@@ -204,6 +204,12 @@ function measureSample<S>(engine: Engine<S>, sample: Sample) {
   return { parts: measured, isComplete: states.length === sample.length };
 }
 
+/** Returns the greatest of the numbers, of the count of elements, and of the lengths of strings in some values. */
+export function magnitudeOf(values: readonly Datum[]): number {
+  const { number, elements, characters } = sizeOf(values, true);
+  return Math.max(number, elements, characters);
+}
+
 function sizeOf(values: readonly Datum[], hasKeys: boolean): Measured {
   const extent = values.reduce<number>((most, value) => Math.max(most, extentOf(value)), 0);
   const size: Measured = { elements: -1, number: 0, sum: 0, characters: 0, members: [], extent };

@@ -1,3 +1,4 @@
+import type { ChosenModel } from "../base/claims.js";
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { Bounded, CheckResult } from "../engine/result.js";
@@ -7,7 +8,9 @@ import { describeInterim } from "../report/advice/large-search.js";
 import { formatSlowdown } from "../report/findings.js";
 import { formatTypeCorrect } from "../report/induction.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
 import { describeNewRungs } from "../report/remarks/ladder.js";
+import { describeUnfinishedTest } from "../report/unfinished-test.js";
 import { send } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError } from "./terminal.js";
 
@@ -51,6 +54,20 @@ export function interimPrinter(settings: FileCheckSettings): (interim: CheckResu
     if (lines.length === 0) return;
     printed = news;
     writeError(`${styleFor(process.stderr).caution("Long search:")} ${lines.join("\n")}\n`);
+  };
+}
+
+const LONG_TEST_SECONDS = 5;
+
+/** Returns a listener that prints once what a long test still searches for. */
+export function longTestPrinter(model: Outline, tested: ChosenModel | undefined): (known: CheckResult) => void {
+  let hasPrinted = false;
+  return (known) => {
+    if (hasPrinted || known.seconds < LONG_TEST_SECONDS) return;
+    hasPrinted = true;
+    const name = sanitize([model.source.name, known.model ?? []].flat().join(" "));
+    const lines = describeUnfinishedTest(known, tested).map((line) => `    ${line}\n`);
+    writeError(`${styleFor(process.stderr).caution("Long test:")} ${name}\n${lines.join("")}`);
   };
 }
 

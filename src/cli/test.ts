@@ -5,14 +5,9 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
-import {
-  asSeenFromRung,
-  expectsOnlyProofs,
-  listSkippedCounts,
-  listUnmet,
-  unreducedOptions,
-} from "../check/expectations.js";
+import { asSeenFromRung, expectsOnlyProofs, listSkippedCounts, unreducedOptions } from "../check/expectations.js";
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
+import { compareModel } from "../check/test-answer.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
@@ -47,9 +42,10 @@ import {
   type SkippedTest,
   type TestOutcome,
 } from "../report/test-results.js";
+import { describeUnfinishedTest } from "../report/unfinished-test.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import type { Shard } from "./option-values.js";
-import { showPhase } from "./progress.js";
+import { longTestPrinter, showPhase } from "./progress.js";
 import { readSpec } from "./read-spec.js";
 import { followRun } from "./runs/follow-run.js";
 import { Interrupt } from "./supervisor/interrupt.js";
@@ -376,17 +372,16 @@ async function runSearch(
   const config = isStepsModel(model) ? undefined : chosen;
   const ofConfig = config && { continue: !expectsOneFailure(config), endsAtDeadlock: true, reduce: config.isReduced };
   const options = { continue: true, signal, symmetry, engine, seconds, ...ofConfig };
-  const first = await checkSupervised(model, options, command);
+  const ofTest = { ...options, tested: chosen, onKnown: longTestPrinter(model, chosen) };
+  const first = await checkSupervised(model, ofTest, command);
   const memory = memoryForRetry(first, command);
-  const result = memory === undefined ? first : await checkSupervised(model, options, { ...command, memory });
+  const result = memory === undefined ? first : await checkSupervised(model, ofTest, { ...command, memory });
   const more = chosen && unreducedOptions(result, chosen);
   const unreduced = more && (await checkSupervised(model, { ...options, ...more }, command));
   const last = unreduced ?? result;
   const end = reasonForEnd(last.cut, signal);
-  const compared = config
-    ? compareConfig(result, config, unreduced)
-    : { failures: chosen ? listUnmet(result, chosen, unreduced) : [] };
-  const failures = end === undefined ? compared.failures : [end];
+  const compared = chosen ? (config ? compareConfig : compareModel)(result, chosen, unreduced) : { failures: [] };
+  const failures = end === undefined ? compared.failures : [end, ...describeUnfinishedTest(result, chosen)];
   if (failures.length > 0) failures.push(...formatUnexpectedHistories(result, model));
   const origin = explainDefaultLimit(result, command);
   const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;

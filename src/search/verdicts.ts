@@ -61,6 +61,12 @@ export class Verdicts<S, W> {
     this.constraints = Array.from({ length: system.constraints }, () => ({ outside: 0, example: undefined }));
   }
 
+  /** The number of decided claims and of errors. */
+  get count(): number {
+    const decided = [this.deadlock, ...this.violations, ...this.violatingSteps, ...this.witnesses];
+    return decided.filter((each) => each !== undefined).length + this.faults.length;
+  }
+
   invariants(state: S, where: W): void {
     for (let index = 0; index < this.violations.length; index++) {
       if (this.violations[index] !== undefined && !this.#fresh.has(`invariant ${index}`)) continue;

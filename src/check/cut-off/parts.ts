@@ -128,16 +128,33 @@ const SUBJECT = /^(?:(?:len|size|Len|Cardinality)\()?(?:\w+(?:\(\w+\))?'?\.)*(\w
 
 /** Returns the greatest constant with which a part or its size is compared, or -Infinity. It goes by the last name. */
 export function greatestCompared(part: VariablePart, model: Outline, counts: (each: Comparison) => boolean): number {
-  const { engine, state, comparisons, numbers } = startOf(model);
   const name = part.path.findLast((step) => step !== null) ?? part.name.split(".").at(-1);
+  const isOwn = (each: Comparison): boolean => counts(each) && SUBJECT.exec(withoutKeys(each.subject))?.[1] === name;
+  return greatestConstantOf(startOf(model).comparisons.filter(isOwn), model);
+}
+
+/** A greater number stands for infinity. No search gets that deep. */
+const MAX_REACHABLE = 10_000_000;
+
+/** Returns the greatest number that a spec has as a literal, as a constant, or as the side of a comparison. */
+export function greatestNumberIn(model: Outline): number {
+  const { engine, comparisons } = startOf(model);
+  const code = model.source.allText.replace(/(\/\/|\\\*).*/g, "");
+  const literals = (code.match(/\b\d[\d_]*/g) ?? []).map((text) => Number(text.replaceAll("_", "")));
+  const compared = comparisons.map((each) => greatestConstantOf([each], model));
+  const numbers = [...literals, ...engine.constants.map(extentOf), ...compared];
+  return numbers.reduce((most, each) => (each > most && each <= MAX_REACHABLE ? each : most), 0);
+}
+
+function greatestConstantOf(comparisons: readonly Comparison[], model: Outline): number {
+  const { engine, state, numbers } = startOf(model);
   const evaluate = (text: string): readonly number[] => {
     if (/^\d+$/.test(text)) return [Number(text)];
     const query = state === undefined ? undefined : engine.query(text, "value");
     const result = query && "valueIn" in query ? query.valueIn(state) : undefined;
     return result && "value" in result && typeof result.value === "number" ? [result.value] : [];
   };
-  const own = comparisons.filter((each) => counts(each) && SUBJECT.exec(withoutKeys(each.subject))?.[1] === name);
-  return Math.max(...own.flatMap(({ constant }) => cached(numbers, constant, evaluate)));
+  return Math.max(...comparisons.flatMap(({ constant }) => cached(numbers, constant, evaluate)));
 }
 
 /** True if a guard may be what keeps a part at this extent, as `when n <= 3` keeps `n` at 4. */

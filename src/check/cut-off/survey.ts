@@ -58,13 +58,9 @@ export function* surveyRuns<S>(
   const endWithin = Math.max(...rounds.map(({ simulation }) => simulation.longest[0]?.draws ?? 0)) - 1;
   const haveAllEnded = endings.done + endings.constraint === runs;
   const finite = haveAllEnded && endWithin <= (MAX_SPREAD * steps) / runs ? { endWithin } : undefined;
-  const storage = compiled?.storage?.();
   if (!languageOf(engine.model).unbounded?.(engine.model).length) return finite;
   const interpreted = new InterpretedWalker(engine.system);
-  const values = () =>
-    walker && storage
-      ? storage.values(walker.wordsOf(), { ...noNodes, words: (node) => walker.wordsOfNode(node) })
-      : engine.values(interpreted.state);
+  const values = valuesOfWalker(engine, interpreted, walker, compiled);
   const risen: CheckNote[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
@@ -115,6 +111,20 @@ export function* surveyRuns<S>(
     (name) => isRaised(name) && !rising.has(name),
   );
   return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0 };
+}
+
+/** Returns a function that reads the current state of `walker`, or else of `interpreted`. */
+export function valuesOfWalker<S>(
+  engine: Engine<S>,
+  interpreted: InterpretedWalker<S>,
+  walker: CompiledWalker | undefined,
+  compiled: CompiledModel | undefined,
+): () => readonly Datum[] {
+  const storage = compiled?.storage?.();
+  return () =>
+    walker && storage
+      ? storage.values(walker.wordsOf(), { ...noNodes, words: (node) => walker.wordsOfNode(node) })
+      : engine.values(interpreted.state);
 }
 
 /** Returns the variables that go up and down below one size in all runs, as a mailbox with few messages does. */

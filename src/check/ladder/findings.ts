@@ -2,7 +2,6 @@ import type { Bounds } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import type { Outline } from "../../engine/outline.js";
 import { type AnyRemark, isOfForm, withoutRemarks } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { withCaveats } from "../caveats.js";
 import { checkClaims } from "../check-claims.js";

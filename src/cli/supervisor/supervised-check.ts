@@ -25,7 +25,16 @@ export async function checkSupervised(
       ended.cut === "time"
         ? { kind: ended.cut, seconds: options.seconds ?? 0 }
         : { kind: ended.cut, limit: ended.limit };
-    return undecidedResult(model, options.claims, cut, ended.seconds, ended.progress);
+    const lost = undecidedResult(model, options.claims, cut, ended.seconds, ended.progress);
+    if (ended.known === undefined) return lost;
+    const { initial, outside } = ended.known.counts;
+    return {
+      ...ended.known,
+      cut,
+      counts: { ...lost.counts, initial, outside },
+      unexplored: lost.unexplored,
+      seconds: lost.seconds,
+    };
   }
   send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
   if (options.from !== undefined) send({ kind: "progress", progress: savedProgress(options.from) });
@@ -47,7 +56,17 @@ export async function checkSupervised(
     send({ kind: "provisional", result, seconds });
   };
   const onMemoryLimit = (limit: number | undefined): void => send({ kind: "limit", limit });
-  const listeners = { onProgress, onDecided, onProvisional, onMemoryLimit };
+  const onKnown = (result: CheckResult): void => {
+    send({ kind: "known", result });
+    options.onKnown?.(result);
+  };
+  const listeners = {
+    onProgress,
+    onDecided,
+    onProvisional,
+    onKnown: options.hasOtherVersion ? undefined : onKnown,
+    onMemoryLimit,
+  };
   const supervised: InternalOptions = { onSlowdown, ...options, ...listeners, isSupervised: true };
   return check(model, supervised, resources).finally(() => {
     slowdowns.advanceTo(clock.elapsed());

@@ -28,6 +28,8 @@ export type CommandMessage =
   | { readonly kind: "decided" }
   /** See `InternalOptions.onProvisional`. `seconds`: what is left of the time limit. */
   | { readonly kind: "provisional"; readonly result: CheckResult; readonly seconds: number | undefined }
+  /** See `InternalOptions.onKnown`. */
+  | { readonly kind: "known"; readonly result: CheckResult }
   | { readonly kind: "progress"; readonly progress: Progress }
   /** The progress line. `isImmediate`: shown at once, not only after a while without other output. */
   | { readonly kind: "line"; readonly line: ShownLine | undefined; readonly isImmediate: boolean }
@@ -66,6 +68,8 @@ export interface Termination {
   readonly progress: Progress | undefined;
   /** Present if the verdicts were known. */
   readonly result: CheckResult | undefined;
+  /** What the search had found at one of its pauses. */
+  readonly known?: CheckResult | undefined;
   /** Duration of the check. */
   readonly seconds: number;
   readonly isSaved: boolean;

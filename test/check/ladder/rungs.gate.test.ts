@@ -1,13 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { Bounds } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
-import { check, checkClaims, type InternalOptions } from "../../../src/check/check.js";
+import { check, checkClaims, checkRealStates, type InternalOptions } from "../../../src/check/check.js";
 import { listUnmet } from "../../../src/check/expectations.js";
 import { Ladder } from "../../../src/check/ladder/ladder.js";
 import { Turns } from "../../../src/check/ladder/turns.js";
 import { startClock } from "../../../src/check/progress.js";
 import type { Bounded, CheckResult } from "../../../src/engine/result.js";
 import { describeRungs } from "../../../src/report/remarks/ladder.js";
+import { remarksOf } from "../../../src/report/remarks/remarks.js";
 import { checkThenWalk } from "../../support/random-runs.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
@@ -21,6 +22,9 @@ function within(text: string, bounded: Bounds | true, more: InternalOptions = {}
 
 const textOf = (result: CheckResult): string => describeRungs(result).join("\n");
 const failuresOf = ({ claims }: CheckResult) => claims.flatMap(({ name, status }) => (status === "fails" ? name : []));
+
+const doubtsOf = (result: CheckResult): string[] =>
+  remarksOf(result).flatMap(({ level, code, claims }) => (level === "note" ? [] : `${code}: ${claims.join()}`));
 
 const ROUNDS = `spec Rounds  channel wire of int  var round: int = 0  var heard: int = 0
   action Try { round += 1  send round to wire }
@@ -76,9 +80,10 @@ describe("the rung of a random spec", () => {
       const { text, bounds } = draw(seed);
       const options = { engine: seed % 4 === 0 ? "generated" : "reference", continue: true } as const;
       const result = await within(text, bounds, options);
-      const written = await checkClaims(modelOf(text + constraintsOf(bounds)), options);
+      const written = await checkRealStates(modelOf(text + constraintsOf(bounds)), options);
       expect([result.counts, failuresOf(result)], text).toEqual([written.counts, failuresOf(written)]);
       seen.add(result.status);
+      expect(doubtsOf(result), text).toEqual(doubtsOf(written));
       const rung = result.bounded?.rung;
       if (rung === undefined) continue;
       const named = await checkClaims(modelOf(text + constraintsOf(rung.bounds)), { ...options, maxStates: 50_000 });
@@ -158,6 +163,46 @@ describe("a rung", () => {
     expect(said).toContain("Its runs reach Near.");
   });
 
+  it("says that a witness lies one step outside, unless another one lies inside", async () => {
+    const text = `${ROUNDS}reachable Two: len(wire) == 2  reachable Later: round == 2`;
+    const result = await within(text, { messages: 1, numbers: 2 });
+    expect(result.bounded?.rung).toMatchObject({ reached: ["Later"], reachedOutside: ["Two"], unreached: [] });
+    expect(textOf(result)).toContain("Its runs reach Later.\n  Only a step out of these bounds reaches Two.");
+  });
+
+  const HOLLOW = `spec S  channel c of 0..1  var granted: bool = false  var paid: bool = false
+    action Ask { send 1 to c }  action Flood { send 1 to c  send 1 to c  send 1 to c }`;
+
+  it.each([
+    ["action Grant { receive 0 from c  granted := true }  invariant Paid: granted => paid", "left side never true"],
+    ["fair action Take { receive 1 from c }  property Paid: granted ~> paid  reachable Far: len(c) == 9", "leads from"],
+    [
+      "fair process P { wait: if not granted { goto wait } }  action Take { receive 1 from c }",
+      "unchanged|nothing|busy",
+    ],
+    ["process P { a: assert not granted  b: paid := true  on crash { granted := paid  goto a } }", "crash at done"],
+  ])("has the findings of the same constraint: %s", async (rest, code) => {
+    const found = doubtsOf(await within(HOLLOW + rest, { messages: 2 }, { continue: true }));
+    const written = await check(modelOf(`${HOLLOW + rest}  constraint Few: len(c) <= 2`), { continue: true });
+    expect(found).toEqual(doubtsOf(written));
+    expect(found.join()).toMatch(new RegExp(code));
+  });
+
+  it("has the findings of its renumbered variant", async () => {
+    const result = await within(`${ROUNDS}action Back { when heard > round  round := heard }`, { messages: 2 });
+    expect(result.bounded?.renumbered).toBeDefined();
+    expect(doubtsOf(result)).toContain("step never taken: ");
+  });
+
+  it("does not meet the expectation that an invariant is inductive", async () => {
+    const model = modelOf(
+      `${ROUNDS}inductive invariant Small: heard != 7  model m { bounded messages 2, numbers 2  holds Small }`,
+    );
+    const result = await check(model, { continue: true });
+    expect(listUnmet(result, present(model.chosen))).toEqual([expect.stringContaining("checks no inductive step")]);
+    expect(textOf(result)).toContain("No inductive step of Small was checked.");
+  });
+
   it("counts the bound of a large number from its start", async () => {
     const text = `${ROUNDS}var due: int = 1000  var copy: int = 0  action Later { due += 1  copy := due }`;
     const { conditions } = present((await within(text, { messages: 1, numbers: 2 })).bounded?.rung);
@@ -209,6 +254,14 @@ describe("the ladder", () => {
     const result = await within(text, true, { onRung: (each) => rungs.push(each) });
     expect([result.status, failuresOf(result)]).toEqual(["fails", ["Few"]]);
     expect(rungs.length).toBeGreaterThan(2);
+  });
+
+  it("keeps the witness of an earlier rung if the next one is cut off", async () => {
+    const stop = new AbortController();
+    const onRung = ({ rung }: Bounded) => rung?.reached.includes("Near") && stop.abort();
+    const result = await within(`${ROUNDS}reachable Near: heard == 2`, true, { signal: stop.signal, onRung });
+    expect([result.cut?.kind, result.claims[2]?.status]).toEqual(["interrupted", "holds"]);
+    expect(result.claims[2]?.trace?.states.at(-1)?.values).toContain(2);
   });
 
   it("climbs beside the search of an endless spec, but not under a limit on states", async () => {

@@ -1,0 +1,35 @@
+import type { CheckResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { describeFaults, headOf } from "../build-result.js";
+import type { SearchedCheck } from "../run-search.js";
+import { undecidedResult } from "../undecided-result.js";
+import { claimResults } from "./claim-outcome.js";
+
+/** Returns the result of a paused search as if it were interrupted: its counts, violations and witnesses. */
+export function resultSoFar<S>(check: Omit<SearchedCheck<S>, "early" | "notLowered" | "prepared">): CheckResult {
+  const { model, options, engine, selected, clock, plan, search, engineUsed } = check;
+  const { states, initial, steps, depth, outside, unexplored } = search.counters;
+  const open = {
+    ...undecidedResult(model, options.claims, { kind: "interrupted" }, clock.totalSeconds()),
+    ...headOf(engine),
+    counts: { states, initial, steps, depth, outside },
+    unexplored,
+    engine: engineUsed,
+    symmetry: plan.reduction.describe(search),
+  };
+  if (!isReplayable(check)) return open;
+  const found = plan.reduction.resultFor(search);
+  return {
+    ...open,
+    status: found.verdicts.hasFailed ? "fails" : "incomplete",
+    claims: claimResults(engine, found, selected, new Map()),
+    faults: describeFaults(engine, found),
+  };
+}
+
+/** A replay would repeat effects. The symmetry of TLA+ is only declared, and is tested when the search ends. */
+function isReplayable<S>({ model, plan, search }: Pick<SearchedCheck<S>, "model" | "plan" | "search">): boolean {
+  const { name, maySearchAgain } = languageOf(model);
+  if (maySearchAgain?.(model) === false || search.counters.hasWrongMemo) return false;
+  return plan.reduction.retryAfter(search) === undefined && !(name === "tla" && plan.reduction.isReduced);
+}

@@ -1,0 +1,46 @@
+/* When the traces of an incomplete search are enough for a test. cut-off/known-answer.ts ends such a search. */
+import type { ChosenModel, Expectation } from "../base/claims.js";
+import type { CheckResult, ClaimResult } from "../engine/result.js";
+import { compareExpectations, listUnmet } from "./expectations.js";
+import { isFromLasso } from "./outcome/trace.js";
+
+/** Returns a sentence for each unmet expectation of a `model`, and the claims that may stay undecided and do. */
+export function compareModel(result: CheckResult, tested: ChosenModel, unreduced?: CheckResult) {
+  const isOpen = ({ kind, status }: ClaimResult): boolean => kind === "deadlock" && status === "undecided";
+  const mayStayOpen = hasEndedAtAnswer(result, tested) && tested.expectations.every(({ kind }) => kind !== "deadlock");
+  const open = mayStayOpen ? result.claims.filter(isOpen) : [];
+  const claims = result.claims.filter((claim) => !open.includes(claim));
+  return { failures: listUnmet({ ...result, claims }, tested, unreduced), undecided: open.map(({ name }) => name) };
+}
+
+/** A test has no other limit on states. */
+export function hasEndedAtAnswer(result: CheckResult, tested: ChosenModel): boolean {
+  return result.cut?.kind === "max-states" && isAnswered(result, tested);
+}
+
+/** True if no further state can change whether a model passes, except by a failure that it does not name. */
+export function isAnswered(result: CheckResult, tested: ChosenModel): boolean {
+  const hasSurprise = result.faults.length > 0 || result.claims.some((claim) => isSurprise(claim, tested));
+  return hasSurprise || (tested.expectations.some(isFailure) && hasAllTraces(result, tested));
+}
+
+/** True if a claim has a trace that the model rules out. */
+function isSurprise({ kind, name, trace }: ClaimResult, { expectations }: ChosenModel): boolean {
+  const isExpected = expectations.some((each) =>
+    kind === "deadlock" ? each.kind === kind : each.kind === "fails" && each.claim === name,
+  );
+  return trace !== undefined && isExpected === (kind === "reachable");
+}
+
+/** A trace of another length is an answer too. But a larger graph may have a shorter lasso. */
+export function hasAllTraces(result: CheckResult, tested: ChosenModel): boolean {
+  const outcomes = compareExpectations(result, tested);
+  const hasShortestTrace = (expected: Expectation): boolean =>
+    expected.kind === "fails" &&
+    result.claims.some(({ name, trace }) => name === expected.claim && trace !== undefined && !isFromLasso(trace));
+  return tested.expectations.every((expected, at) => outcomes[at]?.passed || hasShortestTrace(expected));
+}
+
+function isFailure({ kind }: Expectation): boolean {
+  return kind === "fails" || kind === "deadlock";
+}

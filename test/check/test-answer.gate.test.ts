@@ -1,0 +1,118 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { check, type InternalOptions } from "../../src/check/check.js";
+import { seekEndlessRun } from "../../src/check/cut-off/endless-run.js";
+import { prepareWalkers } from "../../src/check/cut-off/walks.js";
+import { finish } from "../../src/check/simulate.js";
+import { compareModel } from "../../src/check/test-answer.js";
+import type { CheckResult } from "../../src/engine/result.js";
+import { describeUnfinishedTest } from "../../src/report/unfinished-test.js";
+import { modelOf } from "../support/spec.js";
+
+/** No variant decides this spec, because it keeps a history. */
+const CACHE = `spec Cache  var db: 0.. = 0  var cache: int? = none  var read: int? = none  var served: seq of int = []
+  action Write { db += 1  cache := none }
+  action Miss { when cache == none and read == none  read := db }
+  action Fill { when read != none  cache := read  read := none }
+  action Get { when cache != none  served := append(served, cache) }
+  invariant Fresh: cache == none or cache == db
+  invariant Past: cache == none or cache <= db
+  property Filled: eventually cache != none
+  reachable Served: served != []\n`;
+
+async function test(text: string, more: InternalOptions = {}) {
+  const model = modelOf(text);
+  const tested = present(model.chosen);
+  const result = await check(model, { continue: true, tested, ...more });
+  return { result, tested, ...compareModel(result, tested) };
+}
+
+describe("the test of an endless spec", () => {
+  it.each(["fails Fresh", "fails Fresh in 3 steps  holds Served", "fails Fresh  fails Filled"])(
+    "passes, and leaves deadlock open: %s",
+    async (lines) => {
+      expect(await test(`${CACHE}model m { ${lines} }`)).toMatchObject({ failures: [], undecided: ["deadlock"] });
+    },
+  );
+
+  it.each([
+    ["holds Fresh", "it fails in 3 steps"],
+    ["fails Fresh in 2 steps", "it fails in 3 steps"],
+    ["fails Served", "it holds"],
+  ])("fails as soon as a trace contradicts it: %s", async (lines, message) => {
+    expect((await test(`${CACHE}model m { ${lines} }`)).failures).toEqual([expect.stringContaining(message)]);
+  });
+
+  it("fails for a deadlock that it has met", async () => {
+    const stuck = CACHE.replace("Write {", "Write { when served != [0]  ").replace(
+      "Get { when",
+      "Get { when served != [0] and",
+    );
+    expect((await test(`${stuck}model m { fails Fresh }`)).failures).toEqual([expect.stringContaining("no deadlock")]);
+  });
+
+  it.each(["fails Fresh  holds Past", "fails Fresh  fails Past", "fails Fresh  states 9", "holds Served"])(
+    "goes on while an expectation is open: %s",
+    async (lines) => {
+      const stop = new AbortController();
+      const onProgress = ({ states }: { states: number }) => states > 250_000 && stop.abort();
+      const { result, tested, failures } = await test(`${CACHE}model m { ${lines} }`, {
+        signal: stop.signal,
+        onProgress,
+      });
+      expect(result.cut?.kind).toBe("interrupted");
+      expect(failures).not.toEqual([]);
+      expect(describeUnfinishedTest(result, tested).join("\n")).toMatch(
+        /found so far: .*\nstill searching for a deadlock/,
+      );
+    },
+  );
+});
+
+describe("the test of a finite spec", () => {
+  it("finds a deadlock that lies far behind the expected failure", async () => {
+    const { result, failures } = await test(`spec S  var n: int = 0  var bits: 0..15 = 0
+      action Up { when n < 9000  n += 1 }  action Flip { when n < 9000  pick b in 0..15 { bits := b } }
+      invariant Low: n < 3  model m { fails Low }`);
+    expect([result.exact, failures]).toEqual([true, [expect.stringContaining("no deadlock")]]);
+  });
+});
+
+describe("a long random run", () => {
+  const isEndless = (text: string): Promise<boolean> =>
+    finish(
+      seekEndlessRun(prepareWalkers(modelOf(`spec S  var n: int = 0  ${text}`), { claims: [] }), 800_000, () => false),
+    );
+
+  it.each([
+    "action Up { n += 1 }",
+    "action Up { n += 1 }  action Big { when n > 3000  skip }",
+    "var turn: 0..2 = 0  action Up { turn := (turn + 1) mod 3  if turn == 0 { n -= 1 } }",
+    "channel c of bool  action Send { send true to c }  action Hear { receive _ from c  n := 1 }",
+  ])("shows that there is no end: %s", async (text) => {
+    expect(await isEndless(text)).toBe(true);
+  });
+
+  it.each([
+    "action Up { when n < 50000  n += 1 }",
+    "action Up { when n != 70 * 900  n += 1 }",
+    "action Up { n := (n + 1) mod 60000 }",
+    "var limit: int = 80000  action Up { when n < limit  n += 1 }",
+    "var fuel: 0..900000 = 900000  action Up { when fuel > 0  fuel -= 1  n += 9000 }",
+    "var i: int = 0  var j: int = 0  action Up { when i < 900  n += 1  j := (j + 1) mod 900  if j == 0 { i += 1 } }",
+    "action Up { n += 1 }  constraint Few: n < 60000",
+    "channel c of bool  action Send { when n < 40  n += 1  send true to c }  action Hear { receive _ from c  n -= 1 }",
+  ])("does not say so of a finite spec: %s", async (text) => {
+    expect(await isEndless(text)).toBe(false);
+  });
+});
+
+it("reports what a search knows in its pauses, for a check that is terminated later", async () => {
+  const stop = new AbortController();
+  const reports: CheckResult[] = [];
+  const onKnown = (known: CheckResult) => reports.push(known) > 0 && known.claims[4]?.trace && stop.abort();
+  await check(modelOf(`${CACHE}const N = 3`), { continue: true, signal: stop.signal, onKnown });
+  const known = present(reports.at(-1));
+  expect(known.constants).toEqual([{ name: "N", value: 3 }]);
+  expect(known.claims.map(({ status }) => status)).toEqual(["undecided", "fails", "undecided", "undecided", "holds"]);
+});
