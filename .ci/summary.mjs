@@ -2,11 +2,13 @@
 // A stage that fails without a failed test counts as one failure.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
+import { TIMES } from "./passed.mjs";
 
-const folder = process.argv[2];
+const [folder, scope] = process.argv.slice(2);
+const { skipped } = JSON.parse(readFileSync(join(folder, "plan.json"), "utf8"));
 const failures = [];
-const times = [];
-let passed = 0;
+const times = [...skipped];
+let passed = skipped.reduce((sum, each) => sum + each.passed, 0);
 
 console.log("\n== the stages");
 for (const line of readFileSync(join(folder, "stages"), "utf8").trim().split("\n")) {
@@ -19,7 +21,8 @@ for (const line of readFileSync(join(folder, "stages"), "utf8").trim().split("\n
 }
 
 const rows = times.sort((a, b) => b.seconds - a.seconds).map(({ seconds, file }) => `${seconds.toFixed(1)} ${file}\n`);
-writeFileSync(".ci/times.txt", rows.join(""));
+if (scope === "full" && failures.length === 0) writeFileSync(TIMES, rows.join(""));
+if (skipped.length > 0) console.log(`\n${skipped.length} files had passed before, and were not run again.`);
 if (failures.length > 0) console.log(`\n== the failures\n${failures.join("\n")}`);
 console.log(`\n${passed} passed, ${failures.length} failed`);
 process.exitCode = failures.length === 0 ? 0 : 1;
