@@ -94,7 +94,12 @@ export type UnplacedFinding =
   /** An `EXCEPT` of TLA+ with a key outside the domain, which changes nothing. */
   | { readonly kind: "update outside domain"; readonly name: string; readonly message: string }
   /** A TLA+ spec tells apart values that its `SYMMETRY` permutes; or its `VIEW` decided which states were the same. */
-  | { readonly kind: "symmetry broken" | "view assumed"; readonly name: string }
+  | {
+      readonly kind: "symmetry broken" | "view assumed";
+      readonly name: string;
+      /** Present if the span is a place that reads what the view hides. */
+      readonly message?: string | undefined;
+    }
   /** The file `name` has Java code for a TLA+ module. TLC would run it in place of the module's definitions. */
   | { readonly kind: "class not used"; readonly name: string }
   | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };

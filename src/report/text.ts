@@ -3,7 +3,7 @@ import type { Source } from "../base/source.js";
 import { wordsOf } from "../doubts/words.js";
 import type { Finding } from "../engine/finding.js";
 import { WIDE_STEP } from "../engine/note.js";
-import { type Caveat, listRemarks, type Remark } from "../engine/remark.js";
+import { type Caveat, listRemarks, type Remark, withoutRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, Explanation, NamedValue, Trace } from "../engine/result.js";
 import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
@@ -78,13 +78,14 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const isViewInVerdict = result.status === "holds" && result.cut === undefined;
     const mayRestOnView = result.exact || [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
     const isViewShown = full || strict || (mayRestOnView && !isViewInVerdict);
+    const remarked = withoutRemarks(result, ({ code }) => code === "view exact" && !isViewShown && !mayRestOnView);
     const notes = listShownNotes(result, full).filter(
       ({ code, name }) => full || code !== "search slowed" || name === WIDE_STEP,
     );
     const isFolded = result.language === "tla" && !full && !strict;
     const isUntaken = ({ code }: Finding): boolean => isFolded && code === "step never taken";
     const findings = foldRepeats(listRemarks("finding", result), isUntaken, "never taken")
-      .filter(({ code }) => code !== "view assumed" || isViewShown)
+      .filter((each) => each.code !== "view assumed" || isViewShown || (mayRestOnView && each.message !== undefined))
       .filter((each) => each.code !== "cut off by a constraint" || (isCutOffShown && !bounds.includes(each.name)));
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
@@ -96,7 +97,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...formatClaimBlocks(ordered, display, (claim) => (claim === commented ? chosen?.doc : undefined)),
       ...listRemarks("caveat", result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
-      ...formatRemarkBlocks(result, options, {
+      ...formatRemarkBlocks(remarked, options, {
         notes: formatNoteLines(notes, options.source, style, full),
         findings: formatFindingLines({ ...result, remarks: findings }, options.source, style),
       }),

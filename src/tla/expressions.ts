@@ -136,3 +136,13 @@ export function nativeNameOf(call: Expr): string | undefined {
   const body = bodyOf(call);
   return body?.kind === "native" ? body.name : undefined;
 }
+
+/** True if two trees differ only in their spans. Names must be identical, so two binders are never the same. */
+export function isSameTree(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
+  const [fields, others] = [Object.entries(one), new Map(Object.entries(other))];
+  const isSameField = ([key, value]: [string, unknown]): boolean =>
+    key === "span" || (key === "target" ? value === others.get(key) : isSameTree(value, others.get(key)));
+  return fields.length === others.size && fields.every(isSameField);
+}

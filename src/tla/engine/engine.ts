@@ -23,8 +23,9 @@ import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
 import { refusalAt } from "./run-time-effects.js";
 import { load, type State } from "./state.js";
-import { reductionFindings, symmetryOf } from "./symmetry.js";
+import { symmetryFindings, symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
+import { remarkOnView } from "./views/exact-view.js";
 
 /** Makes the reference engine. */
 export function engineOf(
@@ -140,7 +141,7 @@ function conclude(
 ): CheckResult {
   const { machine, fileFindings, pluscal } = model;
   const { cut, dataFiles } = result;
-  const { postconditions, possible } = machine.spec;
+  const { postconditions, possible, view } = machine.spec;
   // `everystep tlc` has the report and the rules of TLC.
   const mayHaveLog = search !== undefined && dataFiles !== undefined && !machine.options.staysInConstraints;
   const hasExited = mayHaveLog && cut?.kind === "interrupted" && cut.isBySpec === true;
@@ -150,7 +151,8 @@ function conclude(
       ? checkPostconditions(machine, result, result.unexplored)
       : { faults: [] };
   const samples = faults.length > 0 ? [] : machine.randomCalls.remarksOnPostconditions(result);
-  const ofReduction = reductionFindings(machine.spec, result, isAsymmetric);
+  const ofView = view !== undefined && result.status !== "fails" ? [remarkOnView(machine, view)] : [];
+  const ofReduction = [...symmetryFindings(machine.spec, isAsymmetric), ...ofView];
   const findings = [...fileFindings, ...findingsOf(machine, result), ...ofReduction];
   const concluded: CheckResult = {
     ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes]),

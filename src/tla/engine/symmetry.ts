@@ -2,9 +2,8 @@ import { type Diagnostic, error } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import type { Finding } from "../../engine/finding.js";
-import type { CheckResult } from "../../engine/result.js";
 import { catchFault } from "../../engine/transition-system.js";
-import type { Named, Spec } from "../core.js";
+import type { Spec } from "../core.js";
 import { isWriting, Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";
 import { asymmetryOf, machineOf } from "./checked-machine.js";
@@ -77,12 +76,8 @@ export function checkSymmetry(machine: Machine): Diagnostic | undefined {
   );
 }
 
-export function reductionFindings({ symmetry, view }: Spec, result: CheckResult, isBroken = false): readonly Finding[] {
-  const at = ({ name, expr }: Named) => ({ name, span: expr.span });
-  return [
-    ...(symmetry !== undefined && isBroken ? [{ code: "symmetry broken", ...at(symmetry) } as const] : []),
-    ...(view !== undefined && result.status !== "fails" ? [{ code: "view assumed", ...at(view) } as const] : []),
-  ];
+export function symmetryFindings({ symmetry }: Spec, isBroken = false): readonly Finding[] {
+  return symmetry && isBroken ? [{ code: "symmetry broken", name: symmetry.name, span: symmetry.expr.span }] : [];
 }
 
 function obstacleOf(machine: Machine, selected: readonly number[]): string | undefined {

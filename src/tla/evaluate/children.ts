@@ -24,15 +24,16 @@ export function traverse(root: Term, run: Runtime, visit: (term: Term, mayEnter:
     const mayEnter = entered < MAX_ENTERED;
     if (!isNew(term.scope, term.expr) || !visit(term, mayEnter) || !mayEnter) continue;
     entered += 1;
-    const { expr } = term;
     const isRepeated =
       is(term, "call") && isRecursiveCall(term, run) && !isNew(homeOf(term), definitionOf(term) as Definition);
     const inner = isRepeated ? undefined : unfold(term, run)?.term;
-    if (inner !== undefined) pending.push(inner);
-    else {
-      const names = namesBoundBy(expr).map((name) => [name, { kind: "cell", cell: new Cell() }] as const);
-      const scope = names.length === 0 ? term.scope : term.scope.with(names);
-      for (const child of childrenOf(expr)) pending.push({ expr: child, scope });
-    }
+    for (const each of inner === undefined ? childTermsOf(term) : [inner]) pending.push(each);
   }
+}
+
+/** Returns the terms directly inside one that does not unfold. The names that it binds have no values. */
+export function childTermsOf({ expr, scope: outer }: Term): readonly Term[] {
+  const names = namesBoundBy(expr).map((name) => [name, { kind: "cell", cell: new Cell() }] as const);
+  const scope = names.length === 0 ? outer : outer.with(names);
+  return childrenOf(expr).map((child) => ({ expr: child, scope }));
 }

@@ -4,6 +4,7 @@ export {
   bodyOf,
   childrenOf,
   guardsOf,
+  isSameTree,
   isTemporal,
   namesBoundBy,
   nativeNameOf,

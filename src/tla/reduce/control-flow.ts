@@ -4,9 +4,9 @@
  */
 import { present } from "../../base/present.js";
 import type { Declaration, Definition, Expr, Parameter, Spec } from "../core.js";
-import { bodyOf, isTemporal, reachedFrom } from "../evaluate/index.js";
+import { bodyOf, isSameTree, isTemporal, reachedFrom } from "../evaluate/index.js";
 import { type Branch, type BranchTree, branchesOf, branchTreeOf, variablesSetBy } from "./branch-tree.js";
-import { conjunctsIn, isSameTree, isUseOf, primedVariableOf, variablesIn } from "./patterns.js";
+import { conjunctsIn, isUseOf, primedVariableOf, variablesIn } from "./patterns.js";
 
 /** An action that begins with `pc[key] = "label"`, and changes no other entry of `pc`. */
 export interface LabelledAction {

@@ -7,9 +7,9 @@
  */
 import { present } from "../../base/present.js";
 import type { Declaration, Expr, Spec } from "../core.js";
-import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
+import { bodyOf, childrenOf, isSameTree, reachedFrom } from "../evaluate/index.js";
 import { type ControlFlow, initialValuesOf, type Jump, type LabelledAction } from "./control-flow.js";
-import { isSameTree, tupledVariables, variablesIn } from "./patterns.js";
+import { tupledVariables, variablesIn } from "./patterns.js";
 import { returnLabelsOf } from "./return-labels.js";
 import { Uses } from "./uses.js";
 

@@ -1,9 +1,9 @@
 /* Finds how a branch of a labelled action uses the variables that may be locals of its process. */
 import type { Declaration, Expr } from "../core.js";
-import { bodyOf, childrenOf, reachedFrom, variableOf } from "../evaluate/index.js";
+import { bodyOf, childrenOf, isSameTree, reachedFrom, variableOf } from "../evaluate/index.js";
 import { type Branch, variablesSetBy } from "./branch-tree.js";
 import { type LabelledAction, newEntryOf } from "./control-flow.js";
-import { isSameTree, isUseOf, primedVariableOf, variablesIn } from "./patterns.js";
+import { isUseOf, primedVariableOf, variablesIn } from "./patterns.js";
 
 /** The own part of a variable `v` is `v[self]` in an action with `self`, and otherwise all of it. */
 export class Uses {

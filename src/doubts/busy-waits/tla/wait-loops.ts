@@ -2,12 +2,12 @@
 import { hasLastingCycle } from "../../../base/cycles.js";
 import { present } from "../../../base/present.js";
 import type { Declaration, Spec } from "../../../tla/core.js";
-import { reachedFrom } from "../../../tla/evaluate/index.js";
+import { isSameTree, reachedFrom } from "../../../tla/evaluate/index.js";
 import { findLabels } from "../../../tla/pluscal/labels.js";
 import { allStatements, isEndless, type Routine, targetsIn } from "../../../tla/pluscal/tree.js";
 import type { BranchTree } from "../../../tla/reduce/branch-tree.js";
 import { type ControlFlow, type Jump, type LabelledAction, newEntryOf } from "../../../tla/reduce/control-flow.js";
-import { isSameTree, isUseOf, variablesIn } from "../../../tla/reduce/patterns.js";
+import { isUseOf, variablesIn } from "../../../tla/reduce/patterns.js";
 import { Uses } from "../../../tla/reduce/uses.js";
 import { assignmentsOf, kindOfLoop, type LoopKind } from "./loop-kinds.js";
 

@@ -1,0 +1,229 @@
+import { closureOf } from "../../../base/closure.js";
+import { present } from "../../../base/present.js";
+import type { Span } from "../../../base/source.js";
+import type { Declaration, Expr, ExprNode, Update } from "../../core.js";
+import { childTermsOf } from "../../evaluate/children.js";
+import {
+  armsOf,
+  childrenOf,
+  type Evaluator,
+  guardsOf,
+  is,
+  isSameTree,
+  part,
+  subactionsOf,
+  type Term,
+  type TermOf,
+  variableOf,
+} from "../../evaluate/index.js";
+import type { Machine } from "../machine.js";
+import { formOf, type Shapes, shapesOf } from "./shapes.js";
+
+/*
+ * Finds a place where the value of a hidden variable can matter. Every use is such a place, except in the first
+ * `h' = e`, `h' \in S` or `UNCHANGED h` of a branch. Hidden variables may occur in `e` if they cannot make it fail.
+ */
+
+export interface Read {
+  readonly variable: Declaration;
+  readonly span: Span;
+  /** A predicate for the variable, as in "is read here". */
+  readonly use: string;
+}
+
+/** The hidden variables that may have their new value already. */
+type Assigned = Set<Declaration>;
+
+const READ = "is read here";
+const MAY_FAIL = "may cause an error here";
+
+/** Each call of an operator has its own copy of the body. Terms beyond this number count as reads. */
+const MAX_TERMS = 100_000;
+
+/** The forms that have a value for all operands of the right type. */
+const TOTAL: ReadonlySet<string> = new Set([
+  ...["boolean", "integer", "string", "modelValue", "tuple", "record", "set"],
+  ...["not", "and", "or", "implies", "equal", "unequal", "in", "notIn", "subsetEq", "prime"],
+  ...["union", "intersection", "difference", "domain", "Cardinality"],
+  ...["+", "-", "-.", "<", ">", "<=", ">=", "Append", "\\o", "Len", ":>", "@@"],
+]);
+const SHORT_CIRCUITS: readonly string[] = ["and", "or", "implies"];
+
+export class HiddenReads {
+  first: Read | undefined;
+  readonly #evaluator: Evaluator;
+  readonly #hidden: readonly Declaration[];
+  readonly #shapes: Shapes;
+  /** Each `f[k]` in the `e` of an `[f EXCEPT ![k] = e]`. Like `@`, it is evaluated only if it exists. */
+  readonly #oldEntries = new Set<Expr>();
+  #terms = 0;
+
+  constructor(machine: Machine, hidden: readonly Declaration[]) {
+    this.#evaluator = machine.evaluator;
+    this.#hidden = hidden;
+    this.#shapes = shapesOf(machine);
+  }
+
+  /** Visits a term whose value matters. */
+  visit(root: Term, use = READ): void {
+    this.#evaluator.traverse(root, (term, mayEnter) => {
+      if (this.first !== undefined || !this.#hiddenIn(term)) return false;
+      if (is(term, "unary") && term.expr.operator === "enabled") {
+        this.visitAction(part(term, term.expr.operand));
+        return false;
+      }
+      if (!mayEnter || (variableOf(term.expr) && !this.#evaluator.unfold(term))) this.#report(term, use);
+      if ("subscript" in term.expr) this.visitSubscript(part(term, term.expr.subscript));
+      return true;
+    });
+  }
+
+  visitSubscript(subscript: Term): void {
+    this.#report(subscript, "is part of this subscript");
+  }
+
+  /** Visits a term that gives the variables their new values. */
+  visitAction(given: Term, assigned: Assigned = new Set()): void {
+    if (!this.#hiddenIn(given) || !this.#mayGoOn(given)) return;
+    const term = this.#evaluator.resolve(given);
+    const { expr } = term;
+    if (is(term, "unary") && term.expr.operator === "unchanged") this.#keep(part(term, term.expr.operand), assigned);
+    else if (is(term, "binary") && ["equal", "in"].includes(term.expr.operator)) this.#assign(term, assigned);
+    else if (is(term, "binary") && term.expr.operator === "compose") this.visit(term);
+    else if (subactionsOf(expr).length === 0) this.visit(term);
+    else this.#visitParts(term, assigned);
+  }
+
+  #visitParts(term: Term, assigned: Assigned): void {
+    const { expr } = term;
+    const actions = subactionsOf(expr);
+    const isFork = expr.kind === "box" || armsOf(expr).length > 0;
+    const before = new Set(assigned);
+    for (const child of childTermsOf(term)) {
+      const own = isFork ? new Set(before) : assigned;
+      if (actions.includes(child.expr)) this.visitAction(child, own);
+      else if (expr.kind === "box") this.#keep(child, own);
+      else if (expr.kind === "angle") this.visitSubscript(child);
+      else this.visit(child);
+      for (const variable of own) assigned.add(variable);
+      // The second case tests what the first has assigned.
+      if (expr.kind === "forall" && child.expr === expr.body && own.size > before.size) this.visitAction(child, own);
+    }
+  }
+
+  #keep(given: Term, assigned: Assigned): void {
+    const term = this.#evaluator.resolve(given);
+    const variable = this.#hiddenVariableOf(term);
+    if (is(term, "tuple")) for (const item of childTermsOf(term)) this.#keep(item, assigned);
+    else if (variable === undefined) this.visit(term);
+    else this.#write(variable, term, assigned);
+  }
+
+  #assign(term: TermOf<"binary">, assigned: Assigned): void {
+    const left = this.#evaluator.resolve(part(term, term.expr.left));
+    const right = this.#evaluator.resolve(part(term, term.expr.right));
+    const isPrimed = is(left, "unary") && left.expr.operator === "prime";
+    const variable = isPrimed ? this.#hiddenVariableOf(part(left, left.expr.operand)) : undefined;
+    if (variable === undefined) {
+      this.visit(term);
+      return;
+    }
+    this.#write(variable, term, assigned);
+    // Any other set may be empty for some hidden values.
+    if (term.expr.operator === "equal" || is(right, "set")) this.#visitNewValue(right, undefined);
+    else this.visit(right);
+  }
+
+  #write(variable: Declaration, { expr }: Term, assigned: Assigned): void {
+    if (assigned.has(variable)) this.first ??= { variable, span: expr.span, use: "already has its new value here" };
+    assigned.add(variable);
+  }
+
+  /** @param condition a term with a hidden variable that decides whether this one is evaluated */
+  #visitNewValue(given: Term, condition: Term | undefined): void {
+    const cause = condition ?? given;
+    if (!this.#hiddenIn(cause) || !this.#mayGoOn(cause)) return;
+    const term = this.#evaluator.resolve(given);
+    const variable = this.#hiddenVariableOf(term);
+    if (variable !== undefined && this.#shapes.mixed.has(variable)) this.#report(term, MAY_FAIL);
+    if (is(term, "except")) this.#visitUpdates(term, condition);
+    else if (this.#oldEntries.has(term.expr)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
+    else if (!isNameOfValue(term.expr)) this.#visitOperation(term, condition);
+  }
+
+  #visitOperation(term: Term, condition: Term | undefined): void {
+    const guards = SHORT_CIRCUITS.includes(formOf(term.expr)) ? childrenOf(term.expr) : guardsOf(term.expr);
+    const inner = condition ?? guards.map((each) => part(term, each)).find((each) => this.#hiddenIn(each));
+    if (!this.#isTotal(term, inner)) this.#report(condition ?? term, MAY_FAIL, term.expr.span);
+    for (const child of childTermsOf(term)) this.#visitNewValue(child, child.expr === guards[0] ? condition : inner);
+  }
+
+  /** True if hidden variables cannot decide whether the node itself fails. */
+  #isTotal(term: Term, condition: Term | undefined): boolean {
+    const { expr } = term;
+    if (expr.kind === "if") return true;
+    // `x'` fails before `x` has its new value.
+    if (condition !== undefined && formOf(expr) === "prime")
+      return [...closureOf([condition.expr], childrenOf)].some((each) => isSameTree(each, expr));
+    if (expr.kind === "case") return expr.other !== undefined || !condition;
+    if (expr.kind !== "native" || !["%", "\\div"].includes(expr.name)) return TOTAL.has(formOf(expr));
+    const divisor = this.#evaluator.resolve(part(term, present(expr.args[1])));
+    return is(divisor, "integer") ? divisor.expr.value > 0 : !condition && !this.#hiddenIn(divisor);
+  }
+
+  #visitUpdates(term: TermOf<"except">, condition: Term | undefined): void {
+    const whole = part(term, term.expr.function);
+    const variable = this.#hiddenVariableOf(whole);
+    const isEntry = is(whole, "call") && whole.expr.target.kind === "parameter";
+    const isTable = variable !== undefined && !isEntry && this.#shapes.tables.has(variable);
+    this.#visitNewValue(whole, condition);
+    for (const update of term.expr.updates) {
+      for (const key of update.path) {
+        this.visit(part(term, key), MAY_FAIL);
+        this.#visitNewValue(part(term, key), condition);
+      }
+      for (const entry of oldEntriesOf(update, term.expr)) this.#oldEntries.add(entry);
+      // `@` is as hidden as the function.
+      const scope = term.scope.with([[update.old, { kind: "term", term: whole }]]);
+      // The new entry is evaluated only if its key exists.
+      const hasFixedKey = isTable && update.path.slice(1).every(({ kind }) => kind === "string");
+      this.#visitNewValue({ expr: update.value, scope }, condition ?? (hasFixedKey ? undefined : term));
+    }
+  }
+
+  #mayGoOn(term: Term): boolean {
+    if (++this.#terms > MAX_TERMS) this.#report(term, "may be read here");
+    return this.first === undefined;
+  }
+
+  #hiddenIn(term: Term): Declaration | undefined {
+    const used = this.#evaluator.uses(term);
+    return this.#hidden.find((each) => used.has(each));
+  }
+
+  #hiddenVariableOf(term: Term): Declaration | undefined {
+    const variable = variableOf(this.#evaluator.resolve(term).expr);
+    return this.#hidden.find((each) => each === variable);
+  }
+
+  #report(term: Term, use: string, span = term.expr.span): void {
+    const variable = this.#hiddenIn(term);
+    if (variable !== undefined) this.first ??= { variable, span, use };
+  }
+}
+
+/** For a resolved term: true for a variable or a bound name. */
+function isNameOfValue(expr: Expr): boolean {
+  return expr.kind === "call" && (expr.target.kind === "variable" || expr.target.kind === "parameter");
+}
+
+function oldEntriesOf({ path, value }: Update, { function: whole, updates }: ExprNode<"except">): readonly Expr[] {
+  // An earlier update may have added the inner key.
+  if (path.length > 1 && updates.length > 1) return [];
+  const isEntry = (expr: Expr, keys: readonly Expr[]): boolean =>
+    keys.length === 0
+      ? isSameTree(expr, whole)
+      : expr.kind === "apply" && isSameTree(expr.key, keys.at(-1)) && isEntry(expr.function, keys.slice(0, -1));
+  const prefixes = path.map((_, at) => path.slice(0, at + 1));
+  return [...closureOf([value], childrenOf)].filter((expr) => prefixes.some((keys) => isEntry(expr, keys)));
+}

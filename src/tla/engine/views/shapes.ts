@@ -1,0 +1,75 @@
+import type { Declaration, Expr } from "../../core.js";
+import { armsOf, type Evaluator, is, Level, part, type Term, variableOf } from "../../evaluate/index.js";
+import type { Machine } from "../machine.js";
+
+/* TLA+ has no types, but the outermost form of a value often shows its sort. */
+
+export interface Shapes {
+  /** The variables that get values of different sorts. `h + 1` fails after an `h' = "none"`. */
+  readonly mixed: ReadonlySet<Declaration>;
+  /** The variables that have one constant initial value, and change only by `EXCEPT`. So they keep their keys. */
+  readonly tables: ReadonlySet<Declaration>;
+}
+
+const FORMS_OF_SORTS: readonly (readonly string[])[] = [
+  ["integer", "+", "-", "-.", "*", "%", "\\div", "Len", "Cardinality"],
+  ["boolean", "not", "and", "or", "equal", "unequal", "in", "notIn"],
+  ["string", "\\o"],
+  ["modelValue"],
+  ["set", "union", "intersection", "difference", "filter", "image", ".."],
+  ["tuple", "function", "Append", "\\o", "Tail", "SubSeq"],
+  ["tuple", "function", "record", ":>", "@@"],
+];
+
+/** Returns the operator of an expression, or else its kind. */
+export function formOf(expr: Expr): string {
+  return expr.kind === "native" ? expr.name : "operator" in expr ? expr.operator : expr.kind;
+}
+
+export function shapesOf({ evaluator, behaviour, spec }: Machine): Shapes {
+  const initial = assignmentsIn(behaviour?.initial ?? [], Level.state, evaluator);
+  const later = assignmentsIn(behaviour ? [behaviour.next.term] : [], Level.action, evaluator);
+  const isMixed = (variable: Declaration): boolean => {
+    const own = [...initial, ...later].filter((each) => each.variable === variable);
+    const forms = own.flatMap(({ value }) => (value ? formOf(value.expr) : []));
+    const known = forms.filter((form) => FORMS_OF_SORTS.some((sort) => sort.includes(form)));
+    return !FORMS_OF_SORTS.some((sort) => known.every((form) => sort.includes(form)));
+  };
+  const isTable = (variable: Declaration): boolean => {
+    const isUpdate = (value: Term): boolean =>
+      is(value, "except")
+        ? isUpdate(evaluator.resolve(part(value, value.expr.function)))
+        : variableOf(value.expr) === variable;
+    const [first, second] = initial.filter((each) => each.variable === variable);
+    if (first?.value === undefined || second !== undefined || !evaluator.isFixed(first.value)) return false;
+    return later.every((each) => each.variable !== variable || (each.value && isUpdate(each.value)));
+  };
+  return { mixed: new Set(spec.variables.filter(isMixed)), tables: new Set(spec.variables.filter(isTable)) };
+}
+
+interface Assignment {
+  readonly variable: Declaration;
+  /** Resolved. Undefined for an element of a set that is not written out. */
+  readonly value: Term | undefined;
+}
+
+function assignmentsIn(roots: readonly Term[], level: Level, evaluator: Evaluator): readonly Assignment[] {
+  const found: Assignment[] = [];
+  const add = (variable: Declaration, given: Term, isSet: boolean): void => {
+    const term = evaluator.resolve(given);
+    if (is(term, "if") || is(term, "case")) for (const arm of armsOf(term.expr)) add(variable, part(term, arm), isSet);
+    else if (isSet && is(term, "set")) for (const item of term.expr.items) add(variable, part(term, item), false);
+    else found.push({ variable, value: isSet ? undefined : term });
+  };
+  const visit = (term: Term): boolean => {
+    if (!is(term, "binary") || !["equal", "in"].includes(term.expr.operator)) return evaluator.level(term) >= level;
+    const left = evaluator.resolve(part(term, term.expr.left));
+    const isPrimed = is(left, "unary") && left.expr.operator === "prime";
+    const variable = variableOf((isPrimed ? evaluator.resolve(part(left, left.expr.operand)) : left).expr);
+    if (variable !== undefined && evaluator.level(left) === level)
+      add(variable, part(term, term.expr.right), term.expr.operator === "in");
+    return false;
+  };
+  for (const root of roots) evaluator.traverse(root, visit);
+  return found;
+}

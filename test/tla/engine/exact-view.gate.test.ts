@@ -1,0 +1,191 @@
+import { expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
+import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { strictStatusOfCheck } from "../../../src/report/strict.js";
+import { plain } from "../../../src/report/style.js";
+import { formatHeadline } from "../../../src/report/verdict.js";
+import type { TlaModel } from "../../../src/tla/engine/model.js";
+import { remarkOnView } from "../../../src/tla/engine/views/exact-view.js";
+import { modelOf } from "../packed/modules.js";
+
+const INNER = `---- MODULE Inner ----
+EXTENDS Integers
+VARIABLE v
+Count == v' = v + 1
+Low == v < 3
+Safe == [][v' >= v]_v
+====`;
+
+interface Row {
+  /** Follows `x' = 1 - x` in the action `Step`. */
+  readonly step?: string;
+  readonly h?: string;
+  readonly units?: string;
+  readonly claims?: string;
+  readonly fair?: string;
+  readonly view?: string;
+  readonly config?: string;
+}
+
+/** `«…»` marks the place that the finding names. */
+function moduleOf({
+  step = "h' = h + 1",
+  h = "0",
+  units = "",
+  claims = "",
+  fair = "TRUE",
+  view = "x",
+  config = "",
+}: Row) {
+  const text = `VARIABLES x, h, g
+vars == <<x, h, g>>
+${units}
+Init == x = 0 /\\ h = ${h} /\\ g = 0
+Step == x' = 1 - x /\\ ${step}
+Next == Step /\\ ${/g'|vars/.test(step) ? "TRUE" : "UNCHANGED g"}
+Spec == Init /\\ [][Next]_vars /\\ ${fair}
+V == ${view}
+${claims}`;
+  const model = modelOf(text.replace(/[«»]/g, ""), "", {
+    config: { name: "M.cfg", text: `SPECIFICATION Spec VIEW V ${config}` },
+    findModule: (name) => (name === "Inner" ? { name: "Inner.tla", text: INNER } : undefined),
+  });
+  return { model, marked: /«(.*)»/.exec(text)?.[1] };
+}
+
+function remarkOf(model: ReturnType<typeof modelOf>) {
+  const { machine } = model as TlaModel;
+  return remarkOnView(machine, present(machine.spec.view));
+}
+
+const LIVE = { claims: "P == []<>(x = 1)", config: "PROPERTY P" };
+const TABLE = "[i \\in 0..1 |-> 0]";
+
+it.each<Row>([
+  {},
+  { view: "<<<<x>>, [a |-> g]>>" },
+  { view: "vars", step: "h < 2 /\\ h' = h + 1" },
+  { h: "<<>>", step: "h' = Append(h, [at |-> Len(h), value |-> 4 \\div (x + 1)])" },
+  { h: "<<>>", step: "h' = h \\o <<x'>>" },
+  { h: "{}", step: "h' = h \\cup {x}" },
+  { h: "<<>>", step: "h' = (x :> 1) @@ h" },
+  { h: TABLE, step: "h' = [h EXCEPT ![x] = @ + <<1, 2>>[x + 1]]" },
+  { h: TABLE, step: "h' = [h EXCEPT ![x] = h[x] + 1]" },
+  { h: "[n |-> 0]", step: "h' = [h EXCEPT !.n = h.n + 1]" },
+  { step: "h' = (h + 1) % 3" },
+  { step: "h' = IF x' >= h THEN x' ELSE h" },
+  { step: "h' \\in {h, h + 1}" },
+  { step: "h' \\in 0..x" },
+  { step: "h' = h + 1 /\\ g' = g + h'" },
+  { step: "IF x = 0 THEN h' = h + 1 ELSE UNCHANGED h" },
+  { step: "(h' = 1 \\/ \\E i \\in 1..2 : h' = h + i)" },
+  { step: "[h' = h + 1]_h" },
+  { step: "LET old == h IN h' = old + 1" },
+  { units: "Add(v, n) == v' = v + n", step: "Add(h, x)" },
+  { units: "First(a, b) == a", step: "First(x, h) < 2 /\\ h' = 1" },
+  { units: "I == INSTANCE Inner WITH v <- h", step: "I!Count" },
+  { claims: "I == ENABLED Next", config: "INVARIANT I" },
+  { claims: "P == [][x' # x]_x", config: "PROPERTY P" },
+  { claims: "I == INSTANCE Inner WITH v <- x \\div 2\nP == I!Safe", config: "PROPERTY P" },
+  { fair: "WF_vars(Next)" },
+  { fair: "WF_x(Next)", ...LIVE },
+])("a view is exact with %j", (row) => {
+  expect(remarkOf(moduleOf(row).model).code).toBe("view exact");
+});
+
+it.each<Row>([
+  { step: "«h» < 2 /\\ h' = h + 1" },
+  { step: "h' = h + 1 /\\ «h»' < 3" },
+  { step: "h' = h + 1 /\\ «h' = 1»" },
+  { step: "h' = h + 1 /\\ «h' \\in 1..2»" },
+  { step: "h' = x /\\ UNCHANGED «h»" },
+  { step: "UNCHANGED h /\\ «h' = 0»" },
+  { step: "(x = 0 => h' = 1) /\\ «h' = h»" },
+  { step: "(h' = 1 \\/ TRUE) /\\ «h' = h»" },
+  { step: "\\A i \\in 1..2 : «h' = h + i»" },
+  { step: "h' = x /\\ ~(«h»' = 1)" },
+  { step: "h' = x /\\ UNCHANGED («h» % 2)" },
+  { step: "<<h' = x>>_«h»" },
+  { step: "h' \\in «h»..1" },
+  { step: "\\E i \\in {«h»} : h' = i" },
+  { step: "IF «h» = 0 THEN h' = 1 ELSE h' = 0" },
+  { step: "CASE «h» = 0 -> h' = 1 [] OTHER -> h' = 0" },
+  { step: "ENABLED («h» = 0 /\\ h' = 1) /\\ h' = 1" },
+  { step: "((«h»' = 1 /\\ g' = 0 /\\ x' = x) \\cdot (h' = 2))" },
+  { view: "<<x, g>>", step: "h' = h + 1 /\\ g' = «h»'" },
+  { view: "<<x, g>>", step: "h' = h + 1 /\\ g' = LET old == «h» IN old" },
+  { units: "Low == «h» < 2", step: "Low /\\ h' = 1" },
+  { units: "Low(v) == v < 2", step: "Low(«h») /\\ h' = 1" },
+  { units: "At(F(_)) == F(0)", step: "At(LAMBDA i : «h» = i) /\\ h' = 1" },
+  { units: "Both(A) == A /\\ A", step: "Both(«h' = h»)" },
+  { units: "RECURSIVE R(_)\nR(n) == IF n = 0 THEN «h» = 0 ELSE R(n - 1)", step: "R(2) /\\ h' = 1" },
+  { step: "SelectSeq(<<1>>, LAMBDA i : i > «h») # <<>> /\\ h' = 1" },
+  { units: "I == INSTANCE Inner WITH v <- «h»", step: "I!Low /\\ I!Count" },
+  { units: "Ok == x < 2\nLow == «h» < 2", step: "Ok /\\ h' = 1", config: "CONSTANT Ok <- Low" },
+  { step: "h' = «10 \\div (2 - h)»" },
+  { step: "h' = «h * 2»" },
+  { step: "h' = (IF h < 2 THEN h + 1 ELSE «g'») /\\ g' = 0" },
+  { step: "h' = IF «Assert(h < 2, 0)» THEN h + 1 ELSE 0" },
+  { step: "h' = IF h < 2 THEN h + 1 ELSE «1 \\div x»" },
+  { step: "h' = («CASE h = 0 -> 1 [] h = 1 -> 2»)" },
+  { step: "h' = «CHOOSE i \\in 1..2 : i > h»" },
+  { step: "h' = «<<1, 2>>[h + 1]»" },
+  { step: "(h' = \"none\" \\/ h' = «h» + 1)" },
+  { h: "<<1, 2>>", step: "h' = «Tail(h)»" },
+  { h: "<<<<1>>>>", step: "h' = [h EXCEPT ![1] = «Tail(@)»]" },
+  { h: TABLE, step: "h' = [h EXCEPT ![0] = «h[x + 1]»]" },
+  { h: "<<>>", step: "(h' = Append(h, 0) \\/ h' = [h EXCEPT ![2] = «1 \\div x»])" },
+  { step: 'h\' = h + 1 /\\ «TLCGet("level")» < 4' },
+  { claims: 'P == «TLCGet("distinct")» = 2', config: "POSTCONDITION P" },
+  { claims: "I == «h» < 9", config: "INVARIANT I" },
+  { claims: "I == ENABLED <<Next>>_«vars»", config: "INVARIANT I" },
+  { claims: "C == «h» < 9", config: "CONSTRAINT C" },
+  { claims: "C == «h»' = 1", config: "ACTION_CONSTRAINT C" },
+  { claims: "P == [][x' # x]_«vars»", config: "PROPERTY P" },
+  { claims: "P == [][«h»' = 1]_x", config: "PROPERTY P" },
+  { claims: "P == <>(«h» = 2)", config: "PROPERTY P" },
+  { claims: "I == INSTANCE Inner WITH v <- «h»\nP == []I!Low", config: "PROPERTY P" },
+  { fair: "WF_«vars»(Next)", ...LIVE },
+  { fair: "WF_x(x' = 1 - x /\\ «h»' = 1)", ...LIVE },
+  { fair: "SF_x(«h» = 0 /\\ Next)" },
+  { fair: "[]<>(«h» = 0)", ...LIVE },
+])("the finding names the place in %j", (row) => {
+  const { model, marked } = moduleOf(row);
+  const { code, span } = remarkOf(model);
+  expect([code, model.source.slice(span)]).toEqual(["view assumed", marked]);
+});
+
+it.each(["x % 2", "<<x, h % 2>>", "{x, g}", "IF h = 0 THEN x ELSE g"])("the view %s is never exact", (view) => {
+  expect(remarkOf(moduleOf({ view }).model)).toMatchObject({ code: "view assumed", name: "V" });
+});
+
+it("an exact view passes `--strict`, and the verdict still names it", async () => {
+  const result = await check(moduleOf({ fair: "WF_x(Next)", ...LIVE }).model);
+  expect([result.counts.states, toReleasedFields(result).findings]).toEqual([2, []]);
+  expect(strictStatusOfCheck(result, [])).toBe("holds");
+  expect(formatHeadline(result, plain, false, [])).toContain("was visited, up to the `VIEW` V.");
+});
+
+it("a view that hides a read keeps its status, and fails `--strict`", async () => {
+  const result = await check(moduleOf({ step: "h < 3 /\\ h' = h + 1" }).model);
+  expect(toReleasedFields(result).findings).toMatchObject([{ kind: "view assumed", name: "V" }]);
+  expect([result.status, strictStatusOfCheck(result, [])]).toEqual(["holds", "fails"]);
+});
+
+it("a history variable of a PlusCal algorithm is only written", async () => {
+  const algorithm = `(* --algorithm Lock
+    variables held = FALSE, log = <<>>, entries = [p \\in 1..2 |-> 0];
+    fair process P \\in 1..2 begin
+      enter: await ~held; held := TRUE; log := Append(log, self); entries[self] := entries[self] + 1;
+      leave: held := FALSE; goto enter;
+    end process
+    end algorithm *)
+\\* BEGIN TRANSLATION
+\\* END TRANSLATION
+V == <<held, pc>>
+Mutex == held = (\\E p \\in 1..2 : pc[p] = "leave")`;
+  const config = { name: "M.cfg", text: "SPECIFICATION Spec VIEW V INVARIANT Mutex" };
+  const result = await check(modelOf(algorithm, "", { config }));
+  expect([result.counts.states, strictStatusOfCheck(result, [])]).toEqual([3, "holds"]);
+});
