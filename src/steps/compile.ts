@@ -14,6 +14,7 @@ import { fixOf, withFix } from "./errors/fixes.js";
 import { partByItself } from "./errors/parts.js";
 import { asErrorOfProof } from "./errors/proofs.js";
 import { findPartialModulo } from "./errors/warnings.js";
+import { findOrderedLoops } from "./findings/sequence-order.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import { withMemory } from "./memory/memory.js";
 import { findNonAtomicSteps } from "./memory/non-atomic-steps.js";
@@ -190,6 +191,7 @@ export function compileChosen(
     ...[...typed.typed.typeOf.keys()].flatMap(findPartialModulo),
     ...missingClaims(typed.typed),
     ...lowered.diagnostics,
+    ...(lowered.model ? findOrderedLoops(lowered.model, lowered.folds ?? []) : []),
     ...constants,
     ...refinements,
   ];

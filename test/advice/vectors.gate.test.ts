@@ -25,13 +25,15 @@ it.each([
   ["V[1] > [_: 0]", "true", "true"],
   ["V[2] >= [_: 1]", "false", "false"],
   ["M[2] >= M[1]", "false", "true"],
-  ["L[1] < L[2]", "false", "false", "true"],
-  ["L[1] ++ [3] > L[1]", "true", "true", "true"],
+  ["L[1] < L[2]", "false", "false", "true", "true"],
+  ["L[2] <= [0, 9, 9]", "false", "false", "false", "true"],
+  ["L[1] ++ [3] > L[1]", "true", "true", "true", "true"],
   ["max(V[1], V[2])", "[1: 1, 2: 2]", "V[2]"],
   ["min(V[v] for v in Node)", "[_: 0]", "V[1]"],
   ["max(M[1], M[2])", "[1: 1, 2: 2]", "M[2]"],
-  ["max(L[1], L[2])", "[1, 2]", "L[2]"],
-  ["max(range(L))", "[1, 2]", "L[2]"],
+  ["max(L[1], L[2])", "[1, 2]", "L[2]", "L[2]"],
+  ["max(range(L))", "[1, 2]", "L[2]", "L[2]"],
+  ["min({L[2], [0, 2]})", "[0, 0]", "L[1]", "L[1]"],
 ])("each form in the hint on %s has its value, and no warning", async (written, ...values) => {
   const [warning] = compileClaim(`(${written}) == ${values[0]}`).warnings;
   const forms = [...present(warning?.hint).matchAll(/`(.*?)`/g)];

@@ -187,7 +187,11 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   "steps/compile": {
     folders: ["base", "steps/syntax", "steps/model", "typed/interpreter/semantics"],
-    files: ["src/steps/memory/memory.js", "src/steps/memory/non-atomic-steps.js"],
+    files: [
+      "src/steps/findings/sequence-order.js",
+      "src/steps/memory/memory.js",
+      "src/steps/memory/non-atomic-steps.js",
+    ],
   },
   /** The language service. */
   "steps/service": {

@@ -60,6 +60,7 @@ const BUGS: [recipe: string, model: string, claim: string, right: string, wrong:
   ["reachability", "three", "AllOnCycle", "closure(S union successors(S))", "S union successors(S)"],
   ["history", "two", "InsideEntered", "append(entered, p)", "[p] ++ entered"],
   ["bag", "three", "Conserved", "net[m] == 1", "net[m] >= 1"],
+  ["string_keys", "six", "Listed", "a[k] < b[k]", "a[k] > b[k]"],
 ];
 
 describe("the recipes", () => {

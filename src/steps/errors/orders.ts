@@ -1,13 +1,15 @@
 import { type Diagnostic, warning } from "../../base/diagnostic.js";
-import { isInside } from "../../base/source.js";
+import { isInside, type Span } from "../../base/source.js";
+import { componentsOf } from "../../engine/types.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { unchecked } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { takeName } from "../syntax/fresh-names.js";
 import { lineOf } from "../syntax/print/expressions.js";
 import { allExpressions } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 
-/* W0108: the order of the language is total. Books mean inclusion, a prefix, or every entry. */
+/* W0108: the order of the language is total. Books mean inclusion, a prefix, every entry, or dictionary order. */
 
 type Vector = Extract<ir.Type, { kind: "function" | "seq" }>;
 
@@ -43,10 +45,15 @@ export function orderOfVectors(comparison: ast.ExprNode<"binary">, type: Vector,
   const isStrict = !operator.endsWith("=");
   const each = `(forall ${k} in domain(${a}): ${isMap(type) ? `${b}[${k}] != none and ` : ""}${a}[${k}] <= ${b}[${k}])`;
   const prefix = `(len(${a}) ${isStrict ? "<" : "<="} len(${b}) and ${b}[1..len(${a})] == ${a})`;
+  const before = `(${dictionaryOrder(a, b, k)})`;
+  const meant = [left, right].map((side) => asMeant(lineOf(side), type));
   const hints = [
     `if you mean every entry, write \`${isStrict ? `(${a} != ${b} and ${each})` : each}\``,
     ...(type.kind === "seq" ? [`For a prefix, write \`${prefix}\``] : []),
-    `If the real system uses this order, write \`(${lineOf(left)}, 0) ${operator} (${lineOf(right)}, 0)\``,
+    ...(type.kind === "seq"
+      ? [`For dictionary order, write \`${isStrict ? before : `(${a} == ${b} or ${before})`}\``]
+      : []),
+    `If the real system uses this order, write \`${meant.join(` ${operator} `)}\``,
   ];
   const message = `\`${operator}\` does not compare every entry: ${ORDERS[type.kind]}`;
   return warning("W0108", span, message, { hint: hints.join(". ") });
@@ -57,17 +64,62 @@ export function extremeOfVectors(call: ast.ExprNode<"call">, type: Vector, typed
   const name = call.callee.text;
   const [a, b] = call.arguments.map(operandText);
   const [k, v] = [freshName("k", call, typed), freshName("v", call, typed)];
-  const whole =
-    b === undefined ? `(let (${v}, _) = ${name}((${v}, 0) for ${v} in ${a}): ${v})` : `${name}({${a}, ${b}})`;
   const all = b === undefined ? a : `{${a}, ${b}}`;
+  const pair = type.kind === "seq" ? `(_, ${v})` : `(${v}, _)`;
+  const ofPairs = `(let ${pair} = ${name}(${asMeant(v, type)} for ${v} in ${all}): ${v})`;
+  const whole = b === undefined || type.kind === "seq" ? ofPairs : `${name}(${all})`;
   const isPlain = b !== undefined && !isMap(type);
   const present = isMap(type) ? ` when ${v}[${k}] != none` : "";
   const entry = isPlain ? `${name}(${a}[${k}], ${b}[${k}])` : `${name}(${v}[${k}] for ${v} in ${all}${present})`;
   const keys = isPlain ? `domain(${a})` : `union(domain(${v}) for ${v} in ${all})`;
   const merged = type.kind === "seq" ? `[${entry} for ${k} in ${keys}]` : `[${k} in ${keys}: ${entry}]`;
-  return warning("W0108", call.span, `\`${name}\` takes one whole value: ${ORDERS[type.kind]}`, {
-    hint: `if you mean every entry, write \`${merged}\`. If the real system uses this order, write \`${whole}\``,
-  });
+  const w = freshName("w", call, typed);
+  const before = name === "min" ? dictionaryOrder(v, w, k) : dictionaryOrder(w, v, k);
+  const first = `(the ${v} in ${all}: forall ${w} in ${all}: ${v} == ${w} or ${before})`;
+  const hints = [
+    `if you mean every entry, write \`${merged}\``,
+    ...(type.kind === "seq" ? [`For dictionary order, write \`${first}\``] : []),
+    `If the real system uses this order, write \`${whole}\``,
+  ];
+  const message = `\`${name}\` takes one whole value: ${ORDERS[type.kind]}`;
+  return warning("W0108", call.span, message, { hint: hints.join(". ") });
+}
+
+export function hasSequence(type: ir.Type): boolean {
+  return type.kind === "seq" || componentsOf(type).some(hasSequence);
+}
+
+/** True if the value, or each element of the set, has a sequence. `(len(s), s)` has asked for the length first. */
+export function mayOrderSequences(given: ir.Expr): boolean {
+  const expr = unchecked(given);
+  if (expr.kind === "tuple") {
+    const length = expr.items.findIndex((item) => item.kind === "builtin" && item.name === "len");
+    return expr.items.some((item, at) => (length < 0 || at < length) && mayOrderSequences(item));
+  }
+  if (expr.kind === "set") return expr.elements.some(mayOrderSequences);
+  if (expr.kind === "filter") return mayOrderSequences(expr.binder.set);
+  return expr.kind === "map" ? mayOrderSequences(expr.element) : hasSequence(expr.type);
+}
+
+/** `word`: the operator or the keyword that orders values with a sequence inside. */
+export function orderOfSequences(word: string, span: Span): Diagnostic {
+  const hints = [
+    `if you mean dictionary order, compare them with \`def before(a, b) = ${dictionaryOrder("a", "b", "k")}\``,
+    "If the real system uses this order, put the length first: `(len(s), s)`",
+  ];
+  const message = `\`${word}\` orders sequences by length first, so \`[2]\` comes before \`[1, 9]\``;
+  return warning("W0108", span, message, { hint: hints.join(". ") });
+}
+
+/** Returns the condition that `a` comes before `b`. */
+function dictionaryOrder(a: string, b: string, k: string): string {
+  const hasSameStart = `${k} <= len(${a}) + 1 and ${a}[1..${k} - 1] == ${b}[1..${k} - 1]`;
+  return `exists ${k} in domain(${b}): ${hasSameStart} and (${k} > len(${a}) or ${a}[${k}] < ${b}[${k}])`;
+}
+
+/** Returns a pair that has the order of a value, and gets no warning. */
+function asMeant(value: string, type: Vector): string {
+  return type.kind === "seq" ? `(len(${value}), ${value})` : `(${value}, 0)`;
 }
 
 function isMap(type: Vector): boolean {

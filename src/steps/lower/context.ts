@@ -58,6 +58,7 @@ export class Context {
   readonly warnings = new Map<number, Diagnostic>();
   /** By the end of the first operand. They replace none of `warnings`, which can decide `--strict`. */
   readonly orderWarnings = new Map<number, Diagnostic>();
+  readonly folds: ir.ExprNode<"fold">[] = [];
   readonly constants: ir.Constant[] = [];
   readonly definitions: ir.Definition[] = [];
   readonly sites: ir.Site[] = [];

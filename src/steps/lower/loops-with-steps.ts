@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { mayOrderSequences, orderOfSequences } from "../errors/orders.js";
 import type * as ast from "../syntax/ast.js";
 import { namesIn } from "../syntax/visit.js";
 import { fillCell, readCell } from "./calls/cells.js";
@@ -35,6 +36,9 @@ interface Iteration {
 export function lowerFirstIteration(loop: For, place: Place, context: Context): ir.Block {
   const range = countedRange(loop, present(context.copy), context);
   const values = range === undefined ? selectedValues(present(loop.binders[0]), context) : undefined;
+  const isOrderedSet = values?.type.kind === "set" && !context.typed.unorderedLoops.has(loop);
+  if (isOrderedSet && mayOrderSequences(values))
+    context.orderWarnings.set(values.span.end, orderOfSequences("for", values.span));
   const iteration = values
     ? takeFirst(values, loop, context)
     : count(lowerValue(present(range).low, context), present(range).high, loop, context);

@@ -55,8 +55,14 @@ function isPath(expr: ir.Expr): boolean {
     : ["variable", "constant", "binding", "literal"].includes(expr.kind);
 }
 
-function foldOver({ sequence, binder, element }: Loop, fold: NodeBase & Omit<ir.ExprOf["fold"], "binder">): ir.Expr {
-  return withNaming(sequence, { kind: "fold", ...fold, binder, body: withNaming(element, fold.body) });
+function foldOver(
+  { sequence, binder, element }: Loop,
+  fold: NodeBase & Omit<ir.ExprOf["fold"], "binder">,
+  context: Context,
+): ir.Expr {
+  const whole: ir.Expr = { kind: "fold", ...fold, binder, body: withNaming(element, fold.body) };
+  context.folds.push(whole);
+  return withNaming(sequence, whole);
 }
 
 export function lowerFold(expr: ast.ExprNode<"fold">, node: NodeBase, context: Context): ir.Expr {
@@ -64,7 +70,7 @@ export function lowerFold(expr: ast.ExprNode<"fold">, node: NodeBase, context: C
   const [loop] = loopsOver(lowerValue(expr.set, context), { ...expr, patterns: [expr.pattern] }, context);
   if (loop === undefined) throw new Error("lower: a fold without a pattern");
   const accumulator = context.bindingOf(expr.accumulator);
-  return foldOver(loop, { ...node, accumulator, initial, body: lowerExpr(expr.body, context) });
+  return foldOver(loop, { ...node, accumulator, initial, body: lowerExpr(expr.body, context) }, context);
 }
 
 /** Lowers `[e for x in s, y in t]` to a `fold` for each name. The innermost one appends e. */
@@ -76,7 +82,7 @@ export function lowerSeqMap(expr: ast.ExprNode<"seqMap">, node: NodeBase, contex
     if (loop === undefined) return { kind: "builtin", ...node, name: "append", arguments: [initial, element] };
     const accumulator = context.newBinding("", node.type);
     const body = appendAll(at + 1, readBinding(accumulator, node.span));
-    return foldOver(loop, { ...node, accumulator, initial, body });
+    return foldOver(loop, { ...node, accumulator, initial, body }, context);
   };
   return appendAll(0, { kind: "seq", ...node, elements: [] });
 }

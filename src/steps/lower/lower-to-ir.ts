@@ -42,6 +42,8 @@ export interface Lowered {
   readonly model: Model | undefined;
   /** The settings for `withMemory`, which has not been applied. */
   readonly memory?: MemorySettings | undefined;
+  /** Those of each `fold` and `[e for …]` in the text. */
+  readonly folds?: readonly ir.ExprNode<"fold">[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -84,7 +86,7 @@ export function lowerToIr(
   });
   const memory = model && chosen && reportConstantErrors(context, () => lowerMemory(chosen, context));
   const warnings = [...context.warnings.values(), ...context.orderWarnings.values()];
-  return { model, memory, diagnostics: [...context.diagnostics, ...warnings] };
+  return { model, memory, folds: context.folds, diagnostics: [...context.diagnostics, ...warnings] };
 }
 
 /** A definition of a condition is a hint for the search for lemmas, even if nothing uses it. */

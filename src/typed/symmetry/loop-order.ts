@@ -26,10 +26,15 @@ export type OrderDependence =
   /** Iterations read or write the same location. */
   | { readonly kind: "shared"; readonly at: Span };
 
-/** Returns the reason why the order of the iterations may matter; undefined if it certainly does not. */
+/**
+ * Returns the reason why the order of the iterations may matter; undefined if it certainly does not.
+ *
+ * @param isExempt true for a slot whose accesses are known to commute
+ */
 export function whyOrderMatters(
   { binders, body }: StatementNode<"for">,
-  program: Program,
+  program: Pick<Program, "model">,
+  isExempt = (_slot: number): boolean => false,
 ): OrderDependence | undefined {
   const patterns = binders.flatMap((binder) => binder.patterns);
   if (patterns.some(({ kind }) => kind !== "binding" && kind !== "wildcard")) return { kind: "pattern" };
@@ -38,7 +43,8 @@ export function whyOrderMatters(
   const own = temporariesWithin(body, program.model);
   for (const [index, binder] of binders.entries()) {
     const accesses: StateAccess[] = [];
-    const walk = new AccessWalk(program.model, { access: (access) => own.has(access.slot) || accesses.push(access) });
+    const add = (access: StateAccess) => own.has(access.slot) || isExempt(access.slot) || accesses.push(access);
+    const walk = new AccessWalk(program.model, { access: add });
     for (const { set } of binders.slice(index + 1)) walk.visitExpr(set);
     walk.visitBlock(body);
     if (!accesses.some(isChange)) return undefined;
