@@ -108,7 +108,8 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   ): GraphWithPredicates<S> {
     const labels = this.symmetry && new StepLabels(this.#engine, semantics, this.symmetry, claims);
     const [{ hasLoops }, hasSteps] = [semantics, semantics.hasSteps?.bind(semantics)];
-    const options = { ...this.#options, stop, hasOrbits: labels !== undefined, hasLoops, hasSteps };
+    const { loss } = labels ?? semantics.fairness;
+    const options = { ...this.#options, stop, hasOrbits: labels !== undefined, hasLoops, hasSteps, loss };
     const graph = new Exploration(this.system, labels?.steps ?? semantics.steps.bind(semantics), options);
     return { graph, labels, predicates: new InterpretedPredicates(semantics, graph) };
   }

@@ -1,6 +1,7 @@
 import type { PathState } from "../search/path.js";
 import { Arena, Numbers } from "../search/storage/paged-list.js";
 import { type StateSpace, Traversal } from "../search/traversal.js";
+import { type StepTransfers, StutteringReceptions } from "./fair-loss.js";
 import { branchOfStep, type EachStep, type GrowingGraph } from "./state-graph.js";
 
 export interface ExploreOptions<S> {
@@ -13,6 +14,8 @@ export interface ExploreOptions<S> {
   readonly hasOrbits?: boolean | undefined;
   /** See `TemporalSemantics.hasLoops`. */
   readonly hasLoops?: boolean | undefined;
+  /** Required if a channel is `fair lossy`. */
+  readonly loss?: StepTransfers | undefined;
   /** The exploration ends at the first state inside the constraints for which it is false. */
   readonly hasSteps?: ((state: S) => boolean) | undefined;
   /** Limits the graph to one initial state, and to the steps of some states. */
@@ -34,6 +37,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   readonly offsets = new Numbers(this.arena);
   readonly targets = new Numbers(this.arena);
   readonly actors = new Numbers(this.arena);
+  readonly receptions: StutteringReceptions | undefined;
   readonly #system: StateSpace<S>;
   readonly #steps: EachStep<S>;
   readonly #options: ExploreOptions<S>;
@@ -47,6 +51,7 @@ export class Exploration<S> implements GrowingGraph<S> {
     this.#system = system;
     this.#steps = steps;
     this.#options = options;
+    this.receptions = options.loss && new StutteringReceptions(options.loss, this.arena);
     this.#traversal = new Traversal(system, {
       // A depth-first search that was stopped has left states unexpanded at every depth.
       isInside: (state) => options.part?.has(state) ?? !(system.isNewestFirst && options.hasSteps?.(state) === false),
@@ -136,6 +141,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   #expand(before: S, from: number): void {
     this.#steps(before, (after, branch, actor) => {
       const to = this.#traversal.add(after, branch, from);
+      if (this.receptions?.take(from, to, actor)) return true;
       const isStep = to !== from || this.#options.hasOrbits || (this.hasLoops && actor !== 0);
       if (isStep && !this.#isKnown(from, to, actor)) {
         this.targets.push(to);

@@ -125,8 +125,8 @@ export function* eachFair(
   within: Arena,
 ): TimeSliced<void> {
   const arena = new Arena(within);
-  const { transfersOf } = demands.bits;
-  const losses = transfersOf && new WithoutUnfairLosses(all, transfersOf, arena);
+  const { transfersOf, receptions } = demands.bits;
+  const losses = transfersOf && new WithoutUnfairLosses(all, transfersOf, receptions, arena);
   const vertices = losses ?? all;
   const components = new Components(vertices, arena);
   /** The vertices of the parts that remain to be searched, and a stack of their starts and ends. */

@@ -40,6 +40,7 @@ export class GroupBits {
   readonly takenWhileDisabled: number;
   /** Undefined if no channel is `fair lossy`. */
   readonly transfersOf: TransfersOf | undefined;
+  readonly receptions: Graph["receptions"];
   readonly #graph: Graph;
   readonly #given: FairGroups["enabledIn"];
   readonly #actors: PagedList;
@@ -58,6 +59,7 @@ export class GroupBits {
     this.takenWhileDisabled = fair.enabledIn === undefined ? 0 : -1;
     this.#actors = graph.actors;
     this.transfersOf = transfersIn(graph, fair);
+    this.receptions = graph.receptions;
     this.weak = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "weak" ? [group] : [])));
     this.strong = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "strong" ? [group] : [])));
     const max = greatest(this.#actors, graph.offsets.at(graph.states));

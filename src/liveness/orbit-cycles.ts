@@ -61,7 +61,9 @@ export class OrbitCycles implements Edges {
     this.#isRemoved = new Bytes(arena, labels.loss ? product.numberOfEdge(product.size, 0) : 0);
     const isReceived = (label: number, message: number) =>
       labels.loss?.transfersOf(label).received.includes(message) === true;
-    this.receipt = { permute: labels.loss?.permute ?? (() => 0), isOn: isReceived, isAt: () => false };
+    const isReceivedIn = (vertex: number, message: number) =>
+      product.bits.receptions?.at(product.state(vertex)).received.includes(message) === true;
+    this.receipt = { permute: labels.loss?.permute ?? (() => 0), isOn: isReceived, isAt: isReceivedIn };
   }
 
   edges(vertex: number): number {

@@ -2,6 +2,7 @@ import type { Formulas, Literal } from "../engine/ltl.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { type Arena, Numbers } from "../search/storage/paged-list.js";
 import { type Automaton, type AutomatonNode, automatonOf } from "./buchi.js";
+import type { StepTransfers } from "./fair-loss.js";
 import { bitsOf, type FairGroups, type GroupBits } from "./fairness.js";
 import type { Action, FormulaOrbit } from "./formula-orbits.js";
 import { mayEndIn, type PredicateTable, STOPPING } from "./product.js";
@@ -19,7 +20,9 @@ export interface Labels extends FairGroups {
   permutationOf(label: number): number;
   readonly permuteGroup: Action;
   /** Its messages are closed under permutations, too. */
-  readonly loss?: (NonNullable<FairGroups["loss"]> & { readonly permute: Action }) | undefined;
+  readonly loss?:
+    | (NonNullable<FairGroups["loss"]> & Required<StepTransfers> & { readonly permute: Action })
+    | undefined;
 }
 
 /** The label of stuttering forever: no group, and the identity. */

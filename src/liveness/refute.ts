@@ -111,6 +111,8 @@ export function treatment(group: number, lasso: Lasso, graph: Graph, fair: FairG
 
 export function isFair(lasso: Lasso, graph: Graph, fair: FairGroups): boolean {
   const transfersOf = transfersIn(graph, fair);
-  if (transfersOf && unreceivedOn(lasso.steps.slice(lasso.start).map(transfersOf)).size > 0) return false;
+  const stuttering = lasso.states.slice(lasso.start).flatMap((state) => graph.receptions?.at(state) ?? []);
+  const changing = transfersOf ? lasso.steps.slice(lasso.start).map(transfersOf) : [];
+  if (unreceivedOn([...stuttering, ...changing]).size > 0) return false;
   return fair.groups.every((_, group) => treatment(group, lasso, graph, fair).kind !== "unfair");
 }

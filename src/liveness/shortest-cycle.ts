@@ -1,7 +1,8 @@
+import type { Transfers } from "../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import type { Automaton } from "./buchi.js";
 import { type FairComponent, takenBy } from "./fair-cycles.js";
-import { type TransfersOf, transfersIn, Unreceived } from "./fair-loss.js";
+import { type TransfersOf, transfersIn, Unreceived, unreceivedOn } from "./fair-loss.js";
 import { enabledIn, type FairGroups } from "./fairness.js";
 import type { Product } from "./product.js";
 import { type Goal, type Limits, Nearest, type Walk } from "./shortest-walks.js";
@@ -43,18 +44,23 @@ export function* shortestCycle([first, ...others]: readonly FairComponent[], giv
   const context = { ...given, nearest: new Nearest(given.product) };
   const walk = cycleFrom(first.entry, first.vertices, context, undefined);
   if (walk === undefined) throw new Error("internal error: a component in which something is missing");
-  const search = new CycleSearch(rotate(walk, context.product), context);
+  const search = new CycleSearch(rotate(walk, context), context);
   for (const component of [first, ...others]) yield* search.searchComponent(component);
   return search.best;
 }
 
 /** Rotates a closed walk to begin at its vertex nearest to an initial state. */
-function rotate(walk: Walk, product: Product): Cycle {
+function rotate(walk: Walk, { product, graph, fair }: CycleContext): Cycle {
   const distances = walk.map(({ vertex }) => product.distance(vertex));
   const before = distances.reduce((least, distance) => Math.min(least, distance));
   const at = distances.indexOf(before);
   const start = walk[at]?.vertex ?? -1;
-  return { start, walk: [...walk.slice(at), ...walk.slice(0, at)], states: before + walk.length };
+  const transfersOf = transfersIn(graph, fair);
+  // The trace has a stuttering step for each lost message that no edge receives.
+  const stuttering = transfersOf
+    ? unreceivedOn(walk.map(({ vertex, edge }) => transfersOf(product.step(vertex, edge)))).size
+    : 0;
+  return { start, walk: [...walk.slice(at), ...walk.slice(0, at)], states: before + walk.length + stuttering };
 }
 
 /** Of two counterexamples of the same length, the one with the shorter loop is better. */
@@ -104,7 +110,7 @@ class CycleSearch {
     this.#tried.add(start);
     const limits = { maxLength: this.best.states - nearest - 1, effort: this.#effort };
     const walk = limits.maxLength < 1 ? undefined : cycleFrom(start, vertices, this.#context, limits);
-    const cycle = walk && rotate(walk, this.#context.product);
+    const cycle = walk && rotate(walk, this.#context);
     if (cycle === undefined || !isShorter(cycle, this.best)) return false;
     this.best = cycle;
     return true;
@@ -142,6 +148,7 @@ class UnmetDemands {
   isMetIn(vertex: number): boolean {
     const node = this.#product.node(vertex);
     for (const set of this.#sets) if (this.#acceptance[set]?.[node] === true) return true;
+    if (this.#receivesMissing(this.#graph.receptions?.at(this.#product.state(vertex)))) return true;
     if (this.#weak.size === 0) return false;
     const enabled = this.#enabledAt(vertex);
     for (const group of this.#weak) if (!enabled.has(group)) return true;
@@ -149,8 +156,7 @@ class UnmetDemands {
   }
 
   isMetBy(vertex: number, edge: number): boolean {
-    const received = this.#transfersOf?.(this.#product.step(vertex, edge)).received;
-    if (received?.some((message) => this.#unreceived.messages.has(message))) return true;
+    if (this.#receivesMissing(this.#transfersOf?.(this.#product.step(vertex, edge)))) return true;
     if (this.#weak.size + this.#strong.size === 0) return false;
     return this.#takenBy(vertex, edge).some((group) => this.#weak.has(group) || this.#strong.has(group));
   }
@@ -159,6 +165,7 @@ class UnmetDemands {
   visit(vertex: number): void {
     const node = this.#product.node(vertex);
     const enabled = this.#enabledAt(vertex);
+    if (this.#graph.receptions) this.#unreceived.add(this.#graph.receptions.at(this.#product.state(vertex)));
     for (const set of this.#sets) if (this.#acceptance[set]?.[node] === true) this.#sets.delete(set);
     for (const group of this.#weak) if (!enabled.has(group)) this.#weak.delete(group);
     for (const group of enabled) {
@@ -173,6 +180,10 @@ class UnmetDemands {
       this.#weak.delete(group);
       this.#strong.delete(group);
     }
+  }
+
+  #receivesMissing(transfers: Transfers | undefined): boolean {
+    return transfers?.received.some((message) => this.#unreceived.messages.has(message)) === true;
   }
 
   #enabledAt(vertex: number): ReadonlySet<number> {

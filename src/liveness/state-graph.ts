@@ -2,6 +2,7 @@ import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import type { TransitionSystem } from "../engine/transition-system.js";
 import type { PathState } from "../search/path.js";
 import type { Arena, Numbers, PagedList } from "../search/storage/paged-list.js";
+import type { StutteringReceptions } from "./fair-loss.js";
 
 /**
  * The reachable states, and the steps between different ones, for temporal claims. The interpreter and the compiled
@@ -15,6 +16,8 @@ export interface Graph {
   readonly targets: Numbers;
   /** For each step, the number of the process or action that takes it. */
   readonly actors: PagedList;
+  /** Defined if a channel is `fair lossy`. */
+  readonly receptions?: StutteringReceptions | undefined;
   /** Holds the lists that are computed from the graph, as long as it does not change. */
   readonly arena: Arena;
   /** True if a step may lead back to its state after all: see `TemporalSemantics.hasLoops`. */

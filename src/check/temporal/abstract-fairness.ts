@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import { type Formula, Formulas } from "../../engine/ltl.js";
-import type { FairGroup, Fairness, RefinementMapping } from "../../engine/temporal.js";
+import type { FairGroup, RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { refute } from "../../liveness/refute.js";
@@ -16,6 +16,7 @@ import { confirmBehaviour, starvedBy } from "./confirm-lasso.js";
 import { MappedFairness } from "./mapped-fairness.js";
 import { lassoTrace } from "./properties.js";
 import { isFault, type RefinementCheck } from "./refinement.js";
+import { withReceptions } from "./shown-lasso.js";
 
 /**
  * Returns a fair behaviour that maps to an unfair one. The fairness of the abstract spec is checked as a property.
@@ -26,10 +27,11 @@ export function* checkAbstractFairness<S>(
   check: RefinementCheck<S>,
   engine: Engine<S>,
   graph: StateGraph<S>,
-  fairness: Fairness,
+  semantics: TemporalSemantics<S>,
   compiled: AbstractSteps | undefined,
 ): TimeSliced<Outcome | undefined> {
   const { mapping } = check;
+  const { fairness } = semantics;
   const steps = compiled ?? interpretedSteps(mapping, graph);
   const firstPass = new MappedFairness(mapping, steps, graph);
   const isStarved = (yield* starvedGroups(graph, fairness, firstPass)).size > 0;
@@ -45,8 +47,9 @@ export function* checkAbstractFairness<S>(
   const starved = isStarved ? yield* starvedGroups(graph, fairness, mappedFairness) : new Set<number>();
   const formulas = new Formulas();
   for (const { name, formula, reason } of demandsOf(mappedFairness, starved, formulas)) {
-    const lasso = yield* refute(formula, formulas, graph, fairness, mappedFairness);
-    if (lasso === undefined) continue;
+    const found = yield* refute(formula, formulas, graph, fairness, mappedFairness);
+    if (found === undefined) continue;
+    const lasso = withReceptions(found, graph, engine.system, semantics);
     const path = lasso.states.map((number) => ({ state: graph.state(number), branch: 0 }));
     const trace = check.withMappedStates(yield* lassoTrace(lasso, engine, fairness, graph), path);
     if (graph.isCompiled) {

@@ -186,7 +186,7 @@ export class TemporalClaims<S> implements Work {
     const { graph } = present(this.#source);
     const mapped = this.#search.abstractSteps?.(check.mapping.spec);
     const found = yield* this.#orbits?.checkAbstractFairness(check, mapped) ??
-      checkAbstractFairness(check, this.#engine, graph, this.#semantics.fairness, mapped);
+      checkAbstractFairness(check, this.#engine, graph, this.#semantics, mapped);
     return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(claim));
   }
 

@@ -13,6 +13,7 @@ import {
 } from "../../engine/temporal.js";
 import { isExhaustion, type TimeSliced } from "../../engine/time-slices.js";
 import { EvaluationFault, type Truth } from "../../engine/transition-system.js";
+import { StutteringReceptions } from "../../liveness/fair-loss.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import { branchOfStep, type EachStep, type GrowingGraph, type Growth } from "../../liveness/state-graph.js";
 import { GraphBuilder } from "../../search/graph/build-graph.js";
@@ -95,6 +96,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   offsets = new Numbers();
   targets = new Numbers();
   actors: PagedList = new Numbers();
+  readonly receptions: StutteringReceptions | undefined;
   readonly arena: Arena;
   readonly growth: Growth;
   /** How many states, the first ones, have all their steps. */
@@ -158,6 +160,8 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.#stepTable = previous ? previous.#stepTable : this.#withMemory(() => this.#beginStepTable());
     this.#mappedSteps = previous ? previous.#mappedSteps : new Map();
     const arena = this.#builder?.arena ?? new Arena();
+    const { loss } = source.labels ?? semantics.fairness;
+    this.receptions = previous ? previous.receptions : loss && new StutteringReceptions(loss, arena);
     this.arena = new Arena(arena);
     this.finished = retained.finished;
     this.#verified = previous ? previous.#verified : 0;
@@ -346,7 +350,10 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
       if (this.#semantics.fairnessFault?.state === from) this.#stateCache.set(state, from);
       return actors;
     };
-    return new GraphBuilder(this.#source.retained, code, actorsOf, labels);
+    const { retained } = this.#source;
+    if (this.#semantics.fairness.loss === undefined) return new GraphBuilder(retained, code, actorsOf, labels);
+    const take = (from: number, to: number, actor: number) => present(this.receptions).take(from, to, actor);
+    return new GraphBuilder(retained, { ...code, hasLoops: true }, actorsOf, labels, take);
   }
 
   #beginStepTable(): StepPredicateTable | undefined {

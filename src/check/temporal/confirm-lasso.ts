@@ -46,7 +46,8 @@ export function* starvedBy<S>(
         cached(enabledAt, group, () => new Set()).add(at);
         if (system.equals(next, after)) taken.add(group);
       }
-      if (loss && !system.equals(state, next) && system.equals(next, after)) unreceived.add(loss.transfersOf(actor));
+      // A behaviour can take any stuttering step on its way.
+      if (loss && (system.equals(state, next) || system.equals(next, after))) unreceived.add(loss.transfersOf(actor));
       return true;
     });
     yield;

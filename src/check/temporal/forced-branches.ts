@@ -93,9 +93,9 @@ function copyActors<S>({ actors, arena }: StateGraph<S>): PagedList {
 
 /** The result has no `growth`, because those results depend on the actors. */
 function withActors<S>(graph: StateGraph<S>, actors: PagedList): StateGraph<S> {
-  const { states, initial, offsets, targets, arena, isComplete, isCompiled = false } = graph;
+  const { states, initial, offsets, targets, receptions, arena, isComplete, isCompiled = false } = graph;
   return {
-    ...{ states, initial, offsets, targets, actors, arena, isComplete, isCompiled },
+    ...{ states, initial, offsets, targets, actors, receptions, arena, isComplete, isCompiled },
     isOpen: (state) => graph.isOpen(state),
     state: (number) => graph.state(number),
     path: (number) => graph.path(number),
@@ -110,7 +110,7 @@ function* findCounterexample<S>(claim: number, checked: CheckedGraph<S>): TimeSl
   const mapped = refinement && search.abstractSteps?.(refinement.mapping.spec);
   const found = refinement
     ? yield* orbits?.checkAbstractFairness(refinement, mapped) ??
-        checkAbstractFairness(refinement, engine, graph, semantics.fairness, mapped)
+        checkAbstractFairness(refinement, engine, graph, semantics, mapped)
     : yield* orbits?.checkProperty(claim, semantics.property(claim)) ??
         checkProperty(claim, engine, semantics, graph, predicates);
   return typeof found === "object" && "status" in found ? found.trace : undefined;

@@ -10,6 +10,7 @@ import {
 } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
+import { StutteringReceptions } from "../../liveness/fair-loss.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { MappedGroups } from "../../liveness/starvation.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
@@ -20,8 +21,9 @@ import { isFault } from "./refinement.js";
 /*
  * The fairness of an abstract spec as predicates of the spec that refines it. A group is enabled in a state if the
  * mapped state has a step of the group that changes it. A step takes a group if it changes the mapped state as a step
- * of the group does. It loses or receives a message in the same sense. Each group is an atom, and then each message of
- * a `fair lossy` channel is two. So their numbers are known only once all groups are.
+ * of the group does. It loses or receives a message in the same sense. Behaviours are compared up to stuttering, so a
+ * step also receives what a stuttering step of the mapped state can. Each group is an atom, and then each message of a
+ * `fair lossy` channel is two. So their numbers are known only once all groups are.
  */
 
 const ANY_SUCCESSOR = -1;
@@ -44,6 +46,8 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
   readonly #actors: Numbers;
   /** By index: the first word of the groups that are enabled. */
   readonly #enabled: Numbers;
+  /** By index. */
+  readonly #receptions: StutteringReceptions | undefined;
 
   constructor(mapping: RefinementMapping<S>, mapped: AbstractSteps, graph: StateGraph<S>) {
     this.#semantics = mapping.engine.temporal();
@@ -56,6 +60,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     this.#successors = new Numbers(graph.arena);
     this.#actors = new Numbers(graph.arena);
     this.#enabled = new Numbers(graph.arena);
+    this.#receptions = this.fairness.loss && new StutteringReceptions(this.fairness.loss, graph.arena);
   }
 
   get fairness(): Fairness {
@@ -112,6 +117,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     if (atom < this.groups.length) return (this.#groupsFrom(from, successor, atom >> 5) & (1 << (atom % 32))) !== 0;
     const { message, isLoss } = this.#transferOf(atom);
     const index = this.#find(from);
+    if (!isLoss && this.#receptions?.at(index).received.includes(message)) return true;
     for (let step = index && this.#ends.at(index - 1), end = this.#ends.at(index); step < end; step++) {
       if (this.#successors.at(step) !== successor) continue;
       const { lost, received } = present(this.fairness.loss).transfersOf(this.#actors.at(step));
@@ -177,6 +183,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
         if (isTrue === undefined && this.fault === undefined) this.#findActor(state, step / 2);
         return isTrue === true;
       });
+      if (successor === number) this.#receptions?.take(index, index, actor);
       const hasTransfers = (this.fairness.loss?.transfersOf(actor) ?? NO_TRANSFERS) !== NO_TRANSFERS;
       if (successor === number || (this.fairness.groupsOf(actor).length === 0 && !hasTransfers)) continue;
       this.#successors.push(successor);

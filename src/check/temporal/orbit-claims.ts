@@ -127,7 +127,7 @@ export class OrbitClaims<S> {
     if (found === undefined) return undefined;
     const semantics = this.#engine.temporal();
     const replayed = yield* this.#replay(found.states, semantics);
-    return requireFailure(yield* checkAbstractFairness(check, this.#engine, replayed, semantics.fairness, undefined));
+    return requireFailure(yield* checkAbstractFairness(check, this.#engine, replayed, semantics, undefined));
   }
 
   /** Whether a step takes an abstract group depends on its successor, which is a permutation of its target. */
@@ -223,11 +223,12 @@ export class OrbitClaims<S> {
   /** Returns the graph of the spec itself from the first of some states. All other states are open. */
   *#replay(states: readonly S[], semantics: TemporalSemantics<S>): TimeSliced<StateGraph<S>> {
     const { system } = this.#engine;
+    const { loss } = semantics.fairness;
     const known = new VisitedSet(system);
     for (const state of states) known.add(state, 0, 0);
     const { size } = known;
     const part = { initial: present(states[0]), has: (state: S): boolean => known.add(state, 0, 0) < size };
-    const graph = new Exploration(system, (state, visit) => semantics.steps(state, visit), { part });
+    const graph = new Exploration(system, (state, visit) => semantics.steps(state, visit), { part, loss });
     while (graph.advance(1)) yield;
     return graph;
   }

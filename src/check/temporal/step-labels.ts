@@ -21,6 +21,7 @@ interface Label {
   readonly permutation: number;
   /** The truth of each step predicate. */
   readonly truths: readonly number[];
+  readonly isStuttering?: true;
 }
 
 interface StepPredicate<S> {
@@ -57,7 +58,8 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
     const { loss } = semantics.fairness;
     const permute = memoize((message, by) => present(loss).permuteMessage(message, this.permutations.at(by)));
     const transfersOf = (label: number): Transfers => present(this.#labels[label]).transfers;
-    this.loss = loss && { channels: loss.channels, messages: loss.messages, transfersOf, permute };
+    const isStuttering = (label: number): boolean => present(this.#labels[label]).isStuttering === true;
+    this.loss = loss && { channels: loss.channels, messages: loss.messages, transfersOf, isStuttering, permute };
     this.#predicates = claims.flatMap((claim) => {
       if (engine.model.claims[claim]?.kind !== "property") return [];
       const property = semantics.property(claim);
@@ -101,15 +103,18 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
       this.#hasFaultyCondition ||= (words[conditions + condition] ?? FAULT) >= FAULT;
       return words[conditions + condition] === TRUE;
     });
-    if (words[labelWords.isChanging] === 0) return STUTTERING;
+    if (words[labelWords.isChanging] === 0) return this.#addStuttering(actor);
     const permutation = this.permutations.fromOrder(words.subarray(labelWords.truths + this.atoms.length));
     return this.#add(actorHere, permutation, [...words.subarray(labelWords.truths, conditions)]);
   }
 
-  /** Enumerates the steps that change a state, with their representatives and labels, in the interpreter. */
+  /** Enumerates the steps that have a label, with their representatives, in the interpreter. */
   readonly steps: EachStep<S> = (state, visit) =>
     this.#semantics.steps(state, (next, branch, actor) => {
-      if (this.#engine.system.equals(state, next)) return true;
+      if (this.#engine.system.equals(state, next)) {
+        const label = this.#addStuttering(actor);
+        return label === STUTTERING || visit(state, branch, label);
+      }
       const truths = this.#predicates.map(({ property, atom }) => {
         const truth = property.truth(atom, state, next);
         return typeof truth === "boolean" ? Number(truth) : FAULT;
@@ -117,6 +122,13 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
       const by = this.symmetry.toRepresentative(next);
       return visit(this.symmetry.permute(next, by), branch, this.#add(actor, this.permutations.numberOf(by), truths));
     });
+
+  /** A stuttering step has a label of its own only if it receives a message. */
+  #addStuttering(actor: number): number {
+    const transfers = this.#semantics.fairness.loss?.transfersOf(actor) ?? NO_TRANSFERS;
+    if (transfers.received.length === 0) return STUTTERING;
+    return this.#numberOf({ groups: [], transfers, permutation: 0, truths: [], isStuttering: true });
+  }
 
   #add(actor: number, permutation: number, truths: readonly number[]): number {
     for (const [at, { claim }] of this.#predicates.entries())
@@ -127,8 +139,8 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
   }
 
   #numberOf(label: Label): number {
-    const { groups, transfers, permutation, truths } = label;
-    const key = `${groups} ${transfers.lost} ${transfers.received} ${permutation} ${truths}`;
+    const { groups, transfers, permutation, truths, isStuttering } = label;
+    const key = `${groups} ${transfers.lost} ${transfers.received} ${permutation} ${truths} ${isStuttering}`;
     const number = this.#numbers.get(key) ?? this.#labels.push(label) - 1;
     this.#numbers.set(key, number);
     return number;

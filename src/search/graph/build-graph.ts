@@ -25,6 +25,9 @@ const BLOCKS_PER_INSERT = 32;
 /** If the search has recorded more than this share of the states, other workers do not help. */
 const MIN_RECORDED_SHARE = 3 / 4;
 
+/** Receives each step. It returns true for a stuttering step, which the graph then leaves out. */
+type TakeStuttering = (from: number, to: number, actor: number) => boolean;
+
 /**
  * Builds the graph of all states of a search, in their order. Code enumerates the steps that the search did not record.
  * The steps of state s are those from offset s up to offset s + 1. Stuttering steps are left out, and so are
@@ -41,6 +44,7 @@ export class GraphBuilder {
   readonly #actorsOf: (state: number, count: number) => readonly number[];
   /** Defined for a graph of orbits. Only this thread builds it. */
   readonly #labels: LabelDecoder | undefined;
+  readonly #takeStuttering: TakeStuttering | undefined;
   readonly #recorded: RecordedSteps | undefined;
   #blocks: UntilDrop<GraphBlock>;
   /** The actors of the graph, by those of compiled code or of the log that are no numbers of nodes. */
@@ -72,7 +76,9 @@ export class GraphBuilder {
     model: CompiledStatePredicates,
     actorsOf: (state: number, count: number) => readonly number[],
     labels?: LabelDecoder,
+    takeStuttering?: TakeStuttering,
   ) {
+    this.#takeStuttering = takeStuttering;
     this.#labels = labels;
     this.#retained = retained;
     this.model = model;
@@ -386,17 +392,35 @@ export class GraphBuilder {
   #appendSteps(block: StepSource, count: number): void {
     const before = this.targets.length;
     const ends = block.ends(count);
-    const steps = ends[count - 1] ?? 0;
+    const all = ends[count - 1] ?? 0;
+    const [targets, actors] = [block.stepTargets(all), block.actors(all, this.actors instanceof Bytes)];
+    const steps = this.#takeStuttering ? this.#removeStuttering(ends, targets, actors, this.#takeStuttering) : all;
     for (let at = 0; at < count; at++) ends[at] = before + (ends[at] ?? 0);
     this.offsets.append(ends);
-    this.targets.append(block.stepTargets(steps));
-    this.actors.append(block.actors(steps, this.actors instanceof Bytes));
+    this.targets.append(targets.subarray(0, steps));
+    this.actors.append(actors.subarray(0, steps));
     for (const [predicate, truths] of this.#eagerTruths.entries()) {
       // The truths of later states stay, if an earlier graph has asked for them.
       truths.write(this.#expanded, block.latestTruths(predicate, count));
       truths.length = Math.max(truths.length, this.#expanded + count);
     }
     this.#expanded += count;
+  }
+
+  /** Moves the other steps of a block together, and returns their number. */
+  #removeStuttering(ends: Int32Array, targets: Int32Array, actors: Uint8Array | Int32Array, take: TakeStuttering) {
+    let kept = 0;
+    for (let at = 0, step = 0; at < ends.length; at++) {
+      for (const end = ends[at] ?? 0; step < end; step++) {
+        const target = (targets[step] ?? 0) >>> 0;
+        const actor = actors[step] ?? 0;
+        if (take(this.#expanded + at, target, actor)) continue;
+        targets[kept] = target;
+        actors[kept++] = actor;
+      }
+      ends[at] = kept;
+    }
+    return kept;
   }
 
   #actorOf(state: number, branch: number, compiled: number): number {

@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import type { Trace } from "../../../src/index.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 import { Oracle, PROPERTIES, randomShape, textOf } from "./fair-loss-oracle.js";
 
@@ -13,6 +14,33 @@ export function revealingSeeds(first: number, count: number, maxStates: number):
   return seeds;
 }
 
+/** Returns the next seeds of specs in which a reception by a stuttering step changes a verdict. */
+export function stutteringSeeds(first: number, count: number, maxStates: number): number[] {
+  const seeds: number[] = [];
+  for (let seed = first; seeds.length < count; seed++) {
+    const [right, wrong] = [new Oracle(randomShape(seed)), new Oracle(randomShape(seed), false)];
+    if (right.states.length > maxStates) continue;
+    if (JSON.stringify(right.statuses(true)) !== JSON.stringify(wrong.statuses(true))) seeds.push(seed);
+  }
+  return seeds;
+}
+
+/** Expects that each loop shows a reception of each message that it loses. */
+export function expectFairLoss({
+  claims,
+}: {
+  readonly claims: readonly { readonly trace?: Trace | undefined }[];
+}): void {
+  for (const { trace } of claims) {
+    if (trace?.loop === undefined) continue;
+    const steps = [...trace.states.slice(trace.loop.start + 1).map(({ step }) => step), trace.loop.back];
+    const events = steps.flatMap((step) => step?.messages ?? []);
+    const messagesOf = (wanted: string) =>
+      events.filter(({ kind }) => kind === wanted).map(({ channel, key, message }) => ({ channel, key, message }));
+    expect(messagesOf("receive")).toEqual(expect.arrayContaining(messagesOf("lose")));
+  }
+}
+
 /** Compares both engines with the oracle, with and without symmetry. */
 export async function compareWithOracle(seed: number): Promise<void> {
   const shape = randomShape(seed);
@@ -23,6 +51,7 @@ export async function compareWithOracle(seed: number): Promise<void> {
   for (const symmetry of [false, true]) {
     const result = await checkWithBoth(`${fair}${refines}${PROPERTIES}`, fair, { symmetry });
     expect(statusesOf(result), fair).toMatchObject({ ...expected, R: "holds" });
+    expectFairLoss(result);
     const refined = await checkWithBoth(plain + refines, fair, { symmetry });
     expect(statusesOf(refined).R, plain).toBe(oracle.isFairAnyway ? "holds" : "fails");
   }

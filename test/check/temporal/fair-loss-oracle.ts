@@ -1,6 +1,7 @@
 /*
  * Random specs with one channel, and their verdicts. It imports nothing of src/. It has its own steps, and decides
- * fairness by trying each set of messages that may be lost and of strongly fair groups that may be enabled.
+ * fairness by trying each set of messages that may be lost and of strongly fair groups that may be enabled. A
+ * stuttering step is an edge like any other, but belongs to no group.
  */
 
 interface Action {
@@ -8,6 +9,8 @@ interface Action {
   readonly from: number | undefined;
   /** The messages that it receives in turn. Undefined stands for any. */
   readonly receives: readonly (number | undefined)[];
+  /** With any other value of `x`, it sends the received messages back, and does nothing else. */
+  readonly readyAt: number | undefined;
   readonly sends: readonly { readonly message: number; readonly toOther: boolean }[];
   readonly to: number | undefined;
 }
@@ -33,8 +36,9 @@ export function randomShape(seed: number): Shape {
     fairness: (["", "fair", "fair", "fair", "fair", "strongly fair"] as const)[below(6)] ?? "",
     from: below(4) === 0 ? below(3) : undefined,
     receives: times(receives, () => maybe(2)),
+    readyAt: receives > 0 && below(3) === 0 ? below(3) : undefined,
     sends: times(sends, () => ({ message: below(2), toOther: below(2) === 0 })),
-    to: receives > 0 ? below(3) : maybe(3),
+    to: receives > 0 && below(4) > 0 ? below(3) : maybe(3),
   });
   const max = 1 + below(2);
   const more = times(below(2), () => action(below(max + 1), below(2)));
@@ -44,12 +48,17 @@ export function randomShape(seed: number): Shape {
 
 export function textOf({ max, fifo, duplicating, sendsNodes, actions }: Shape, loss: string): string {
   const messageOf = (message: number) => (sendsNodes ? "io"[message] : message);
-  const lines = actions.map(({ fairness, from, receives, sends, to }, at) => {
-    const body = [
-      ...(from === undefined ? [] : [`when x[i] == ${from}`]),
-      ...receives.map((each) => `receive ${each === undefined ? "_" : `== ${messageOf(each)}`} from c[i]`),
+  const lines = actions.map(({ fairness, from, receives, readyAt, sends, to }, at) => {
+    const work = [
       ...sends.map(({ message, toOther }) => `send ${messageOf(message)} to c[${toOther ? "o" : "i"}]`),
       to === undefined ? "skip" : `x[i] := ${to}`,
+    ].join("  ");
+    const putBack = receives.map((each, n) => `send ${each === undefined ? `m${n}` : messageOf(each)} to c[i]`);
+    const nameOf = (n: number) => (readyAt === undefined ? "_" : `m${n}`);
+    const body = [
+      ...(from === undefined ? [] : [`when x[i] == ${from}`]),
+      ...receives.map((each, n) => `receive ${each === undefined ? nameOf(n) : `== ${messageOf(each)}`} from c[i]`),
+      readyAt === undefined ? work : `if x[i] == ${readyAt} { ${work} } else { ${putBack.join("  ")} }`,
     ];
     return `${fairness} action A${at}(i in Node) { pick o in Node \\ {i} { ${body.join("  ")} } }`;
   });
@@ -77,7 +86,7 @@ interface State {
 /** A message is `2 * mailbox + value`. */
 interface Step {
   readonly to: State;
-  readonly group?: number;
+  readonly group?: number | undefined;
   readonly lost?: number;
   readonly received: readonly number[];
 }
@@ -92,7 +101,7 @@ function stepsOf(state: State, shape: Shape): Step[] {
   const losses = state.c.flatMap((list, i) =>
     list.map((value, at) => ({ to: withMailbox(state, i, list.toSpliced(at, 1)), lost: 2 * i + value, received: [] })),
   );
-  const run = ({ from, receives, sends, to }: Action, i: number, group: number): Step[] => {
+  const run = ({ from, receives, readyAt, sends, to }: Action, i: number, group: number): Step[] => {
     const actual = (message: number) => (shape.sendsNodes ? message ^ i : message);
     let steps: Step[] = from === undefined || state.x[i] === from ? [{ to: state, group, received: [] }] : [];
     for (const wanted of receives) {
@@ -106,6 +115,12 @@ function stepsOf(state: State, shape: Shape): Step[] {
             ...(shape.duplicating ? [kept] : []),
           ];
         });
+      });
+    }
+    if (readyAt !== undefined && state.x[i] !== readyAt) {
+      return steps.flatMap((step) => {
+        const list = [...(step.to.c[i] ?? []), ...step.received.map((message) => message % 2)];
+        return list.length > shape.max ? [] : { ...step, to: withMailbox(step.to, i, list) };
       });
     }
     for (const { message, toOther } of sends) {
@@ -150,14 +165,19 @@ export class Oracle {
   readonly #edges: Edge[] = [];
   readonly #enabled: Set<number | undefined>[] = [];
 
-  constructor(readonly shape: Shape) {
+  /** @param hasStuttering false for a wrong oracle, which shows whether stuttering steps matter to a spec */
+  constructor(
+    readonly shape: Shape,
+    hasStuttering = true,
+  ) {
     const numbers = new Map([[JSON.stringify(this.states[0]), 0]]);
     for (const [from, state] of this.states.entries()) {
       const edges = stepsOf(state, shape).flatMap((step) => {
         const key = JSON.stringify(step.to);
         const to = numbers.get(key) ?? this.states.push(step.to) - 1;
         numbers.set(key, to);
-        return to === from ? [] : { ...step, from, to };
+        if (to !== from) return { ...step, from, to };
+        return hasStuttering ? { ...step, group: undefined, from, to } : [];
       });
       this.#edges.push(...edges);
       this.#enabled.push(new Set(edges.map(({ group }) => group)));
@@ -190,7 +210,10 @@ export class Oracle {
     const isEnabled = (state: number, group: number) => this.#enabled[state]?.has(group) === true;
     const pairOf = ({ from, to }: Edge) => `${from} ${to}`;
     const receipts = new Set(this.#edges.filter(({ received }) => received.includes(starved ?? -1)).map(pairOf));
-    const possible = this.#edges.filter((edge) => !receipts.has(pairOf(edge)));
+    // A refinement compares behaviours up to stuttering, so it suffices that a stuttering step could receive.
+    const possible = this.#edges.filter(
+      (edge) => !receipts.has(pairOf(edge)) && !receipts.has(pairOf({ ...edge, to: edge.from })),
+    );
     return subsetsOf(strong).some((live) => {
       const dead = strong.filter((group) => !live.includes(group));
       const states = [...this.states.keys()].filter((at) => within(xOf(at)) && !dead.some((g) => isEnabled(at, g)));

@@ -42,7 +42,7 @@ export class PartialGraph {
   expand(state: State): readonly Step[] {
     const shared = this.#shared(state);
     if (!this.#steps.has(shared)) this.#steps.set(shared, this.#listSteps(shared));
-    return this.#steps.get(shared) ?? [];
+    return this.#steps.get(shared)?.filter(({ next }) => next !== shared) ?? [];
   }
 
   /** Returns the counterexample that a check finds in this graph. */
@@ -68,7 +68,7 @@ export class PartialGraph {
     if (!isComplete || !ends.every(({ result }) => result instanceof State)) return undefined;
     const steps: Step[] = [];
     this.semantics.steps(state, (next, branch, actor) => {
-      if (!next.equals(state)) steps.push({ next: this.#shared(next), branch, actor });
+      steps.push({ next: this.#shared(next), branch, actor });
       return true;
     });
     spend("interpretedBranch", 2 * ends.length);
@@ -84,7 +84,7 @@ export class PartialGraph {
     };
     const eachStep: EachStep<State> = (state, visit) =>
       present(this.#steps.get(state)).every(({ next, branch, actor }) => visit(next, branch, actor));
-    const graph = new Exploration(space, eachStep, {});
+    const graph = new Exploration(space, eachStep, { loss: this.semantics.fairness.loss });
     while (graph.advance(1));
     graph.isComplete = false;
     return graph;
