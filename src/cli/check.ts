@@ -136,7 +136,7 @@ async function report(check: FileCheck, spec: CompiledSpec & SearchedSpec, comma
   if (isFigureFormat(format))
     hasRightColumns = printFigure(drawn?.figure, format, command, () => drawn?.variant ?? model);
   else if (format === "html") writeOut(await formatHtml(check.file, compilation, command, result));
-  else printReport(formatResult(result, source, format, { ...options, advice }, timed));
+  else printReport(formatResult(result, source, format, { ...options, advice, hasCommands: true }, timed));
   // The expectations of a model are about its own constants.
   const isOfModel = Object.keys(command.constants ?? {}).length === 0 && command.format !== "json";
   const style = styleFor(command.format === "text" ? process.stdout : process.stderr);

@@ -265,7 +265,7 @@ function simulate(): Command {
       "after",
       formatExamples(
         "everystep simulate examples/bakery.steps",
-        "everystep simulate examples/bakery.steps --seed 7 --runs 1 --steps 30",
+        "everystep simulate examples/bakery.steps --seed 7 --runs 3 --steps 30",
         "everystep simulate examples/bakery.steps --claim MutualExclusion --time 2s",
       ) +
         formatStatuses({

@@ -48,7 +48,8 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
   const options = { seed, mix, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
   send({ kind: "begun", seconds, isResumed: false });
-  const described = format === "json" ? "all" : "report";
+  const isEachShown = format === "text" && runs !== undefined;
+  const described = format === "json" ? "all" : isEachShown ? "each" : "report";
   const result = await simulate(model, { ...options, described, onSlowdown }).catch((error) => {
     throw unsupported(error, model.source);
   });

@@ -45,7 +45,7 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
     hasWitnesses: true,
     warnings: run.warnings,
   };
-  const report = formatResult(result, source, format, options);
+  const report = formatResult(result, source, format, { ...options, hasCommands: true });
   if (report === undefined) throw noTrace(path);
   writeOut(report);
   return status.holds;

@@ -49,6 +49,8 @@ export interface SimulationResult extends HasRemarks {
   readonly sample: Trace | undefined;
   /** The steps of the last run, if `sample` has only the first of them. */
   readonly sampleSteps?: Count | undefined;
+  /** The runs before the last one. Only a text report of a few runs has them. */
+  readonly earlierSamples?: readonly Trace[] | undefined;
 }
 
 type ClaimName = Pick<ClaimResult, "kind" | "name" | "linearizable">;

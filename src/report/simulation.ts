@@ -17,7 +17,7 @@ export function hasNoInitialState({ status, endings, sample }: SimulationResult)
   return status !== "fails" && endings.done > 0 && sample?.states.length === 0;
 }
 
-/** Formats the report of `simulate`: the failures, or the last run if there are none. */
+/** Formats the report of `simulate`: the failures, or else its samples. */
 export function formatSimulation(result: SimulationResult, options: SourceDisplay): string {
   return inLanguage(result.language, () => {
     const { style } = options;
@@ -34,6 +34,8 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       ...formatClaimBlocks(failing, options),
     ];
     if (blocks.length === 1 && result.sample !== undefined) {
+      for (const [at, trace] of (result.earlierSamples ?? []).entries())
+        blocks.push([`Trace ${at + 1} of ${result.runs}:`, "", ...formatTraceLines(trace, options)]);
       const steps = pluralize(result.sample.states.length - 1, "step");
       const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
       blocks.push([title, "", ...formatTraceLines(result.sample, options)]);

@@ -8,6 +8,7 @@ import type { CheckResult, ClaimResult, Explanation, NamedValue, Trace } from ".
 import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { describeUndecided } from "./advice/crashes.js";
+import { adviseOnRun } from "./advice/to-run.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
 import {
@@ -55,6 +56,8 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<Advic
   readonly warnings?: readonly Warning[] | undefined;
   /** True with `--why`: the report then lists the failures for which it cannot compute a point of no return. */
   readonly why?: boolean | undefined;
+  /** True if the reader has the command line. */
+  readonly hasCommands?: boolean;
 }
 
 /** Formats the report of `check`. Traces come first and the verdict last, because a terminal shows the end. */
@@ -91,11 +94,16 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const hasTable = !hasOnlyAssumptions(result) && (full || !isOnlyFailure(result));
     const [headline, ...basis] = formatVerdictLines(result, style, isExpected, full, warnings);
+    const [first = [], ...others] = formatClaimBlocks(ordered, display, (claim) =>
+      claim === commented ? chosen?.doc : undefined,
+    );
+    const toRun = options.hasCommands && !isExpected ? adviseOnRun(result) : [];
     const blocks = [
       rejection === undefined ? [] : formatRejectionLines(rejection, style, full),
       formatHeadingLines(result, style, options.source),
       ...faults.map((fault) => formatFaultLines(fault, options)),
-      ...formatClaimBlocks(ordered, display, (claim) => (claim === commented ? chosen?.doc : undefined)),
+      [...first, ...toRun.map((line) => style.faint(line))],
+      ...others,
       ...listRemarks("caveat", result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
       ...formatRemarkBlocks(remarked, options, {
         notes: formatNoteLines(notes, options.source, style, full),

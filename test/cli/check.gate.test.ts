@@ -16,6 +16,15 @@ function check(spec: string, ...args: string[]) {
 const timeless = (text: string): string => text.replace(/, in [^.]*?(ms|\d\d s|\d s)\./g, ", in TIME.");
 
 describe("check", () => {
+  it("says how a trace becomes a run, unless it has a loop", () => {
+    const spec = "spec S  var x: 0..2 = 0  action Up { x := (x + 1) mod 3 }";
+    const { stdout, cwd } = check(`${spec}  invariant Low: x < 2`, "--out", "bug.run");
+    expect(stdout).toContain("save it with `check --out`, and type `run` in `step --from`.");
+    const stepped = everystep(["step", "a.steps", "--from", "bug.run"], { cwd, input: "run\n" });
+    expect(stepped.stdout).toContain("run walk {\n  Up\n  Up\n  fails Low\n}");
+    expect(check(`${spec}  property Top: eventually x == 2`).stdout).not.toContain("step --from");
+  });
+
   it("exits with 0 and the verdict when all holds", () => {
     const { status, stdout, stderr } = check(light);
     expect(stderr).toBe("");

@@ -243,13 +243,29 @@ describe("simulate", () => {
     );
   });
 
-  it("shows a behaviour when nothing failed", () => {
+  it("shows each of a few behaviours when nothing failed", () => {
     const cwd = folderWith({ "a.steps": light });
     const { status, stdout } = everystep(["simulate", "a.steps", "--runs", "3", "--steps", "2", "--seed", "1"], {
       cwd,
     });
     expect(status).toBe(0);
     expect(stdout).toBe(`Light, model one with Lamps = 1
+
+Trace 1 of 3:
+
+  0  initial state: on = [1: false]
+  1  Switch(1)
+       on[1] := true
+  2  Switch(1)
+       on[1] := false
+
+Trace 2 of 3:
+
+  0  initial state: on = [1: false]
+  1  Switch(1)
+       on[1] := true
+  2  Switch(1)
+       on[1] := false
 
 The last trace:
 

@@ -39,7 +39,7 @@ export interface ReleasedFields {
 export interface ReleasedCheck extends CheckVerdicts, ReleasedFields {}
 
 export interface ReleasedSimulation
-  extends Omit<SimulationResult, "remarks">,
+  extends Omit<SimulationResult, "remarks" | "earlierSamples">,
     Pick<ReleasedFields, "notes" | "ownRemarks"> {}
 
 interface ReleasedSearch extends Pick<ReleasedFields, "findings" | "callCaveat" | "ownRemarks"> {

@@ -79,7 +79,12 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
         ...(obstacle ? [`Sets of messages have fewer states, but are ruled out ${cause}.`] : []),
       ];
     case "failed": {
-      const failure = claims.length === 0 ? "an error" : `a violation of ${sanitize(joinWords(claims))}`;
+      const named = claims.filter((name) => name !== "deadlock");
+      const failures = [
+        ...(named.length > 0 ? [`a violation of ${sanitize(joinWords(named))}`] : []),
+        ...(named.length < claims.length ? ["a deadlock"] : []),
+      ];
+      const failure = failures.join(", and ") || "an error";
       const doubt = `${channels ? "merging" : "renumbering"} can add behaviours`;
       return [`With ${formatChange(attempt)}, there is ${failure}. That decides nothing: ${doubt}.${tried}`];
     }

@@ -14,6 +14,8 @@ const FEW_WALKS = 4;
 
 const LONGEST_WALKS = 6;
 
+const FIRST_WALKS = 10;
+
 /** Steps that a stop leaves the current walk, so that a short one is complete. */
 const STEPS_AFTER_STOP = 128;
 
@@ -52,6 +54,8 @@ export class Simulation {
   readonly endings: Record<Ending, number> = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
   /** The first walk with each violation, in order. */
   readonly failing: WalkSummary[] = [];
+  /** The first `FIRST_WALKS` walks. */
+  readonly first: WalkSummary[] = [];
   /** It has no ending if it was stopped. */
   last: WalkSummary | undefined;
   /** The `LONGEST_WALKS` longest walks, in descending order. */
@@ -189,6 +193,7 @@ export class Simulation {
     this.runs += 1;
     this.steps += Math.max(0, walk.draws - 1);
     if (walk.ending !== undefined) this.endings[walk.ending] += 1;
+    if (this.first.length < FIRST_WALKS) this.first.push(walk);
     this.last = walk;
     if (walk.draws > (this.longest[LONGEST_WALKS - 1]?.draws ?? 0))
       this.longest = [...this.longest, walk].sort((one, other) => other.draws - one.draws).slice(0, LONGEST_WALKS);

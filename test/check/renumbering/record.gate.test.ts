@@ -121,6 +121,11 @@ describe("a search that is cut off records that renumbering", () => {
     });
   });
 
+  it("has a deadlock in the variant", async () => {
+    const result = await checkOneAttempt(GAP.replace("Go {", "Go { when a < b ").replace("invariant Apart: a < b", ""));
+    expect(describeAttempt(result, true).join(" ")).toContain("there is a deadlock. That decides nothing");
+  });
+
   it("was interrupted", async () => {
     const stop = new AbortController();
     const result = await check(modelOf(BAKERY), {

@@ -119,6 +119,7 @@ class Explainer {
       }
       case "unary":
         if (expr.operator === "unchanged") return !truth && this.#addChanges(part(term, expr.operand));
+        if (expr.operator === "enabled") return !truth && this.#explainDisabled(term, part(term, expr.operand));
         return expr.operator === "not" && explain(expr.operand);
       case "binary":
         if (expr.operator === "in" || expr.operator === "subsetEq")
@@ -145,6 +146,28 @@ class Explainer {
       default:
         return this.#explainCall(term);
     }
+  }
+
+  #explainDisabled(term: Term, action: Term): true {
+    this.#parts.addWhole(term);
+    for (const guard of this.#falseGuardsOf(action, { calls: MAX_DEPTH })) this.explain(guard);
+    return true;
+  }
+
+  /** Returns false state predicates that together rule out an action. Empty if it finds none. */
+  #falseGuardsOf(action: Term, budget: { calls: number }): readonly Term[] {
+    const { evaluator } = this;
+    const { expr } = action;
+    if (evaluator.level(action) < Level.action) return truthOf(evaluator, action) === false ? [action] : [];
+    if (expr.kind === "and" || expr.kind === "or") {
+      const guards = expr.items.map((item) => this.#falseGuardsOf(part(action, item), budget));
+      if (expr.kind === "and") return guards.find(({ length }) => length > 0) ?? [];
+      return guards.every(({ length }) => length > 0) ? guards.flat() : [];
+    }
+    const inner = expr.kind === "angle" ? part(action, expr.action) : attempt(() => evaluator.unfold(action));
+    if (inner === undefined || inner.expr.kind === "native" || budget.calls-- <= 0) return [];
+    for (const each of calledDefinition(action)?.parameters ?? []) if (each.arity === 0) this.#parts.replaced.add(each);
+    return this.#falseGuardsOf(inner, budget);
   }
 
   /** If both bind a name, the conclusion gets it. */

@@ -11,6 +11,7 @@ import { bindLet, holds, selectArm } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
 import { bindArguments } from "../semantics/sets.js";
 import { InformativeParts, isStandIn } from "../semantics/subexpression-values.js";
+import { explainDisabled } from "./disabled.js";
 
 /*
  * Explains why a predicate is true or false, by the parts that decide it. A false `and` leads to its first false side,
@@ -101,6 +102,10 @@ class PredicateExplainer {
         break;
       case "call":
         this.#explainCall(expr, isAlone);
+        break;
+      case "enabled":
+        this.#addLeaf(expr);
+        if (!holds(expr, this.frame)) this.parts.list.push(...explainDisabled(expr.step, this.frame));
         break;
       default:
         this.#addLeaf(expr);
