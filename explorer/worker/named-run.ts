@@ -39,6 +39,7 @@ export async function followRun(
   if (followed.kind === "fits") return found([]);
   if (followed.kind === "invalid") return found(followed.diagnostics.map((each) => specError(each, table, spec)));
   const { source, span } = table.locate(followed.line.span);
-  const message = `\`${followed.line.text}\` does not fit: ${followed.message}`;
+  const verdict = followed.reason === "limit" ? "is not decided" : "does not fit";
+  const message = `\`${followed.line.text}\` ${verdict}: ${followed.message}`;
   return found([{ message, ...placeIn(source, span, source.name === table.name) }], followed.details);
 }

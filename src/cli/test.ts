@@ -253,7 +253,8 @@ async function testRun(
   );
   const place = { file, model: model.chosen?.name, run, ...placeInSpec(declared.span, source) };
   const end = reasonForEnd(undefined, signal);
-  if (end !== undefined) return { ...notRun(place, end), hasRun: true, isUndecided: true };
+  if (end !== undefined)
+    return { outcome: { ...notRun(place, end).outcome, isCutOff: true }, hasRun: true, isUndecided: true };
   const result = await followRun(run, model, { time: command.time }, signal);
   if ("diagnostics" in result) return notRun(place, errorsIn({ ...result, source }) ?? "");
   const { misfit } = present(result.run);
@@ -265,10 +266,11 @@ async function testRun(
     origin: misfit?.file ? { file: misfit.file, line: misfit.line } : place.origin,
     failures,
     counts: undefined,
+    isCutOff: misfit?.reason === "limit",
     steps: counts.steps,
     seconds,
   };
-  return { outcome, hasRun: true, isUndecided: misfit !== undefined && signal.aborted, flags: { "--run": [run] } };
+  return { outcome, hasRun: true, isUndecided: outcome.isCutOff, flags: { "--run": [run] } };
 }
 
 async function runConfig(

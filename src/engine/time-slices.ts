@@ -24,6 +24,16 @@ export async function inTimeSlices(work: Work, between: () => unknown): Promise<
   }
 }
 
+/** Returns a function for a loop to await in each round. It lets the event loop run once in each slice. */
+export function pacer(): () => Promise<void> {
+  let end = performance.now() + SLICE_MS;
+  return async () => {
+    if (performance.now() < end) return;
+    await new Promise<void>((resolve) => schedule(resolve));
+    end = performance.now() + SLICE_MS;
+  };
+}
+
 class SliceSize {
   #pieces = 1;
 

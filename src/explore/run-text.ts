@@ -51,10 +51,12 @@ export function formatRun(stepper: Stepper, { name, start, steps, checks = [] }:
   let last = start;
   for (const [at, { step, state, breaks }] of steps.entries()) {
     if (state === undefined) break;
-    const named = states.flatMap((each) => stepper.steps(each)).filter((each) => isNamedBy(each.step, step));
+    const enabled = states.flatMap((each) => stepper.steps(each));
+    const line = withoutWholeSteps(step, enabled);
+    const named = enabled.filter((each) => isNamedBy(each.step, line));
     const rivals = named.filter((each) => !isEqual(each.state?.values, state.values));
     const { choices, left } = pinChoices(step, rivals);
-    lines.push(formatName(step) + (choices.length === 0 ? "" : ` with ${choices.join(", ")}`));
+    lines.push(formatName(line) + (choices.length === 0 ? "" : ` with ${choices.join(", ")}`));
     const others = left.flatMap((each) => each.state ?? []);
     states = enter(at + 1, state, others, breaks);
     last = state;
@@ -63,6 +65,13 @@ export function formatRun(stepper: Stepper, { name, start, steps, checks = [] }:
   const { model } = stepper.about;
   const head = `run ${name}${model === undefined ? "" : ` in model ${model}`} {`;
   return `${[head, ...lines.map((line) => `  ${line}`), "}"].join("\n")}\n`;
+}
+
+/** Under `memory`, a target label would also name the steps that reach it by further accesses. So it is left out. */
+function withoutWholeSteps(step: TraceStep, enabled: readonly StepperStep[]): TraceStep {
+  const open = { ...step, to: undefined, written: step.written && { ...step.written, to: undefined } };
+  const mayGoOn = enabled.some((each) => each.step.isUnfinished && isNamedBy(each.step, { ...open, branches: [] }));
+  return mayGoOn && !step.isUnfinished && !step.isCrash ? open : step;
 }
 
 /** Formats a step as traces do, but with values that are expressions. */
@@ -74,7 +83,7 @@ function formatName(step: TraceStep): string {
   }
   const actor = step.name + (values === "" ? "" : `(${values})`);
   const { from, to } = step.written ?? step;
-  const labels = step.isUnfinished ? `: in ${from}` : `: ${from} -> ${to}`;
+  const labels = step.isUnfinished ? `: in ${from}` : `: ${from}${to === undefined ? "" : ` -> ${to}`}`;
   return actor + (step.kind === "label" ? labels : "") + formatBranches(step);
 }
 
@@ -87,6 +96,7 @@ function isNamedBy(step: TraceStep, line: TraceStep): boolean {
   if (!isSameActor(step, line) || !isEqual(step.arguments, line.arguments)) return false;
   if (line.kind === "lose") return isEqual(step.messages, line.messages);
   const hasBranches = (line.branches ?? []).every((name) => step.branches?.includes(name));
+  if (line.to === undefined) return hasBranches;
   return hasBranches && (step.to === undefined || (step.written ?? step).to === (line.written ?? line).to);
 }
 

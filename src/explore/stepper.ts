@@ -19,7 +19,7 @@ import type {
   TraceVariable,
   Wait,
 } from "../engine/result.js";
-import type { DeclaredRun, MisfitReason, RunLine } from "../engine/runs/run.js";
+import type { CompiledRun, DeclaredRun, MisfitReason } from "../engine/runs/run.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
@@ -108,7 +108,7 @@ export type Found =
 
 /** Whether the lines of a run fit the model. `start` and `steps` are one way that fits, as far as any does. */
 export type Followed =
-  /** `states`: how many fit all lines. */
+  /** `states`: how many fit all lines. With a `duplicating` channel, it can be a lower bound. */
   | {
       readonly kind: "fits";
       readonly start: StepperState;
@@ -122,6 +122,7 @@ export type Followed =
       /** The last one may end in an error. */
       readonly steps: readonly StepperStep[];
       readonly line: { readonly text: string; readonly span: Span };
+      /** After `limit`, it is not known whether the run fits. */
       readonly reason: MisfitReason;
       readonly message: string;
       /** The false guards or the values that decide, one line each. */
@@ -227,7 +228,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     if (compiled === undefined) throw new RangeError("only a `.steps` spec has runs");
     if ("diagnostics" in compiled) return { kind: "invalid", diagnostics: compiled.diagnostics };
     const from = typeof run === "string" || run.from === undefined ? undefined : this.#stateOf(run.from);
-    const outcome = await followLines(this.#engine, compiled.lines as readonly RunLine<S>[], { ...options, from });
+    const outcome = await followLines(this.#engine, compiled as CompiledRun<S>, { ...options, from });
     if ("path" in outcome) return { kind: "fits", ...this.#describePath(outcome.path), states: outcome.states };
     const { path, ...misfit } = outcome.misfit;
     const whole = "name" in wanted ? { text: `run ${wanted.name}`, span: wanted.span } : undefined;

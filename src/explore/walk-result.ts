@@ -65,6 +65,7 @@ export function runResult(
     message,
     details,
   };
+  if (reason === "limit") return { ...walk, run: { ...run, misfit } };
   return { ...walk, status: "fails", cut: undefined, run: { ...run, misfit } };
 }
 

@@ -25,6 +25,8 @@ export interface TestOutcome {
   readonly origin?: { readonly file: string; readonly line: number } | undefined;
   /** Unmet expectations, one sentence each. Empty if the model passed. */
   readonly failures: readonly string[];
+  /** True if a limit or an interrupt has ended a run. Its failure says where. */
+  readonly isCutOff?: boolean | undefined;
   readonly counts: Counts | undefined;
   /** The number of `proved` expectations that are met. Absent if the model has none. */
   readonly proved?: number | undefined;
@@ -59,7 +61,8 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
     ...(outcome.failures.length === 0 ? (outcome.ranges ?? []) : []),
   ];
   const ran = work.length === 0 ? "" : `   ${work.join(", ")}, ${formatDuration(outcome.seconds)}`;
-  const line = `${hasPassed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();
+  const otherMark = outcome.isCutOff ? style.caution("?") : style.bad("✗");
+  const line = `${hasPassed ? style.good("✓") : otherMark} ${name}${style.faint(ran)}`.trimEnd();
   const names = (outcome.unconfirmed ?? []).map(sanitize);
   const notes = names.length === 0 ? [] : [`The proof's self-check is incomplete for ${joinWords(names)}.`];
   if (hasPassed && outcome.undecided?.length) notes.push(`Not decided: ${joinWords(outcome.undecided.map(sanitize))}.`);
@@ -88,9 +91,14 @@ export function formatUnexpectedHistories({ claims }: CheckResult, { chosen }: O
 
 /** `3 passed`, `2 passed, 1 failed` */
 export function formatSummary(outcomes: readonly TestOutcome[], style: Style): string {
-  const failed = outcomes.filter(({ failures }) => failures.length > 0).length;
-  const passed = `${outcomes.length - failed} passed`;
-  return failed === 0 ? style.good(passed) : `${passed}, ${style.bad(`${failed} failed`)}`;
+  const open = outcomes.filter(({ isCutOff }) => isCutOff).length;
+  const failed = outcomes.filter(({ failures }) => failures.length > 0).length - open;
+  const passed = `${outcomes.length - failed - open} passed`;
+  const others = [
+    ...(failed === 0 ? [] : [style.bad(`${failed} failed`)]),
+    ...(open === 0 ? [] : [style.caution(`${open} not decided`)]),
+  ];
+  return others.length === 0 ? style.good(passed) : [passed, ...others].join(", ");
 }
 
 /** Returns the width of the longest name, for `formatOutcome`. */

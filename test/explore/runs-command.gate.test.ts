@@ -68,6 +68,16 @@ it("`check --run` shows a run in its model, and saves it", () => {
     expect(run(`check a.steps ${wrong}`).status).toBe(2);
 });
 
+it("a run that is cut off is incomplete, and names its line", () => {
+  const run = commandIn({ "a.steps": "spec Far\nvar n: int = 0\naction Up { n += 1 }\nrun far {\n  until n < 0\n}" });
+  const checked = run("check a.steps --run far --max-states 10");
+  expect(checked.status).toBe(3);
+  expect(checked.stdout).toContain("Incomplete: the run far is not decided.\nline 5, `until n < 0`");
+  expect(JSON.parse(run("check a.steps --run far --max-states 10 -f json").stdout).status).toBe("incomplete");
+  const tested = run("test a.steps --time 0.001s");
+  expect([tested.status, tested.stdout]).toEqual([3, expect.stringContaining("0 passed, 1 not decided")]);
+});
+
 it("a run changes nothing in a check", () => {
   const text = `${SPEC}type Node = symmetric 2\nvar boss: Node = any\ninvariant B: boss in Node\n`;
   const runs = "run a { until boss == Node#1  Take(1)  expect 7 < 9 }\nrun b { Nothing }";

@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { WantedCall } from "../calls.js";
 import type { Count } from "../datum.js";
-import type { Query } from "../engine.js";
+import type { Branch, Engine, Query } from "../engine.js";
 import type { Explanation, TraceStep } from "../result.js";
 import type { Fault } from "../transition-system.js";
 
@@ -20,7 +20,25 @@ export interface Runs<M, S> {
   compile(
     model: M,
     run: DeclaredRun | { readonly lines: string },
-  ): { readonly lines: readonly RunLine<S>[] } | { readonly diagnostics: readonly Diagnostic[] };
+  ): CompiledRun<S> | { readonly diagnostics: readonly Diagnostic[] };
+}
+
+export interface CompiledRun<S> {
+  readonly lines: readonly RunLine<S>[];
+  /** `claims`: those that the run checks, as indices into `Outline.claims`. Undefined if no channel qualifies. */
+  copiesFor(claims: readonly number[]): Copies<S> | undefined;
+}
+
+/** The `duplicating` channels in which a state with more messages has all steps and violations of one with fewer. */
+export interface Copies<S> {
+  /** Has the same states. Its `receive` keeps each message of these channels, and its `send` ignores their `max`. */
+  readonly engine: Engine<S>;
+  /** For each line: true if the states with all copies cannot decide it. */
+  readonly seesRemoval: readonly boolean[];
+  readonly hasMax: boolean;
+  isOverfull(state: S): boolean;
+  /** Takes the same steps, but keeps a copy only if one of them, or one of the `later` steps, needs it. */
+  trim(start: S, branches: readonly Branch<S>[], later: readonly TraceStep[]): readonly Branch<S>[];
 }
 
 export type RunLine<S> = { readonly text: string; readonly span: Span } & (
@@ -32,6 +50,10 @@ export type RunLine<S> = { readonly text: string; readonly span: Span } & (
 /** The step of a line, with the values that its expressions have in some state. */
 export interface WantedStep {
   readonly call: WantedCall;
+  /** True under `memory` if the line has a target label. It then stands for all remaining parts of the step. */
+  readonly isWhole: boolean;
+  /** The arrival of a waiting write of the process, if its writes can wait. */
+  readonly flush: WantedCall | undefined;
   /** Why no state has such a step; undefined if one may. */
   readonly impossible: string | undefined;
   /** True if a step of the call has the arguments. It may be blocked half way. */
@@ -43,7 +65,7 @@ export interface WantedStep {
   fits(step: TraceStep): boolean;
 }
 
-/** The kind of the line that does not fit, or a broken claim, an error of the spec, or a limit of work. */
+/** The kind of the line that does not fit, a broken claim, an error, or a limit, which decides nothing. */
 export type MisfitReason = "step" | "until" | "expect" | "refused" | "fails" | "claim" | "error" | "limit";
 
 /** What `check --run` has found. */

@@ -41,18 +41,21 @@ function listParts({ parts, bindings = [] }: Pick<Explanation, "parts"> & Partia
   return bindings.length === 0 ? values : [`for ${formatBindings(bindings)}`, ...values];
 }
 
-function inSome(states: number): string {
-  return states === 1 ? "" : `, in at least one of the ${groupDigits(states)} states that fit the lines above`;
+/** `states` is undefined if their number is unknown. */
+function ofStates(words: string, states: number | undefined): string {
+  const count = states === undefined ? "" : `${groupDigits(states)} `;
+  return states === 1 ? "" : `${words} of the ${count}states that fit the lines above`;
+}
+
+function inSome(states: number | undefined): string {
+  return ofStates(", in at least one", states);
 }
 
 function describe(step: TraceStep): string {
   return formatStep(step) + formatChoices(step);
 }
 
-export function blocked<S>(set: readonly Way<S>[], stepIn: (state: S) => WantedStep | Fault, engine: Engine<S>) {
-  const way = present(set[0]);
-  const wanted = stepIn(way.state);
-  if ("message" in wanted) return errorInLine(way, wanted);
+export function blocked<S>(way: Way<S>, states: number | undefined, wanted: WantedStep, engine: Engine<S>) {
   const waits = waitsOf(engine, way.state, wanted.begins);
   const others = engine.branches(way.state, true).map(({ step }) => step);
   const ofActor = others.filter(wanted.hasArguments);
@@ -62,11 +65,10 @@ export function blocked<S>(set: readonly Way<S>[], stepIn: (state: S) => WantedS
     ...formatBlocked(waits.length > 0 ? waits : waitsOf(engine, way.state, wanted.hasArguments), MAX_DETAILS),
     ...[...new Set(near.map((step) => `enabled: ${describe(step)}`))].slice(0, MAX_DETAILS),
   ];
-  const where = set.length === 1 ? "" : ` in any of the ${groupDigits(set.length)} states that fit the lines above`;
-  return misfit("step", way, `this step is not enabled${where}`, details);
+  return misfit("step", way, `this step is not enabled${ofStates(" in any", states)}`, details);
 }
 
-export function enabled<S>(way: Way<S>, step: TraceStep, states: number): Misfit<S> {
+export function enabled<S>(way: Way<S>, step: TraceStep, states: number | undefined): Misfit<S> {
   return misfit("refused", way, `this step is enabled${inSome(states)}`, [`enabled: ${describe(step)}`]);
 }
 
@@ -74,21 +76,21 @@ export function impossible<S>(way: Way<S>, why: string): Misfit<S> {
   return misfit("error", way, "no state has this step, so refusing it says nothing", [why]);
 }
 
-export function unexpected<S>(way: Way<S>, why: Explanation, states: number): Misfit<S> {
+export function unexpected<S>(way: Way<S>, why: Explanation, states: number | undefined): Misfit<S> {
   return misfit("expect", way, `this is false${inSome(states)}`, listParts(why));
 }
 
-export function nowhere<S>(set: readonly Way<S>[], found: Extract<Nearest<unknown>, { kind: "nowhere" }>): Misfit<S> {
+export function nowhere<S>(way: Way<S>, found: Extract<Nearest<unknown>, { kind: "nowhere" }>): Misfit<S> {
   const { states, outside, fault } = found;
-  return misfit("until", set[0], `this is true in no state that can follow (${pluralize(states, "state")} searched)`, [
+  return misfit("until", way, `this is true in no state that can follow (${pluralize(states, "state")} searched)`, [
     ...(outside === 0 ? [] : [`the search took no step from ${pluralize(outside, "state")} outside a constraint`]),
     ...(fault === undefined ? [] : [`in some state it has an error: ${sanitize(fault.message)}`]),
   ]);
 }
 
 /** Without a claim, it is about deadlock. */
-export function notBroken<S>(set: readonly Way<S>[], claim: string | undefined): Misfit<S> {
-  return misfit("fails", set[0], claim ? `${sanitize(claim)} has held so far` : "this is no deadlock");
+export function notBroken<S>(way: Way<S>, claim: string | undefined): Misfit<S> {
+  return misfit("fails", way, claim ? `${sanitize(claim)} has held so far` : "this is no deadlock");
 }
 
 export function brokenClaim<S>({ claim, fault, at }: Broken<S>, engine: Engine<S>): Misfit<S> {
@@ -140,5 +142,6 @@ export function tooManySteps<S>(set: readonly Way<S>[]): Misfit<S> {
 }
 
 export function interrupted<S>(set: readonly Way<S>[]): Misfit<S> {
-  return misfit("limit", set[0], "the run was stopped before this line was decided");
+  const held = set.length > 1 ? [`it had kept ${pluralize(set.length, "state")} that fit the lines above`] : [];
+  return misfit("limit", set[0], "the run was stopped before this line was decided", held);
 }

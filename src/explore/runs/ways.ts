@@ -1,5 +1,7 @@
+import { present } from "../../base/present.js";
 import type { Branch, Engine } from "../../engine/engine.js";
 import type { TraceStep } from "../../engine/result.js";
+import type { Copies } from "../../engine/runs/run.js";
 import type { Signal } from "../../engine/time-slices.js";
 import type { Fault, StepVisitor } from "../../engine/transition-system.js";
 
@@ -27,11 +29,18 @@ export class TooManySteps extends Error {}
 
 export class Interrupted extends Error {}
 
+/** Thrown if the kept copies may have filled a mailbox. A state with fewer could then take other steps. */
+export class NeedsRemovals extends Error {}
+
 /** The ways of a model as a transition system. It evaluates the claims on each step, and counts the steps. */
 export class Ways<S> {
   /** The index of the line that is being followed. */
   line = 0;
   readonly constraints: number;
+  /** Present while each `receive` keeps its copy. */
+  copies: Copies<S> | undefined;
+  /** The ways at which that began. */
+  #origins: ReadonlySet<Way<S>> = new Set();
 
   /** @param claims indices into `Outline.claims` */
   constructor(
@@ -48,7 +57,30 @@ export class Ways<S> {
     if (this.signal?.aborted) throw new Interrupted();
   }
 
+  keep(copies: Copies<S>, origins: readonly Way<S>[]): void {
+    this.copies = copies;
+    this.#origins = new Set(origins);
+  }
+
+  /**
+   * Returns a way with the same steps and broken claims, and without needless copies. Reports show that one.
+   *
+   * @param end a continuation of the way, whose steps have to stay enabled
+   */
+  trim(way: Way<S>, end = way): Way<S> {
+    if (this.copies === undefined) return way;
+    let origin = way;
+    while (!this.#origins.has(origin) && origin.last !== undefined) origin = origin.last.from;
+    const later = pathOf(end, way).branches.map(({ step }) => step);
+    const trimmed = this.copies
+      .trim(origin.state, pathOf(way, origin).branches, later)
+      .reduce((from, { step, next }) => this.to(present(next), { from, describe: () => step }), origin);
+    const isSameState = this.engine.system.equals(trimmed.state, way.state);
+    return isSameState || !this.equals({ ...trimmed, state: way.state }, way) ? way : trimmed;
+  }
+
   to(state: S, last?: Way<S>["last"]): Way<S> {
+    if (this.copies?.isOverfull(state)) throw new NeedsRemovals();
     const { system, invariants, stepInvariants } = this.engine;
     let broken = last?.from.broken ?? [];
     const test = (claim: number, evaluate: () => boolean | Fault): void => {
@@ -65,7 +97,7 @@ export class Ways<S> {
   }
 
   successors(from: Way<S>, visitor: StepVisitor<Way<S>>): void {
-    const { engine } = this;
+    const { engine } = this.copies ?? this;
     let branches = 0;
     engine.system.successors(from.state, {
       step: (next, transition) => {
@@ -121,10 +153,10 @@ export interface Path<S> {
   readonly branches: readonly Branch<S>[];
 }
 
-export function pathOf<S>(end: Pick<Way<S>, "state" | "last">): Path<S> {
+export function pathOf<S>(end: Pick<Way<S>, "state" | "last">, origin?: Way<S>): Path<S> {
   const branches: Branch<S>[] = [];
   let way = end;
-  for (; way.last !== undefined; way = way.last.from)
+  for (; way !== origin && way.last !== undefined; way = way.last.from)
     branches.push({ step: way.last.describe(), next: way.state, fault: undefined });
   return { start: way.state, branches: branches.reverse() };
 }

@@ -4,7 +4,7 @@ import { catchFault } from "../../engine/transition-system.js";
 import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
 import { Frame, newEnvironment } from "../../typed/interpreter/semantics/frame.js";
 import { readsState } from "../../typed/ir/analysis/levels.js";
-import { type Binder, type Expr, type Label, type Model, type Type, typeName } from "../../typed/ir/ir.js";
+import { type Binder, type Block, type Expr, type Label, type Model, type Type, typeName } from "../../typed/ir/ir.js";
 import { memberBinders } from "../../typed/ir/steps.js";
 import { hasPart, namesOfBinders } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
@@ -19,6 +19,8 @@ export interface Actor {
   readonly binders: readonly Binder[];
   readonly labels: readonly Label[];
   readonly signatures: readonly Signature[];
+  /** Of an action. */
+  readonly body?: Block;
   /** Of a channel. */
   readonly key?: Type | undefined;
   readonly message?: Type;
@@ -37,7 +39,7 @@ export function actorsOf({ actions, processes, channels }: Model, all: readonly 
     return { name, binders, labels, signatures };
   };
   return [
-    ...actions.map(({ name, parameters }) => actor(name, parameters)),
+    ...actions.map(({ name, parameters, body }) => ({ ...actor(name, parameters), body })),
     ...processes.map((process) => actor(process.name, memberBinders(process), process.labels)),
     ...channels.flatMap(({ name, lossy, key, message }) => (lossy ? { ...actor(`lose ${name}`), key, message } : [])),
   ];
@@ -69,10 +71,10 @@ export function findImpossible(actor: Actor, given: Given, program: Program): st
     if (value === undefined || known[0] === undefined || known.some((type) => isOfType(value, type))) continue;
     return `${what} of \`${name}\` is always of the type \`${typeName(known[0])}\``;
   }
-  return mayHaveArguments(binders, given, program) ? undefined : `\`${name}\` never has these arguments`;
+  return mayHaveArguments(binders, given.arguments, program) ? undefined : `\`${name}\` never has these arguments`;
 }
 
-function isOfType(datum: Datum, type: Type): boolean {
+export function isOfType(datum: Datum, type: Type): boolean {
   // A parameter is not stored, so it can be any number.
   if (type.kind === "int") return typeof datum === "number";
   if (type.kind === "bool") return typeof datum === "boolean";
@@ -91,7 +93,7 @@ function isOfType(datum: Datum, type: Type): boolean {
 const MAX_INSTANCES = 100_000;
 
 /** Looks for the arguments among the values of those parameters whose sets do not depend on the state. */
-function mayHaveArguments(binders: readonly Binder[], given: Given, program: Program): boolean {
+export function mayHaveArguments(binders: readonly Binder[], given: Given["arguments"], program: Program): boolean {
   const { model } = program;
   const [constant, changing]: [Binder[], Binder[]] = [[], []];
   const wanted: (Datum | undefined)[] = [];
@@ -104,7 +106,7 @@ function mayHaveArguments(binders: readonly Binder[], given: Given, program: Pro
   let at = 0;
   for (const { patterns, set } of binders) {
     const binder = { patterns, set: widened(set) };
-    const values = patterns.map(() => given.arguments[at++]);
+    const values = patterns.map(() => given[at++]);
     if (isChanging(binder.set)) changing.push(binder);
     else {
       constant.push(binder);

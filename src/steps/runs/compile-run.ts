@@ -21,6 +21,7 @@ import { parseRunLines } from "../syntax/parse.js";
 import { runExpressions } from "../syntax/runs.js";
 import { declarationsOf } from "../syntax/visit.js";
 import { compileStep, lostVariantOf, type RunContext } from "./compile-step.js";
+import { copiesOf } from "./copies.js";
 
 type CompiledRun = ReturnType<Runs<Model, State>["compile"]>;
 
@@ -62,10 +63,12 @@ function compileLines(lines: readonly ast.RunLine[], model: Model, source: Sourc
     program: programOfCopy(copy, programOf(model)),
     signatures: interpret(model, []).calls().signatures.flat(),
     exprOf: (expr) => present(compiled.get(expr)),
+    hasExpr: (expr) => compiled.has(expr),
     errors: [],
   };
   const all = lines.flatMap((line) => compileLine(line, source.slice(line.span), model, context) ?? []);
-  return context.errors.length > 0 ? refuse(context.errors, source) : { lines: all };
+  if (context.errors.length > 0) return refuse(context.errors, source);
+  return { lines: all, copiesFor: (claims) => copiesOf(model, claims, lines, context) };
 }
 
 function compileLine(line: ast.RunLine, text: string, model: Model, context: RunContext): RunLine<State> | undefined {

@@ -15,12 +15,15 @@ import { queryOf } from "../queries.js";
 import type * as ast from "../syntax/ast.js";
 import { isLoss } from "../syntax/runs.js";
 import { type Actor, actorsOf, findImpossible, type Given, isSame } from "./actors.js";
+import { findMissingForm } from "./forms.js";
 
 export interface RunContext {
   /** Of the copy of the model that has the expressions of the run. */
   readonly program: Program;
   readonly signatures: readonly Signature[];
   exprOf(expr: ast.Expr): Expr;
+  /** False for the name of a variant without its fields. */
+  hasExpr(expr: ast.Expr): boolean;
   readonly errors: Diagnostic[];
 }
 
@@ -130,10 +133,9 @@ function wantedStep(line: ast.RunStep, actor: Actor, given: Given, program: Prog
     (step.kind === "lose" ? `lose ${step.name}` : step.name) === actor.name &&
     given.arguments.every((value, at) => value === undefined || isSame(value, argumentsOf(step)[at]));
   const mayCrash = actor.signatures.some(({ name }) => name === `${actor.name}.${CRASH}`);
+  const wantsCrash = mayCrash && isCrash(line);
   const begins = (step: TraceStep): boolean =>
-    hasArguments(step) &&
-    isAt(line.from, step.from, step.written?.from) &&
-    (step.isCrash === true) === (mayCrash && isCrash(line));
+    hasArguments(step) && isAt(line.from, step.from, step.written?.from) && (step.isCrash === true) === wantsCrash;
   const hasBranches = (step: TraceStep): boolean =>
     line.branches.every(({ text }) => (step.isCrash && text === CRASH) || step.branches?.includes(text));
   const hasChoice = ({ bindings }: TraceStep, { name, value }: Given["choices"][number]): boolean =>
@@ -151,12 +153,17 @@ function wantedStep(line: ast.RunStep, actor: Actor, given: Given, program: Prog
     begins(step) &&
     (step.branches === undefined || hasBranches(step)) &&
     given.choices.every((choice) => hasChoice(step, choice) || !step.bindings.some(({ name }) => name === choice.name));
-  const impossible = findImpossible(actor, given, program);
+  const impossible = findImpossible(actor, given, program) ?? findMissingForm(line, wantsCrash, actor, given, program);
   const patterns = actor.binders.flatMap((binder) => binder.patterns);
   const scalars = given.arguments.flatMap((value, at) => {
     const pattern = patterns[at];
     const isScalar = impossible === undefined && pattern?.kind === "binding" && typeof value === "number";
     return isScalar ? [[pattern.binding.name, value] as const] : [];
   });
-  return { call: { name: actor.name, scalars: new Map(scalars) }, impossible, hasArguments, begins, mayFit, fits };
+  const call = { name: actor.name, scalars: new Map(scalars) };
+  const { memory, actions } = program.model;
+  const isWhole = memory !== undefined && line.to !== undefined;
+  const arrival = actions.find(({ name }) => name === `flush ${actor.name}`);
+  const flush = arrival && { name: arrival.name, scalars: new Map() };
+  return { call, isWhole, flush, impossible, hasArguments, begins, mayFit, fits };
 }

@@ -42,7 +42,7 @@ export function obstacleInClaim(claim: Claim, slots: readonly number[], model: M
 }
 
 /** `enabled` and `taken` read all that their steps do. */
-function mayRead(expr: Expr, slots: readonly number[], { definitions }: Model): boolean {
+export function mayRead(expr: Expr, slots: readonly number[], { definitions }: Model): boolean {
   const isRead = (part: Expr): boolean =>
     part.kind === "variable" ? slots.includes(part.slot) : part.kind === "enabled" || part.kind === "taken";
   return hasPart(expr, definitions, isRead);
