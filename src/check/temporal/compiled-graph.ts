@@ -47,6 +47,9 @@ export interface CompiledSource<S> {
 
 type Stop = (() => boolean) | undefined;
 
+/** The conditions of fairness take some milliseconds for this many states. */
+const STATES_PER_SLICE = 1 << 13;
+
 export function compiledGraph<S>(
   source: CompiledSource<S>,
   claims: readonly number[],
@@ -117,6 +120,8 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   /** By refinement mapping. */
   readonly #mappedSteps: Map<RefinedSpec["parts"], MappedSteps>;
   #isBuilt = false;
+  /** What is left to do once the steps are known. */
+  #finishing: TimeSliced<void> | undefined;
   /** How many states, the first ones, `verifyLoweredGraph` has seen. */
   #verified: number;
   readonly #stateCache = new Map<number, S>();
@@ -218,17 +223,24 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
 
   advance(pieces: number): boolean {
     if (this.cut !== undefined || this.#isBuilt) return false;
-    const hasMore = this.#withMemory(() => this.#built.advance(pieces) || this.#stepTable?.advance(pieces)) ?? false;
+    const hasMore = this.#withMemory(() => this.#advance(pieces)) ?? false;
     if (hasMore && this.#stop?.()) this.cut = "stopped";
     if (this.cut !== undefined) this.#builder?.endWorkers();
-    if (!hasMore && this.cut === undefined) {
-      ({ offsets: this.offsets, targets: this.targets, actors: this.actors } = this.#built);
-      if (this.#built.model.isLowered) this.#withMemory(() => this.#verify());
-      this.#isBuilt = true;
-      if (this.#source.retained.memory.hasSearchEnded) this.#built.releaseNumbers();
-      if (this.#conditions.length > 0) this.#withMemory(() => this.#applyConditions());
-    }
+    this.#isBuilt = !hasMore && this.cut === undefined;
     return hasMore && this.cut === undefined;
+  }
+
+  #advance(pieces: number): boolean {
+    if (this.#finishing === undefined && (this.#built.advance(pieces) || this.#stepTable?.advance(pieces))) return true;
+    this.#finishing ??= this.#finish();
+    return !this.#finishing.next().done;
+  }
+
+  *#finish(): TimeSliced<void> {
+    ({ offsets: this.offsets, targets: this.targets, actors: this.actors } = this.#built);
+    if (this.#built.model.isLowered) this.#verify();
+    if (this.#source.retained.memory.hasSearchEnded) this.#built.releaseNumbers();
+    if (this.#conditions.length > 0) yield* this.#applyConditions();
   }
 
   #verify(): void {
@@ -244,7 +256,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   }
 
   /** Gives each step the actor for the conditions of fairness that are true of it. */
-  #applyConditions(): void {
+  *#applyConditions(): TimeSliced<void> {
     const { fairness } = this.#semantics;
     const truths = this.#conditions.map(({ about, index }) => ({
       isOfStep: about === "step",
@@ -264,6 +276,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
         actors.set(step, actor);
       }
       if (isFaulty && this.#semantics.fairnessFault === undefined) this.#semantics.steps(this.state(state), () => true);
+      if ((state + 1) % STATES_PER_SLICE === 0) yield;
     }
     this.actors = actors;
   }
