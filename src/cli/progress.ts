@@ -5,12 +5,12 @@ import type { Bounded, CheckResult } from "../engine/result.js";
 import type { InductionProgress, Progress } from "../index.js";
 import { commandFlagsOf, type FileCheckSettings } from "../node/file-check.js";
 import { describeInterim } from "../report/advice/large-search.js";
+import { describeUnfinishedTest } from "../report/advice/unfinished-test.js";
 import { formatSlowdown } from "../report/findings.js";
 import { formatTypeCorrect } from "../report/induction.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { describeNewRungs } from "../report/remarks/ladder.js";
-import { describeUnfinishedTest } from "../report/unfinished-test.js";
 import { send } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError } from "./terminal.js";
 

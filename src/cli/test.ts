@@ -25,6 +25,7 @@ import {
 } from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
+import { describeUnfinishedTest } from "../report/advice/unfinished-test.js";
 import { listExpectedBounds } from "../report/expected-result.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
@@ -42,7 +43,6 @@ import {
   type SkippedTest,
   type TestOutcome,
 } from "../report/test-results.js";
-import { describeUnfinishedTest } from "../report/unfinished-test.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import type { Shard } from "./option-values.js";
 import { longTestPrinter, showPhase } from "./progress.js";

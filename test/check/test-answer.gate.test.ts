@@ -6,7 +6,7 @@ import { prepareWalkers } from "../../src/check/cut-off/walks.js";
 import { finish } from "../../src/check/simulate.js";
 import { compareModel } from "../../src/check/test-answer.js";
 import type { CheckResult } from "../../src/engine/result.js";
-import { describeUnfinishedTest } from "../../src/report/unfinished-test.js";
+import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
 import { modelOf } from "../support/spec.js";
 
 /** No variant decides this spec, because it keeps a history. */

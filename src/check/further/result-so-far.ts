@@ -1,9 +1,9 @@
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { describeFaults, headOf } from "../build-result.js";
+import { claimResults } from "../outcome/claim-outcome.js";
 import type { SearchedCheck } from "../run-search.js";
 import { undecidedResult } from "../undecided-result.js";
-import { claimResults } from "./claim-outcome.js";
 
 /** Returns the result of a paused search as if it were interrupted: its counts, violations and witnesses. */
 export function resultSoFar<S>(check: Omit<SearchedCheck<S>, "early" | "notLowered" | "prepared">): CheckResult {

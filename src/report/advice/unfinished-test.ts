@@ -1,9 +1,9 @@
-import type { ChosenModel } from "../base/claims.js";
-import { listRemarks } from "../engine/remark.js";
-import type { CheckResult, ClaimResult } from "../engine/result.js";
-import { joinWords } from "./phrases.js";
-import { sanitize } from "./printable-text.js";
-import { listFaults } from "./runtime-errors.js";
+import type { ChosenModel } from "../../base/claims.js";
+import { listRemarks } from "../../engine/remark.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import { joinWords } from "../phrases.js";
+import { sanitize } from "../printable-text.js";
+import { listFaults } from "../runtime-errors.js";
 
 /** Returns clauses on what the search of a test has found, what it still searches for, and how to give it an end. */
 export function describeUnfinishedTest(result: CheckResult, tested: ChosenModel | undefined): string[] {
@@ -15,15 +15,12 @@ export function describeUnfinishedTest(result: CheckResult, tested: ChosenModel 
   const growing = listRemarks("note", result).flatMap(({ code, isEarly, name }) =>
     code === "variable grows" && !isEarly ? `\`${name}\`` : [],
   );
+  const cause = `the search may have no end, because of ${joinWords([...new Set(growing)])}`;
   const bound = language === "tla" ? "a `CONSTRAINT`" : "a line such as `bounded messages 3, numbers 2`";
   return [
     ...(found.length > 0 ? [`found so far: ${joinWords([...new Set(found)])}`] : []),
     `still searching for ${joinWords(sought.length > 0 ? sought : ["an error of the spec"])}`,
-    ...(growing.length > 0
-      ? [
-          `the search may have no end, because of ${joinWords([...new Set(growing)])}. To check a part, give the model ${bound}`,
-        ]
-      : []),
+    ...(growing.length > 0 ? [`${cause}. To check a part, give the model ${bound}`] : []),
   ].map(sanitize);
 }
 
