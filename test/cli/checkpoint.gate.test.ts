@@ -252,3 +252,9 @@ describe("a check that goes on", () => {
     expect(specPathOf(asked, "b.steps")).toBe("b.steps");
   });
 });
+
+it("a search that misses its time limit is not said to be beyond resuming", () => {
+  const path = join(temporaryFolder(), "a.saved");
+  const saver = new CheckpointSaver(path, 60, { version: "1.2.3", asked }, { onNotice: () => {} });
+  expect(saver.describeUnsaved(true)).toMatch(/after the time limit\. Raise `--time`\.$/);
+});

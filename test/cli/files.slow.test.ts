@@ -95,7 +95,7 @@ describe("what a spec may read", () => {
     expect(read("in/b.steps")).toBe(light);
     expect(read("./in/../in/b.steps")).toBe(light);
     expect(() => read("../c.steps")).toThrow("is outside the folder");
-    expect(() => read(join(cwd, "specs/in/b.steps"))).toThrow("is outside the folder");
+    expect(() => read(join(cwd, "specs/in/b.steps"))).toThrow("is an absolute path");
     expect(createFileReader(spec, cwd)("../c.steps")).toBe(light);
     expect(() => createFileReader(spec, cwd)("../../c.steps")).toThrow("is outside the folder");
   });
