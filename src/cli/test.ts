@@ -266,7 +266,7 @@ async function testRun(
     origin: misfit?.file ? { file: misfit.file, line: misfit.line } : place.origin,
     failures,
     counts: undefined,
-    isCutOff: misfit?.reason === "limit",
+    isCutOff: misfit !== undefined && result.cut?.kind === "interrupted",
     steps: counts.steps,
     seconds,
   };

@@ -46,11 +46,12 @@ export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckRes
   };
 }
 
-/** Returns a followed run as a walk with its verdict. */
+/** Returns a followed run as a walk with its verdict. `cut` says what has stopped it, if anything. */
 export function runResult(
   name: string,
   followed: Exclude<Followed, { kind: "invalid" }>,
   stepper: Stepper,
+  cut?: CheckResult["cut"],
 ): CheckResult {
   const { start, steps } = followed;
   const visits = steps.flatMap((step) => (step.state === undefined ? [] : { step, state: step.state }));
@@ -65,7 +66,7 @@ export function runResult(
     message,
     details,
   };
-  if (reason === "limit") return { ...walk, run: { ...run, misfit } };
+  if (reason === "limit" && cut !== undefined) return { ...walk, cut, run: { ...run, misfit } };
   return { ...walk, status: "fails", cut: undefined, run: { ...run, misfit } };
 }
 

@@ -68,14 +68,15 @@ it("`check --run` shows a run in its model, and saves it", () => {
     expect(run(`check a.steps ${wrong}`).status).toBe(2);
 });
 
-it("a run that is cut off is incomplete, and names its line", () => {
+it("a run that is cut off names its line, and fails a test", () => {
   const run = commandIn({ "a.steps": "spec Far\nvar n: int = 0\naction Up { n += 1 }\nrun far {\n  until n < 0\n}" });
   const checked = run("check a.steps --run far --max-states 10");
-  expect(checked.status).toBe(3);
-  expect(checked.stdout).toContain("Incomplete: the run far is not decided.\nline 5, `until n < 0`");
-  expect(JSON.parse(run("check a.steps --run far --max-states 10 -f json").stdout).status).toBe("incomplete");
+  expect(checked.status).toBe(1);
+  expect(checked.stdout).toContain("Fails: the run far exceeds a limit.\nline 5, `until n < 0`");
+  const stopped = run("check a.steps --run far --time 0.001s");
+  expect([stopped.status, stopped.stdout]).toEqual([3, expect.stringContaining("Incomplete: the run far is not")]);
   const tested = run("test a.steps --time 0.001s");
-  expect([tested.status, tested.stdout]).toEqual([3, expect.stringContaining("0 passed, 1 not decided")]);
+  expect([tested.status, tested.stdout]).toEqual([1, expect.stringContaining("0 passed, 1 failed")]);
 });
 
 it("a run changes nothing in a check", () => {

@@ -53,7 +53,7 @@ export async function checkRun(file: string, given: CheckCommand & { readonly ru
   if (out !== undefined) saveRun(out, { result: toReleasedCheck(result), source, ...filesOf(compilation) });
   if (!hasRightColumns) return status.wrong;
   if (result.run?.misfit === undefined) return status.holds;
-  return result.run.misfit.reason === "limit" ? status.incomplete : status.fails;
+  return result.cut === undefined ? status.fails : status.incomplete;
 }
 
 function stopped(name: string): ExitStatus {

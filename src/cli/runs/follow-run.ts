@@ -19,13 +19,16 @@ export async function followRun(
 ): Promise<CheckResult | { readonly diagnostics: readonly Diagnostic[] }> {
   const start = performance.now();
   const seconds = (): number => (performance.now() - start) / 1000;
+  let cut: CheckResult["cut"];
   // A timer could not end a line that never yields.
   const signal = {
     get aborted() {
-      return interrupt.aborted || seconds() > time;
+      if (interrupt.aborted) cut = { kind: "interrupted" };
+      else if (seconds() > time) cut = { kind: "time", seconds: time };
+      return cut !== undefined;
     },
   };
   const stepper = createStepper(model);
   const followed = await stepper.follow(name, { maxStates, signal });
-  return followed.kind === "invalid" ? followed : { ...runResult(name, followed, stepper), seconds: seconds() };
+  return followed.kind === "invalid" ? followed : { ...runResult(name, followed, stepper, cut), seconds: seconds() };
 }

@@ -11,10 +11,11 @@ import { firstTraceOf } from "../titled-traces.js";
 
 /** Returns the last lines of the report of a `run`. */
 export function formatRunVerdictLines({ name, misfit }: RunVerdict, result: CheckResult, style: Style): string[] {
-  if (misfit?.reason === "limit")
-    return [`${style.caution("Incomplete:")} the run ${sanitize(name)} is not decided.`, ...formatMisfitLines(misfit)];
-  if (misfit !== undefined)
-    return [`${style.bad("Fails:")} the run ${sanitize(name)} does not fit.`, ...formatMisfitLines(misfit)];
+  if (misfit !== undefined) {
+    const verdict = result.cut === undefined ? style.bad("Fails:") : style.caution("Incomplete:");
+    const why = misfit.reason !== "limit" ? "does not fit" : result.cut ? "is not decided" : "exceeds a limit";
+    return [`${verdict} the run ${sanitize(name)} ${why}.`, ...formatMisfitLines(misfit)];
+  }
   const failed = result.claims.filter(({ status }) => status === "fails");
   const broken = failed.filter(({ kind }) => kind !== "deadlock").map(formatClaimName);
   return [
@@ -31,8 +32,7 @@ const MAX_STEPS = 12;
 export function formatMisfit(misfit: NonNullable<RunVerdict["misfit"]>, result: CheckResult): string {
   const steps = firstTraceOf(result)?.trace.states.flatMap(({ step }) => step ?? []) ?? [];
   const rows = steps.map((step, at) => `  ${at + 1}  ${formatStep(step)}${formatChoices(step)}`).slice(-MAX_STEPS);
-  const head = misfit.reason === "limit" ? ["not decided"] : [];
-  return [...head, ...formatMisfitLines(misfit), ...(rows.length === 0 ? [] : ["the run so far:", ...rows])].join("\n");
+  return [...formatMisfitLines(misfit), ...(rows.length === 0 ? [] : ["the run so far:", ...rows])].join("\n");
 }
 
 /** `line 12, Take(1): this step is not enabled`, with the details below it. */
