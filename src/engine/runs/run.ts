@@ -38,7 +38,7 @@ export interface Copies<S> {
   readonly hasMax: boolean;
   isOverfull(state: S): boolean;
   /** Takes the same steps, but keeps a copy only if one of them, or one of the `later` steps, needs it. */
-  trim(start: S, branches: readonly Branch<S>[], later: readonly TraceStep[]): readonly Branch<S>[];
+  trim(start: S, branches: readonly Branch<S>[], later: readonly TraceStep[]): readonly Branch<S>[] | undefined;
 }
 
 export type RunLine<S> = { readonly text: string; readonly span: Span } & (

@@ -74,7 +74,8 @@ export class Follower<S> {
       const earlier = await this.#followUpTo(at, { copies, from: 0 });
       if (earlier !== undefined) return earlier;
       this.ways.line = at;
-      this.#set = [this.ways.trim(present(this.#set[0])), ...this.#set];
+      if (this.ways.isOverfull && this.#set.some((way) => this.#findUnexpected(way))) throw new NeedsRemovals();
+      this.#set = [this.#first, ...(this.ways.isOverfull ? [] : this.#set)];
       return line.kind === "expect" ? this.#expect(line) : undefined;
     });
     if (misfit !== undefined) return this.#outcomeOf(misfit);
@@ -112,6 +113,7 @@ export class Follower<S> {
   }
 
   #outcomeOf(misfit: misfits.Misfit<S>): Outcome<S> {
+    if (misfit.reason === "limit" && this.ways.isOverfull && !this.options.signal?.aborted) throw new NeedsRemovals();
     return { misfit, line: this.lines[this.ways.line] };
   }
 
@@ -183,7 +185,11 @@ export class Follower<S> {
         // A full mailbox may have blocked the step before its error.
         if (fault !== undefined && ways.copies?.hasMax) throw new NeedsRemovals();
         const way = next === undefined ? undefined : ways.to(next, { from, describe: () => step });
-        if (line.kind === "refused") return misfits.enabled(way ? ways.trim(start, way) : start, step, this.#count);
+        if (line.kind === "refused") {
+          // The step has to fit into the mailboxes too.
+          if (way !== undefined && ways.isOverfull) ways.trim(way);
+          return misfits.enabled(way ? ways.trim(start, way) : start, step, this.#count);
+        }
         if (way === undefined) return misfits.errorInStep(from, step, present(fault));
         after.add(way);
       }
@@ -214,7 +220,10 @@ export class Follower<S> {
       await this.#pace();
       this.ways.countStep();
       const misfit = test(way);
-      if (misfit !== undefined) return test(this.ways.trim(way)) ?? misfit;
+      if (misfit === undefined) continue;
+      const trimmed = test(this.ways.trim(way));
+      if (trimmed === undefined && this.ways.isOverfull) throw new NeedsRemovals();
+      return trimmed ?? misfit;
     }
     return undefined;
   }

@@ -29,8 +29,11 @@ export class TooManySteps extends Error {}
 
 export class Interrupted extends Error {}
 
-/** Thrown if the kept copies may have filled a mailbox. A state with fewer could then take other steps. */
+/** Thrown if a verdict may rest on kept copies for which a mailbox has no room. */
 export class NeedsRemovals extends Error {}
+
+/** Beyond a `max`, the ways can outnumber the states of the spec. So they get only this many steps. */
+const OVERFULL_STEPS = 20_000;
 
 /** The ways of a model as a transition system. It evaluates the claims on each step, and counts the steps. */
 export class Ways<S> {
@@ -41,6 +44,9 @@ export class Ways<S> {
   copies: Copies<S> | undefined;
   /** The ways at which that began. */
   #origins: ReadonlySet<Way<S>> = new Set();
+  /** True once the copies have exceeded a `max`. Then the ways have more steps than the spec, unless they are trimmed. */
+  isOverfull = false;
+  #overfullSteps = 0;
 
   /** @param claims indices into `Outline.claims` */
   constructor(
@@ -55,6 +61,7 @@ export class Ways<S> {
   countStep(): void {
     if (this.stepsLeft-- <= 0) throw new TooManySteps();
     if (this.signal?.aborted) throw new Interrupted();
+    if (this.isOverfull && this.#overfullSteps++ > OVERFULL_STEPS) throw new NeedsRemovals();
   }
 
   keep(copies: Copies<S>, origins: readonly Way<S>[]): void {
@@ -72,15 +79,19 @@ export class Ways<S> {
     let origin = way;
     while (!this.#origins.has(origin) && origin.last !== undefined) origin = origin.last.from;
     const later = pathOf(end, way).branches.map(({ step }) => step);
-    const trimmed = this.copies
-      .trim(origin.state, pathOf(way, origin).branches, later)
-      .reduce((from, { step, next }) => this.to(present(next), { from, describe: () => step }), origin);
+    const branches = this.copies.trim(origin.state, pathOf(way, origin).branches, later);
+    if (branches === undefined) throw new NeedsRemovals();
+    const trimmed = branches.reduce(
+      (from, { step, next }) => this.to(present(next), { from, describe: () => step }),
+      origin,
+    );
+    if (this.isOverfull && breaksOf(trimmed) !== breaksOf(way)) throw new NeedsRemovals();
     const isSameState = this.engine.system.equals(trimmed.state, way.state);
     return isSameState || !this.equals({ ...trimmed, state: way.state }, way) ? way : trimmed;
   }
 
   to(state: S, last?: Way<S>["last"]): Way<S> {
-    if (this.copies?.isOverfull(state)) throw new NeedsRemovals();
+    this.isOverfull ||= this.copies?.isOverfull(state) === true;
     const { system, invariants, stepInvariants } = this.engine;
     let broken = last?.from.broken ?? [];
     const test = (claim: number, evaluate: () => boolean | Fault): void => {
@@ -141,6 +152,11 @@ export class Ways<S> {
       this.engine.system.equals(left.state, right.state)
     );
   }
+}
+
+/** Says which claims a way breaks, and after how many steps. */
+function breaksOf<S>({ broken }: Way<S>): string {
+  return broken.map(({ claim, fault, at }) => [claim, fault === undefined, pathOf(at).branches.length]).join();
 }
 
 function isAlike(one: Pick<Broken<unknown>, "claim" | "fault">, other: typeof one): boolean {

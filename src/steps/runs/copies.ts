@@ -52,7 +52,8 @@ export function copiesOf(
     trim(start, branches, later) {
       const needs = neededAfter([...branches.map(({ step }) => step), ...later], kept);
       let state = start;
-      return branches.map(({ step, next: full }, at): Branch<State> => {
+      const trimmed: Branch<State>[] = [];
+      for (const [at, { step, next: full }] of branches.entries()) {
         const isAlike = ({ values }: State): boolean =>
           values.every((value, slot) => slots.includes(slot) || same(value, present(full?.values[slot])));
         const call = { name: step.kind === "lose" ? `lose ${step.name}` : step.name, scalars: new Map() };
@@ -61,9 +62,11 @@ export function copiesOf(
           .branches(state, call)
           .filter(({ next }) => next !== undefined && isAlike(next) && hasAll(next, present(needs[at]), kept))
           .find(({ describe }) => identityOf(describe()) === identityOf(step));
-        state = present(found?.next);
-        return { step: present(found).describe(), next: state, fault: undefined };
-      });
+        if (found?.next === undefined) return undefined;
+        state = found.next;
+        trimmed.push({ step: found.describe(), next: state, fault: undefined });
+      }
+      return trimmed;
     },
   };
 }

@@ -112,9 +112,24 @@ describe("with `duplicating`", () => {
     expect(await verdictOf(copies(), TWENTY + last, { maxStates: 8 })).toBe(expected);
   });
 
-  it("a `max` costs nothing until a mailbox is full", async () => {
+  it("a `max` costs nothing if the run has room without its needless copies", async () => {
+    expect(await verdictOf(copies("max 5"), `${TWENTY}refused Again(21)`, { maxStates: 8 })).toBe("fits");
+    expect(await verdictOf(copies("max 5"), `${TWENTY}refused Again(7)`, { maxStates: 8 })).toBe("refused");
+    expect(await verdictOf(copies("max 1"), `${TWENTY}refused Again(7)`)).toBe("fits");
+    expect(await verdictOf(copies("max 1"), `${TWENTY}Again(7)`)).toBe("step");
+    expect(await verdictOf(copies("max 1"), `${"Send  Take\n".repeat(19)}Send\nrefused Send`)).toBe("fits");
+    expect(await verdictOf(copies("max 1"), `${TWENTY}expect len(wire) <= 1`)).toBe("fits");
     expect(await verdictOf(copies("max 20"), TWENTY, { maxStates: 8 })).toBe("fits");
     expect(await verdictOf(copies("max 1"), `${TWENTY}expect got == 20`)).toBe("fits");
+  });
+
+  it("a `max` still limits the search of an `until`", async () => {
+    const spec = `spec Far
+      var got: 0..200 = 0
+      channel wire of 1..3 max 1, duplicating
+      action Send(m in 1..3) { send m to wire }
+      action Take { receive m from wire  when got < 200  got += 1 }`;
+    expect(await verdictOf(spec, "until got == 200", { maxStates: 1000 })).toBe("fits");
   });
 
   it("only the lines up to one that sees a removal need all states", async () => {

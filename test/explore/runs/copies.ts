@@ -38,7 +38,7 @@ function verdictOf(followed: Followed): string {
 /** Compares random runs with those of a twin. A guard of the twin reads the channel, so it has all its states. */
 export async function expectCopiesOfSeed(seed: number): Promise<void> {
   const random = seeded(seed);
-  const [max, claim] = [oneOf(random, ["", "", "max 2", "max 9"]), oneOf(random, CLAIMS)];
+  const [max, claim] = [oneOf(random, ["", "max 1", "max 2", "max 9"]), oneOf(random, CLAIMS)];
   const more = oneOf(random, ["", "", "constraint Few: len(wire) < 3", "done when len(wire) == 1"]);
   const textWith = (guard: string) => `spec Copies
     var sent: 0..3 = 0
