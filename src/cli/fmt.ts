@@ -8,7 +8,7 @@ import { createFileReader, findSpecs, readSpec, writeOutput } from "../node/file
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
-import { includesIn } from "../steps/syntax/references.js";
+import { includesIn, specOfPart } from "../steps/syntax/references.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -44,7 +44,7 @@ function formatFile(file: string, isDryRun: boolean, parts: Set<string>): Format
     refuseTla("everystep fmt", file);
     const text = readSpec(file);
     const [, ...included] = importGraph({ name: file, text }, includesIn, { read: createFileReader(file, undefined) });
-    for (const { name } of included) parts.add(name);
+    for (const part of included) if (specOfPart(part.text ?? "") !== undefined) parts.add(part.name);
     const source = new Source(file, text);
     const formatted = format(source);
     if ("diagnostics" in formatted) {

@@ -58,7 +58,8 @@ test("`mutate` names the part of a change", () => {
 
 test("`fmt` lists the parts that it skips", () => {
   const { run } = project({
-    "steps.steps": `${FILES["steps.steps"]}include "more.steps"\ninclude "missing.steps"\n`,
+    "steps.steps": `${FILES["steps.steps"]}include "more.steps"\ninclude "missing.steps"\ninclude ".env"\n`,
+    ".env": "KEY=1\n",
     "more.steps": 'part of "main.steps"\nconst   M=1\n',
   });
   for (const options of [["--check"], []]) {
