@@ -45,7 +45,7 @@ export function diagnosticsFor({ textDocument }: ClientCapabilities, all: Diagno
   return all.map(({ relatedInformation = [], ...diagnostic }) => {
     const lines = [diagnostic, ...relatedInformation].map(({ message }) => message);
     // The first link of an error in an imported file only repeats it.
-    if (diagnostic.message.split("\n")[0]?.endsWith(`: ${lines[1]}`)) lines.splice(1, 1);
+    if (String(diagnostic.message).split("\n")[0]?.endsWith(`: ${lines[1]}`)) lines.splice(1, 1);
     return { ...diagnostic, message: lines.join("\n") };
   });
 }
