@@ -151,9 +151,10 @@ function conclude(
       ? checkPostconditions(machine, result, result.unexplored)
       : { faults: [] };
   const samples = faults.length > 0 ? [] : machine.randomCalls.remarksOnPostconditions(result);
-  const ofView = view !== undefined && result.status !== "fails" ? [remarkOnView(machine, view)] : [];
+  const ofSearch = findingsOf(machine, result);
+  const ofView = view !== undefined && result.status !== "fails" ? [remarkOnView(machine, view, result.exact)] : [];
   const ofReduction = [...symmetryFindings(machine.spec, isAsymmetric), ...ofView];
-  const findings = [...fileFindings, ...findingsOf(machine, result), ...ofReduction];
+  const findings = [...fileFindings, ...ofSearch, ...ofReduction];
   const concluded: CheckResult = {
     ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes]),
     status: faults.length > 0 ? "fails" : result.status,

@@ -20,6 +20,8 @@ Safe == [][v' >= v]_v
 interface Row {
   /** Follows `x' = 1 - x` in the action `Step`. */
   readonly step?: string;
+  /** A second disjunct of `Next`. */
+  readonly other?: string;
   readonly h?: string;
   readonly units?: string;
   readonly claims?: string;
@@ -31,6 +33,7 @@ interface Row {
 /** `«…»` marks the place that the finding names. */
 function moduleOf({
   step = "h' = h + 1",
+  other,
   h = "0",
   units = "",
   claims = "",
@@ -43,7 +46,7 @@ vars == <<x, h, g>>
 ${units}
 Init == x = 0 /\\ h = ${h} /\\ g = 0
 Step == x' = 1 - x /\\ ${step}
-Next == Step /\\ ${/g'|vars/.test(step) ? "TRUE" : "UNCHANGED g"}
+Next == (Step /\\ ${/g'|vars/.test(step) ? "TRUE" : "UNCHANGED g"})${other ? ` \\/ (${other})` : ""}
 Spec == Init /\\ [][Next]_vars /\\ ${fair}
 V == ${view}
 ${claims}`;
@@ -60,6 +63,7 @@ function remarkOf(model: ReturnType<typeof modelOf>) {
 }
 
 const LIVE = { claims: "P == []<>(x = 1)", config: "PROPERTY P" };
+const TICK = "h' = h + 1 /\\ UNCHANGED <<x, g>>";
 const TABLE = "[i \\in 0..1 |-> 0]";
 
 it.each<Row>([
@@ -90,6 +94,10 @@ it.each<Row>([
   { claims: "I == INSTANCE Inner WITH v <- x \\div 2\nP == I!Safe", config: "PROPERTY P" },
   { fair: "WF_vars(Next)" },
   { fair: "WF_x(Next)", ...LIVE },
+  { fair: "WF_vars(Next)", ...LIVE },
+  { fair: "WF_vars(Next)", claims: "P == []<><<Next>>_vars", config: "PROPERTY P" },
+  { fair: "WF_vars(Next)", other: "UNCHANGED vars", ...LIVE },
+  { claims: "P == [][x' # x]_vars", config: "PROPERTY P" },
 ])("a view is exact with %j", (row) => {
   expect(remarkOf(moduleOf(row).model).code).toBe("view exact");
 });
@@ -142,11 +150,15 @@ it.each<Row>([
   { claims: "I == ENABLED <<Next>>_«vars»", config: "INVARIANT I" },
   { claims: "C == «h» < 9", config: "CONSTRAINT C" },
   { claims: "C == «h»' = 1", config: "ACTION_CONSTRAINT C" },
-  { claims: "P == [][x' # x]_«vars»", config: "PROPERTY P" },
+  { other: TICK, claims: "P == [][x' # x]_«vars»", config: "PROPERTY P" },
   { claims: "P == [][«h»' = 1]_x", config: "PROPERTY P" },
   { claims: "P == <>(«h» = 2)", config: "PROPERTY P" },
   { claims: "I == INSTANCE Inner WITH v <- «h»\nP == []I!Low", config: "PROPERTY P" },
-  { fair: "WF_«vars»(Next)", ...LIVE },
+  { other: TICK, fair: "WF_«vars»(Next)", ...LIVE },
+  { other: "x = 1 /\\ h' = 1 /\\ UNCHANGED <<x, g>>", fair: "WF_«vars»(Next)", ...LIVE },
+  { fair: "WF_«h»(Next)", ...LIVE },
+  { fair: "WF_«vars»(UNCHANGED <<x, g>> /\\ h' = 1)", ...LIVE },
+  { claims: "P == [](ENABLED <<x' = x /\\ h' = 1 /\\ g' = g>>_«vars»)", config: "PROPERTY P" },
   { fair: "WF_x(x' = 1 - x /\\ «h»' = 1)", ...LIVE },
   { fair: "SF_x(«h» = 0 /\\ Next)" },
   { fair: "[]<>(«h» = 0)", ...LIVE },

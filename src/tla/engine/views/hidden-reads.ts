@@ -10,6 +10,7 @@ import {
   guardsOf,
   is,
   isSameTree,
+  Level,
   part,
   subactionsOf,
   type Term,
@@ -57,6 +58,7 @@ export class HiddenReads {
   /** Each `f[k]` in the `e` of an `[f EXCEPT ![k] = e]`. Like `@`, it is evaluated only if it exists. */
   readonly #oldEntries = new Set<Expr>();
   #terms = 0;
+  #writes = 0;
 
   constructor(machine: Machine, hidden: readonly Declaration[]) {
     this.#evaluator = machine.evaluator;
@@ -76,6 +78,25 @@ export class HiddenReads {
       if ("subscript" in term.expr) this.visitSubscript(part(term, term.expr.subscript));
       return true;
     });
+  }
+
+  /** @param isLikeView true for a subscript that a step of `Next` changes exactly if it changes the view */
+  visitProperty(root: Term, isLikeView: (subscript: Term) => boolean): void {
+    this.#evaluator.traverse(root, (term, mayEnter) => {
+      if (this.first !== undefined || !this.#hiddenIn(term)) return false;
+      const hasParts = this.#evaluator.level(term) > Level.action && !is(term, "fairness");
+      if (mayEnter && (hasParts || this.#evaluator.unfold(term))) return true;
+      const isStep = is(term, "box") || is(term, "angle");
+      this.visit(isStep && isLikeView(part(term, term.expr.subscript)) ? part(term, term.expr.action) : term);
+      return false;
+    });
+  }
+
+  /** True if the action may give a hidden variable another value. */
+  writes(action: Term): boolean {
+    const before = this.#writes;
+    this.visitAction(action);
+    return this.#writes > before;
   }
 
   visitSubscript(subscript: Term): void {
@@ -129,6 +150,7 @@ export class HiddenReads {
       return;
     }
     this.#write(variable, term, assigned);
+    if (this.#hiddenVariableOf(right) !== variable || term.expr.operator === "in") this.#writes += 1;
     // Any other set may be empty for some hidden values.
     if (term.expr.operator === "equal" || is(right, "set")) this.#visitNewValue(right, undefined);
     else this.visit(right);
