@@ -47,7 +47,9 @@ const TOTAL: ReadonlySet<string> = new Set([
   ...["not", "and", "or", "implies", "equal", "unequal", "in", "notIn", "subsetEq", "prime"],
   ...["union", "intersection", "difference", "domain", "Cardinality"],
   ...["+", "-", "-.", "<", ">", "<=", ">=", "Append", "\\o", "Len", ":>", "@@"],
+  ...["..", "\\oplus"],
 ]);
+const COMPARISONS: readonly string[] = ["<", ">", "<=", ">=", "equal", "unequal"];
 const SHORT_CIRCUITS: readonly string[] = ["and", "or", "implies"];
 
 export class HiddenReads {
@@ -168,9 +170,30 @@ export class HiddenReads {
     const term = this.#evaluator.resolve(given);
     const variable = this.#hiddenVariableOf(term);
     if (variable !== undefined && this.#shapes.mixed.has(variable)) this.#report(term, MAY_FAIL);
+    if (condition !== undefined && this.#isOperandOf(condition, term)) return;
     if (is(term, "except")) this.#visitUpdates(term, condition);
+    else if (this.#isEntryOfTable(term)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
     else if (this.#oldEntries.has(term.expr)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
     else if (!isNameOfValue(term.expr)) this.#visitOperation(term, condition);
+  }
+
+  /** In `IF a > b THEN a ELSE b`, the condition has evaluated both. */
+  #isOperandOf(given: Term, term: Term): boolean {
+    const condition = this.#evaluator.resolve(given);
+    if (!COMPARISONS.includes(formOf(condition.expr))) return false;
+    const operands = childTermsOf(condition).map((each) => this.#evaluator.resolve(each));
+    return operands.some(({ expr, scope }) => scope === term.scope && isSameTree(expr, term.expr));
+  }
+
+  /** True for `t.a` or `t[p]`, if `t` keeps its keys. A missing one is no matter of hidden values. */
+  #isEntryOfTable(term: Term): boolean {
+    if (!is(term, "apply")) return false;
+    const whole = part(term, term.expr.function);
+    const variable = variableOf(this.#evaluator.resolve(whole).expr);
+    const key = this.#evaluator.resolve(part(term, term.expr.key));
+    // `@` stands for an entry, which need not keep its keys.
+    const isName = key.expr.kind === "string" || (isParameter(key.expr) && !isParameter(whole.expr));
+    return variable !== undefined && this.#shapes.tables.has(variable) && isName;
   }
 
   #visitOperation(term: Term, condition: Term | undefined): void {
@@ -184,6 +207,8 @@ export class HiddenReads {
   #isTotal(term: Term, condition: Term | undefined): boolean {
     const { expr } = term;
     if (expr.kind === "if") return true;
+    if (expr.kind === "function" || expr.kind === "image")
+      return expr.binders.every(({ set }) => set !== undefined && !this.#hiddenIn(part(term, set)));
     // `x'` fails before `x` has its new value.
     if (condition !== undefined && formOf(expr) === "prime")
       return [...closureOf([condition.expr], childrenOf)].some((each) => isSameTree(each, expr));
@@ -196,7 +221,7 @@ export class HiddenReads {
   #visitUpdates(term: TermOf<"except">, condition: Term | undefined): void {
     const whole = part(term, term.expr.function);
     const variable = this.#hiddenVariableOf(whole);
-    const isEntry = is(whole, "call") && whole.expr.target.kind === "parameter";
+    const isEntry = isParameter(whole.expr);
     const isTable = variable !== undefined && !isEntry && this.#shapes.tables.has(variable);
     this.#visitNewValue(whole, condition);
     for (const update of term.expr.updates) {
@@ -237,6 +262,10 @@ export class HiddenReads {
 /** For a resolved term: true for a variable or a bound name. */
 function isNameOfValue(expr: Expr): boolean {
   return expr.kind === "call" && (expr.target.kind === "variable" || expr.target.kind === "parameter");
+}
+
+function isParameter(expr: Expr): boolean {
+  return expr.kind === "call" && expr.target.kind === "parameter";
 }
 
 function oldEntriesOf({ path, value }: Update, { function: whole, updates }: ExprNode<"except">): readonly Expr[] {

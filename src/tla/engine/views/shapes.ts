@@ -1,5 +1,5 @@
 import type { Declaration, Expr } from "../../core.js";
-import { armsOf, type Evaluator, is, Level, part, type Term, variableOf } from "../../evaluate/index.js";
+import { armsOf, type Evaluator, is, isSameTree, Level, part, type Term, variableOf } from "../../evaluate/index.js";
 import type { Machine } from "../machine.js";
 
 /* TLA+ has no types, but the outermost form of a value often shows its sort. */
@@ -7,7 +7,7 @@ import type { Machine } from "../machine.js";
 export interface Shapes {
   /** The variables that get values of different sorts. `h + 1` fails after an `h' = "none"`. */
   readonly mixed: ReadonlySet<Declaration>;
-  /** The variables that have one constant initial value, and change only by `EXCEPT`. So they keep their keys. */
+  /** The variables that have one constant initial value, and keep its keys: each new value is an `EXCEPT`, or repeats them. */
   readonly tables: ReadonlySet<Declaration>;
 }
 
@@ -36,15 +36,22 @@ export function shapesOf({ evaluator, behaviour, spec }: Machine): Shapes {
     return !FORMS_OF_SORTS.some((sort) => known.every((form) => sort.includes(form)));
   };
   const isTable = (variable: Declaration): boolean => {
+    const [first, second] = initial.filter((each) => each.variable === variable);
+    if (first?.value === undefined || second !== undefined || !evaluator.isFixed(first.value)) return false;
+    const keys = keysOf(first.value.expr);
     const isUpdate = (value: Term): boolean =>
       is(value, "except")
         ? isUpdate(evaluator.resolve(part(value, value.expr.function)))
-        : variableOf(value.expr) === variable;
-    const [first, second] = initial.filter((each) => each.variable === variable);
-    if (first?.value === undefined || second !== undefined || !evaluator.isFixed(first.value)) return false;
+        : variableOf(value.expr) === variable || (keys !== undefined && isSameTree(keysOf(value.expr), keys));
     return later.every((each) => each.variable !== variable || (each.value && isUpdate(each.value)));
   };
   return { mixed: new Set(spec.variables.filter(isMixed)), tables: new Set(spec.variables.filter(isTable)) };
+}
+
+/** Returns the field names of a record, or the sets of a function. */
+function keysOf(expr: Expr): readonly unknown[] | undefined {
+  if (expr.kind === "record") return expr.fields.map(({ name }) => name).sort();
+  return expr.kind === "function" ? expr.binders.map(({ set }) => set) : undefined;
 }
 
 interface Assignment {
