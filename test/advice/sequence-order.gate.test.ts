@@ -31,6 +31,8 @@ it.each([
   "invariant I: (a, 0) < (b, 0)",
   "invariant I: (n, a, len(a)) >= (n, b, len(b))",
   "invariant I: {key: a, at: 1} < {key: b, at: 1}",
+  "invariant I: (len(log), a) < (len(log), b)",
+  "invariant I: forall x, y in keys: (len(x), y) <= (len(y), x)",
   "invariant I: Put(a) < Put(b)",
   "invariant I: min({a, b}) == a",
   "invariant I: min(pairs) == (a, 1)",
@@ -56,6 +58,7 @@ it.each([
 
 it.each([
   "invariant I: (len(a), a) < (len(b), b)",
+  "invariant I: forall i, j in 1..2: (len(log[i]), log[i]) <= (len(log[j]), log[j])",
   "invariant I: (a[1], n) < (b[1], n)",
   "invariant I: min(range(a)) == 1 and max(len(k) for k in keys) == 2",
   "invariant I: min((len(k), k) for k in keys) == (1, a)",

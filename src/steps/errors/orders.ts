@@ -2,7 +2,7 @@ import { type Diagnostic, warning } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import { componentsOf } from "../../engine/types.js";
 import type * as ir from "../../typed/ir/ir.js";
-import { unchecked } from "../../typed/ir/visit.js";
+import { childrenOf, unchecked } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { takeName } from "../syntax/fresh-names.js";
 import { lineOf } from "../syntax/print/expressions.js";
@@ -93,12 +93,25 @@ export function hasSequence(type: ir.Type): boolean {
 export function mayOrderSequences(given: ir.Expr): boolean {
   const expr = unchecked(given);
   if (expr.kind === "tuple") {
-    const length = expr.items.findIndex((item) => item.kind === "builtin" && item.name === "len");
-    return expr.items.some((item, at) => (length < 0 || at < length) && mayOrderSequences(item));
+    const isMeasured = (item: ir.Expr, at: number) => expr.items.slice(0, at).some((each) => isLengthOf(each, item));
+    return expr.items.some((item, at) => !isMeasured(item, at) && mayOrderSequences(item));
   }
   if (expr.kind === "set") return expr.elements.some(mayOrderSequences);
   if (expr.kind === "filter") return mayOrderSequences(expr.binder.set);
   return expr.kind === "map" ? mayOrderSequences(expr.element) : hasSequence(expr.type);
+}
+
+/** True for a `len` that mentions all names of the value, as in `(len(e.key), e)`. */
+function isLengthOf(given: ir.Expr, value: ir.Expr): boolean {
+  const length = unchecked(given);
+  if (length.kind !== "builtin" || length.name !== "len") return false;
+  const measured = namesIn(length);
+  return namesIn(value).every((name) => measured.includes(name));
+}
+
+function namesIn(expr: ir.Expr): readonly unknown[] {
+  if (expr.kind === "variable") return [expr.slot];
+  return expr.kind === "binding" ? [expr.binding] : childrenOf(expr).flatMap(namesIn);
 }
 
 /** `word`: the operator or the keyword that orders values with a sequence inside. */
