@@ -44,6 +44,8 @@ export function compareExpectations(
   return [...written, ...all, ...listRefutedProofs(result, model), ...implicitExpectations(result, model)];
 }
 
+const WITHIN_BOUNDS = "only states within the bounds of the model were visited";
+
 /** In a model with bounds, `holds` expects that its rung covers the claim. No rung checks an inductive step. */
 export function asSeenFromRung<R extends CheckVerdicts>(result: R): R {
   const rung = result.bounded?.rung ?? result.bounded?.renumbered;
@@ -53,7 +55,7 @@ export function asSeenFromRung<R extends CheckVerdicts>(result: R): R {
   const claims = result.claims.map((claim): ClaimResult => {
     const isCovered = covered.includes(claim.name) && claim.kind !== "inductive invariant";
     if (claim.status !== "undecided" || !isCovered) return claim;
-    return { ...claim, status: within.length === 0 ? "holds" : "holds within", within };
+    return { ...claim, status: within.length === 0 ? "holds" : "holds within", within, reason: WITHIN_BOUNDS };
   });
   return { ...result, claims, exact: true };
 }
@@ -201,7 +203,7 @@ function describeOutcome(claim: ClaimResult | undefined): string {
   const because = claim.reason === undefined ? "" : `: ${claim.reason}`;
   switch (claim.status) {
     case "holds":
-      return claim.kind === "deadlock" ? "no state is deadlocked" : "it holds";
+      return `${claim.kind === "deadlock" ? "no state is deadlocked" : "it holds"}${because}`;
     case "holds within": {
       const inside = `within ${claim.within.join(" and ")}`;
       return claim.kind === "deadlock" ? `no state ${inside} is deadlocked` : `it holds ${inside}`;

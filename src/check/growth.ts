@@ -204,10 +204,10 @@ function measureSample<S>(engine: Engine<S>, sample: Sample) {
   return { parts: measured, isComplete: states.length === sample.length };
 }
 
-/** Returns the greatest of the numbers, of the count of elements, and of the lengths of strings in some values. */
-export function magnitudeOf(values: readonly Datum[]): number {
-  const { number, elements, characters } = sizeOf(values, true);
-  return Math.max(number, elements, characters);
+/** `magnitude` is the greatest of its numbers, of the count of its elements, and of the lengths of its strings. */
+export function sizeOfPart(part: VariablePart, state: readonly Datum[]): { magnitude: number; elements: number } {
+  const { number, elements, characters } = sizeOf(valuesOfPart(part, state), true);
+  return { magnitude: Math.max(number, elements, characters), elements };
 }
 
 function sizeOf(values: readonly Datum[], hasKeys: boolean): Measured {

@@ -66,7 +66,7 @@ export function longTestPrinter(model: Outline, tested: ChosenModel | undefined)
     if (hasPrinted || known.seconds < LONG_TEST_SECONDS) return;
     hasPrinted = true;
     const name = sanitize([model.source.name, known.model ?? []].flat().join(" "));
-    const lines = describeUnfinishedTest(known, tested).map((line) => `    ${line}\n`);
+    const lines = describeUnfinishedTest(known, model, tested).map((line) => `    ${line}\n`);
     writeError(`${styleFor(process.stderr).caution("Long test:")} ${name}\n${lines.join("")}`);
   };
 }

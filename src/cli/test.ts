@@ -383,7 +383,7 @@ async function runSearch(
   const last = unreduced ?? result;
   const end = reasonForEnd(last.cut, signal);
   const compared = chosen ? (config ? compareConfig : compareModel)(result, chosen, unreduced) : { failures: [] };
-  const failures = end === undefined ? compared.failures : [end, ...describeUnfinishedTest(result, chosen)];
+  const failures = end === undefined ? compared.failures : [end, ...describeUnfinishedTest(result, model, chosen)];
   if (failures.length > 0) failures.push(...formatUnexpectedHistories(result, model));
   const origin = explainDefaultLimit(result, command);
   const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;

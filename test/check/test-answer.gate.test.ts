@@ -24,7 +24,7 @@ async function test(text: string, more: InternalOptions = {}) {
   const model = modelOf(text);
   const tested = present(model.chosen);
   const result = await check(model, { continue: true, tested, ...more });
-  return { result, tested, ...compareModel(result, tested) };
+  return { result, model, tested, ...compareModel(result, tested) };
 }
 
 describe("the test of an endless spec", () => {
@@ -56,13 +56,13 @@ describe("the test of an endless spec", () => {
     async (lines) => {
       const stop = new AbortController();
       const onProgress = ({ states }: { states: number }) => states > 250_000 && stop.abort();
-      const { result, tested, failures } = await test(`${CACHE}model m { ${lines} }`, {
+      const { result, model, tested, failures } = await test(`${CACHE}model m { ${lines} }`, {
         signal: stop.signal,
         onProgress,
       });
       expect(result.cut?.kind).toBe("interrupted");
       expect(failures).not.toEqual([]);
-      expect(describeUnfinishedTest(result, tested).join("\n")).toMatch(
+      expect(describeUnfinishedTest(result, model, tested).join("\n")).toMatch(
         /found so far: .*\nstill searching for a deadlock/,
       );
     },
@@ -86,6 +86,8 @@ describe("a long random run", () => {
 
   it.each([
     "action Up { n += 1 }",
+    "const Port = 8080  var port: int = Port  action Up { when port == Port  n += 100 }",
+    "var up: bool = true  action Up { when up  n += 1 }  action Close { up := false }",
     "action Up { n += 1 }  action Big { when n > 3000  skip }",
     "var turn: 0..2 = 0  action Up { turn := (turn + 1) mod 3  if turn == 0 { n -= 1 } }",
     "channel c of bool  action Send { send true to c }  action Hear { receive _ from c  n := 1 }",
@@ -95,9 +97,12 @@ describe("a long random run", () => {
 
   it.each([
     "action Up { when n < 50000  n += 1 }",
+    "action Up { when n < 60000000000  n += 10000 }",
+    "const Block = 4096  action Up { when n div Block != 900  n += 1 }",
+    "action Up { when n in 0..24 * 60 * 6  n += 1 }",
     "action Up { when n != 70 * 900  n += 1 }",
-    "action Up { n := (n + 1) mod 60000 }",
-    "var limit: int = 80000  action Up { when n < limit  n += 1 }",
+    "action Up { n := (n + 1) mod 9000 }",
+    "var limit: int = 90 * 100  action Up { when n < limit  n += 1 }",
     "var fuel: 0..900000 = 900000  action Up { when fuel > 0  fuel -= 1  n += 9000 }",
     "var i: int = 0  var j: int = 0  action Up { when i < 900  n += 1  j := (j + 1) mod 900  if j == 0 { i += 1 } }",
     "action Up { n += 1 }  constraint Few: n < 60000",

@@ -128,33 +128,36 @@ const SUBJECT = /^(?:(?:len|size|Len|Cardinality)\()?(?:\w+(?:\(\w+\))?'?\.)*(\w
 
 /** Returns the greatest constant with which a part or its size is compared, or -Infinity. It goes by the last name. */
 export function greatestCompared(part: VariablePart, model: Outline, counts: (each: Comparison) => boolean): number {
-  const name = part.path.findLast((step) => step !== null) ?? part.name.split(".").at(-1);
-  const isOwn = (each: Comparison): boolean => counts(each) && SUBJECT.exec(withoutKeys(each.subject))?.[1] === name;
-  return greatestConstantOf(startOf(model).comparisons.filter(isOwn), model);
+  const isOwn = ({ subject }: Comparison): boolean => SUBJECT.exec(withoutKeys(subject))?.[1] === lastNameOf(part);
+  const own = startOf(model).comparisons.filter((each) => counts(each) && isOwn(each));
+  return Math.max(...own.flatMap(({ constant }) => numberOf(constant, model)));
 }
 
-/** A greater number stands for infinity. No search gets that deep. */
-const MAX_REACHABLE = 10_000_000;
-
-/** Returns the greatest number that a spec has as a literal, as a constant, or as the side of a comparison. */
-export function greatestNumberIn(model: Outline): number {
-  const { engine, comparisons } = startOf(model);
-  const code = model.source.allText.replace(/(\/\/|\\\*).*/g, "");
-  const literals = (code.match(/\b\d[\d_]*/g) ?? []).map((text) => Number(text.replaceAll("_", "")));
-  const compared = comparisons.map((each) => greatestConstantOf([each], model));
-  const numbers = [...literals, ...engine.constants.map(extentOf), ...compared];
-  return numbers.reduce((most, each) => (each > most && each <= MAX_REACHABLE ? each : most), 0);
+/** Returns how far any comparison in a step may let a part grow: `n div 100 < 90` has a reach of 9,000. */
+export function reachOfGuards(part: VariablePart, model: Outline): number {
+  const isNumber = (word: string): boolean => /^\d/.test(word) || model.constants.some(({ name }) => name === word);
+  const reaches = startOf(model).comparisons.flatMap(({ subject, constant, isInStep }) => {
+    const words: readonly string[] = withoutKeys(subject).match(/\w+/g) ?? [];
+    if (!isInStep || !words.includes(lastNameOf(part))) return [];
+    const factors = [...words.filter(isNumber), constant].flatMap((text) => numberOf(text, model));
+    return factors.reduce((product, factor) => product * (1 + Math.abs(factor)), 1);
+  });
+  return Math.max(0, ...reaches);
 }
 
-function greatestConstantOf(comparisons: readonly Comparison[], model: Outline): number {
+function lastNameOf({ path, name }: VariablePart): string {
+  return path.findLast((step) => step !== null) ?? name.slice(name.lastIndexOf(".") + 1);
+}
+
+/** Returns the value of a constant expression, if it is a number. */
+function numberOf(text: string, model: Outline): readonly number[] {
   const { engine, state, numbers } = startOf(model);
-  const evaluate = (text: string): readonly number[] => {
+  return cached(numbers, text, () => {
     if (/^\d+$/.test(text)) return [Number(text)];
     const query = state === undefined ? undefined : engine.query(text, "value");
     const result = query && "valueIn" in query ? query.valueIn(state) : undefined;
     return result && "value" in result && typeof result.value === "number" ? [result.value] : [];
-  };
-  return Math.max(...comparisons.flatMap(({ constant }) => cached(numbers, constant, evaluate)));
+  });
 }
 
 /** True if a guard may be what keeps a part at this extent, as `when n <= 3` keeps `n` at 4. */

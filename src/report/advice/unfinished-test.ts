@@ -1,13 +1,15 @@
 import type { ChosenModel } from "../../base/claims.js";
+import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { listFaults } from "../runtime-errors.js";
 
 /** Returns clauses on what the search of a test has found, what it still searches for, and how to give it an end. */
-export function describeUnfinishedTest(result: CheckResult, tested: ChosenModel | undefined): string[] {
-  const { claims, faults, language } = result;
+export function describeUnfinishedTest(result: CheckResult, model: Outline, tested: ChosenModel | undefined): string[] {
+  const { claims, faults } = result;
   const found = [...claims.filter(({ trace }) => trace !== undefined).map(formatTarget), ...listFaults(faults)];
   const open = claims.filter(({ status }) => status === "undecided").map(formatTarget);
   const counts = tested?.expectations.some((each) => "count" in each) ? ["the counts"] : [];
@@ -16,12 +18,17 @@ export function describeUnfinishedTest(result: CheckResult, tested: ChosenModel 
     code === "variable grows" && !isEarly ? `\`${name}\`` : [],
   );
   const cause = `the search may have no end, because of ${joinWords([...new Set(growing)])}`;
-  const bound = language === "tla" ? "a `CONSTRAINT`" : "a line such as `bounded messages 3, numbers 2`";
   return [
     ...(found.length > 0 ? [`found so far: ${joinWords([...new Set(found)])}`] : []),
     `still searching for ${joinWords(sought.length > 0 ? sought : ["an error of the spec"])}`,
-    ...(growing.length > 0 ? [`${cause}. To check a part, give the model ${bound}`] : []),
+    ...(growing.length > 0 ? [`${cause}. To check a part, give the model ${describeBound(model)}`] : []),
   ].map(sanitize);
+}
+
+function describeBound(model: Outline): string {
+  const lowest = Object.entries(languageOf(model).rungs?.(model).lowest ?? {});
+  const bounds = lowest.map(([dimension, least]) => `${dimension} ${least + 1}`);
+  return bounds.length === 0 ? "a constraint" : `a line such as \`bounded ${bounds.join(", ")}\``;
 }
 
 function formatTarget({ kind, name }: ClaimResult): string {

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { mix } from "../../engine/draws.js";
@@ -103,6 +104,23 @@ function weightOf({ transition, actor, alternative }: BranchOrigin, key: number)
 
 function isSlow(key: number, part: number): boolean {
   return mix(key, part) >>> 0 < SLOW_SHARE * 2 ** 32;
+}
+
+/** One in this many transitions, and of the actors, is omitted. */
+const OMISSION_ODDS = 3;
+
+/** Avoids a random part of the transitions and of the actors, as long as another branch is enabled. */
+export function omitting(random: Random): Policy<Branches> {
+  const [transitions, actors] = [new Map<number, boolean>(), new Map<number, boolean>()];
+  const draw = (): boolean => random.below(OMISSION_ODDS) === 0;
+  return (count, branches) => {
+    const kept: number[] = [];
+    for (let branch = 0; count <= STORED_BRANCHES && branch < count; branch++) {
+      const { transition, actor } = branches.originOf(branch);
+      if (!cached(transitions, transition, draw) && !cached(actors, actor, draw)) kept.push(branch);
+    }
+    return kept.length === 0 ? random.below(count) : present(kept[random.below(kept.length)]);
+  };
 }
 
 /** A step that changes nothing can still break a step invariant, so one in this many is taken. */

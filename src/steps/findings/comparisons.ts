@@ -20,10 +20,17 @@ export function listComparisons(model: Model): readonly Comparison[] {
   for (const root of [...claims.map(({ predicate }) => predicate), ...definitions.map(({ body }) => body)])
     if (root) eachExpr(root, (part) => all.add(part));
   return [...all].flatMap((expr) => {
-    if (expr.kind !== "compare" && expr.kind !== "equal") return [];
-    const [subject, constant] = isConstant(expr.left, model) ? [expr.right, expr.left] : [expr.left, expr.right];
+    const [left, right] = sidesOf(expr);
+    if (left === undefined || right === undefined) return [];
+    const [subject, constant] = isConstant(left, model) ? [right, left] : [left, right];
     if (!isConstant(constant, model)) return [];
     const texts = { subject: source.slice(subject.span), constant: source.slice(constant.span) };
-    return { ...texts, isOrder: expr.kind === "compare", isInStep: ofSteps.has(expr) };
+    return { ...texts, isOrder: expr.kind !== "equal", isInStep: ofSteps.has(expr) };
   });
+}
+
+/** `n in 0..9` compares `n` with 9. */
+function sidesOf(expr: Expr): readonly Expr[] {
+  if (expr.kind === "member" && expr.set.kind === "interval") return [expr.element, expr.set.high];
+  return expr.kind === "compare" || expr.kind === "equal" ? [expr.left, expr.right] : [];
 }

@@ -30,9 +30,10 @@ export function listComparisons({ specification, next, invariants, properties, s
   const ofClaims = reachedFrom([...invariants, ...properties].map(({ expr }) => expr));
   const isConstant = (side: Expr): boolean => ![...reachedFrom([side])].some(variableOf);
   return [...new Set([...ofSteps, ...ofClaims])].flatMap((expr) => {
-    const isOrder = expr.kind === "call" && ORDER.test(expr.target.name);
+    const ordered = orderedSidesOf(expr);
+    const isOrder = ordered !== undefined;
     const isEquality = expr.kind === "binary" && expr.operator.endsWith("equal");
-    const [left, right] = isOrder ? expr.args : isEquality ? [expr.left, expr.right] : [];
+    const [left, right] = ordered ?? (isEquality ? [expr.left, expr.right] : []);
     // `x' = 1` is an assignment.
     if (!left || !right || (isEquality && left.kind === "unary")) return [];
     // The parameter in `m.term < Max` reads no variable either.
@@ -41,6 +42,14 @@ export function listComparisons({ specification, next, invariants, properties, s
     const texts = { subject: source.slice(subject.span), constant: source.slice(constant.span) };
     return { ...texts, isOrder, isInStep: ofSteps.has(expr) };
   });
+}
+
+/** `n \in 0..9` compares `n` with 9. With a prime, it is an assignment. */
+function orderedSidesOf(expr: Expr): readonly Expr[] | undefined {
+  if (expr.kind === "call") return ORDER.test(expr.target.name) ? expr.args : undefined;
+  if (expr.kind !== "binary" || expr.operator !== "in" || expr.left.kind === "unary") return undefined;
+  const { left, right } = expr;
+  return right.kind === "call" && right.target.name === ".." ? [left, ...right.args.slice(1)] : undefined;
 }
 
 function mayBeUnbounded(expr: Expr): boolean {
