@@ -188,19 +188,22 @@ export class HiddenReads {
   /** True for `t.a` or `t[p]`, if `t` keeps its keys. A missing one is no matter of hidden values. */
   #isEntryOfTable(term: Term): boolean {
     if (!is(term, "apply")) return false;
-    const whole = part(term, term.expr.function);
-    const variable = variableOf(this.#evaluator.resolve(whole).expr);
     const key = this.#evaluator.resolve(part(term, term.expr.key));
-    // `@` stands for an entry, which need not keep its keys.
-    const isName = key.expr.kind === "string" || (isParameter(key.expr) && !isParameter(whole.expr));
-    return variable !== undefined && this.#shapes.tables.has(variable) && isName;
+    return this.#isTable(part(term, term.expr.function)) && (key.expr.kind === "string" || isParameter(key.expr));
+  }
+
+  /** Any other name may lead to `@`, which stands for an entry. That need not keep its keys. */
+  #isTable(term: Term): boolean {
+    const variable = variableOf(term.expr) && variableOf(this.#evaluator.resolve(term).expr);
+    return variable !== undefined && this.#shapes.tables.has(variable);
   }
 
   #visitOperation(term: Term, condition: Term | undefined): void {
     const guards = SHORT_CIRCUITS.includes(formOf(term.expr)) ? childrenOf(term.expr) : guardsOf(term.expr);
     const inner = condition ?? guards.map((each) => part(term, each)).find((each) => this.#hiddenIn(each));
     if (!this.#isTotal(term, inner)) this.#report(condition ?? term, MAY_FAIL, term.expr.span);
-    for (const child of childTermsOf(term)) this.#visitNewValue(child, child.expr === guards[0] ? condition : inner);
+    const isUnguarded = ({ expr }: Term): boolean => expr === guards[0] || expr === inner?.expr;
+    for (const child of childTermsOf(term)) this.#visitNewValue(child, isUnguarded(child) ? condition : inner);
   }
 
   /** True if hidden variables cannot decide whether the node itself fails. */
@@ -220,9 +223,6 @@ export class HiddenReads {
 
   #visitUpdates(term: TermOf<"except">, condition: Term | undefined): void {
     const whole = part(term, term.expr.function);
-    const variable = this.#hiddenVariableOf(whole);
-    const isEntry = isParameter(whole.expr);
-    const isTable = variable !== undefined && !isEntry && this.#shapes.tables.has(variable);
     this.#visitNewValue(whole, condition);
     for (const update of term.expr.updates) {
       for (const key of update.path) {
@@ -233,7 +233,7 @@ export class HiddenReads {
       // `@` is as hidden as the function.
       const scope = term.scope.with([[update.old, { kind: "term", term: whole }]]);
       // The new entry is evaluated only if its key exists.
-      const hasFixedKey = isTable && update.path.slice(1).every(({ kind }) => kind === "string");
+      const hasFixedKey = this.#isTable(whole) && update.path.slice(1).every(({ kind }) => kind === "string");
       this.#visitNewValue({ expr: update.value, scope }, condition ?? (hasFixedKey ? undefined : term));
     }
   }

@@ -1,5 +1,6 @@
+import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr } from "../../core.js";
-import { armsOf, type Evaluator, is, isSameTree, Level, part, type Term, variableOf } from "../../evaluate/index.js";
+import { armsOf, type Evaluator, is, Level, part, type Term, variableOf } from "../../evaluate/index.js";
 import type { Machine } from "../machine.js";
 
 /* TLA+ has no types, but the outermost form of a value often shows its sort. */
@@ -38,20 +39,25 @@ export function shapesOf({ evaluator, behaviour, spec }: Machine): Shapes {
   const isTable = (variable: Declaration): boolean => {
     const [first, second] = initial.filter((each) => each.variable === variable);
     if (first?.value === undefined || second !== undefined || !evaluator.isFixed(first.value)) return false;
-    const keys = keysOf(first.value.expr);
+    const keys = keysOf(first.value, evaluator);
     const isUpdate = (value: Term): boolean =>
       is(value, "except")
         ? isUpdate(evaluator.resolve(part(value, value.expr.function)))
-        : variableOf(value.expr) === variable || (keys !== undefined && isSameTree(keysOf(value.expr), keys));
+        : variableOf(value.expr) === variable || (keys !== undefined && keysOf(value, evaluator) === keys);
     return later.every((each) => each.variable !== variable || (each.value && isUpdate(each.value)));
   };
   return { mixed: new Set(spec.variables.filter(isMixed)), tables: new Set(spec.variables.filter(isTable)) };
 }
 
-/** Returns the field names of a record, or the sets of a function. */
-function keysOf(expr: Expr): readonly unknown[] | undefined {
-  if (expr.kind === "record") return expr.fields.map(({ name }) => name).sort();
-  return expr.kind === "function" ? expr.binders.map(({ set }) => set) : undefined;
+/** Returns a text for the field names of a record, or for the values of a function's sets if they are constant. */
+function keysOf(term: Term, evaluator: Evaluator): string | undefined {
+  if (is(term, "record")) return JSON.stringify(term.expr.fields.map(({ name }) => name).sort());
+  if (!is(term, "function")) return undefined;
+  const sets = term.expr.binders.flatMap(({ names, isTuple, set }) => {
+    const value = set && evaluator.isFixed(part(term, set)) && resultOrFault(evaluator.value(part(term, set)));
+    return isTuple ? [value] : names.map(() => value);
+  });
+  return sets.every((each) => typeof each === "number") ? JSON.stringify(sets) : undefined;
 }
 
 interface Assignment {
