@@ -6,7 +6,7 @@ import { omitting } from "../../search/walk/policies.js";
 import { Random, Walk } from "../../search/walk/random-walk.js";
 import { takeSteps } from "../../search/walk/take-steps.js";
 import { sizeOfPart } from "../growth.js";
-import { listParts, reachOfGuards, type VariablePart, valuesOfPart } from "./parts.js";
+import { greatestNumberIn, listParts, reachOfGuards, type VariablePart, valuesOfPart } from "./parts.js";
 import { valuesOfWalker } from "./survey.js";
 import type { Walkers } from "./walks.js";
 
@@ -91,6 +91,8 @@ function* growsForEver(run: Run, { model, engine }: Walkers): TimeSliced<boolean
   const growing = sizes.filter((_, at) => present(gains[at]) >= MIN_GAINS);
   // A guard may compare a number with any other.
   const others = sizes.filter((size) => !growing.includes(size)).map(({ magnitude }) => magnitude);
+  // A run without a growing collection is cheap enough to pass each number of the spec.
+  if (growing.every(({ part }) => typeof part.initial === "number")) others.push(greatestNumberIn(model));
   const isUnbounded = ({ part, magnitude }: (typeof sizes)[number]): boolean =>
     magnitude > Math.max(SIZE.least, reachOfGuards(part, model), ...(typeof part.initial === "number" ? others : []));
   const rising = growing.filter(isUnbounded).map(({ part }) => part);

@@ -136,13 +136,27 @@ export function greatestCompared(part: VariablePart, model: Outline, counts: (ea
 /** Returns how far any comparison in a step may let a part grow: `n div 100 < 90` has a reach of 9,000. */
 export function reachOfGuards(part: VariablePart, model: Outline): number {
   const isNumber = (word: string): boolean => /^\d/.test(word) || model.constants.some(({ name }) => name === word);
-  const reaches = startOf(model).comparisons.flatMap(({ subject, constant, isInStep }) => {
+  const { engine, comparisons } = startOf(model);
+  const isVariable = (word: string): boolean => engine.variables.some(({ name }) => name.split(".").includes(word));
+  const reaches = comparisons.flatMap(({ subject, constant, isInStep }) => {
     const words: readonly string[] = withoutKeys(subject).match(/\w+/g) ?? [];
-    if (!isInStep || !words.includes(lastNameOf(part))) return [];
+    // Any other name, such as that of a parameter, may stand for the part.
+    if (!isInStep || (words.some(isVariable) && !words.includes(lastNameOf(part)))) return [];
     const factors = [...words.filter(isNumber), constant].flatMap((text) => numberOf(text, model));
     return factors.reduce((product, factor) => product * (1 + Math.abs(factor)), 1);
   });
   return Math.max(0, ...reaches);
+}
+
+/** A greater number stands for infinity. No search gets that deep. */
+const MAX_REACHABLE = 10_000_000;
+
+/** Returns the greatest literal or constant of a spec. A counter may wrap around there, or stop. */
+export function greatestNumberIn(model: Outline): number {
+  const code = model.source.allText.replace(/(\/\/|\\\*).*/g, "");
+  const literals = (code.match(/\b\d[\d_]*/g) ?? []).map((text) => Number(text.replaceAll("_", "")));
+  const numbers = [...literals, ...startOf(model).engine.constants.map(extentOf)];
+  return numbers.reduce((most, each) => (each > most && each <= MAX_REACHABLE ? each : most), 0);
 }
 
 function lastNameOf({ path, name }: VariablePart): string {
