@@ -13,8 +13,8 @@ const HASH = "$hash$";
 const entries = Object.values(manifest.exports).filter((entry) => entry.types !== undefined);
 
 /**
- * Returns the names and texts of the modules that an export reaches. Removes their comments, because editors show those of
- * the declarations. Names and lines stay, for debuggers and for uncaught errors.
+ * Returns the names and texts of the modules that an export reaches. Removes their indentation, and their comments,
+ * because editors show those of the declarations. Names and lines stay, for debuggers and for uncaught errors.
  */
 export function trimmedModules(folder) {
   const names = [...entries.map((entry) => relative("dist", entry.default)), ...OTHER_ENTRIES];
@@ -33,7 +33,9 @@ export function minify(script) {
 }
 
 function withoutComments(name, module) {
-  return reprint(name, module, { module: true, mangle: false, codegen: { removeWhitespace: false } });
+  const printed = reprint(name, module, { module: true, mangle: false, codegen: { removeWhitespace: false } });
+  // Only the printer indents with tabs: the source has none, so no literal does.
+  return printed.replace(/^\t+/gm, "");
 }
 
 /** Prints a script anew. It rewrites no expression, so the package runs the code that the unit tests run. */

@@ -44,7 +44,7 @@ export class Ways<S> {
   copies: Copies<S> | undefined;
   /** The ways at which that began. */
   #origins: ReadonlySet<Way<S>> = new Set();
-  /** True once the copies have exceeded a `max`. Then the ways have more steps than the spec, unless they are trimmed. */
+  /** True once the copies have exceeded a `max`. Unless trimmed, the ways then have more steps than the spec. */
   isOverfull = false;
   #overfullSteps = 0;
 

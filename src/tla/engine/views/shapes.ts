@@ -8,7 +8,10 @@ import type { Machine } from "../machine.js";
 export interface Shapes {
   /** The variables that get values of different sorts. `h + 1` fails after an `h' = "none"`. */
   readonly mixed: ReadonlySet<Declaration>;
-  /** The variables that have one constant initial value, and keep its keys: each new value is an `EXCEPT`, or repeats them. */
+  /**
+   * The variables that have one constant initial value, and keep its keys: each new value is an `EXCEPT`, or repeats
+   * them.
+   */
   readonly tables: ReadonlySet<Declaration>;
 }
 
