@@ -155,6 +155,10 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
     return this.#manifest?.totals.spilled ?? 0;
   }
 
+  readonly position = 0;
+
+  yieldAt(): void {}
+
   /** Does no work. The check may end the search here, before it begins. */
   advance(): boolean {
     return this.counters.end === undefined;

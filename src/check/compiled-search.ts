@@ -45,6 +45,8 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   readonly #compiledModel: CompiledModel;
   readonly #search: PackedSearch;
   readonly #notes: Partial<SearchHead>;
+  /** The positions of `pauseAt` and `yieldAt`. */
+  readonly #limits = { pause: Number.POSITIVE_INFINITY, yield: Number.POSITIVE_INFINITY };
   #turns = 0;
   #graph: CompiledGraph<S> | undefined;
 
@@ -105,6 +107,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
 
   advance(blocks: number): boolean {
     this.#turns += 1;
+    this.#search.pauseAt = Math.min(this.#limits.pause, this.#limits.yield);
     const hasMore = this.#search.advance(blocks);
     this.#search.excluded.forEach(({ count, first }, index) => {
       this.verdicts.constraints[index] = { outside: count, example: count === 0 ? undefined : first };
@@ -121,7 +124,11 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   }
 
   pauseAt(position: number): void {
-    this.#search.pauseAt = position;
+    this.#limits.pause = position;
+  }
+
+  yieldAt(position: number): void {
+    this.#limits.yield = position;
   }
 
   endAtDiskError(reason: string): void {

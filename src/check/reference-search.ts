@@ -29,6 +29,7 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   readonly #refinements: readonly RefinementCheck<S>[];
   /** The states whose paths the plain engine has confirmed. */
   readonly #confirmed = new Set([NOWHERE]);
+  #limit = Number.POSITIVE_INFINITY;
 
   /** @param selected indices into `Outline.claims` */
   constructor(engine: Engine<S>, selected: readonly number[], options: ReferenceOptions) {
@@ -45,8 +46,16 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
     this.refinedSteps = new Map(this.#refinements.map(({ claim }) => [claim, undefined]));
   }
 
+  get position(): number {
+    return this.counters.expanded;
+  }
+
+  yieldAt(position: number): void {
+    this.#limit = position;
+  }
+
   override advance(count: number): boolean {
-    const goesOn = super.advance(count);
+    const goesOn = super.advance(Math.min(count, this.#limit - this.position));
     if (!this.system.hasWrongMemo) return goesOn;
     this.counters.hasWrongMemo = true;
     this.counters.end ??= "stopped";

@@ -11,6 +11,10 @@ import type { PausableSearch } from "./temporal/early-refutation.js";
 /** A running search. `advance` does a number of pieces of it and returns false at the end. */
 export interface Search<S> extends SearchResult<S> {
   advance(pieces: number): boolean;
+  /** How many states it has taken from its queue. */
+  readonly position: number;
+  /** Lets `advance` do nothing more once the search is at this position. */
+  yieldAt(position: number): void;
   /** Returns a snapshot between two pieces; undefined if the search cannot be continued. */
   snapshot?(): Snapshot | undefined;
   /** If defined, other processes search, and this waits for them in place of `advance`. */

@@ -13,6 +13,8 @@ export interface Work {
   advance(pieces: number): boolean;
   /** If its result changes, the next pieces may be far larger. */
   phaseOf?(): unknown;
+  /** True if the slice has to end now. */
+  mustPause?(): boolean;
 }
 
 /** Does all of the work. `between` is awaited after each slice but the last. */
@@ -43,6 +45,7 @@ class SliceSize {
     for (let now = performance.now(); now < end; ) {
       const phase = work.phaseOf?.();
       if (!work.advance(this.#pieces)) return false;
+      if (work.mustPause?.()) break;
       const before = now;
       now = performance.now();
       if (work.phaseOf?.() !== phase) this.#pieces = 1;

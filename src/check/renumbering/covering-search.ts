@@ -17,6 +17,8 @@ const STATES_PER_PIECE = 16;
 export class CoveringSearch<S> extends ReplayedEvents<S> implements Search<S> {
   readonly #engine: Engine<S>;
   readonly #search: Covering;
+  #limit = Number.POSITIVE_INFINITY;
+  position = 0;
 
   /** @throws Unsupported */
   constructor(engine: Engine<S>, compiled: CompiledModel, options: CoveringOptions & EventOptions) {
@@ -52,8 +54,14 @@ export class CoveringSearch<S> extends ReplayedEvents<S> implements Search<S> {
     return this.#engine.reducedBy;
   }
 
+  yieldAt(position: number): void {
+    this.#limit = position;
+  }
+
   advance(pieces: number): boolean {
-    const hasMore = this.#search.advance(STATES_PER_PIECE * pieces);
+    const count = Math.min(STATES_PER_PIECE * pieces, this.#limit - this.position);
+    const hasMore = this.#search.advance(count);
+    this.position += count;
     for (const index of this.verdicts.constraints.keys()) {
       const [outside = 0, first] = this.#wordsAt(this.#search.code.emitted.excluded + 8 * index, 2);
       this.verdicts.constraints[index] = { outside, example: outside === 0 ? undefined : first };
