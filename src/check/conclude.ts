@@ -58,7 +58,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     return stop() || memory.isFull();
   };
   const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stopChoices) : NO_CHOICES;
-  const claimsDecided = clock.elapsed();
+  const claimsDecided = clock.elapsed() - check.waited;
   const result = buildResult(engine, searchResult, {
     selected: check.selected,
     hasNamedClaims: options.claims !== undefined,
@@ -71,8 +71,8 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     choices,
     seconds: clock.totalSeconds(),
   });
-  const phases = { prepared: check.prepared, searched: check.searched, claimsDecided, concluded: clock.elapsed() };
-  const { notLowered } = check;
+  const { prepared, lowering, searched, waited, notLowered } = check;
+  const phases = { prepared, lowering, searched, claimsDecided, concluded: clock.elapsed() - waited };
   options.onProfile?.({
     ...profileOf(engine, search, { engine: engineUsed.name, ...phases }),
     ...(notLowered !== undefined && { notLowered }),

@@ -123,6 +123,8 @@ export interface Gain {
 
 interface MeasuredRun extends RunGrowth {
   readonly gains: readonly Gain[];
+  /** True if a number has risen that no guard limits. */
+  readonly hasCounter: boolean;
   /** False if the values became too large to measure. */
   readonly isComplete: boolean;
 }
@@ -145,7 +147,11 @@ export function growthInRun<S>(engine: Engine<S>, sample: Sample): MeasuredRun {
     else if (isGrowing(numbers, EVIDENT_RECORDS.number) && !isGuarded(part, sizes, "number", engine.model))
       rising.push(noteOnGrowth(part, numbers, "number"));
   }
-  return { rising, settled, gains, isComplete };
+  const hasCounter = parts.some(({ part, sizes }) => {
+    const hasRisen = typeof part.initial === "number" && sizes.some(({ number }) => number > present(sizes[0]).number);
+    return hasRisen && !isGuarded(part, sizes, "number", engine.model);
+  });
+  return { rising, settled, gains, hasCounter, isComplete };
 }
 
 /** Removes the notes of `growingVariables`. */

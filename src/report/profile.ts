@@ -25,7 +25,7 @@ const NOTES = {
 export function formatProfile(profile: TimedProfile, style: Style): string {
   const blocks = [
     [style.strong("Profile"), ...formatTable(formatPhaseRows(profile), [1])],
-    profile.workers.length === 0 ? [] : formatTable([WORKERS, ...profile.workers.map(formatWorkerRow)]),
+    formatWorkerTable(profile.workers),
     formatStepTable(profile.steps),
     profile.notLowered === undefined ? [] : [`The model was not lowered, because ${sanitize(profile.notLowered)}.`],
     [style.faint(NOTES[profile.engine])],
@@ -34,23 +34,32 @@ export function formatProfile(profile: TimedProfile, style: Style): string {
 }
 
 function formatPhaseRows(profile: TimedProfile): readonly string[][] {
-  const { prepare, search, behaviours, conclude, start, compile, total = 0 } = profile;
+  const { prepare, search, behaviours, conclude, start, compile, further = [], total = 0 } = profile;
+  const { before = 0, lowering = 0 } = profile.lowering ?? {};
+  const ifSpent = (seconds: number, name: string) => (seconds < MIN_SECONDS ? [] : [[seconds, name] as const]);
   const named: readonly (readonly [number, string])[] = [
     [start, "starting the program"],
     [compile, "parsing and type checking"],
-    [prepare, "preparing the search"],
+    [prepare - before - lowering, "preparing the search"],
+    ...ifSpent(before, "searching before the model was lowered"),
+    ...ifSpent(lowering, "lowering the model"),
     [search, "searching"],
     [behaviours, "checking temporal claims"],
     [conclude, "building verdicts, traces and findings"],
+    ...further.flatMap(({ name, seconds }) => ifSpent(seconds, name)),
   ];
   const rest = Math.max(0, total - named.reduce((sum, [seconds]) => sum + seconds, 0));
-  return [...named, [rest, "random runs and other searches"] as const].map(([seconds, name]) => [
-    formatDuration(seconds),
-    name,
-  ]);
+  return [...named, [rest, "all else"] as const].map(([seconds, name]) => [formatDuration(seconds), name]);
 }
 
-const WORKERS = ["worker", "expand", "probe", "accept", "idle"];
+/** Rows that only some checks have are left out below this. */
+const MIN_SECONDS = 0.001;
+
+/** The rest of the time is waiting only if there are other workers. The first also grows tables, and stores states. */
+function formatWorkerTable(workers: readonly WorkerProfile[]): readonly string[] {
+  const head = ["worker", "expand", "probe", "accept", workers.length > 1 ? "other work, or idle" : "other work"];
+  return workers.length === 0 ? [] : formatTable([head, ...workers.map(formatWorkerRow)]);
+}
 
 function formatWorkerRow({ expand, probe, accept, idle }: WorkerProfile, index: number): string[] {
   return [`${index + 1}`, ...[expand, probe, accept, idle].map(formatDuration)];

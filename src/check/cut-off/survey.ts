@@ -31,8 +31,10 @@ const MAX_STEADY_GAIN = 1.25;
 /** Runs outweigh the growth in a search only if they are this many times as deep. */
 const MIN_LEAD = 2;
 
-/** `depth`: the states of the longest run. */
-type Survey = (RunGrowth & { readonly depth: number }) | { readonly endWithin: number };
+/** `depth`: the states of the longest run. `hasCounter`: see `MeasuredRun`. */
+type Survey = ((RunGrowth & { readonly depth: number }) | { readonly endWithin: number }) & {
+  readonly hasCounter?: boolean;
+};
 
 export interface Walked {
   readonly result: CheckResult;
@@ -66,6 +68,7 @@ export function* surveyRuns<S>(
   const gains: Gain[] = [];
   const beginnings: (readonly Datum[])[][] = [];
   const { longest } = last.simulation;
+  let hasCounter = false;
   for (const { start, draws, ending } of longest) {
     if (stop()) return undefined;
     const walk = new Walk(walker ?? interpreted, last.settings, start);
@@ -80,6 +83,7 @@ export function* surveyRuns<S>(
       risen.push(...growth.rising);
       if (ending === "length") settled.push(...growth.settled);
       gains.push(...growth.gains);
+      hasCounter ||= growth.hasCounter;
       if (haveAllEnded && growth.isComplete) {
         const again = new Walk(walker ?? interpreted, last.settings, start);
         const next = () => {
@@ -95,7 +99,7 @@ export function* surveyRuns<S>(
     yield undefined;
   }
   const pumped = haveAllEnded ? notePumps(engine, beginnings) : [];
-  if (finite && pumped.length === 0) return finite;
+  if (finite && pumped.length === 0) return { ...finite, hasCounter };
   const isUsual = (name: string) => settled.filter((each) => each === name).length > longest.length / 2;
   const steady = longest.every(({ ending }) => ending === "length") ? listSteady(gains) : [];
   const ended = haveAllEnded ? gains.map(({ name }) => name) : [];
@@ -110,7 +114,7 @@ export function* surveyRuns<S>(
   const bounded = [...settled.filter(isUsual), ...steady, ...ended].filter(
     (name) => isRaised(name) && !rising.has(name),
   );
-  return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0 };
+  return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0, hasCounter };
 }
 
 /** Returns a function that reads the current state of `walker`, or else of `interpreted`. */
@@ -143,7 +147,7 @@ export function withSurvey(result: CheckResult, survey: Survey | undefined): Che
   if ("endWithin" in survey)
     return counts.depth > survey.endWithin + 1
       ? result
-      : { ...withoutGrowth(result), ...(walks && { walks: { ...walks, ...survey } }) };
+      : { ...withoutGrowth(result), ...(walks && { walks: { ...walks, endWithin: survey.endWithin } }) };
   const evident = notes.filter(({ code, isEarly }) => code === "variable grows" && !isEarly);
   const added = survey.rising.filter((note) => !evident.map(labelOf).includes(labelOf(note)));
   const dropped = [...added.map(labelOf), ...(survey.depth >= MIN_LEAD * counts.depth ? survey.settled : [])];

@@ -2,11 +2,14 @@ import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { describeFaults, headOf } from "../build-result.js";
 import { claimResults } from "../outcome/claim-outcome.js";
+import type { PreparedCheck } from "../prepare.js";
 import type { SearchedCheck } from "../run-search.js";
 import { undecidedResult } from "../undecided-result.js";
 
 /** Returns the result of a paused search as if it were interrupted: its counts, violations and witnesses. */
-export function resultSoFar<S>(check: Omit<SearchedCheck<S>, "early" | "notLowered" | "prepared">): CheckResult {
+export function resultSoFar<S>(
+  check: PreparedCheck<S> & Pick<SearchedCheck<S>, "plan" | "search" | "engineUsed">,
+): CheckResult {
   const { model, options, engine, selected, clock, plan, search, engineUsed } = check;
   const { states, initial, steps, depth, outside, unexplored } = search.counters;
   const open = {

@@ -4,6 +4,8 @@ import type { RungModel, Rungs, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, needsAllStates } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, Rung } from "../../engine/result.js";
+import { Turns } from "../agenda/turns.js";
+import { COSTS, TURN, WEIGHTS, workOf } from "../agenda/work.js";
 import { checkClaims } from "../check-claims.js";
 import { searchBeside } from "../further/search-beside.js";
 import type { InternalOptions, Pause } from "../options.js";
@@ -11,14 +13,9 @@ import { isGranted, isUnrefutedInside } from "../outcome/grant-holds.js";
 import type { Clock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { RisingBounds } from "./rising-bounds.js";
-import { Turns } from "./turns.js";
 
 /** A rung runs in the interpreter, which needs no compilation, until it has this many states. */
 const TINY = 60;
-/** What compiling a rung costs, in steps. */
-const WORK_OF_START = 100_000;
-/** The same for a step of a renumbered variant. */
-const WORK_OF_RENUMBERED_STEP = 2;
 
 /** What all climbs of a check share. */
 export interface Ground {
@@ -51,7 +48,7 @@ export class Climb {
   readonly witnesses = new Map<string, ClaimResult>();
   /** The dimensions that have ever cut a state. */
   readonly cutting = new Set<Dimension>();
-  /** In steps. */
+  /** In the unit of agenda/work.ts. */
   work = 0;
   readonly #rising: RisingBounds;
   readonly #claims: readonly string[];
@@ -110,9 +107,10 @@ export class Climb {
 
   async #search(written: RungModel, pause: () => Promise<void>): Promise<CheckResult> {
     const { options, clock, isBeside } = this.ground;
-    const before = this.work + WORK_OF_START;
+    const before = this.work + COSTS.compiling;
+    const weight = this.variant ? WEIGHTS.renumbered : WEIGHTS.rung;
     const takeTurns: Pause = async ({ counts }) => {
-      this.work = before + counts.steps * (this.variant ? WORK_OF_RENUMBERED_STEP : 1);
+      this.work = before + workOf(counts, weight);
       await pause();
       return undefined;
     };
@@ -128,6 +126,7 @@ export class Climb {
       log: undefined,
       why: options.why,
       pauses: [takeTurns],
+      stepsPerTurn: TURN / weight,
     };
     const { onProgress, ...silent } = options;
     const size = {
@@ -142,7 +141,7 @@ export class Climb {
     const showProgress: InternalOptions["onProgress"] = (now) =>
       onProgress?.({ ...now, seconds: clock.totalSeconds() });
     const found = await search(isBeside ? {} : { onProgress: showProgress });
-    this.work = Math.max(this.work, before);
+    this.work = before + workOf(found.counts, weight);
     return found;
   }
 

@@ -9,7 +9,12 @@ export interface Profile {
   readonly notLowered?: string | undefined;
   /** Time to compile or lower the model, and to allocate memory. */
   readonly prepare: number;
+  /** The parts of `prepare` for TLA+: the search before the model was lowered, and all attempts to lower it. */
+  readonly lowering?: { readonly before: number; readonly lowering: number } | undefined;
+  /** The first search, without its pauses. */
   readonly search: number;
+  /** The time of each kind of further search. */
+  readonly further?: readonly { readonly name: string; readonly seconds: number }[] | undefined;
   /** Time to decide the temporal claims, in pauses of the search and after it. */
   readonly behaviours: number;
   /** Time to build verdicts, counterexamples and findings. */
@@ -56,6 +61,7 @@ export interface Effort {
 export interface PhaseEnds {
   readonly engine: Profile["engine"];
   readonly prepared: number;
+  readonly lowering?: Profile["lowering"];
   readonly searched: number;
   readonly claimsDecided: number;
   readonly concluded: number;
@@ -64,13 +70,14 @@ export interface PhaseEnds {
 export function profileOf<S>(
   { system, counters: own }: Engine<S>,
   { effort, evaluations: counters = own, taken }: SearchResult<S>,
-  { engine, prepared, searched, claimsDecided, concluded }: PhaseEnds,
+  { engine, prepared, lowering, searched, claimsDecided, concluded }: PhaseEnds,
 ): Profile {
   const search = searched - prepared;
   const scale = scaleOf(effort);
   return {
     engine,
     prepare: prepared,
+    ...(lowering && { lowering }),
     search,
     behaviours: claimsDecided - searched,
     conclude: concluded - claimsDecided,

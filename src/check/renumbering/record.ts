@@ -1,12 +1,10 @@
 import { isStackOverflow } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { lineAt } from "../../base/sources/locate.js";
-import type { StampRefusal } from "../../engine/language.js";
+import type { StampRefusal, StampVariant } from "../../engine/language.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
-import type { InternalOptions } from "../options.js";
 import type { Attempts } from "./attempts.js";
-import { switchOf } from "./check-renumbered.js";
 import { isOpen, joinClaims } from "./join.js";
 import { listFilling, type Made, type Trial } from "./trial.js";
 
@@ -17,30 +15,49 @@ const MORE_TIME = { factor: 4, minSeconds: 10 };
 
 type Outcome = Omit<RenumberingAttempt, "variables">;
 
-/** Gives the record also to the results that a check reports before its end. */
-export function recordingAttempts(options: InternalOptions, attempts: () => Attempts): InternalOptions {
-  const { onInterim, onProvisional } = options;
-  return {
-    ...options,
-    onInterim: onInterim && ((interim, model) => onInterim(withAttempt(interim, attempts(), true), model)),
-    onProvisional: onProvisional && ((result, seconds) => onProvisional(withAttempt(result, attempts()), seconds)),
-  };
+/** Returns what rules out attempts beside the first search. */
+export function switchOf({ model, options }: Attempts): RenumberingAttempt["option"] {
+  if (Number.isFinite(options.maxStates)) return "max-states";
+  if (Number.isFinite(options.maxDepth)) return "max-depth";
+  return model.chosen?.expectations.some((each) => "count" in each) ? "expected count" : undefined;
 }
 
-/** Requires the notes on growth as random runs have corrected them. */
-export function withAttempt(result: CheckResult, attempts: Attempts, isRunning = false): CheckResult {
-  const { cut, exact, status, walks } = result;
-  if (cut === undefined || exact || status === "fails" || walks?.endWithin !== undefined) return result;
-  const partial = withPartialVerdict(result, attempts);
-  if (partial !== undefined) return partial;
+/** Makes the variants and the proof that the record of this result needs. */
+export function prepareRecord(result: CheckResult, attempts: Attempts, isRunning: boolean): void {
+  if (!needsRecord(result) || attempts.options.induct !== undefined) return;
+  // A search that may yet end by itself does not pay for a proof.
+  if (isRunning && listGrowing(result).length === 0 && !attempts.last) return;
   try {
-    const renumberingAttempt = recordOf(result, attempts, isRunning);
-    return renumberingAttempt ? { ...result, renumberingAttempt } : result;
+    for (const trial of attempts.trials) trial.make();
+    variantOf(leadingOf(attempts), attempts)?.proveEndless();
+    attempts.isExamined = true;
   } catch (error) {
     // The variant can need more stack than the search, whose result must not get lost.
     if (!isStackOverflow(error)) throw error;
-    return result;
   }
+}
+
+/** Requires the notes on growth as random runs have corrected them. */
+export function withAttempt(result: CheckResult, attempts: Attempts, isRunning: boolean): CheckResult {
+  if (!needsRecord(result)) return result;
+  const partial = withPartialVerdict(result, attempts);
+  if (partial !== undefined) return partial;
+  const renumberingAttempt = attempts.isExamined ? recordOf(result, attempts, isRunning) : undefined;
+  return renumberingAttempt ? { ...result, renumberingAttempt } : result;
+}
+
+function needsRecord({ cut, exact, status, walks }: CheckResult): boolean {
+  return cut !== undefined && !exact && status !== "fails" && walks?.endWithin === undefined;
+}
+
+function listGrowing(result: CheckResult): readonly string[] {
+  return listRemarks("note", result).flatMap(({ code, isEarly, name }) =>
+    code === "variable grows" && !isEarly ? name : [],
+  );
+}
+
+function variantOf(made: Made, { model }: Attempts): StampVariant | undefined {
+  return made && "model" in made && made.real === model ? made : undefined;
 }
 
 /** A claim that the variant refuses does not keep the others from their verdict. */
@@ -57,17 +74,13 @@ function withPartialVerdict(result: CheckResult, attempts: Attempts): CheckResul
 }
 
 function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): RenumberingAttempt | undefined {
-  const { model, options } = attempts;
-  const noted = listRemarks("note", result).flatMap(({ code, isEarly, name }) =>
-    code === "variable grows" && !isEarly ? name : [],
-  );
-  // A search that may yet end by itself does not pay for a proof.
-  if (options.induct !== undefined || (isRunning && noted.length === 0 && !attempts.last)) return undefined;
+  const noted = listGrowing(result);
   const made = leadingOf(attempts);
   const channels = listFilling(made);
   const ofChannels = channels.length > 0 && { channels, ...(made?.hasSets && { hasSets: true }) };
-  const variant = made && "model" in made && made.real === model ? made : undefined;
-  const endless = variant?.proveEndless();
+  const variant = variantOf(made, attempts);
+  // Without effort, it only returns what is proved.
+  const endless = variant?.proveEndless(0);
   const growing = (among: readonly string[] = []) =>
     among.filter((name) => [noted, endless, channels].some((names) => names?.includes(name)));
   for (const { variables, reason, span, isOfChannels } of listRefusals(made, attempts))
@@ -85,7 +98,6 @@ function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): 
 
 /** Returns the variant or the refusal that the record is about. Only a variant that merges repeats can tame them. */
 function leadingOf({ trials, last }: Attempts): Made {
-  for (const trial of trials) trial.make();
   const filling = trials.filter(({ made }) => listFilling(made).length > 0);
   const rivals = filling.length > 0 ? filling : trials;
   // Another row may decide the claims that sets refuse, so its obstacle says more.

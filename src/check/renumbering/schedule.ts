@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Stage, StampVariant } from "../../engine/language.js";
 import type { CheckResult } from "../../engine/result.js";
 import { type Attempts, isComplete } from "./attempts.js";
@@ -8,13 +9,19 @@ import { listFilling, type Renumbered, type Trial } from "./trial.js";
 /** A search with a larger share of its states in the queue is far from its end. */
 const MAX_QUEUED_SHARE = 1 / 6;
 
-/** Removes and returns the earliest stage that is due after so many real states. Among equals, the first row wins. */
-export function takeDue({ trials }: Attempts, states: number): { trial: Trial; stage: Stage } | undefined {
-  const momentOf = ({ left: [next], last }: Trial): number => next?.[isPromising(last) ? "early" : "late"] ?? Infinity;
-  const first = Math.min(...trials.map(momentOf));
-  const trial = first <= states ? trials.find((each) => momentOf(each) === first) : undefined;
-  const stage = trial?.left.shift();
-  return trial && stage && { trial, stage };
+/** Returns the reach of the first search at which the next stage is due. */
+export function nextMoment({ trials }: Attempts): number {
+  return Math.min(...trials.map(momentOf));
+}
+
+/** Removes and returns the earliest stage. Among equals, the first row wins. */
+export function takeDue(attempts: Attempts): { trial: Trial; stage: Stage } {
+  const trial = present(attempts.trials.find((each) => momentOf(each) === nextMoment(attempts)));
+  return { trial, stage: present(trial.left.shift()) };
+}
+
+function momentOf({ left: [next], last }: Trial): number {
+  return next?.[isPromising(last) ? "early" : "late"] ?? Infinity;
 }
 
 /** Makes the variant of a trial, unless what other rows have shown rules out a verdict. */
@@ -50,7 +57,13 @@ export function mayEndSearch({ real, refused }: StampVariant, { model, options }
   return options.continue === true || refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
 }
 
-export function isPromising(last: Pick<Renumbered, "found"> | undefined): boolean {
+interface SearchSoFar {
+  readonly exact?: boolean;
+  readonly unexplored: number;
+  readonly counts: { readonly states: number };
+}
+
+export function isPromising(last: { readonly found: SearchSoFar } | undefined): boolean {
   const found = last?.found;
   return found !== undefined && (found.exact || found.unexplored <= MAX_QUEUED_SHARE * found.counts.states);
 }

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { InlineThreads } from "../../support/inline-threads.js";
@@ -60,9 +61,8 @@ const CASES: readonly (readonly [string, () => Outline, number, InternalOptions?
 ];
 
 describe("the journal of", () => {
-  it.each(CASES)("%s", async (_, model, states, options = {}) => {
-    expect(await journalOf(model(), states, options)).toMatchSnapshot();
-  });
+  for (const [title, model, states, options] of CASES)
+    it(title, async () => expect(await journalOf(model(), states, options)).toMatchSnapshot());
 
   it("several workers", async () => {
     const threads = new InlineThreads();
@@ -78,4 +78,11 @@ describe("the journal of", () => {
     const second = await journalOf(modelOf(FLOOD), Infinity, { from: restored(present(saved.at(-1))) });
     expect({ first, second }).toMatchSnapshot();
   });
+});
+
+it("a journal does not depend on the size of batches", async () => {
+  const usual = await journalOf(modelOf(FLOOD), Infinity);
+  setDefaultSizes({ wave: 1 << 9, records: 1 << 14 });
+  const small = await journalOf(modelOf(FLOOD), Infinity).finally(() => setDefaultSizes(undefined));
+  expect(small).toEqual(usual);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { Bounds } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
+import { Turns } from "../../../src/check/agenda/turns.js";
 import { check, checkClaims, checkRealStates, type InternalOptions } from "../../../src/check/check.js";
 import { listUnmet } from "../../../src/check/expectations.js";
 import { Ladder } from "../../../src/check/ladder/ladder.js";
-import { Turns } from "../../../src/check/ladder/turns.js";
 import { startClock } from "../../../src/check/progress.js";
 import type { Bounded, CheckResult } from "../../../src/engine/result.js";
 import { describeRungs } from "../../../src/report/remarks/ladder.js";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { check, type InternalOptions } from "../../../src/check/check.js";
 import { startClock } from "../../../src/check/progress.js";
 import { Attempts } from "../../../src/check/renumbering/attempts.js";
-import { takeDue } from "../../../src/check/renumbering/schedule.js";
+import { nextMoment, takeDue } from "../../../src/check/renumbering/schedule.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { formatGrowth } from "../../../src/report/remarks/renumbering.js";
 import { textOf } from "../../support/models.js";
@@ -61,17 +61,13 @@ test("a finite search keeps its counts, although a small variant holds", async (
   expect([result.counts.states, result.exact, result.renumbering]).toEqual([1_341_501, true, undefined]);
 });
 
-test("the order of the attempts does not depend on when the search pauses", () => {
-  const orderWith = (pauses: readonly number[]): string[] => {
-    const attempts = new Attempts(specNamed("counter"), {}, startClock({}));
-    const order: string[] = [];
-    for (const states of pauses)
-      for (let due = takeDue(attempts, states); due; due = takeDue(attempts, states))
-        order.push(`${due.trial.row.name} ${due.stage.budget}`);
-    return order;
-  };
-  const order = orderWith([3_000_000]);
-  expect(orderWith([10_000, 60_000, 1_200_000, 3_000_000])).toEqual(order);
+test("plain renumbering comes first, and has a large budget before order only", () => {
+  const attempts = new Attempts(specNamed("counter"), {}, startClock({}));
+  const order: string[] = [];
+  while (nextMoment(attempts) <= 3_000_000) {
+    const { trial, stage } = takeDue(attempts);
+    order.push(`${trial.row.name} ${stage.budget}`);
+  }
   expect(order[0]).toBe("renumbering 16000");
   expect(order.indexOf("renumbering 250000")).toBeLessThan(order.findIndex((each) => each.startsWith("order only")));
 });

@@ -1,5 +1,6 @@
 /** Runs an asynchronous task in turns. A turn ends when the task awaits `pause`, or returns. */
 export class Turns {
+  hasBegun = false;
   isOver = false;
   #resume: () => void;
   #endTurn: (outcome?: Promise<void>) => void = () => {};
@@ -11,6 +12,7 @@ export class Turns {
         this.#endTurn();
       });
     this.#resume = () => {
+      this.hasBegun = true;
       const outcome = task(pause);
       const end = (): void => {
         this.isOver = true;

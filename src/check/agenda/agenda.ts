@@ -1,0 +1,222 @@
+import { present } from "../../base/present.js";
+import type { Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { yieldingToWalks } from "../cut-off/random-runs.js";
+import type { InternalOptions, Pause, PausedSearch } from "../options.js";
+import type { Profile } from "../outcome/profile.js";
+import { type Clock, startClock } from "../progress.js";
+import type { Facts, Phase, Row, Task, Turn } from "./task.js";
+import { Turns } from "./turns.js";
+import { LONG, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
+
+/*
+ * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
+ * of that search, by its share. The tasks take turns until each has spent its credit, or waits for something.
+ */
+
+/** The first search is visibly ending if its queue has fallen to this share of a peak of at least so many states. */
+const ENDING = { share: 0.8, peak: 1000 };
+
+/** `onKnown` is called in the first pause. After these seconds, it follows each find, and each growth of the time. */
+const KNOWN = { seconds: 1, growth: 1.5 };
+
+interface Entry extends Row {
+  readonly task: Task;
+  readonly turns: Turns;
+  credit: number;
+  /** Defined while the task waits. */
+  isDue: (() => boolean) | undefined;
+}
+
+export class Agenda {
+  readonly clock: Clock;
+  /** What each search of the check inherits. */
+  readonly options: InternalOptions;
+  readonly facts: Facts;
+  readonly #closing = new AbortController();
+  #entries: readonly Entry[] = [];
+  #first: PausedSearch | undefined;
+  /** The work of the first search, that of the searches for bugs, and that of the others. */
+  readonly #work = { first: 0, finding: 0, proving: 0 };
+  #counted = { states: 0, steps: 0 };
+  #peak = 0;
+  #ending: CheckResult | undefined;
+  #known: { readonly seconds: number; readonly found: number } | undefined;
+  #profile: Profile | undefined;
+  readonly #seconds = new Map<string, number>();
+
+  constructor(
+    readonly model: Outline,
+    readonly given: InternalOptions,
+  ) {
+    const { onProvisional, onProfile } = given;
+    this.clock = startClock(given);
+    this.facts = {
+      keepsGrowing: false,
+      isEndless: false,
+      isDeciding: false,
+      hasFailure: false,
+      longAt: LONG.generated,
+    };
+    const keepProfile = (profile: Profile): void => {
+      this.#profile = profile;
+    };
+    this.options = {
+      ...given,
+      ...yieldingToWalks(model, given, this.clock),
+      onProvisional: onProvisional && ((result, seconds) => onProvisional(this.#amend(result, false), seconds)),
+      onProfile: onProfile && keepProfile,
+    };
+  }
+
+  /** Runs the first search, which has to call the pause. Returns when all tasks have ended too. */
+  async search(rows: readonly Row[], run: (pause: Pause) => Promise<CheckResult>): Promise<CheckResult> {
+    this.#entries = rows.flatMap((row) => (row.task ? this.#entryOf(row, row.task) : []));
+    const result = await run((first) => this.#pause(first)).finally(() => this.#close());
+    for (const { name, task } of this.#entries) await this.time(name, async () => task.prepareReport?.(result, false));
+    return result;
+  }
+
+  /** Counts the time of some work for a row of the profile. */
+  async time<T>(name: string, work: () => Promise<T>): Promise<T> {
+    const start = this.clock.elapsed();
+    const done = await work();
+    this.#seconds.set(name, (this.#seconds.get(name) ?? 0) + this.clock.elapsed() - start);
+    return done;
+  }
+
+  /** Returns the result of the whole check, and reports its profile. */
+  conclude(result: CheckResult): CheckResult {
+    const further = [...this.#seconds].map(([name, seconds]) => ({ name, seconds }));
+    if (this.#profile !== undefined) this.given.onProfile?.({ ...this.#profile, further });
+    return this.#amend(result, false);
+  }
+
+  async #pause(first: PausedSearch): Promise<CheckResult | undefined> {
+    const work = this.#count(first);
+    const phase = this.#phase();
+    for (const entry of this.#entries) entry.credit += entry.shares[phase] * work;
+    for (let isBusy = true; isBusy; ) {
+      isBusy = false;
+      for (const entry of this.#entries) {
+        if (!this.#mayTakeTurn(entry)) continue;
+        isBusy = true;
+        await this.time(entry.name, () => entry.turns.take());
+      }
+    }
+    // The searches that follow may be stopped. A resumed check then finds what the tasks have logged.
+    if (this.#ending !== undefined) first.save();
+    else this.#reportKnown(first);
+    return this.#ending;
+  }
+
+  /** Returns the work of the first search since its last pause. Each worker does a part of it. */
+  #count(first: PausedSearch): number {
+    const { counts, engine, hasGraph } = first;
+    const { from, workers = 1 } = this.options;
+    const weight = weightOfEngine(languageOf(this.model).name, engine) * (hasGraph ? WEIGHTS.withGraph : 1);
+    // A search may start again.
+    if (counts.states < this.#counted.states) [this.#counted, this.#peak] = [{ states: 0, steps: 0 }, 0];
+    const work = (workOf(counts, weight) - workOf(this.#counted, weight)) / (engine.name === "reference" ? 1 : workers);
+    const isRestored = from !== undefined && this.#first === undefined;
+    this.#first = first;
+    this.#counted = { states: counts.states, steps: counts.steps };
+    this.#peak = Math.max(this.#peak, counts.unexplored);
+    this.#work.first += work;
+    // The tasks have had their share of the work in a checkpoint.
+    return isRestored ? Math.min(work, SHORT) : Math.max(1, work);
+  }
+
+  #phase(): Phase {
+    const { keepsGrowing, isEndless, isDeciding, hasFailure, longAt } = this.facts;
+    if (hasFailure && !this.options.continue) return "failed";
+    if (this.#total < SHORT) return "short";
+    if (isDeciding) return "deciding";
+    const isEnding = this.#peak >= ENDING.peak && present(this.#first).counts.unexplored < ENDING.share * this.#peak;
+    if (isEndless || (keepsGrowing && !isEnding)) return "growing";
+    return this.#reach >= longAt ? "long" : "short";
+  }
+
+  get #total(): number {
+    return this.#work.first + this.#work.finding + this.#work.proving;
+  }
+
+  get #reach(): number {
+    const { first, finding } = this.#work;
+    return present(this.#first).counts.states * (1 + finding / Math.max(1, first));
+  }
+
+  #mayTakeTurn(entry: Entry): boolean {
+    const { signal, mustYield } = this.options;
+    const isStopped = signal?.aborted || this.clock.secondsLeft() === 0 || mustYield?.(this.#counted.states);
+    if (isStopped || this.#ending !== undefined || entry.turns.isOver) return false;
+    if (entry.shares[this.#phase()] === 0 || entry.isDue?.() === false) entry.credit = Math.min(0, entry.credit);
+    return entry.credit > 0;
+  }
+
+  #entryOf(row: Row, task: Task): Entry {
+    const turns = new Turns(async (endTurn) => {
+      const result = await task.run(this.#turnOf(entry, endTurn));
+      if (!this.#closing.signal.aborted) this.#ending ??= result;
+    });
+    const entry: Entry = { ...row, task, turns, credit: 0, isDue: undefined };
+    return entry;
+  }
+
+  #turnOf(entry: Entry, endTurn: () => Promise<void>): Turn {
+    const agenda = this;
+    const signal = AbortSignal.any([this.#closing.signal, ...(this.options.signal ? [this.options.signal] : [])]);
+    return {
+      get first() {
+        return present(agenda.#first);
+      },
+      get reach() {
+        return agenda.#reach;
+      },
+      get work() {
+        return agenda.#total;
+      },
+      facts: this.facts,
+      signal,
+      spend: (work) => {
+        entry.credit -= Math.max(1, work);
+        this.#work[entry.isOnlyProving ? "proving" : "finding"] += work;
+        return endTurn();
+      },
+      until: async (isDue) => {
+        entry.isDue = isDue;
+        while (!signal.aborted && !isDue()) await endTurn();
+        entry.isDue = undefined;
+        return !signal.aborted;
+      },
+      report: (result) => {
+        const amended = this.#amend(result, true);
+        for (const { task } of this.#entries) task.prepareReport?.(amended, true);
+        return this.#amend(result, true);
+      },
+    };
+  }
+
+  #amend(result: CheckResult, isRunning: boolean): CheckResult {
+    if (result.cut === undefined || result.exact) return result;
+    return this.#entries.reduce((amended, { task }) => task.amend?.(amended, isRunning) ?? amended, result);
+  }
+
+  /** This follows the clock, so it must change nothing. */
+  #reportKnown({ found, result, findGrowth }: PausedSearch): void {
+    const [{ onKnown }, last, seconds] = [this.options, this.#known, this.clock.elapsed()];
+    const isLate = seconds >= KNOWN.seconds;
+    const isDue = last === undefined || (isLate && (found > last.found || seconds >= KNOWN.growth * last.seconds));
+    if (onKnown === undefined || !isDue) return;
+    this.#known = { seconds, found };
+    onKnown(this.#amend(withRemarks(result(), isLate ? findGrowth() : []), false));
+  }
+
+  async #close(): Promise<void> {
+    this.#closing.abort();
+    for (const { name, turns } of this.#entries)
+      while (turns.hasBegun && !turns.isOver) await this.time(name, () => turns.take());
+  }
+}

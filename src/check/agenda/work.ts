@@ -1,0 +1,44 @@
+import type { CheckResult, Counts } from "../../engine/result.js";
+
+/*
+ * All searches of a check count their work in one unit: a state or a step of the compiled search of a `.steps` spec.
+ * That takes about 0.4 µs. The shares are in check.ts, and docs/internals/agenda.md explains both.
+ */
+
+/** The work of a state or a step. For a random run, that of a state or of a branch that it could take. */
+export const WEIGHTS = {
+  compiled: 1,
+  interpreted: 20,
+  /** TLA+ that is not lowered. */
+  evaluated: 8,
+  /** A search that also builds the graph of its states, to refute a temporal claim early. This multiplies the others. */
+  withGraph: 3,
+  rung: 2,
+  renumbered: 10,
+  covering: 40,
+  run: { steps: 3, tla: 32 },
+};
+
+/** The work of compiling a model, and of making a variant with a proof of endlessness for each unit of effort. */
+export const COSTS = { compiling: 250_000, proof: 400_000 };
+
+/** A turn has about this much work, which takes a tenth of a second. */
+export const TURN = 250_000;
+
+/** Most checks end with less work in all, so nothing that grows matters before. */
+export const SHORT = 2_000_000;
+
+/** A search is long after this many states. It reports then, and again whenever it has four times as many. */
+export const LONG = { generated: 2_000_000, reference: 100_000 };
+
+/** After another search has found a violation, the first one grows by a factor, and to a share of a long search. */
+export const FURTHER = { factor: 1.25, share: 1 / 4 };
+
+export function workOf({ states, steps }: Pick<Counts, "states" | "steps">, weight: number): number {
+  return weight * (states + steps);
+}
+
+export function weightOfEngine(language: CheckResult["language"], { name, isLowered }: CheckResult["engine"]): number {
+  if (name === "reference") return WEIGHTS.interpreted;
+  return language === "tla" && !isLowered ? WEIGHTS.evaluated : WEIGHTS.compiled;
+}

@@ -1,0 +1,95 @@
+import type { Expectation } from "../../base/claims.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import type { Agenda } from "../agenda/agenda.js";
+import type { Task, Turn } from "../agenda/task.js";
+import { FURTHER } from "../agenda/work.js";
+import { isLimited } from "../options.js";
+import type { Attempts } from "../renumbering/attempts.js";
+import { endlessVariantOf } from "../renumbering/trial.js";
+import { finish } from "../simulate.js";
+import { isTemporal } from "../temporal/check-temporal.js";
+import { hasAllTraces, isAnswered } from "../test-answer.js";
+import { seekEndlessRun } from "./endless-run.js";
+import { prepareWalkers, type Walkers } from "./walks.js";
+
+/*
+ * Two tasks that end a search whose answer is known, if it would never end by itself. A finite search goes on, and
+ * keeps its counts and its shortest trace.
+ */
+
+/** The first attempts of renumbering come before this, and may decide all claims. A deep search has large states. */
+const FIRST_LOOK = { states: 50_000, depth: 2000 };
+
+/** A task looks again whenever the search has grown by this factor. */
+const GROWTH = 2;
+
+/** The `Walk.work` of the long runs for each state of the search. */
+const WORK_PER_STATE = 16;
+
+/** Shows the violation that another task has found. The search goes on for a while, since its trace is shortest. */
+export function endAtFailure({ model, options }: Agenda): Task | undefined {
+  if (!options.hasRandomRuns) return undefined;
+  const isEndless = testOfEnd(model, options);
+  const run = async (turn: Turn): Promise<CheckResult | undefined> => {
+    const { facts } = turn;
+    if (!(await turn.until(() => facts.hasFailure))) return undefined;
+    const failed = turn.report(turn.first.result());
+    options.onProvisional?.(failed);
+    options.onInterim?.(failed, model);
+    if (options.continue || isLimited(options)) return undefined;
+    let due = Math.max(FURTHER.factor * turn.first.counts.states, FURTHER.share * facts.longAt);
+    for (; await turn.until(() => turn.first.counts.states >= due); due *= GROWTH)
+      if (await isEndless(turn)) return cutHere(turn.first.result());
+    return undefined;
+  };
+  return { run };
+}
+
+/** A test continues after violations. It ends once traces have settled whether the model passes. */
+export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Task | undefined {
+  const { tested } = options;
+  if (tested === undefined || languageOf(model).maySearchAgain?.(model) === false) return undefined;
+  const needsGraph = (expected: Expectation): boolean =>
+    expected.kind === "fails" && model.claims.some((claim) => claim.name === expected.claim && isTemporal(claim));
+  const withoutGraph = { ...tested, expectations: tested.expectations.filter((each) => !needsGraph(each)) };
+  const expectsLasso = tested.expectations.some(needsGraph);
+  const isEndless = testOfEnd(model, options);
+  const run = async (turn: Turn): Promise<CheckResult | undefined> => {
+    let due = 0;
+    const isDue = ({ states, depth } = turn.first.counts): boolean =>
+      states >= due && (states >= FIRST_LOOK.states || depth >= FIRST_LOOK.depth) && !turn.facts.isDeciding;
+    while (await turn.until(isDue)) {
+      const known = turn.first.result();
+      due = GROWTH * known.counts.states;
+      const isSettled = isAnswered(known, tested);
+      if (!(isSettled || (expectsLasso && hasAllTraces(known, withoutGraph))) || !(await isEndless(turn))) continue;
+      if (isSettled) return cutHere(known);
+      // The paused search has no graph yet.
+      const start = await attempts.searchStart(turn.first, Math.ceil(known.counts.states / GROWTH), true);
+      if (start.cut?.kind === "max-states" && isAnswered(start, tested)) return start;
+    }
+    return undefined;
+  };
+  return { run };
+}
+
+/** The user has interrupted nothing, and so sees a limit on states. */
+function cutHere(result: CheckResult): CheckResult {
+  return { ...result, cut: { kind: "max-states", limit: result.counts.states } };
+}
+
+/** Returns a function that seeks evidence for the fact `isEndless`, with more work as the search grows. */
+function testOfEnd(model: Outline, options: Agenda["options"]): (turn: Turn) => Promise<boolean> {
+  let walkers: Walkers | undefined;
+  return async ({ facts, first, signal }) => {
+    if (facts.isEndless || !languageOf(model).unbounded?.(model).length) return facts.isEndless;
+    const isFirst = walkers === undefined;
+    walkers ??= prepareWalkers(model, { ...options, claims: [] });
+    const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);
+    facts.isEndless = await finish(seekEndlessRun(walkers, work, () => signal.aborted));
+    facts.isEndless ||= isFirst && endlessVariantOf(model, options.claims) !== undefined;
+    return facts.isEndless;
+  };
+}

@@ -1,0 +1,170 @@
+import type { Outline } from "../../engine/outline.js";
+import { hasRemark, listRemarks } from "../../engine/remark.js";
+import { joinRemarks } from "../../engine/remarks/join.js";
+import type { CheckResult } from "../../engine/result.js";
+import { isExhaustion } from "../../engine/time-slices.js";
+import { languageOf } from "../../languages.js";
+import type { Agenda } from "../agenda/agenda.js";
+import type { Task, Turn } from "../agenda/task.js";
+import { COSTS, TURN, WEIGHTS } from "../agenda/work.js";
+import { optionsBeside } from "../further/search-beside.js";
+import type { InternalOptions } from "../options.js";
+import type { Clock } from "../progress.js";
+import { selectClaims } from "../select-claims.js";
+import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
+import { refutable } from "../temporal/early-refutation.js";
+import { undecidedResult } from "../undecided-result.js";
+import { type Walked, withSurvey } from "./survey.js";
+import { GRACE_SECONDS, MIN_GUARD_SECONDS, SHARE, type Walkers, walk, walkAll, withFailures } from "./walks.js";
+
+/*
+ * A breadth-first search sees only the shallow states. So random runs take turns with it, and follow it if it is cut
+ * off. They can make a claim fail, and change no other verdict.
+ */
+
+/** A smaller search that is cut off was probably meant as a quick look. */
+const MIN_STATES = 100_000;
+
+/** The walks of a resumed check have their share of a time limit that is this many times the seconds of its checkpoint. */
+const SLICE_GROWTH = 2;
+
+/** The `Walk.work` of the first batch, and the most of a later one. */
+const BATCH = 100_000;
+
+export class RandomRuns implements Task {
+  readonly #agenda: Agenda;
+  readonly #walkers = new Map<Outline, Walkers>();
+  /** What all batches have found. */
+  #walked: Walked | undefined;
+  #batches = 0;
+  #isOver: boolean;
+
+  constructor(agenda: Agenda) {
+    const { model, options } = agenda;
+    this.#agenda = agenda;
+    // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
+    this.#isOver = !options.hasRandomRuns || languageOf(model).maySearchAgain?.(model) === false;
+  }
+
+  get survey(): Walked["survey"] {
+    return this.#walked?.survey;
+  }
+
+  async run(turn: Turn): Promise<undefined> {
+    // A limit on states gives the runs their share after the cut.
+    if (Number.isFinite(this.#agenda.options.maxStates)) return;
+    while (!this.#isOver && !turn.signal.aborted) await this.#takeBatch(turn);
+  }
+
+  /** Takes the first batch, unless that is done. It corrects the notes on growth. */
+  async takeSurvey(turn: Turn): Promise<void> {
+    if (!this.#isOver && this.#batches === 0) await this.#takeBatch(turn);
+  }
+
+  /** Returns a result without verdicts, with the counts of the first search. */
+  open({ first: { counts } }: Turn): CheckResult {
+    const { model, options, clock } = this.#agenda;
+    const { states, steps, depth, unexplored: queue } = counts;
+    const seconds = clock.totalSeconds();
+    return undecidedResult(model, options.claims, { kind: "interrupted" }, seconds, {
+      states,
+      steps,
+      depth,
+      queue,
+      seconds,
+    });
+  }
+
+  async #takeBatch(turn: Turn): Promise<void> {
+    const { model, options, clock } = this.#agenda;
+    const weight = WEIGHTS.run[languageOf(model).name];
+    const isFirst = this.#batches++ === 0;
+    // A resumed check has other seeds.
+    const key = isFirst ? 1 : this.#batches + (options.from?.head.search.counts.states ?? 0);
+    const batch = { key, work: isFirst ? BATCH : Math.min(BATCH, (2 * TURN) / weight), done: 0 };
+    const paused = { ...this.open(turn), walks: this.#walked?.result.walks };
+    const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
+    const own = { ...inherited, batch, walkers: this.#walkers, isEndless: turn.facts.isEndless };
+    const { result, survey } = await walkAll(model, paused, own, clock.secondsLeft() ?? Infinity).catch(
+      (error): Walked => {
+        if (!isExhaustion(error)) throw error;
+        return { result: paused };
+      },
+    );
+    this.#walked = { result, survey: this.survey ?? survey };
+    // If no walk was possible, further batches would only lose time.
+    this.#isOver = result.status === "fails" || result.walks === paused.walks;
+    turn.facts.hasFailure ||= result.status === "fails";
+    await turn.spend(weight * Math.max(batch.work, batch.done) + (isFirst ? COSTS.compiling : 0));
+  }
+
+  /** Each failure that a search has found stays as it is. */
+  amend(result: CheckResult): CheckResult {
+    const walked = this.#walked;
+    if (walked === undefined) return result;
+    const { walks = walked.result.walks } = result;
+    const isOpen = (name: string) => result.claims.some((each) => each.name === name && each.status === "undecided");
+    const claims = walked.result.claims.filter(({ name, status }) => status === "fails" && isOpen(name));
+    const { faults } = result.faults.length > 0 ? result : walked.result;
+    if (claims.length > 0 || faults.length > result.faults.length) {
+      const failed = withFailures(result, { claims, faults }, this.#agenda.model);
+      return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", walked.result)), walks };
+    }
+    return result.status === "fails" ? result : withSurvey({ ...result, walks }, walked.survey);
+  }
+
+  /** Takes random walks after a large search that states, time or memory have ended. */
+  async walkAfterCut(result: CheckResult): Promise<CheckResult> {
+    const { model, options, clock, facts } = this.#agenda;
+    if (!options.hasRandomRuns || result.cut === undefined || result.exact || hasEffects(model)) return result;
+    if (facts.hasFailure && !options.continue) return result;
+    const known = this.amend(result);
+    if (!isWorthWalking(result) || options.signal?.aborted)
+      return known.walks === undefined ? withGrowthSurveyed(result, model, options) : result;
+    options.onProvisional?.(result);
+    await options.reclaimMemory?.();
+    options.onMemoryLimit?.(options.memory);
+    const left = Math.max(
+      clock.secondsLeft() ?? Infinity,
+      Math.min(GRACE_SECONDS, SHARE * (options.seconds ?? Infinity)),
+    );
+    const own = { ...options, known: result, walkers: this.#walkers };
+    const walked = await walkAll(model, { ...result, walks: known.walks }, own, left);
+    this.#walked = { result: this.#walked?.result ?? walked.result, survey: walked.survey ?? this.survey };
+    return { ...walked.result, seconds: clock.totalSeconds() };
+  }
+}
+
+/** Returns the option with which the first search saves time for the walks after a cut-off. */
+export function yieldingToWalks(model: Outline, options: InternalOptions, clock: Clock): InternalOptions {
+  const { seconds } = options;
+  // Walks that an earlier slice has mostly taken get only the time of grace.
+  if (seconds === undefined || seconds < SLICE_GROWTH * (options.from?.seconds ?? 0)) return {};
+  if (!options.hasRandomRuns || hasEffects(model)) return {};
+  // A stopped search still looks for violations of these claims.
+  const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
+  const searchSeconds = (1 - SHARE) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, SHARE * seconds) : 0);
+  return { mustYield: (states) => states > MIN_STATES && clock.elapsed() >= searchSeconds };
+}
+
+/** True if a step may use registers, counters or random values, or write a file. Mere output is muted. */
+function hasEffects(model: Outline): boolean {
+  const language = languageOf(model);
+  return language.maySearchAgain?.(model) === false && language.engine(model, []).system.hasEffects === true;
+}
+
+function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
+  const isAtLimit = cut !== undefined && ["max-states", "time", "memory", "disk"].includes(cut.kind);
+  return isAtLimit && status === "incomplete" && !exact && counts.states > MIN_STATES;
+}
+
+/** After a small or interrupted search, walks check no claim. They only correct its notes on growth. */
+async function withGrowthSurveyed(result: CheckResult, model: Outline, options: InternalOptions): Promise<CheckResult> {
+  if (!hasRemark(result, "variable grows")) return result;
+  if (result.status === "fails" || result.cut?.kind === "memory") return result;
+  options.onProvisional?.(result);
+  const seconds = result.cut?.kind === "max-states" ? MIN_GUARD_SECONDS : GRACE_SECONDS;
+  const { engine, onProvisional } = options;
+  const own = { claims: [], engine, seconds, onProvisional, known: result, isSurvey: true };
+  return withSurvey(result, (await walk(model, result, own)).survey);
+}

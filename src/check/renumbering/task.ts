@@ -1,0 +1,87 @@
+import type { Stage } from "../../engine/language.js";
+import type { CheckResult } from "../../engine/result.js";
+import type { Task, Turn } from "../agenda/task.js";
+import { COSTS, TURN, WEIGHTS, workOf } from "../agenda/work.js";
+import type { Pause } from "../options.js";
+import { type Attempts, isComplete } from "./attempts.js";
+import { isOpen, joinClaims } from "./join.js";
+import { prepareRecord, switchOf, withAttempt } from "./record.js";
+import { isPromising, isWorthTrying, mayEndSearch, needsSearch, nextMoment, takeDue } from "./schedule.js";
+import { listFilling, type Trial } from "./trial.js";
+
+/* Searches the finite variants of an endless spec beside the first search. See docs/internals/variants.md. */
+
+/** The first states of the spec, among which a claim can get its trace. */
+const MAX_TRACED_STATES = 50_000;
+
+/** The result has a search of its own with this many states, so that it does not depend on the shares. */
+const REPORTED_STATES = 1000;
+
+export function renumber(attempts: Attempts): Task {
+  const run = async (turn: Turn): Promise<CheckResult | undefined> => {
+    if (switchOf(attempts) !== undefined || attempts.options.induct !== undefined) return undefined;
+    while (await turn.until(() => turn.reach >= nextMoment(attempts))) {
+      const { trial, stage } = takeDue(attempts);
+      const isTried = isWorthTrying(trial, stage, attempts);
+      turn.facts.isEndless ||= listFilling(trial.made).length > 0;
+      if (isTried && needsSearch(trial, stage)) await attempt(trial, stage, attempts, turn);
+      const result = isTried ? await conclude(trial, stage, attempts, turn) : undefined;
+      if (result !== undefined) return result;
+    }
+    return undefined;
+  };
+  return {
+    run,
+    prepareReport: (result, isRunning) => prepareRecord(result, attempts, isRunning),
+    amend: (result, isRunning) => withAttempt(result, attempts, isRunning),
+  };
+}
+
+async function attempt(trial: Trial, { early, late, ...limits }: Stage, attempts: Attempts, turn: Turn): Promise<void> {
+  const { options, clock } = attempts;
+  const { facts, signal } = turn;
+  const weight = trial.row.name === "covering" ? WEIGHTS.covering : WEIGHTS.renumbered;
+  let counted = 0;
+  const takeTurns: Pause = async ({ counts }) => {
+    const work = workOf(counts, weight);
+    const added = work > counted ? work - counted : work + COSTS.compiling;
+    counted = work;
+    facts.isEndless ||= !limits.isProofLast;
+    facts.isDeciding = isPromising({ found: { counts, unexplored: counts.unexplored } });
+    await turn.spend(added);
+    return undefined;
+  };
+  // A checkpoint has no states of a variant. So in a resumed check with a time limit, an attempt may take all of it.
+  const isSlice = options.from !== undefined && options.seconds !== undefined;
+  const inTurns = isSlice ? {} : { pauses: [takeTurns], stepsPerTurn: TURN / weight };
+  const own = { ...limits, ...inTurns, signal, continue: options.continue, seconds: clock.secondsLeft() };
+  trial.last = await attempts.searchVariant(trial, turn.first, own);
+  facts.isDeciding = false;
+  if (trial.last === undefined) return turn.spend(COSTS.proof * limits.effort);
+  const { cut } = trial.last.finer ?? trial.last.found;
+  const isCutShort = cut?.kind === "time" || signal.aborted;
+  facts.isEndless = true;
+  attempts.last = trial.last;
+  attempts.isFar = !isPromising(trial.last) && (attempts.isFar || !isCutShort);
+}
+
+/** Returns the result that ends the first search, if the last attempt of a trial leaves no claim open. */
+async function conclude(
+  { last }: Trial,
+  stage: Stage,
+  attempts: Attempts,
+  turn: Turn,
+): Promise<CheckResult | undefined> {
+  if (last === undefined || !isComplete(last.found) || turn.signal.aborted) return undefined;
+  const { found, variant } = last;
+  if (found.status !== "holds" && !attempts.options.continue) return undefined;
+  if (variant.hasSets) attempts.partial = last;
+  if (!mayEndSearch(variant, attempts)) return undefined;
+  const needsTraces = found.status !== "holds" || variant.refused.length > 0;
+  const states = needsTraces ? Math.min(stage.early, MAX_TRACED_STATES) : REPORTED_STATES;
+  const start = await attempts.searchStart(turn.first, states, needsTraces);
+  attempts.start = start;
+  if (start.cut?.kind !== "max-states" || joinClaims(start, last).some(isOpen)) return undefined;
+  attempts.decisive = last;
+  return start;
+}
