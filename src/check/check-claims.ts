@@ -4,6 +4,7 @@ import type { Monitored } from "../engine/language.js";
 import type { ClaimOutline, Outline } from "../engine/outline.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
+import { PREVIEW } from "./agenda/budgets.js";
 import { checkAsItIs } from "./check-once.js";
 import { isReplacement, withPause } from "./further/pauses.js";
 import { isCutByCaller, searchBeside } from "./further/search-beside.js";
@@ -23,12 +24,6 @@ import { selectClaims } from "./select-claims.js";
  * A `linearizable` claim must not change the verdict of another claim. So if the search with the monitors leaves
  * anything open, a search without them follows. See docs/internals/linearizability.md.
  */
-
-/**
- * The first search could use up a time limit. So it pauses at the share `from` of the limit, and the others run at most
- * until the share `to`. They get more if they have claims of their own.
- */
-const PREVIEW = { alone: { from: 0.75, to: 0.9 }, shared: { from: 0.5, to: 1 } };
 
 const NOT_ALL_VISITED = "not every state was visited";
 const LATER_SEARCH = "the search for the other claims";

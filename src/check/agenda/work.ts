@@ -14,13 +14,13 @@ export const WEIGHTS = {
   /** A search that also builds the graph of its states, to refute a temporal claim early. This multiplies the others. */
   withGraph: 3,
   rung: 2,
-  renumbered: 10,
-  covering: 40,
+  renumbered: 6,
+  covering: 20,
   run: { steps: 3, tla: 32 },
 };
 
-/** The work of compiling a model, and of making a variant with a proof of endlessness for each unit of effort. */
-export const COSTS = { compiling: 250_000, proof: 400_000 };
+/** The work of compiling a model, of a look at what grows, and of a proof of endlessness for each unit of effort. */
+export const COSTS = { compiling: 250_000, look: 150_000, proof: 400_000 };
 
 /** A turn has about this much work, which takes a tenth of a second. */
 export const TURN = 250_000;

@@ -1,6 +1,7 @@
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
+import { PAST_DEADLOCK } from "../agenda/budgets.js";
 import { withCaveats } from "../caveats.js";
 import { checkClaims } from "../check-claims.js";
 import { searchBeside } from "../further/search-beside.js";
@@ -13,10 +14,6 @@ import type { Clock } from "../progress.js";
  * The result keeps the counts and the deadlock of the first search.
  */
 
-/** The budget of that search. A state of TLA+ costs more. */
-const MAX_STATES = { steps: 100_000, tla: 20_000 };
-const STEPS_PER_STATE = 16;
-
 export async function decideAfterDeadlock(
   first: CheckResult,
   model: Outline,
@@ -24,7 +21,7 @@ export async function decideAfterDeadlock(
   clock: Clock,
 ): Promise<CheckResult> {
   const language = languageOf(model);
-  const budget = MAX_STATES[language.name];
+  const budget = PAST_DEADLOCK.states[language.name];
   const isWorthSearching = isStoppedAtDeadlock(first) && first.counts.states < budget && options.induct === undefined;
   if (!isWorthSearching || options.endsAtDeadlock || language.maySearchAgain?.(model) === false) return first;
 
@@ -38,7 +35,7 @@ export async function decideAfterDeadlock(
     why: options.why,
     workers: 1,
     maxStates: Math.min(budget, limited.maxStates ?? budget),
-    maxSteps: STEPS_PER_STATE * budget,
+    maxSteps: PAST_DEADLOCK.stepsPerState * budget,
     examinesFairness: true,
     // The look at a partial graph has a limit of time, not of work.
     isTemporalAtEnd: true,

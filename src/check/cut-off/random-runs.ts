@@ -5,6 +5,7 @@ import type { CheckResult } from "../../engine/result.js";
 import { isExhaustion } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda/agenda.js";
+import { RUNS_AFTER_CUT } from "../agenda/budgets.js";
 import type { Task, Turn } from "../agenda/task.js";
 import { COSTS, TURN, WEIGHTS } from "../agenda/work.js";
 import { optionsBeside } from "../further/search-beside.js";
@@ -15,7 +16,7 @@ import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
 import { refutable } from "../temporal/early-refutation.js";
 import { undecidedResult } from "../undecided-result.js";
 import { type Walked, withSurvey } from "./survey.js";
-import { GRACE_SECONDS, MIN_GUARD_SECONDS, SHARE, type Walkers, walk, walkAll, withFailures } from "./walks.js";
+import { GRACE_SECONDS, MIN_GUARD_SECONDS, type Walkers, walk, walkAll, withFailures } from "./walks.js";
 
 /*
  * A breadth-first search sees only the shallow states. So random runs take turns with it, and follow it if it is cut
@@ -126,7 +127,7 @@ export class RandomRuns implements Task {
     options.onMemoryLimit?.(options.memory);
     const left = Math.max(
       clock.secondsLeft() ?? Infinity,
-      Math.min(GRACE_SECONDS, SHARE * (options.seconds ?? Infinity)),
+      Math.min(GRACE_SECONDS, RUNS_AFTER_CUT * (options.seconds ?? Infinity)),
     );
     const own = { ...options, known: result, walkers: this.#walkers };
     const walked = await walkAll(model, { ...result, walks: known.walks }, own, left);
@@ -143,7 +144,8 @@ export function yieldingToWalks(model: Outline, options: InternalOptions, clock:
   if (!options.hasRandomRuns || hasEffects(model)) return {};
   // A stopped search still looks for violations of these claims.
   const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
-  const searchSeconds = (1 - SHARE) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, SHARE * seconds) : 0);
+  const searchSeconds =
+    (1 - RUNS_AFTER_CUT) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, RUNS_AFTER_CUT * seconds) : 0);
   return { mustYield: (states) => states > MIN_STATES && clock.elapsed() >= searchSeconds };
 }
 

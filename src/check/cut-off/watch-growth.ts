@@ -4,7 +4,7 @@ import { listRemarks, withRemarks } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda/agenda.js";
 import type { Task, Turn } from "../agenda/task.js";
-import { LONG, SHORT } from "../agenda/work.js";
+import { COSTS, LONG, SHORT } from "../agenda/work.js";
 import type { PausedSearch } from "../options.js";
 import type { RandomRuns } from "./random-runs.js";
 import { withSurvey } from "./survey.js";
@@ -12,7 +12,7 @@ import { withSurvey } from "./survey.js";
 /* Sets the facts `keepsGrowing` and `longAt`, and reports on a long search. */
 
 /** It looks again when the search has grown by this factor, and reports again by that. */
-const GROWTH = { look: 1.5, report: 4 };
+const GROWTH = { look: 2, report: 4 };
 
 /** A state that has grown by a multiple of this many elements counts as that many states. */
 const ELEMENTS_PER_STATE = 32;
@@ -26,16 +26,17 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
 
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts } = turn;
-    let [lookedAt, reportedAt, hasGrown] = [0, 0, false];
+    let [lookedAt, reportedAt, hasGrown, isShort] = [0, 0, false, true];
+    const isFirstLookDue = (): boolean => isShort && turn.work >= SHORT;
     const nextReport = (): number => Math.max(facts.longAt, GROWTH.report * reportedAt);
     // Close to the limit, a search that may be lowered could end before its pause.
     const isReportDue = (): boolean => turn.reach >= nextReport() && maxStates >= 2 * nextReport();
-    while (await turn.until(() => turn.reach >= GROWTH.look * lookedAt || isReportDue())) {
-      lookedAt = turn.reach;
+    while (await turn.until(() => turn.reach >= GROWTH.look * lookedAt || isFirstLookDue() || isReportDue())) {
+      [lookedAt, isShort] = [turn.reach, turn.work < SHORT];
       if (reportedAt === 0) facts.longAt = LONG[turn.first.engine.name] / weightOfStates(turn.first);
       const mustReport = isReportDue() && !facts.hasFailure;
       if (isReportDue()) reportedAt = turn.reach;
-      if (!mustReport && !(mayGrow && turn.work >= SHORT)) continue;
+      if (!mustReport && !(mayGrow && !isShort && !facts.isEndless)) continue;
       const notes = turn.first.findGrowth();
       // Near its start, a finite model grows too. Random runs go deeper.
       if (mustReport || notes.length > 0) await runs.takeSurvey(turn);
@@ -45,6 +46,7 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
       // The sample of one look can miss a mailbox that fills.
       facts.keepsGrowing = Boolean(mayGrow && (grows || hasGrown));
       hasGrown = grows === true;
+      await turn.spend(COSTS.look);
       if (!mustReport || facts.hasFailure) continue;
       const interim = turn.report(withRemarks(runs.open(turn), notes));
       onInterim?.(interim, model);

@@ -2,6 +2,7 @@ import { isStackOverflow } from "../../base/limits.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Amendment, CheckVariant, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../engine/result.js";
+import { COPIES, GRACE } from "../agenda/budgets.js";
 import type { Check, InternalOptions, SearchSize } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { withSmallStack, withUnfinished } from "../outcome/unfinished.js";
@@ -9,18 +10,6 @@ import { type Clock, startClock } from "../progress.js";
 import { isCutByCaller, searchBeside } from "./search-beside.js";
 
 /* Searches variants of a model after its check, each within a budget of work. */
-
-/** A variant may have this many times the states, steps and depth of its model, and the spare ones. */
-const GROWTH = 4;
-const SPARE_DEPTH = { generated: 1000, reference: 100 };
-const STEPS_PER_SPARE_STATE = 8;
-const STATES = {
-  generated: { spare: 250_000, max: 10_000_000 },
-  reference: { spare: 5000, max: 200_000 },
-};
-
-/** After a search that has used up its time, the variants get this share of the limit, and at most these seconds. */
-const GRACE = { share: 0.1, seconds: 0.5 };
 
 /** Amends a result, within the time that its check has left. A result that is cut off gains only failures. */
 export async function answerAll(
@@ -90,7 +79,7 @@ function variantChecker(result: CheckResult, options: InternalOptions, check: Ch
 function limitsAfterCut(result: CheckResult, options: InternalOptions): InternalOptions {
   const reached = result.cut?.kind === "max-depth" ? (options.maxStates ?? Infinity) : result.counts.states;
   const maxSteps = options.maxSteps ?? maxStepsAfter(result);
-  return { maxStates: Math.min(reached, STATES[result.engine.name].spare), maxSteps };
+  return { maxStates: Math.min(reached, COPIES.states[result.engine.name].spare), maxSteps };
 }
 
 async function answerIfSupported(question: Question, check: CheckVariant): Promise<Amendment> {
@@ -107,19 +96,22 @@ async function answerIfSupported(question: Question, check: CheckVariant): Promi
 /** Returns the options of a search with a budget. */
 export function budgetAfter(result: SearchSize, options: InternalOptions): InternalOptions {
   const { counts, engine } = result;
-  const { spare, max } = STATES[engine.name];
+  const { spare, max } = COPIES.states[engine.name];
   return {
     engine: engine.name,
     continue: true,
-    maxStates: Math.min(GROWTH * counts.states + spare, max, options.maxStates ?? max),
+    maxStates: Math.min(COPIES.growth * counts.states + spare, max, options.maxStates ?? max),
     maxSteps: maxStepsAfter(result),
-    maxDepth: Math.min(GROWTH * counts.depth + SPARE_DEPTH[engine.name], options.maxDepth ?? Number.POSITIVE_INFINITY),
+    maxDepth: Math.min(
+      COPIES.growth * counts.depth + COPIES.spareDepth[engine.name],
+      options.maxDepth ?? Number.POSITIVE_INFINITY,
+    ),
   };
 }
 
 /** Few states can have many steps, for example if each restart doubles the range of a `pick`. */
 function maxStepsAfter({ counts, engine }: SearchSize): number {
-  return GROWTH * counts.steps + STEPS_PER_SPARE_STATE * STATES[engine.name].spare;
+  return COPIES.growth * counts.steps + COPIES.stepsPerSpareState * COPIES.states[engine.name].spare;
 }
 
 /** `Cut` has no kind for a limit on steps, so the undecided claims get it as their reason. */

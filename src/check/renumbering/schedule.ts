@@ -7,7 +7,7 @@ import { listFilling, type Renumbered, type Trial } from "./trial.js";
 /* Chooses the next attempt. Their order depends only on their results, and not on when the search pauses. */
 
 /** A search with a larger share of its states in the queue is far from its end. */
-const MAX_QUEUED_SHARE = 1 / 6;
+export const MAX_QUEUED_SHARE = 1 / 6;
 
 /** Returns the reach of the first search at which the next stage is due. */
 export function nextMoment({ trials }: Attempts): number {
@@ -57,13 +57,7 @@ export function mayEndSearch({ real, refused }: StampVariant, { model, options }
   return options.continue === true || refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
 }
 
-interface SearchSoFar {
-  readonly exact?: boolean;
-  readonly unexplored: number;
-  readonly counts: { readonly states: number };
-}
-
-export function isPromising(last: { readonly found: SearchSoFar } | undefined): boolean {
+export function isPromising(last: Pick<Renumbered, "found"> | undefined): boolean {
   const found = last?.found;
   return found !== undefined && (found.exact || found.unexplored <= MAX_QUEUED_SHARE * found.counts.states);
 }

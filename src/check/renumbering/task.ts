@@ -6,7 +6,15 @@ import type { Pause } from "../options.js";
 import { type Attempts, isComplete } from "./attempts.js";
 import { isOpen, joinClaims } from "./join.js";
 import { prepareRecord, switchOf, withAttempt } from "./record.js";
-import { isPromising, isWorthTrying, mayEndSearch, needsSearch, nextMoment, takeDue } from "./schedule.js";
+import {
+  isPromising,
+  isWorthTrying,
+  MAX_QUEUED_SHARE,
+  mayEndSearch,
+  needsSearch,
+  nextMoment,
+  takeDue,
+} from "./schedule.js";
 import { listFilling, type Trial } from "./trial.js";
 
 /* Searches the finite variants of an endless spec beside the first search. See docs/internals/variants.md. */
@@ -37,7 +45,8 @@ export function renumber(attempts: Attempts): Task {
   };
 }
 
-async function attempt(trial: Trial, { early, late, ...limits }: Stage, attempts: Attempts, turn: Turn): Promise<void> {
+async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Turn): Promise<void> {
+  const { early, late, maxQueued = MAX_QUEUED_SHARE, ...limits } = stage;
   const { options, clock } = attempts;
   const { facts, signal } = turn;
   const weight = trial.row.name === "covering" ? WEIGHTS.covering : WEIGHTS.renumbered;
@@ -47,7 +56,7 @@ async function attempt(trial: Trial, { early, late, ...limits }: Stage, attempts
     const added = work > counted ? work - counted : work + COSTS.compiling;
     counted = work;
     facts.isEndless ||= !limits.isProofLast;
-    facts.isDeciding = isPromising({ found: { counts, unexplored: counts.unexplored } });
+    facts.isDeciding = counts.unexplored <= maxQueued * counts.states;
     await turn.spend(added);
     return undefined;
   };

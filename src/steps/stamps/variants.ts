@@ -13,11 +13,14 @@ import { USUAL } from "./stamps.js";
 /** A finite spec pays for the whole proof. The locks with a small variant need less than 0.2. */
 const SMALL_EFFORT = 0.4;
 
+/** Each level has at most about three times the states of the last. Many such searches end within these budgets. */
+const STEADY = 0.72;
+
 /** A state of a variant costs about eight real ones. */
 const SMALL: Stage = { early: 10_000, late: 10_000, budget: 16_000, effort: SMALL_EFFORT };
 const LARGE: readonly Stage[] = [
-  { early: 50_000, late: 2_000_000, budget: 250_000, effort: 1 },
-  { early: 2_000_000, late: 20_000_000, budget: 1_000_000, effort: 10 },
+  { early: 50_000, late: 2_000_000, budget: 250_000, effort: 1, maxQueued: STEADY },
+  { early: 2_000_000, late: 20_000_000, budget: 1_000_000, effort: 10, maxQueued: STEADY },
   { early: 30_000_000, late: 200_000_000, budget: 10_000_000, effort: 10 },
 ];
 
@@ -29,7 +32,7 @@ const SOON: readonly Stage[] = [
 
 /** Their added behaviours can erase findings, so they wait until an exact variant has outgrown a large budget. */
 const LATE: readonly Stage[] = [
-  { early: 2_000_000, late: 2_000_000, budget: 600_000, effort: 1 },
+  { early: 2_000_000, late: 2_000_000, budget: 600_000, effort: 1, maxQueued: STEADY },
   { early: 10_000_000, late: 50_000_000, budget: 4_000_000, effort: 10 },
 ];
 
