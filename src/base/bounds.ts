@@ -8,9 +8,41 @@ export interface Bounds {
   readonly messages?: number | undefined;
   readonly numbers?: number | undefined;
   readonly lists?: number | undefined;
+  /** Replaces `numbers` for the named variable, and for those that share its numbers. In a rung, it is greater. */
+  readonly counters?: { readonly [variable: string]: number } | undefined;
 }
 
-/** Returns the value of `--bounded`: `messages=3,numbers=2`. */
+/** One bound, by its name in `--bounded`. */
+export type Axis = Dimension | `numbers.${string}`;
+
+function counterOf(axis: Axis): string {
+  return axis.slice("numbers.".length);
+}
+
+function isDimension(axis: Axis): axis is Dimension {
+  return DIMENSIONS.some((each) => each === axis);
+}
+
+export function boundOf(bounds: Bounds, axis: Axis): number | undefined {
+  if (isDimension(axis)) return bounds[axis];
+  const { counters = {}, numbers } = bounds;
+  return Object.hasOwn(counters, counterOf(axis)) ? counters[counterOf(axis)] : numbers;
+}
+
+export function withBound(bounds: Bounds, axis: Axis, most: number): Bounds {
+  if (isDimension(axis)) return { ...bounds, [axis]: most };
+  return { ...bounds, counters: { ...bounds.counters, [counterOf(axis)]: most } };
+}
+
+/** Returns the bounds that are written. */
+export function listAxes(bounds: Bounds): readonly Axis[] {
+  const counters = Object.keys(bounds.counters ?? {}).map((name): Axis => `numbers.${name}`);
+  return [...DIMENSIONS.filter((name) => bounds[name] !== undefined), ...counters];
+}
+
+/** Returns the value of `--bounded`: `messages=3,numbers=2,numbers.term=4`. */
 export function formatBounds(bounds: Bounds): string {
-  return DIMENSIONS.flatMap((name) => (bounds[name] === undefined ? [] : `${name}=${bounds[name]}`)).join(",");
+  return listAxes(bounds)
+    .map((axis) => `${axis}=${boundOf(bounds, axis)}`)
+    .join(",");
 }

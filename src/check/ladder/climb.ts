@@ -1,6 +1,6 @@
-import type { Bounds, Dimension } from "../../base/bounds.js";
+import type { Bounds } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
-import type { RungModel, Rungs, StampVariant } from "../../engine/language.js";
+import type { Cutting, RisingBounds, RungModel, Rungs, Scout, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, needsAllStates } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, Rung } from "../../engine/result.js";
@@ -12,7 +12,6 @@ import type { InternalOptions, Pause } from "../options.js";
 import { isGranted, isUnrefutedInside } from "../outcome/grant-holds.js";
 import type { Clock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
-import { RisingBounds } from "./rising-bounds.js";
 
 /** A rung runs in the interpreter, which needs no compilation, until it has this many states. */
 const TINY = 60;
@@ -26,6 +25,8 @@ export interface Ground {
   /** True if the progress is that of another search. */
   readonly isBeside: boolean;
   onRung(): void;
+  /** Returns the bounds within which a renumbered rung has checked all claims. */
+  covered(): Bounds | undefined;
 }
 
 /**
@@ -40,14 +41,10 @@ export class Climb {
   end: "top" | "failed" | "stopped" | undefined;
   /** The highest complete rung, unless that has only initial states. */
   rung: Rung | undefined;
-  /** The latest search, and the conditions of its rung. */
-  latest:
-    | { readonly found: CheckResult; readonly written: RungModel; readonly conditions: readonly string[] }
-    | undefined;
+  /** The latest search, and the bounds that have cut it. */
+  latest: ({ readonly found: CheckResult; readonly written: RungModel } & Cutting) | undefined;
   /** The first trace that any of its searches has found for each `reachable`. A variant has no real traces. */
   readonly witnesses = new Map<string, ClaimResult>();
-  /** The dimensions that have ever cut a state. */
-  readonly cutting = new Set<Dimension>();
   /** In the unit of agenda/work.ts. */
   work = 0;
   readonly #rising: RisingBounds;
@@ -66,49 +63,54 @@ export class Climb {
     const claims = (variant?.claims ?? selectClaims(model, options.claims)).map((at) => present(model.claims[at]));
     // Within bounds, a state may only seem to be a point of no return.
     this.#claims = claims.flatMap(({ kind, name }) => (kind === "always possible" ? [] : name));
-    this.#rising = new RisingBounds(bounds);
+    this.#rising = rungs.risingFrom(bounds);
     this.#watched = rungs.steps;
   }
 
   async #climb(pause: () => Promise<void>): Promise<void> {
-    const { model, rungs, onRung } = this.ground;
+    const { model, rungs, onRung, covered } = this.ground;
+    let scout: Scout | undefined;
     while (this.end === undefined) {
-      const { bounds } = this.#rising;
+      const { bounds } = scout ?? this.#rising;
       const probed = this.#claims.filter((name) => !this.#tested.includes(name));
       const written = rungs.within(bounds, { base: this.variant?.model ?? model, watched: this.#watched, probed });
-      const found = await this.#search(written, pause);
+      const found = await this.#search(written, pause, scout?.maxStates);
       const cut = found.constraints.flatMap(({ name, outside }) => (outside > 0 ? name : []));
-      const cutting = [...new Set(cut.flatMap((name) => written.dimensions.get(name) ?? []))];
-      const conditions = [...written.dimensions.keys()].filter((name) => cut.includes(name));
+      const cutting = written.cuttingOf(cut);
+      const { axes, conditions } = cutting;
+      const within = cut.filter((name) => !written.limits.includes(name));
       const own = model.constraints.map(({ name }) => name).filter((name) => cut.includes(name));
-      this.latest = { found, written, conditions };
+      this.latest = { found, written, ...cutting };
       const claims = found.claims.slice(0, 1 + model.claims.length);
       for (const claim of this.variant ? [] : claims.filter(isWitnessed))
         if (!this.witnesses.has(claim.name)) this.witnesses.set(claim.name, { ...claim, within: [] });
       if (found.faults.length > 0 || claims.some(isViolated)) this.end = "failed";
+      else if (scout && (found.cut === undefined || found.cut.kind === "max-states")) {
+        scout = undefined;
+        await pause();
+        continue;
+      }
       // The size limit of a variant, or the bound of a monitor, may have cut states too.
-      else if (!found.exact || found.cut || (this.variant && conditions.length + own.length < cut.length))
-        this.end = "stopped";
-      else if (cutting.length === 0) this.end = "top";
-      const isComplete = found.exact && found.cut === undefined && cutting.length > 0;
+      else if (!found.exact || found.cut || (this.variant && own.length < within.length)) this.end = "stopped";
+      else if (axes.length === 0) this.end = "top";
+      const isComplete = found.exact && found.cut === undefined && axes.length > 0;
       if (!isComplete || (this.end !== undefined && (this.variant || !this.isSingle))) return;
-      for (const dimension of cutting) this.cutting.add(dimension);
-      const within = cut.filter((name) => !conditions.includes(name));
-      const rung = this.#describe(found, written, Object.fromEntries(cutting.map((each) => [each, bounds[each]])));
+      const rung = this.#describe(found, written, cutting.bounds);
       if (found.counts.depth > 1) {
         this.rung = { ...rung, conditions, ...(within.length > 0 && { within }) };
         if (this.end === undefined) onRung();
       }
       if (this.isSingle) this.end ??= "stopped";
-      else this.#rising.raise(cutting, found.counts.states);
+      else this.#rising.raise(axes, found.counts.states, this.variant ? undefined : covered());
+      scout = this.#rising.scout;
       if (this.end === undefined) await pause();
     }
   }
 
-  async #search(written: RungModel, pause: () => Promise<void>): Promise<CheckResult> {
+  async #search(written: RungModel, pause: () => Promise<void>, maxStates = Infinity): Promise<CheckResult> {
     const { options, clock, isBeside } = this.ground;
-    const before = this.work + COSTS.compiling;
     const weight = this.variant ? WEIGHTS.renumbered : WEIGHTS.rung;
+    let before = this.work;
     const takeTurns: Pause = async ({ counts }) => {
       this.work = before + workOf(counts, weight);
       await pause();
@@ -125,6 +127,7 @@ export class Climb {
       // A checkpoint belongs to the search of the spec itself.
       log: undefined,
       why: options.why,
+      ...(maxStates < (options.maxStates ?? Infinity) && { maxStates }),
       pauses: [takeTurns],
       stepsPerTurn: TURN / weight,
     };
@@ -137,7 +140,9 @@ export class Climb {
       searchBeside(checkClaims, written.model, { options: silent, clock, size, isInPause: true }, { ...own, ...more });
     const mayBeTiny = !this.isSingle && (this.latest?.found.counts.states ?? 0) < TINY / 3;
     const tiny = mayBeTiny ? await search({ engine: "reference", maxStates: TINY, pauses: [] }) : undefined;
+    if (tiny !== undefined) this.work += workOf(tiny.counts, weight * WEIGHTS.interpreted);
     if (tiny !== undefined && tiny.cut?.kind !== "max-states") return tiny;
+    before = this.work + COSTS.compiling;
     const showProgress: InternalOptions["onProgress"] = (now) =>
       onProgress?.({ ...now, seconds: clock.totalSeconds() });
     const found = await search(isBeside ? {} : { onProgress: showProgress });

@@ -22,7 +22,7 @@ export async function listRemarksOfRung({ ground, latest, variant }: Climb, boun
   const searched = withoutRemarks({ ...unprobed, claims, status }, (each) => "isOfRung" in each);
 
   const addBounds = (base: Outline): Outline => {
-    const hasBounds = base.constraints.some(({ name }) => written.dimensions.has(name));
+    const hasBounds = base.constraints.some(({ name }) => written.limits.includes(name));
     const rungs = hasBounds ? undefined : languageOf(base).rungs?.(base);
     return rungs?.within(bounds, { base, watched: [], probed: [] }).model ?? base;
   };

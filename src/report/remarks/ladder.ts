@@ -10,7 +10,7 @@ const MAX_NAMED_BRANCHES = 3;
 /** Returns the sentences that follow the verdict. */
 export function describeRungs({ bounded, status, claims }: CheckResult, hasFlags = true): readonly string[] {
   if (bounded === undefined) return [];
-  const { rung, renumbered, last = [] } = bounded;
+  const { rung, renumbered, last = [], idle } = bounded;
   if (status === "fails") {
     const shorter = last.length === 0 ? "" : ` Only runs with ${joinWords(last)} were searched for a shorter one.`;
     return [sanitize(`The trace is real.${shorter}`)];
@@ -27,6 +27,7 @@ export function describeRungs({ bounded, status, claims }: CheckResult, hasFlags
   );
   return [
     ...rungs.flatMap((each) => describeRung(each, hasFlags)),
+    ...(idle ? [`Within the other bounds, \`${formatBounds(idle)}\` cuts nothing.`] : []),
     ...unchecked,
     ...(inductive.length === 0 ? [] : [`No inductive step of ${joinWords(inductive, "or")} was checked.`]),
     "A bug that needs more is not ruled out.",
@@ -42,7 +43,8 @@ export function formatLastSearch({ bounded, cut, seconds }: CheckResult, counts:
 }
 
 /** Returns a line for each rung that has more states than that of `before`. */
-export function describeNewRungs({ rung, renumbered }: Bounded, before: Bounded = {}): readonly string[] {
+export function describeNewRungs({ rung, renumbered, idle }: Bounded, before: Bounded = {}): readonly string[] {
+  if (idle) return [sanitize(`\`${formatBounds(idle)}\` cuts nothing, so the check goes on without bounds.`)];
   const ifLarger = (now?: Rung, last?: Rung) => (now && now.counts.states !== last?.counts.states ? [now] : []);
   const news = [...ifLarger(rung, before.rung), ...ifLarger(renumbered, before.renumbered)];
   return news.map((each) => sanitize(`no violation ${formatScope(each)}: ${pluralize(each.counts.states, "state")}.`));

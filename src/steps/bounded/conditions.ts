@@ -11,11 +11,12 @@ import type { Builder } from "../memory/terms.js";
 /** Returns the condition on a value; none for a value of another type. */
 export type Test = (value: Expr) => readonly Expr[];
 
-export function numbersWithin(most: number, mayFall: boolean, t: Builder): Test {
-  return (value) => {
-    if (!isUnboundedInt(value.type)) return [];
-    return [t.atMost(value, t.number(most)), ...(mayFall ? [t.atMost(t.number(-most), value)] : [])];
-  };
+export function numbersAtMost(most: number, t: Builder): Test {
+  return (value) => (isUnboundedInt(value.type) ? [t.atMost(value, t.number(most))] : []);
+}
+
+export function numbersAtLeast(least: number, t: Builder): Test {
+  return (value) => (isUnboundedInt(value.type) ? [t.atMost(t.number(least), value)] : []);
 }
 
 export function listsAtMost(most: number, t: Builder): Test {

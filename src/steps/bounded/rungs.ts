@@ -1,84 +1,132 @@
-import type { Bounds, Dimension } from "../../base/bounds.js";
+import { type Axis, type Bounds, boundOf, listAxes, withBound } from "../../base/bounds.js";
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { type Datum, partsOf } from "../../engine/datum.js";
-import type { RungModel, RungRequest, Rungs } from "../../engine/language.js";
+import type { Cutting, RungRequest, Rungs } from "../../engine/language.js";
 import { isInternal, shownName } from "../../engine/scopes.js";
-import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import type { Block, Claim, Expr, Statement, Type } from "../../typed/ir/ir.js";
 import { allStatements } from "../../typed/ir/steps.js";
 import { hasPart, ownExpressions, withChildren, withParts } from "../../typed/ir/visit.js";
-import { toDatum } from "../../typed/values/datum.js";
 import { Builder } from "../memory/terms.js";
 import { type Model, withTree } from "../model.js";
-import { sampleStarts } from "../stamps/endless.js";
-import { familiesOfSteps } from "../stamps/stamps.js";
-import { inVariable, listsAtMost, messagesAtMost, numbersWithin, type Test } from "./conditions.js";
+import { inVariable, listsAtMost, messagesAtMost, numbersAtLeast, numbersAtMost, type Test } from "./conditions.js";
+import { type Counter, countersOf, isChannel, listUnread } from "./counters.js";
+import { Rising } from "./rising-bounds.js";
 
 /* Writes the models of a ladder: the spec with constraints, never with guards. See docs/internals/ladder.md. */
 
-/** The bound of a number that starts above this counts from its start. Otherwise it would free all other numbers. */
-const MAX_SMALL_START = 3;
-
 interface Limit {
-  readonly dimension: Dimension;
+  /** The bounds that set it. */
+  readonly axes: readonly Axis[];
   /** A phrase for the report, which no spec can declare as a name. */
   readonly name: string;
   readonly predicate: Expr;
+  /** The name of another limit that its phrase includes. */
+  readonly includes?: string;
 }
 
 export function rungsOf(model: Model): Rungs {
   const t = builderOf(model);
   const hidden = model.memory?.hidden ?? [];
-  const isChannel = (slot: number): boolean => model.channels.some((each) => each.slot === slot);
   // A channel mostly has copies of other numbers, so its limit comes last.
   const written = [...model.variables.keys()]
     .filter((slot) => !isInternal(present(model.variables[slot])) && !hidden.includes(slot))
-    .sort((one, other) => Number(isChannel(one)) - Number(isChannel(other)));
+    .sort((one, other) => Number(isChannel(one, model)) - Number(isChannel(other, model)));
   const having = (test: Test): number[] => written.filter((slot) => inVariable(slot, test, t).length > 0);
-  const [numbers, lists] = [having(numbersWithin(0, false, t)), having(listsAtMost(0, t))];
-  const starts = startsOf(numbers, model);
+  const [numbers, lists] = [having(numbersAtMost(0, t)), having(listsAtMost(0, t))];
+  const { counters, offsets } = countersOf(numbers, model);
   const mayFall = hasSubtraction(model);
 
   const limitsOf = (bounds: Bounds, own: Builder): readonly Limit[] => {
-    const limit = (dimension: Dimension, slot: number, test: Test, phrase: string): Limit[] => {
+    const nameOf = (slot: number): string => `\`${shownName(present(model.variables[slot]))}\``;
+    const limit = (axes: readonly Axis[], slot: number, test: Test, name: string): Limit[] => {
       const conditions = inVariable(slot, test, own);
-      const name = phrase.replace("%", () => `\`${shownName(present(model.variables[slot]))}\``);
-      return conditions.length === 0 ? [] : [{ dimension, name, predicate: own.all(conditions) }];
+      return conditions.length === 0 ? [] : [{ axes, name, predicate: own.all(conditions) }];
     };
     const ofMessages = (most: number): Limit => {
       const name = `at most ${most} ${most === 1 ? "message" : "messages"} in flight`;
-      return { dimension: "messages", name, predicate: messagesAtMost(most, own) };
+      return { axes: ["messages"], name, predicate: messagesAtMost(most, own) };
     };
-    const ofNumbers = (bound: number): Limit[] =>
-      numbers.flatMap((slot) => {
-        const start = present(starts.get(slot));
-        const most = Math.min(bound + (start > MAX_SMALL_START ? start : 0), Number.MAX_SAFE_INTEGER);
-        const { kind } = entryTypeOf(slot, model);
-        const subject = kind === "int" || kind === "range" ? "%" : "the numbers in %";
-        const hasSign = mayFall && kind !== "range";
-        const range = hasSign ? `between ${-most} and ${most}` : `at most ${most}`;
-        return limit("numbers", slot, numbersWithin(most, hasSign, own), `${subject} ${range}`);
-      });
+    const ofNumbers = (slot: number): Limit[] => {
+      const all = counters.filter(({ slots }) => slots.includes(slot)).map(axisOf);
+      const bound = Math.max(...all.map((axis) => boundOf(bounds, axis) ?? Infinity));
+      if (bound === Infinity) return [];
+      const axes = all.filter((axis) => boundOf(bounds, axis) === bound);
+      const most = Math.min(bound + present(offsets.get(slot)), Number.MAX_SAFE_INTEGER);
+      const { kind } = entryTypeOf(slot, model);
+      const subject = kind === "int" || kind === "range" ? nameOf(slot) : `the numbers in ${nameOf(slot)}`;
+      const [upper, both] = [`${subject} at most ${most}`, `${subject} between ${-most} and ${most}`];
+      const hasSign = mayFall && kind !== "range";
+      // The lower bound is a limit of its own, so the report names it only if it has cut a state.
+      const range = hasSign ? limit(axes, slot, numbersAtLeast(-most, own), both) : [];
+      return [
+        ...limit(axes, slot, numbersAtMost(most, own), upper),
+        ...range.map((each) => ({ ...each, includes: upper })),
+      ];
+    };
     const ofLists = (most: number): Limit[] =>
-      lists.flatMap((slot) => limit("lists", slot, listsAtMost(most, own), `lists in % of at most ${most}`));
+      lists.flatMap((slot) =>
+        limit(["lists"], slot, listsAtMost(most, own), `lists in ${nameOf(slot)} of at most ${most}`),
+      );
     return [
       ...(bounds.messages === undefined || model.channels.length === 0 ? [] : [ofMessages(bounds.messages)]),
-      ...(bounds.numbers === undefined ? [] : ofNumbers(bounds.numbers)),
+      ...numbers.flatMap(ofNumbers),
       ...(bounds.lists === undefined ? [] : ofLists(bounds.lists)),
     ];
   };
 
-  const small = [...starts.values()].filter((start) => start <= MAX_SMALL_START);
   return {
     lowest: {
       ...(model.channels.length > 0 && { messages: 1 }),
-      ...(numbers.length > 0 && { numbers: Math.max(1, ...small) }),
+      ...(numbers.length > 0 && {
+        numbers: 1,
+        counters: Object.fromEntries(counters.map(({ name, lowest }) => [name, lowest])),
+      }),
       ...(lists.length > 0 && { lists: 1 }),
     },
     steps: [...new Set(listSteps(model).map(({ name }) => name))],
-    within: (bounds, request) => write(withTree(request.base as Model), (own) => limitsOf(bounds, own), request),
+    within(bounds, request) {
+      const base = withTree(request.base as Model);
+      const own = builderOf(base);
+      const limits = limitsOf(bounds, own);
+      return {
+        ...write(base, limits, request, own),
+        limits: limits.map(({ name }) => name),
+        cuttingOf: (cut) =>
+          cuttingOf(
+            bounds,
+            counters.map(axisOf),
+            limits.filter(({ name }) => cut.includes(name)),
+          ),
+      };
+    },
+    risingFrom: (bounds) => new Rising(bounds, listUnread(counters, model).map(axisOf)),
+  };
+}
+
+function axisOf({ name }: Counter): Axis {
+  return `numbers.${name}`;
+}
+
+/** In the result, `numbers` is the least bound of a counter that has cut a state. So the rung covers all runs within it. */
+function cuttingOf(written: Bounds, counters: readonly Axis[], limits: readonly Limit[]): Cutting {
+  const axes = [...new Set(limits.flatMap((each) => each.axes))];
+  const mostOf = (axis: Axis): number => present(boundOf(written, axis));
+  const only = (kept: readonly Axis[]) => kept.reduce<Bounds>((all, axis) => withBound(all, axis, mostOf(axis)), {});
+  const named = listAxes(written);
+  const cut = counters.filter((axis) => axes.includes(axis));
+  const least = Math.min(...cut.map(mostOf));
+  const numbers: Bounds =
+    written.numbers === undefined
+      ? only(counters.filter((axis) => named.includes(axis)))
+      : { numbers: least, ...only(counters.filter((axis) => mostOf(axis) > least)) };
+  const hasCut = (axis: Axis): boolean =>
+    axis === "numbers" ? cut.some((each) => !named.includes(each)) : axes.includes(axis);
+  return {
+    axes,
+    bounds: { ...only(axes.filter((axis) => !counters.includes(axis))), ...(cut.length > 0 && numbers) },
+    conditions: limits.flatMap(({ name }) => (limits.some(({ includes }) => includes === name) ? [] : name)),
+    idle: only(named.filter((axis) => !hasCut(axis))),
   };
 }
 
@@ -86,10 +134,9 @@ function builderOf(model: Model): Builder {
   return new Builder(model, model.tree.spec.name.span);
 }
 
-function write(base: Model, limitsOf: (t: Builder) => readonly Limit[], request: RungRequest): RungModel {
-  const t = builderOf(base);
-  const limits = limitsOf(t);
-  const tests = limits.map(({ predicate }) => t.define([], () => predicate));
+function write(base: Model, limits: readonly Limit[], request: RungRequest, t: Builder) {
+  // Each is called by all later limits, and by the marks.
+  const tests = limits.map(({ predicate }) => t.define([], () => predicate, { isOutlined: true }));
   const meets = (count: number): Expr => t.all(tests.slice(0, count).map((test) => test()));
   // A state counts only for the first limit that it exceeds, so that the report names few.
   const added = limits.map(({ name }, at) => {
@@ -107,7 +154,6 @@ function write(base: Model, limitsOf: (t: Builder) => readonly Limit[], request:
   const constraints = [...base.constraints, ...added];
   return {
     model: t.complete({ ...marked, constraints, claims: [...claims, ...probes.map(({ probe }) => probe)] }),
-    dimensions: new Map(limits.map(({ name, dimension }) => [name, dimension])),
     probes: new Map(probes.map(({ name, probe }) => [name, probe.name])),
   };
 }
@@ -173,22 +219,6 @@ function withMarks(model: Model, watched: readonly string[], isInside: () => Exp
     }
   }
   return { ...model, arms, actions, processes };
-}
-
-/** Returns the greatest initial magnitude by slot. Variables that copy each other share a large one. */
-function startsOf(slots: readonly number[], model: Model): ReadonlyMap<number, number> {
-  const states = slots.length === 0 ? [] : sampleStarts(programOf(model));
-  const own = (slot: number): number => Math.max(0, ...states.map((each) => magnitudeOf(toDatum(each[slot] ?? null))));
-  const families = slots.some((slot) => own(slot) > MAX_SMALL_START) ? familiesOfSteps(model) : [];
-  const relativesOf = (slot: number) => families.flatMap((each) => (each.slots.includes(slot) ? each.slots : []));
-  return new Map(slots.map((slot) => [slot, Math.max(own(slot), ...relativesOf(slot).map(own))]));
-}
-
-function magnitudeOf(datum: Datum): number {
-  if (typeof datum === "number") return Math.abs(datum);
-  if (typeof datum !== "object" || datum === null || "string" in datum) return 0;
-  const parts = "function" in datum ? datum.function.map(([, value]) => value) : [...partsOf(datum)];
-  return parts.reduce<number>((most, part) => Math.max(most, magnitudeOf(part)), 0);
 }
 
 function entryTypeOf(slot: number, { variables }: Model): Type {

@@ -60,6 +60,8 @@ export function addHiddenBit(name: string, t: Builder): AddedVariable {
 function merged(statement: Transfer, limit: Limit, t: Builder): Block {
   const channel = present(t.model.channels[statement.channel]);
   if (statement.kind === "receive" && (limit === 1 || channel.duplicating)) return [statement];
+  // A refusal names the line of the transfer.
+  t.span = statement.span;
   return blockOf((out) => {
     const key = statement.key && t.bind(statement.key, out);
     const place: Place = { slot: channel.slot, path: key ? [{ kind: "key", key, span: t.span }] : [] };

@@ -71,7 +71,7 @@ describe("the rung of a random spec", () => {
 
   const constraintsOf = (bounds: Bounds): string =>
     Object.entries(bounds)
-      .map(([name, most]) => `constraint Few_${name}: ${WRITTEN[name as keyof Bounds](most)}`)
+      .map(([name, most]) => `constraint Few_${name}: ${WRITTEN[name as keyof typeof WRITTEN](most)}`)
       .join("\n");
 
   it("equals a search with written constraints, also with only those that it names", async () => {
@@ -155,11 +155,11 @@ describe("a rung", () => {
     expect(textOf(result)).toBe("The trace is real.");
   });
 
-  it("names what it reaches, and no lower bound of a number that has one", async () => {
+  it("names what it reaches, and no lower bound that cuts nothing", async () => {
     const text = `${ROUNDS}var open: 0.. = 0  action Up { open += 1 }  action Down { when open > 0  open -= 1 }
       reachable Near: heard == 1`;
     const said = textOf(await within(text, { messages: 1, numbers: 2 }));
-    expect(said).toContain("`round` between -2 and 2 and `open` at most 2");
+    expect(said).toContain("`round` at most 2 and `open` at most 2");
     expect(said).toContain("Its runs reach Near.");
   });
 
