@@ -6,9 +6,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { check, compile } from "../dist/index.js";
+import { compileTla } from "../dist/languages/tla/index.js";
 import { languageOf } from "../dist/languages.js";
 import { translate } from "../dist/prove/tla/translate/translate.js";
-import { compileTla } from "../dist/tla/index.js";
 
 const MAX_STEPS = 3000;
 const MAX_INITIAL = 25_000;

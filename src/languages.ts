@@ -1,7 +1,8 @@
+import { STEPS_DOUBTS } from "./doubts/of-steps.js";
 import type { EngineFactory } from "./engine/engine.js";
 import type { Language } from "./engine/language.js";
 import type { Outline } from "./engine/outline.js";
-import { steps } from "./steps/language.js";
+import { stepsWith } from "./steps/language.js";
 import type { Model } from "./steps/model.js";
 
 export type {
@@ -17,7 +18,10 @@ export type {
   TlcState,
   TlcTrace,
   TlcView,
-} from "./tla/index.js";
+} from "./languages/tla/index.js";
+
+// The mark lets a bundle drop this. The thread of a search needs only `loadTla`.
+export const steps = /* @__PURE__ */ stepsWith(STEPS_DOUBTS);
 
 /** Returns the language of a model. */
 export function languageOf(model: Outline): Language {
@@ -34,7 +38,7 @@ export function isStepsModel(model: Outline): model is Model {
   return model.language === undefined;
 }
 
-/** Loads the code of TLA+. No other file outside tla/ imports it, so a check of a `.steps` file runs without it. */
-export function loadTla(): Promise<typeof import("./tla/index.js")> {
-  return import("./tla/index.js");
+/** Loads the code of TLA+. Only the prover of TLA+ imports it too, so a check of a `.steps` file runs without it. */
+export function loadTla(): Promise<typeof import("./languages/tla/index.js")> {
+  return import("./languages/tla/index.js");
 }

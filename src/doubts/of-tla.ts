@@ -1,7 +1,6 @@
 import type { Doubt } from "../engine/remarks/doubt.js";
-import type { Spec } from "../tla/core.js";
-import type { MachineOptions } from "../tla/engine/machine.js";
 import type { TlaModel } from "../tla/engine/model.js";
+import type { SpecVariant } from "../tla/hosted.js";
 import { busyWaits, withBusyWaitGoal } from "./busy-waits/tla/doubt.js";
 import { emptyClaims } from "./empty-claims/tla/doubt.js";
 import { samples } from "./samples/tla/doubt.js";
@@ -20,5 +19,4 @@ export const TLA_DOUBTS: readonly Doubt<TlaModel>[] = [
   busyWaits,
 ];
 
-/** Another thread has only the texts and the options of a variant. Each of these makes its spec again. */
-export const SPEC_VARIANTS: readonly ((spec: Spec, options: MachineOptions) => Spec)[] = [withBusyWaitGoal];
+export const SPEC_VARIANTS: readonly SpecVariant[] = [withBusyWaitGoal];

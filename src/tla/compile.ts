@@ -4,6 +4,7 @@ import { type Diagnostic, isError } from "../base/diagnostic.js";
 import type { Renewed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
+import type { Language } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
 import type { DataHost, SpecData } from "./core.js";
@@ -17,7 +18,6 @@ import { withoutHarmlessRenamings } from "./engine/notes/renamings.js";
 import { refuseSharedIdentifiers } from "./engine/process-identifiers.js";
 import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
-import { tla } from "./language.js";
 import { type Loaded, type LoadOptions, loadSpec, withData } from "./modules/index.js";
 import { dropUnreadWrites } from "./reduce/unread-registers.js";
 import { withRenewed } from "./renewal.js";
@@ -65,8 +65,8 @@ export interface TlaCompilation {
   readonly renewed?: Renewed<TlaCompilation>;
 }
 
-/** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
-export function compileTla(text: string, options: CompileTlaOptions): TlaCompilation {
+/** Does the work of `compileTla`. The model gets this language. */
+export function compileWith(language: Language, text: string, options: CompileTlaOptions): TlaCompilation {
   const {
     findModule = () => undefined,
     host,
@@ -76,12 +76,12 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
   const loaded = loadSpec({ ...options, text, findModule, config });
   const needsOptions = loaded.spec === undefined && defaultEntriesOf(config) !== undefined;
   const diagnostics = needsOptions ? withOptionHints(loaded.diagnostics, text, options) : loaded.diagnostics;
-  const compilation = compileLoaded({ ...loaded, diagnostics }, options);
+  const compilation = compileLoaded(language, { ...loaded, diagnostics }, options);
   const doubts = new Map([...loaded.algorithms].flatMap(([file, { doubt }]) => (doubt ? [[file, doubt]] : [])));
   if (doubts.size === 0 || options.renewed !== undefined) return compilation;
   // Only the first of two checks prints and writes.
   const quiet = { ...options, config, onPrint: undefined, host: host && withoutWrites(host) };
-  return withRenewed(compilation, doubts, isStored, (renewed) => compileTla(text, { ...quiet, renewed }));
+  return withRenewed(compilation, doubts, isStored, (renewed) => compileWith(language, text, { ...quiet, renewed }));
 }
 
 function withoutWrites(host: DataHost): DataHost {
@@ -89,6 +89,7 @@ function withoutWrites(host: DataHost): DataHost {
 }
 
 function compileLoaded(
+  language: Language,
   { spec: loaded, diagnostics, source, algorithms }: Loaded,
   options: CompileTlaOptions,
 ): TlaCompilation {
@@ -130,7 +131,7 @@ function compileLoaded(
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
-    const model = { ...modelOf(machine, classes), language: tla, listSiblings: options.listSiblings };
+    const model = { ...modelOf(machine, classes), language, listSiblings: options.listSiblings };
     return {
       ...refuse([
         ...withoutHarmlessRenamings(diagnostics, spec),

@@ -1,7 +1,8 @@
 import { present } from "../base/present.js";
-import { SPEC_VARIANTS } from "../doubts/of-tla.js";
-import type { EvaluatorFactory, HostEvaluator } from "../engine/abi/hosted.js";
+import type { HostEvaluator, HostedInstance } from "../engine/abi/hosted.js";
 import type { Drawing } from "../engine/draws.js";
+import type { Spec } from "./core.js";
+import type { MachineOptions } from "./engine/machine.js";
 import { graphProgram } from "./packed/graph.js";
 import { evaluatorOf, type Program } from "./packed/host.js";
 import { searchProgram } from "./packed/search.js";
@@ -14,8 +15,14 @@ const programs: Readonly<Record<string, Program<never>>> = {
   graph: graphProgram,
 };
 
-/** Builds the evaluator of an instance, in any thread. */
-export const createTlaEvaluator: EvaluatorFactory = (data, instance) => {
+/** Another thread has only the texts and the options of a variant. This makes its spec again. */
+export type SpecVariant = (spec: Spec, options: MachineOptions) => Spec;
+
+export function evaluatorWith(
+  variants: readonly SpecVariant[],
+  data: unknown,
+  instance: HostedInstance,
+): HostEvaluator {
   const program: Program<never> = (host, parameters) => {
     // The operations may list all initial states while they are made.
     const operations = present(programs[(data as ProgramData).program])(host, parameters);
@@ -23,7 +30,7 @@ export const createTlaEvaluator: EvaluatorFactory = (data, instance) => {
     return operations;
   };
   const { input, options } = data as ProgramData;
-  const resolve = () => SPEC_VARIANTS.reduce((spec, vary) => vary(spec, options), specWithResets(input, options));
+  const resolve = () => variants.reduce((spec, vary) => vary(spec, options), specWithResets(input, options));
   const evaluator: HostEvaluator & Drawing = evaluatorOf(program, data as ProgramData, instance, resolve);
   return evaluator;
-};
+}

@@ -1,8 +1,8 @@
-import { TLA_DOUBTS } from "../doubts/of-tla.js";
-import { provideEvaluator } from "../engine/abi/hosted.js";
+import { type EvaluatorFactory, provideEvaluator } from "../engine/abi/hosted.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
+import type { Doubt } from "../engine/remarks/doubt.js";
 import { lateAccess } from "./engine/data.js";
 import { engineOf } from "./engine/engine.js";
 import { levelCall, unrepeatableCall } from "./engine/findings.js";
@@ -12,7 +12,6 @@ import { listComparisons, unboundedVariables } from "./engine/notes/unbounded.js
 import { planEffects } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
 import { mayListViews } from "./engine/view.js";
-import { createTlaEvaluator } from "./hosted.js";
 import { instanceOf } from "./instance.js";
 import { TlaLowering } from "./lower/lowering.js";
 import { statePredicates } from "./packed/graph.js";
@@ -23,11 +22,11 @@ import { RecordedSystem } from "./temporal/recorded-system.js";
 import { temporalSemantics } from "./temporal/semantics.js";
 import { OrderedSystem } from "./tlc/ordered-system.js";
 
-export const tla: Language<TlaModel, State> = {
+export const tlaWith = (doubts: readonly Doubt<TlaModel>[], factory: EvaluatorFactory): Language<TlaModel, State> => ({
   name: "tla",
   reduce: resetDeadLocals,
   withTimeBound,
-  doubts: TLA_DOUBTS,
+  doubts,
   maySearchAgain,
   instance: instanceOf,
   unbounded: ({ spec }) => unboundedVariables(spec),
@@ -53,7 +52,7 @@ export const tla: Language<TlaModel, State> = {
     const effectPlan = planEffects(model.machine, mode);
     if (effectPlan !== undefined && "construct" in effectPlan)
       throw new Unsupported(effectPlan.construct, effectPlan.span);
-    provideEvaluator("tla", createTlaEvaluator);
+    provideEvaluator("tla", factory);
     const { spec, options, effects, transitions, evaluator } = model.machine;
     const armWords = evaluator.arms.taken.length;
     const ofKind = (kind: string) => claims.filter((claim) => model.claims[claim]?.kind === kind);
@@ -73,4 +72,4 @@ export const tla: Language<TlaModel, State> = {
     if (level !== undefined) throw new Unsupported("a constraint on the level", level.span);
     return new TlaLowering(model.machine, claims, options);
   },
-};
+});

@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
-import { compileTla } from "../../src/tla/index.js";
 import { modelOf } from "../support/spec.js";
 
 /* Obeys the advice of a check on specs with bugs. The bug stays visible, or the advice has named the assumption. */

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { adviseOnSize, describeGrowth } from "../../src/report/advice/large-search.js";
-import { compileTla } from "../../src/tla/index.js";
 import { checkThenWalk } from "../support/random-runs.js";
 import { modelOf } from "../support/spec.js";
 

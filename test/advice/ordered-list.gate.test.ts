@@ -4,9 +4,9 @@ import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { fromReleased, toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { RenumberingAttempt } from "../../src/engine/result.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { adviseOnSize, describeInterim } from "../../src/report/advice/large-search.js";
 import { compile } from "../../src/steps/compile.js";
-import { compileTla } from "../../src/tla/index.js";
 
 const steps = (text: string, constants = {}, model?: string) =>
   present(compile(`spec S\n${text}`, { name: "s.steps", constants, model }).model);

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
-import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 
 const CONFIG = "INIT Init NEXT Next INVARIANT Natural";

@@ -3,13 +3,13 @@ import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/check/check.js";
 import { listUnmet } from "../../src/check/expectations.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { type CompileTlaOptions, compileTla } from "../../src/languages/tla/index.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
-import { type CompileTlaOptions, compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 
 async function run(model: Outline, options: CheckOptions = { engine: "reference" }) {

@@ -4,6 +4,7 @@ import { type CheckOptions, check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { failsAsExpected } from "../../src/report/expected-result.js";
@@ -11,7 +12,6 @@ import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
 import { firstTraceOf } from "../../src/report/titled-traces.js";
-import { compileTla } from "../../src/tla/index.js";
 import { modelOf } from "../support/spec.js";
 
 const flood = (forwards: boolean): string => `spec Flood

@@ -4,7 +4,7 @@ import { NO_PLACE } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { remarkOn } from "../../src/engine/remark.js";
 import type { Doubt, Question } from "../../src/engine/remarks/doubt.js";
-import { steps } from "../../src/steps/language.js";
+import { steps } from "../../src/languages.js";
 import { modelOf } from "../support/spec.js";
 
 const counter = (limit: number) =>

@@ -3,8 +3,8 @@ import { causeOf } from "../../src/base/cause.js";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import { isUnrefutedInside } from "../../src/check/outcome/grant-holds.js";
+import { compileTla, statusOfRefusal } from "../../src/languages/tla/index.js";
 import { compile } from "../../src/steps/compile.js";
-import { compileTla, statusOfRefusal } from "../../src/tla/index.js";
 
 function compileWith(formula: string, config: string) {
   const text = `---- MODULE M ----

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { check } from "../../src/index.js";
-import { compileTla } from "../../src/tla/compile.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { modelOf } from "../support/spec.js";
 
 function tlaModel(body: string, config = ""): Outline {

@@ -3,9 +3,9 @@ import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
-import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 
 function remarksIn(result: CheckResult) {

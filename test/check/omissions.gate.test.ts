@@ -4,10 +4,10 @@ import { listOmissions } from "../../src/check/ask-doubts.js";
 import { check } from "../../src/check/check.js";
 import { simulate } from "../../src/check/simulate.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { formatVerdict } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
-import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 
 const BASE = String.raw`EXTENDS Naturals

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { simulate } from "../../src/check/simulate.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { compile } from "../../src/steps/compile.js";
-import { compileTla } from "../../src/tla/compile.js";
 
 async function stepsOf(...lines: string[]) {
   const noise = [

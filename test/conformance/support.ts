@@ -2,8 +2,8 @@ import { checkLog, type LogResult } from "../../src/conformance/check-log.js";
 import { ConformanceError } from "../../src/conformance/index.js";
 import type { MatchOptions } from "../../src/conformance/log-matcher.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { CallError } from "../../src/node/errors.js";
-import { compileTla } from "../../src/tla/index.js";
 
 export type LogOptions = MatchOptions & { readonly ignore?: readonly string[] };
 

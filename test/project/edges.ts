@@ -43,9 +43,10 @@ const shared = [
 /** The folders that a top folder never imports, whatever a row says. */
 export const borders: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(shared.map((folder) => [folder, ["typed", "steps", "tla"]])),
-  typed: ["steps", "tla", "languages"],
-  steps: ["tla", "languages"],
-  tla: ["steps", "languages"],
+  typed: ["steps", "tla", "doubts", "languages"],
+  steps: ["tla", "doubts", "languages"],
+  tla: ["steps", "doubts", "languages"],
+  doubts: ["languages", "prove"],
 };
 
 /** What the check and the reports may know of a spec, whatever its language. */
@@ -247,7 +248,7 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
     files: ["src/search/walk/policies.js", "src/search/walk/take-steps.js"],
   },
-  /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
+  /** TLA+ as a `Language`. */
   tla: {
     folders: [
       ...tla,
@@ -255,17 +256,14 @@ export const rows: Readonly<Record<string, Row>> = {
       "engine/abi",
       "tla/syntax",
       "tla/engine",
-      "tla/mutate",
       "tla/packed",
       "tla/reduce",
-      "tla/service",
       "tla/tlc",
       "tla/temporal",
-      "doubts/of-tla",
     ],
   },
 
-  /** Others import only the four lists. A doubt reaches a search through its context. */
+  /** Others import only the four lists, and the interface of a second proof. A doubt reaches a search through its context. */
   "doubts/of-steps": {
     also: ["doubts"],
     folders: [
@@ -282,20 +280,35 @@ export const rows: Readonly<Record<string, Row>> = {
   "doubts/of-tla": {
     also: ["doubts/*/tla"],
     folders: [...tla, "tla/syntax", "tla/library", "tla/evaluate", "tla/engine", "tla/reduce", "doubts/of-steps"],
+    files: ["src/tla/hosted.js"],
   },
   "doubts/of-proofs": {
-    also: ["doubts/*/proof"],
-    folders: [...outline, "steps/model", "prove/problem", "doubts/of-steps"],
+    also: ["doubts/second-proof", "doubts/*/proof"],
+    folders: [...outline, "steps/model", "doubts/of-steps"],
   },
   /** The page loads these. */
   "doubts/words": { also: ["doubts/*/words"], folders: outline },
   /** `.steps` as a `Language`. */
   "steps/language": {
-    folders: [...contract, ...interpreter, "typed/compiler", "typed", "steps/model", "steps", "doubts/of-steps"],
+    folders: [...contract, ...interpreter, "typed/compiler", "typed", "steps/model", "steps"],
   },
 
-  /** The only way from the shared folders to a front end. */
-  languages: { folders: ["engine", "steps/language", "steps/model", "tla"] },
+  /** The entry point `everystep/tla`: TLA+ with its doubts. */
+  "languages/tla": {
+    folders: [
+      ...tla,
+      "tla/syntax",
+      "tla/engine",
+      "tla/mutate",
+      "tla/service",
+      "tla/tlc",
+      "engine/abi",
+      "tla",
+      "doubts/of-tla",
+    ],
+  },
+  /** The only way from the shared folders to a front end. It joins `.steps` and its doubts. */
+  languages: { folders: ["engine", "steps/language", "steps/model", "doubts/of-steps", "languages/tla"] },
   "check/outcome": { folders: [...outline, "search", "liveness"] },
   "check/temporal": {
     folders: [

@@ -90,7 +90,7 @@ describe("imports", () => {
     ["explorer/page/app.tsx", "../../src/check/check.js"],
     ["explorer/table/grid.tsx", "../../src/languages.js"],
     ["explorer/worker/check.ts", "../page/app.jsx"],
-    ["explorer/worker/check.ts", "../../src/tla/index.js"],
+    ["explorer/worker/check.ts", "../../src/languages/tla/index.js"],
     ["explorer/worker/check.ts", "node:fs"],
     ["editors/vscode/src/server.ts", "../../../src/cli/lsp/server.js"],
   ])("%s may not import %s", (from, to) => {
@@ -104,6 +104,10 @@ describe("imports", () => {
     ["src/typed/ir/ir.ts", "../../steps/syntax/ast.js", "typed/ir", "steps/syntax"],
     ["src/steps/language.ts", "../tla/core.js", "steps/language", "tla/core"],
     ["src/tla/core.ts", "../steps/syntax/ast.js", "tla/core", "steps/syntax"],
+    ["src/steps/language.ts", "../doubts/of-steps.js", "steps/language", "doubts/of-steps"],
+    ["src/tla/hosted.ts", "../doubts/of-tla.js", "tla", "doubts/of-tla"],
+    ["src/tla/compile.ts", "../languages/tla/language.js", "tla", "languages/tla"],
+    ["src/doubts/crashes/proof.ts", "../../prove/problem.js", "doubts/of-proofs", "prove/problem"],
   ])("no row lets %s import %s", (from, to, row, target) => {
     expect(forbidden({ from, to }, { [row]: { folders: [target] } })).toContain("never imports");
   });

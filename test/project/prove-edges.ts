@@ -10,7 +10,6 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/errors",
       "prove/options",
       "prove/result",
-      "prove/second-proof",
       "prove/table/result",
       "prove/table/every-choices",
       "prove/table/group-calls",
@@ -123,7 +122,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
   "prove/tla/translate": { folders: [...bothLanguages, "prove/problem"] },
   /** Compares a translation with the evaluator of TLA+, and replays traces. */
   "prove/tla/guard": {
-    folders: [...translated, ...check, "search", "prove/concrete", "prove/guard"],
+    folders: [...translated, ...check, "languages/tla", "search", "prove/concrete", "prove/guard"],
     packages: ["immutable"],
   },
   /** Prints found lemmas as TLA+. */
@@ -132,6 +131,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
     folders: [
       "wasm",
       ...translated,
+      "languages/tla",
       "check",
       "search",
       "engine/abi",

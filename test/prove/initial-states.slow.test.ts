@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import { formatProof } from "../../src/prove/report/text.js";
@@ -6,7 +7,6 @@ import { formatValues } from "../../src/prove/report/verdicts.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { plain } from "../../src/report/style.js";
-import { compileTla } from "../../src/tla/compile.js";
 import type { TlaModel } from "../../src/tla/engine/model.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";

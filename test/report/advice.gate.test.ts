@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
-import { compileTla } from "../../src/tla/index.js";
 import { modelOf } from "../support/spec.js";
 
 const run = (model: Outline) => check(model, { engine: "reference" });

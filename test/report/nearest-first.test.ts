@@ -4,11 +4,11 @@ import { present } from "../../src/base/present.js";
 import { withoutUnfair } from "../../src/engine/nearest-first.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { check, compile } from "../../src/index.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
 import { plain } from "../../src/report/style.js";
-import { compileTla } from "../../src/tla/index.js";
 
 /** Returns the blocked steps of the first failure, as the terminal and the picture list them. */
 async function listsOf({ model }: { readonly model: Outline | undefined }) {

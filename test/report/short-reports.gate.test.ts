@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/check/check.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
-import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 
 async function reportOf(text: string, options: CheckOptions = {}): Promise<string> {

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
-import { compileTla } from "../../src/tla/compile.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { requireShortcuts } from "../support/shortcuts.js";
 
 /* Infinite elements sort by their ids, which a restart or a scratch heap would change. */

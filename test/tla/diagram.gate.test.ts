@@ -4,7 +4,7 @@ import { present } from "../../src/base/present.js";
 import { engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { causality, check, createStepper, formatReport } from "../../src/index.js";
-import { compileTla } from "../../src/tla/index.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 
 const read = (name: string) => readFileSync(new URL(`pluscal/algorithms/${name}.tla`, import.meta.url), "utf8");
 const [FLAGS, TILL] = [read("Flags"), read("Till")];

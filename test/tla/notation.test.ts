@@ -4,10 +4,10 @@ import { matches } from "../../src/conformance/match-value.js";
 import type { Datum } from "../../src/engine/datum.js";
 import { notationOf } from "../../src/engine/notation.js";
 import { check, formatReport, formatTrace, formatValue, type Trace } from "../../src/index.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { escapeForFlowchart } from "../../src/report/formats/mermaid.js";
 import { joinBlocks } from "../../src/report/phrases.js";
 import { escapeDot } from "../../src/report/printable-text.js";
-import { compileTla } from "../../src/tla/index.js";
 import { textFrom } from "../../src/tla/values/scalars.js";
 import { step } from "../support/results.js";
 

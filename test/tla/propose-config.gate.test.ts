@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { completeModule } from "../../src/base/pasted-text.js";
 import { present } from "../../src/base/present.js";
-import { compileTla, proposeConfig } from "../../src/tla/index.js";
+import { compileTla, proposeConfig } from "../../src/languages/tla/index.js";
 
 /** Returns the proposal for a pasted text, which has to compile with it. */
 function propose(pasted: string): string {

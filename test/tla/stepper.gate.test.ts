@@ -8,10 +8,10 @@ import { replay } from "../../src/explore/replay.js";
 import { graphPlaces, stateGraph } from "../../src/explore/state-graph.js";
 import { createStepper } from "../../src/explore/stepper.js";
 import { Walk } from "../../src/explore/walk.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { StateTables } from "../../src/report/state-tables/state-tables.js";
 import { plain } from "../../src/report/style.js";
 import { inLanguage } from "../../src/report/values.js";
-import { compileTla } from "../../src/tla/index.js";
 
 const DOORS = `---- MODULE Doors ----
 EXTENDS Naturals

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { type CheckResult, check, compile } from "../../src/index.js";
-import { compileTla } from "../../src/tla/index.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { useSmallBatches } from "../support/small-batches.js";
 
 /* Each module in bench/peers is the twin of a `.steps` spec. The two front ends share no evaluator. */

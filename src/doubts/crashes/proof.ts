@@ -1,13 +1,18 @@
 import { present } from "../../base/present.js";
 import type { Source, Span } from "../../base/source.js";
-import { type CrashEdit, editFiles, spanBefore } from "../../engine/crash-caveat.js";
+import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import { expressionText } from "../../engine/datum-text.js";
 import type { Caveat } from "../../engine/remark.js";
 import type { ClaimResult, FaultResult } from "../../engine/result.js";
-import { type ProofInput, ProofRefused } from "../../prove/problem.js";
-import type { ClaimProof, ProofResult, ProofVerdict } from "../../prove/result.js";
-import type { ProvedClaims, SecondProof } from "../../prove/second-proof.js";
 import type { Model } from "../../steps/model.js";
+import type {
+  EditedClaim,
+  EditedProof,
+  EditedVerdict,
+  ProvedClaims,
+  ProveEdited,
+  SecondProof,
+} from "../second-proof.js";
 import { findSharingRefinements } from "./crash-at-done.js";
 import { stepsOf } from "./doubt.js";
 import { findEndingProcesses } from "./exits.js";
@@ -31,28 +36,20 @@ function undecidedCaveat({ model, claims }: ProvedClaims, reason: string): Cavea
 }
 
 /** Returns undefined if the claims are also proved with that crash. */
-async function findCrashCaveat(
-  proved: ProvedClaims,
-  prove: (input: ProofInput) => Promise<ProofResult>,
-): Promise<Caveat | undefined> {
-  const { input, model } = proved.problem;
+async function findCrashCaveat(proved: ProvedClaims, prove: ProveEdited): Promise<Caveat | undefined> {
+  const { model } = proved.problem;
   const { edits } = lastLabelRepair(findEndingProcesses(model), model);
-  const edited = editFiles(edits, model.source, input.files ?? []);
-  try {
-    const result = await prove({ ...input, ...edited });
-    return caveatOf(result, proved, (span) => spanInSpec(edits, span, model.source, proved.model.source));
-  } catch (error) {
-    if (!(error instanceof ProofRefused)) throw error;
-    return undecidedCaveat(proved, "the prover refuses the spec with a last label");
-  }
+  const result = await prove(edits);
+  if (result === undefined) return undecidedCaveat(proved, "the prover refuses the spec with a last label");
+  return caveatOf(result, proved, (span) => spanInSpec(edits, span, model.source, proved.model.source));
 }
 
-function caveatOf(result: ProofResult, proved: ProvedClaims, restore: (span: Span) => Span): Caveat | undefined {
+function caveatOf(result: EditedProof, proved: ProvedClaims, restore: (span: Span) => Span): Caveat | undefined {
   const { model, problem } = proved;
   const lost = result.claims.filter(({ name, status }) => proved.claims.includes(name) && status !== "proved");
   if (lost.length === 0 && result.errors.status === "proved") return undefined;
   // The step from the last label to `done` can break a step invariant without any crash.
-  const isRefuted = (verdict: ProofVerdict): boolean => listCrashedAtEnd(verdict, problem.model).length > 0;
+  const isRefuted = (verdict: EditedVerdict): boolean => listCrashedAtEnd(verdict, problem.model).length > 0;
   const sharing = findSharingRefinements(model);
   const broken = lost.filter((claim) => isRefuted(claim) && !sharing.includes(claim.name));
   const refuted = [...broken, ...[result.errors].filter(isRefuted)];
@@ -77,7 +74,7 @@ function caveatOf(result: ProofResult, proved: ProvedClaims, restore: (span: Spa
 }
 
 /** Returns the processes that crash at their last label in the trace of a verdict. */
-function listCrashedAtEnd({ fault, trace }: ProofVerdict, model: Model): string[] {
+function listCrashedAtEnd({ fault, trace }: EditedVerdict, model: Model): string[] {
   const crashes = stepsOf(fault ?? { trace }).filter(({ isCrash }) => isCrash);
   return findEndingProcesses(model).flatMap((ending) => {
     const [{ name }, label] = [ending.process, lastLabelOf(ending, model.source)];
@@ -85,12 +82,12 @@ function listCrashedAtEnd({ fault, trace }: ProofVerdict, model: Model): string[
   });
 }
 
-function toClaimResult({ kind, name, doc, trace, why, waits }: ClaimProof, span: Span): ClaimResult {
+function toClaimResult({ kind, name, doc, trace, why, waits }: EditedClaim, span: Span): ClaimResult {
   const about = waits ? { kind: "deadlock" as const, span: undefined, waits } : { kind, span };
   return { ...about, name, doc, status: "fails", within: [], reason: undefined, trace, why };
 }
 
-function describeSize({ size, constants }: ProofVerdict, { every }: ProofResult): string | undefined {
+function describeSize({ size, constants }: EditedVerdict, { every }: EditedProof): string | undefined {
   if (constants?.length) return constants.map(({ name, value }) => `${name} = ${expressionText(value)}`).join(", ");
   return every && size !== undefined ? `${every.name} = ${size}` : undefined;
 }

@@ -1,6 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { SECOND_PROOFS } from "../../doubts/of-proofs.js";
+import type { SecondProof } from "../../doubts/second-proof.js";
 import { withRemarks } from "../../engine/remark.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -19,7 +20,7 @@ import { explainFlaw } from "../progress/explain.js";
 import { proveClaims } from "../prove.js";
 import type { ProofVerdict } from "../result.js";
 import { scopeOf, withSize } from "../scope.js";
-import { type SecondProof, SPARE_WORK } from "../second-proof.js";
+import { proverOfEdits, SPARE_WORK } from "../second-proof.js";
 import type { Solver } from "../solver/session.js";
 import { boundedChannelsOf, type Subject, withSpansIn } from "../verdicts.js";
 import { SECOND, workDone } from "../work.js";
@@ -80,9 +81,10 @@ async function withCaveat(
   const claims = claimRowsOf(table).map(({ name }) => name);
   const seconds = (deadline.stopTime - performance.now()) / 1000;
   const work = isWeak ? WEAK_CRASH_WORK : SPARE_WORK;
-  const caveat = await second.answer({ model, problem, claims }, (repaired) =>
+  const proveEdited = proverOfEdits(problem, (repaired) =>
     proveClaims(Problem.forEvery(repaired, every), solver, { claims, every, seconds, isInductionOnly: true }, 0, work),
   );
+  const caveat = await second.answer({ model, problem, claims }, proveEdited);
   if (caveat === undefined) return table;
   // Rows that have no proof without that crash are not expected to have one with it.
   const isRefuted = caveat.claims.length + caveat.faults.length > 0;

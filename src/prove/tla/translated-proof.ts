@@ -1,8 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { withCause } from "../../base/cause.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { compileTla } from "../../languages/tla/language.js";
 import type { Model } from "../../steps/model.js";
-import { compileTla } from "../../tla/compile.js";
 import type { SpecInput } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { Problem, type ProofInput, ProofRefused } from "../problem.js";

@@ -1,8 +1,8 @@
+import { tla } from "../../languages/tla/language.js";
 import type { Expr, Spec } from "../../tla/core.js";
 import { Machine } from "../../tla/engine/machine.js";
 import { modelOf, type TlaModel } from "../../tla/engine/model.js";
 import { reachedBy } from "../../tla/evaluate/index.js";
-import { tla } from "../../tla/language.js";
 import { specOf } from "../../tla/modules/index.js";
 import { Heap } from "../../tla/values/index.js";
 import type { Case } from "../finite/cases.js";

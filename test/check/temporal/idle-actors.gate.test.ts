@@ -3,11 +3,11 @@ import { present } from "../../../src/base/present.js";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import type { IdleActor, Trace } from "../../../src/engine/result.js";
 import { check, compile } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { formatFairnessLines } from "../../../src/report/loop-fairness.js";
 import { plain } from "../../../src/report/style.js";
 import { inLanguage } from "../../../src/report/values.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { oneOf, seeded } from "../../support/mutations.js";
 
 const config = { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE" };

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { compile } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { distance, grow, overlaps } from "../../../src/pictures/geometry.js";
 import { placeLetters } from "../../../src/pictures/scene/roads.js";
 import { drawScene, formatSceneSvg, type Scene, stageOf } from "../../../src/pictures/scene/scene.js";
 import { PALETTE } from "../../../src/pictures/svg-file.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { sceneOfFailure, sceneOfSteps } from "./scenes.js";
 
 const lettersOf = ({ letters }: Scene) =>

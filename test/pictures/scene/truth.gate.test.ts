@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { compile } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { formatSceneSvg, type Scene } from "../../../src/pictures/scene/scene.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { sceneOfFailure, sceneOfSteps } from "./scenes.js";
 
 const lastOf = ({ frames }: Scene) => present(frames.at(-1));

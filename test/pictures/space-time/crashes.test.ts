@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compile } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { layOut, type Story } from "../../../src/pictures/space-time/layout.js";
 import { drawLegend } from "../../../src/pictures/space-time/shapes.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
@@ -10,7 +11,6 @@ import { PALETTE } from "../../../src/pictures/svg-file.js";
 import { formatMermaid } from "../../../src/report/formats/mermaid.js";
 import { tagsOf } from "../../../src/report/messages/step-tags.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { textOfRow } from "./inspect-layout.js";
 
 async function draw({ model }: { readonly model: Outline | undefined }) {

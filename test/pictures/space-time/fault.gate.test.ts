@@ -4,11 +4,11 @@ import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { withValues } from "../../../src/explore/causality/claim-reason.js";
 import { compile } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { layOut, layOutInWindow, type Story } from "../../../src/pictures/space-time/layout.js";
 import { layoutUntil } from "../../../src/pictures/space-time/moment.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { compileSpec } from "../../support/models.js";
 import { textOfRow } from "./inspect-layout.js";
 

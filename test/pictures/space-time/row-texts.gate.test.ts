@@ -3,10 +3,10 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compile } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { layOut } from "../../../src/pictures/space-time/layout.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { textOfRow } from "./inspect-layout.js";
 
 async function draw({ model }: { readonly model: Outline | undefined }) {

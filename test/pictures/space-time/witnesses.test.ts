@@ -4,9 +4,9 @@ import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { causality, compile, formatReport } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
-import { compileTla } from "../../../src/tla/index.js";
 
 async function failureOf(compiled: { readonly model: Outline | undefined }) {
   const model = present(compiled.model);

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
+import { withSamples } from "../../../src/languages/tla/propose-config.js";
 import { Obligations } from "../../../src/prove/check/obligations.js";
 import { encode } from "../../../src/prove/encode/encode.js";
 import { withSession } from "../../../src/prove/solver/session.js";
 import { merged } from "../../../src/prove/tla/every-choice.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { compileInput, TranslatedProof } from "../../../src/prove/tla/translated-proof.js";
-import { withSamples } from "../../../src/tla/propose-config.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 import { CHOICES, NUMBERS, ONLY_FOR_TLC } from "./choices-and-numbers.js";

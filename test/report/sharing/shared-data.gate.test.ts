@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { compileTla, readVariables } from "../../../src/languages/tla/index.js";
 import { statusWithWholePaths, withShortPaths } from "../../../src/report/sharing/short-paths.js";
-import { compileTla, readVariables } from "../../../src/tla/index.js";
 
 const moduleOf = (body: string) =>
   `---- MODULE M ----\nEXTENDS Json, IOUtils, Sequences, FiniteSets, TLC\nCONSTANT C\n${body}\n====`;

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { StateTables } from "../../../src/report/state-tables/state-tables.js";
 import { inLanguage } from "../../../src/report/values.js";
-import { compileTla } from "../../../src/tla/compile.js";
 
 /** Returns the texts of the tables for the state in which an assertion fails. */
 async function linesOf(algorithm: string): Promise<readonly string[]> {

@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import type { Trace, TraceStep } from "../../../src/engine/result.js";
 import { createStepper } from "../../../src/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
 import { accountsOf } from "../../../src/report/steps/step-account.js";
 import { rowPhrasesOf } from "../../../src/report/steps/step-phrases.js";
 import { plain } from "../../../src/report/style.js";
 import { formatTraceLines } from "../../../src/report/trace.js";
 import { inLanguage } from "../../../src/report/values.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { walker } from "../../explore/diagram-lines.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -6,10 +6,10 @@ import { isSameStep } from "../../../src/explore/step-effects.js";
 import { findStep } from "../../../src/explore/stepper.js";
 import { createStepper } from "../../../src/index.js";
 import { withoutText } from "../../../src/lab/secrets.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
 import { accountsOf } from "../../../src/report/steps/step-account.js";
 import { formatEffects, messagePhrasesOf } from "../../../src/report/steps/step-phrases.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { walker } from "../../explore/diagram-lines.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { simulate } from "../../../src/check/simulate.js";
-import { compileTla } from "../../../src/tla/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { modelOf } from "../../support/spec.js";
 
 const LATE_CRASH = `spec Late

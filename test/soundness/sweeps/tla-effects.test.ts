@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { Draws } from "../../../src/engine/draws.js";
-import { tla } from "../../../src/tla/language.js";
+import { tla } from "../../../src/languages/tla/language.js";
 import { RecordedSystem } from "../../../src/tla/temporal/recorded-system.js";
 import { modelOf, statuses } from "../../tla/packed/modules.js";
 import { GRID } from "./tla-action-forms.js";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { tla } from "../../../src/languages/tla/language.js";
 import type { TermOf } from "../../../src/tla/evaluate/index.js";
 import { isSumOrUnion } from "../../../src/tla/evaluate/symmetry/folds.js";
 import { resolve } from "../../../src/tla/evaluate/unfold.js";
-import { tla } from "../../../src/tla/language.js";
 import { Instance, STATE } from "../../support/compiled.js";
 import { inModes, MEMOISED, orError, PLAIN, Run, SCRATCH } from "./tla-engines.js";
 import { evaluate } from "./tla-oracle.js";

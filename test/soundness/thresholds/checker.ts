@@ -5,13 +5,13 @@ import type { GraphWithPredicates } from "../../../src/check/outcome/search-resu
 import { ReferenceSearch } from "../../../src/check/reference-search.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { TemporalSemantics } from "../../../src/engine/temporal.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { engineFactoryOf } from "../../../src/languages.js";
 import { NodeThreads } from "../../../src/node/search-threads.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { barrierCell } from "../../../src/search/runtime/barrier.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
 import { compile } from "../../../src/steps/compile.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
 
 /* All that these tests need of src/. It is loaded as it is, and through edited-checker.ts. */
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { compile } from "../../../src/steps/compile.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
 import { useSmallBatches } from "../../support/small-batches.js";

@@ -3,8 +3,8 @@ import type { Diagnostic } from "../../../src/base/diagnostic.js";
 import { proposeFixes } from "../../../src/base/editor/propose-fixes.js";
 import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { compile } from "../../../src/steps/compile.js";
-import { compileTla } from "../../../src/tla/index.js";
 
 /** Returns the titles of the fixes for the first diagnostic, after all its words have changed. */
 function titlesOf(text: string, [first]: readonly Diagnostic[]): readonly string[] {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { Source } from "../../../src/base/source.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { nameDoubtfulWarnings } from "../../../src/report/strict.js";
 import { compile } from "../../../src/steps/compile.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
 import { format } from "../../../src/steps/syntax/print.js";
-import { compileTla } from "../../../src/tla/compile.js";
 
 const plain = `spec Lamp
 

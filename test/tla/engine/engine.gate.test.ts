@@ -6,8 +6,8 @@ import type { Outline } from "../../../src/engine/outline.js";
 import type { Explanation, Trace } from "../../../src/engine/result.js";
 import type { Part } from "../../../src/engine/transition-system.js";
 import { type CheckResult, check } from "../../../src/index.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { languageOf } from "../../../src/languages.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
 
 const COUNTER = String.raw`---- MODULE Counter ----
 EXTENDS Naturals

@@ -3,7 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { createStore } from "../../../src/engine/abi/node-store.js";
 import { resultOrFault } from "../../../src/engine/transition-system.js";
-import { compileTla } from "../../../src/tla/compile.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { machineOf } from "../../../src/tla/engine/checked-machine.js";
 import type { Machine, MachineOptions } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";

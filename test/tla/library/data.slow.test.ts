@@ -18,12 +18,12 @@ import { FollowedModule } from "../../../src/cli/explorer-spec.js";
 import { acceptColumns } from "../../../src/cli/figures.js";
 import { reportFailure } from "../../../src/cli/report-failure.js";
 import { runTlc } from "../../../src/cli/tlc/run.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
 import { confinedHost, startsAt } from "../../../src/node/data-files.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
 import { reserveWithin } from "../../../src/node/text-memory.js";
 import { compileTlaInput } from "../../../src/node/tla-files.js";
-import { compileTla } from "../../../src/tla/compile.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();

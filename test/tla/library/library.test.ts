@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { Evaluator } from "../../../src/tla/evaluate/index.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { libraryModule, libraryNames, nativeOf } from "../../../src/tla/library/index.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
 import { type Value, ValueError } from "../../../src/tla/values/index.js";

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { resultOrFault } from "../../../src/engine/transition-system.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import type { Definition } from "../../../src/tla/core.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { Expressions } from "../../../src/tla/lower/expressions/frame.js";
 import { equals, Graph, literal, NEVER, type Node } from "../../../src/tla/lower/terms/index.js";
 import { merge } from "../../../src/tla/lower/values/merge.js";

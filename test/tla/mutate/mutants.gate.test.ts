@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { applyMutant } from "../../../src/base/mutant.js";
 import { present } from "../../../src/base/present.js";
-import { compileMutant, compileTla, mutantsOfTla, rewriteModule } from "../../../src/tla/index.js";
+import { compileMutant, compileTla, mutantsOfTla, rewriteModule } from "../../../src/languages/tla/index.js";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 const withSteps = (steps: string, name = "M"): string =>

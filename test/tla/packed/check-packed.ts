@@ -5,9 +5,9 @@ import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { provideEvaluator } from "../../../src/engine/abi/hosted.js";
 import type { NodeStore } from "../../../src/engine/abi/node-store.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { createTlaEvaluator } from "../../../src/languages/tla/language.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
-import { createTlaEvaluator } from "../../../src/tla/hosted.js";
 import type { Saved } from "../../support/checkpoints.js";
 
 /** Changes the store of a search before it has values. */

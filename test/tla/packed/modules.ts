@@ -3,7 +3,7 @@ import { type CheckOptions, check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 
 export function compiled(body: string, config: string, options: Partial<CompileTlaOptions> = {}) {

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/index.js";
-import { compileTla } from "../../../src/tla/compile.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 
 afterEach(() => void vi.unstubAllEnvs());
 

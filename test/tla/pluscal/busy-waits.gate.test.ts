@@ -3,7 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check, checkClaims, type InternalOptions } from "../../../src/check/check.js";
 import { busyWaitVariant } from "../../../src/doubts/busy-waits/tla/doubt.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 

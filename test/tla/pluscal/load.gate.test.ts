@@ -5,10 +5,10 @@ import type { Source, Span } from "../../../src/base/source.js";
 import { runPcal } from "../../../src/cli/pcal/run.js";
 import { fromReleased } from "../../../src/engine/remarks/released-fields.js";
 import { check } from "../../../src/index.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
 import { compileTlaInput } from "../../../src/node/tla-files.js";
 import { listCaveats } from "../../../src/report/verdict.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
 import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
 import { temporaryFolder } from "../../support/files.js";
 

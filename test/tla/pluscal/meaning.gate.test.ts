@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/index.js";
-import { compileTla, rewriteModule } from "../../../src/tla/index.js";
+import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
 
 /* Algorithms that `pcal.trans` translates wrongly, or to invalid TLA+, beside similar ones that it translates well. */
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
-import { compileTla } from "../../../src/tla/compile.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import type { RandomModel } from "../temporal/random-temporal.js";
 import { randomTwins } from "./modules.js";

@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { compileTla } from "../../../src/tla/compile.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { Actors } from "../../../src/tla/temporal/actors.js";
 import { Atoms } from "../../../src/tla/temporal/atoms.js";
 import { useSmallBatches } from "../../support/small-batches.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/index.js";
-import { compileTla } from "../../../src/tla/compile.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { randomTemporalModel } from "./random-temporal.js";
 

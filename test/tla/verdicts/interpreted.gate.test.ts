@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
-import { compileTla } from "../../../src/tla/compile.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
 import { EFFECTS } from "./effect-cases.js";
 

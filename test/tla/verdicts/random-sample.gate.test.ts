@@ -3,9 +3,9 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
 import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict.js";
-import { compileTla } from "../../../src/tla/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();

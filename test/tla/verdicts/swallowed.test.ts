@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/index.js";
-import { compileTla } from "../../../src/tla/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
 
 const { raw } = String;
 

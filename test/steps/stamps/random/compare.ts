@@ -3,7 +3,7 @@ import { cached } from "../../../../src/base/cached.js";
 import { checkClaims } from "../../../../src/check/check.js";
 import type { StampVariant } from "../../../../src/engine/language.js";
 import type { Outline } from "../../../../src/engine/outline.js";
-import { steps } from "../../../../src/steps/language.js";
+import { steps } from "../../../../src/languages.js";
 import type { Model } from "../../../../src/steps/model.js";
 import { listVariants, VARIANTS } from "../../../../src/steps/stamps/variants.js";
 import { seeded } from "../../../support/mutations.js";

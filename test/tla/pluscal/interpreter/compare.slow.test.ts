@@ -1,8 +1,9 @@
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import * as library from "../../../../src/index.js";
-import { compileTla } from "../../../../src/tla/index.js";
+import { compileTla } from "../../../../src/languages/tla/index.js";
 import { useSmallBatches } from "../../../support/small-batches.js";
 import { type Checker, compare, draw, type Outcome } from "./compare.js";
 import { type Sample, THEMES, themeOf } from "./generator.js";
@@ -14,9 +15,10 @@ useSmallBatches();
 /* `SEED` is the first seed, and `SPECS` their number. `PACKAGE` is the folder of another built package to test. */
 const { SEED = "0", SPECS = "225", PACKAGE } = process.env;
 
-const load = (path: string) => import(pathToFileURL(join(PACKAGE ?? "", "dist", path)).href);
+const load = (name: string) =>
+  import(pathToFileURL(createRequire(resolve(PACKAGE ?? "", "package.json")).resolve(name)).href);
 const checker: Checker = PACKAGE
-  ? { ...(await load("index.js")), ...(await load("tla/index.js")) }
+  ? { ...(await load("everystep")), ...(await load("everystep/tla")) }
   : { ...library, compileTla };
 
 const seeds = times(Number(SPECS), (at) => Number(SEED) + at);

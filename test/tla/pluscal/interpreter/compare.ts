@@ -3,7 +3,7 @@
  * step. Then `check` has to give the interpreter's verdicts on assertions, deadlock and termination.
  */
 import type * as Library from "../../../../src/index.js";
-import type * as Tla from "../../../../src/tla/index.js";
+import type * as Tla from "../../../../src/languages/tla/index.js";
 import { type Sample, samplesOf } from "./generator.js";
 import { bisimulationClasses, explore, hasFairCycle, type Node } from "./graph.js";
 import { FailedAssertion, initialStates, instancesOf, type State, successors } from "./interpreter.js";

@@ -1,11 +1,12 @@
-import type { Diagnostic } from "../base/diagnostic.js";
-import { applyMutant, type Mutant } from "../base/mutant.js";
-import { compileTla, type TlaCompilation } from "./compile.js";
-import type { DataHost } from "./core.js";
-import type { TextFile } from "./modules/index.js";
-import type { TlaOriginal } from "./mutate/mutants.js";
-import { findMarkers, withTranslation } from "./pluscal/markers.js";
-import { translate } from "./pluscal/translate.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { applyMutant, type Mutant } from "../../base/mutant.js";
+import type { TlaCompilation } from "../../tla/compile.js";
+import type { DataHost } from "../../tla/core.js";
+import type { TextFile } from "../../tla/modules/index.js";
+import type { TlaOriginal } from "../../tla/mutate/mutants.js";
+import { findMarkers, withTranslation } from "../../tla/pluscal/markers.js";
+import { translate } from "../../tla/pluscal/translate.js";
+import { compileTla } from "./language.js";
 
 /** Compiles a mutant, or else the original. Each algorithm gets a new translation. */
 export function compileMutant(

@@ -1,11 +1,11 @@
-import type { Outline } from "../engine/outline.js";
-import { compileTla } from "./compile.js";
-import type { Declaration, Definition } from "./core.js";
-import { definedAfter, type ModuleOptions, readModule, specificationsIn } from "./default-config.js";
-import { isRefinement } from "./engine/notes/conjuncts.js";
-import { describeMissing } from "./modules/constants.js";
-import { type LoadOptions, loadSpec, type TextFile } from "./modules/index.js";
-import { Level } from "./modules/uses.js";
+import type { Outline } from "../../engine/outline.js";
+import type { Declaration, Definition } from "../../tla/core.js";
+import { definedAfter, type ModuleOptions, readModule, specificationsIn } from "../../tla/default-config.js";
+import { isRefinement } from "../../tla/engine/notes/conjuncts.js";
+import { describeMissing } from "../../tla/modules/constants.js";
+import { type LoadOptions, loadSpec, type TextFile } from "../../tla/modules/index.js";
+import { Level } from "../../tla/modules/uses.js";
+import { compileTla } from "./language.js";
 
 type ReadModule = NonNullable<ReturnType<typeof readModule>>;
 type Values = ReadonlyMap<Declaration, string | undefined>;
