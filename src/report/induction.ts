@@ -36,7 +36,7 @@ export function formatInduction(result: CheckResult, claim: ClaimResult, options
     ...formatRemarkBlocks(result, options, { findings }),
     [
       formatConclusion(result, claim, style),
-      ...listHeadlineSentences(result).map((each) => style.caution(each)),
+      ...listHeadlineSentences(result, options.source).map((each) => style.caution(each)),
       ...formatAssumedLines(result),
       ...listAssumptionLines(result),
     ],

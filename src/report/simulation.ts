@@ -1,3 +1,4 @@
+import type { Source } from "../base/source.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatNoteLines } from "./findings.js";
 import { joinBlocks, joinWords, pluralize } from "./phrases.js";
@@ -46,13 +47,13 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
       blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);
     }
-    blocks.push(formatVerdict(result, style));
+    blocks.push(formatVerdict(result, style, options.source));
     return joinBlocks(blocks);
   });
 }
 
 /** Formats the verdict, and how to repeat the simulation. */
-export function formatVerdict(result: SimulationResult, style: Style): string[] {
+export function formatVerdict(result: SimulationResult, style: Style, source?: Source): string[] {
   const caveat = "A simulation is not a proof: `everystep check` visits every state.";
   const omitted = [...result.unchecked, ...(result.notSelected ?? [])].map(({ name }) => name);
   const unchecked = formatUnchecked([...listForgotten(result), ...omitted], result.checked.length === 0);
@@ -67,7 +68,7 @@ export function formatVerdict(result: SimulationResult, style: Style): string[] 
   const ends = formatEndings(result);
   const runs = result.stopped === undefined || result.runs === 0 ? "" : ` --runs ${result.runs}`;
   const stop = { time: "The time limit ended the simulation.", interrupted: "The simulation was interrupted." };
-  const remarks = [...listUncheckedAlgorithms(result.pluscal), ...listHeadlineSentences(result)];
+  const remarks = [...listUncheckedAlgorithms(result.pluscal), ...listHeadlineSentences(result, source)];
   return [
     [verdict, ...remarks.map((each) => style.caution(each))].join(" "),
     ...(result.stopped === undefined ? [] : [stop[result.stopped]]),

@@ -93,7 +93,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const hasTable = !hasOnlyAssumptions(result) && (full || !isOnlyFailure(result));
-    const [headline, ...basis] = formatVerdictLines(result, style, isExpected, full, warnings);
+    const [headline, ...basis] = formatVerdictLines(result, style, isExpected, full, warnings, options.source);
     const [first = [], ...others] = formatClaimBlocks(ordered, display, (claim) =>
       claim === commented ? chosen?.doc : undefined,
     );

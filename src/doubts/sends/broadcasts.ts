@@ -1,5 +1,6 @@
 /* Finds the steps that send several messages, although their sender can crash. */
 
+import { joinList } from "../../base/diagnostic.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { hasCrashes, withoutCrash } from "../../typed/ir/crashes.js";
@@ -33,8 +34,9 @@ export function findAtomicBroadcasts(known: KnownValues, split: readonly Block[]
       for (const frame of known.choicesOf(parameters, known.start) ?? [known.start]) examine(name, body, frame);
   const [first] = found.values();
   if (first === undefined) return [];
+  const steps = `${found.size > 1 ? "any of " : ""}${joinList([...found.keys()])}`;
   const message =
-    `no crash can fall between the sends of ${[...found.keys()].join(", or of ")}: a step sends all its messages ` +
+    `no crash can fall between the sends of ${steps}: a step sends all its messages ` +
     `or none. To allow such a crash, ${advice}`;
   return [remarkOn("no crash within broadcast", { claims: [], span: first.span, message })];
 }

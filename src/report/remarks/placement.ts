@@ -1,5 +1,8 @@
 /* Where a text report shows the worded remarks. Findings, notes and caveats have layouts of their own. */
+import type { Source } from "../../base/source.js";
 import { type DetailedRemark, listRemarks, type Remark, type RemarkLevel } from "../../engine/remark.js";
+import { formatPlace } from "../findings.js";
+import { plain } from "../style.js";
 import type { SourceDisplay } from "../trace.js";
 import { formatRemarkLine, formatRemarkSentence } from "./format.js";
 import { levelOf } from "./levels.js";
@@ -18,12 +21,20 @@ export function listDoubtsOnVerdict(result: RemarkedResult): Remark[] {
   );
 }
 
-/** One doubt of each code is enough, because the findings list them all. */
-export function listHeadlineSentences(result: RemarkedResult): string[] {
+/**
+ * One doubt of each code is enough, because the findings list them all. No section lists a caveat, so with `source` it
+ * has its place here.
+ */
+export function listHeadlineSentences(result: RemarkedResult, source?: Source): string[] {
   const doubts = listDoubtsOnVerdict(result);
   const first = doubts.filter((doubt) => doubts.find(({ code }) => code === doubt.code) === doubt);
   const limits = ofLevels(result, "open", "caveat").filter((each) => !repeatsCaveat(each, result));
-  return [...new Set([...first, ...limits].map(formatRemarkSentence))];
+  const format = (remark: Remark): string => {
+    const isPlaced = levelOf(remark) === "caveat" && remark.evidence?.model === undefined;
+    const place = isPlaced ? formatPlace(remark.span, source, plain).trim() : "";
+    return formatRemarkSentence({ ...remark, message: `${remark.message} ${place}`.trimEnd() });
+  };
+  return [...new Set([...first, ...limits].map(format))];
 }
 
 /** The sentence of a caveat without failures already says why its search ended. */
@@ -36,14 +47,11 @@ export function listAssumptionLines(result: RemarkedResult): string[] {
   return ofLevels(result, "assumption").map(formatRemarkSentence);
 }
 
-/** Returns the lines for two sections. A caveat is also among the notes if it has a place, which a headline lacks. */
+/** Returns the lines for two sections. */
 export function formatRemarkSections(result: RemarkedResult, { source, style }: SourceDisplay) {
   const format = (remark: Remark): string => `  ${formatRemarkLine(remark, source, style)}`;
-  const placed = ofLevels(result, "caveat").filter(
-    ({ span, evidence }) => source !== undefined && span.end > 0 && evidence?.model === undefined,
-  );
   return {
-    notes: [...placed, ...ofLevels(result, "note")].map(format),
+    notes: ofLevels(result, "note").map(format),
     findings: ofLevels(result, "doubt").map(format),
   };
 }

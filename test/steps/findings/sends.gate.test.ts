@@ -1,5 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { check as checkModel } from "../../../src/check/check.js";
 import { check, compile, remarksOf, simulate } from "../../../src/index.js";
+import { plain } from "../../../src/report/style.js";
+import { formatCheck } from "../../../src/report/text.js";
 import { modelOf } from "../../support/spec.js";
 
 const BROADCAST = "no crash within broadcast";
@@ -49,6 +52,16 @@ describe("a broadcast", () => {
      action Crash(i in Node, some in powerset(Node)) { for j in some { send i to c[j] } }`,
   ])("is not named: %s", async (text) => {
     expect(await codesOf(HEAD + text)).toEqual([]);
+  });
+
+  test("is reported once, with its steps and its place", async () => {
+    const actions = ["A", "B", "C"].map((name) => `action ${name}(i in Node) { ${ALL} }`).join("\n");
+    const model = await modelOf(`spec S  type Node = 1..3  ${HEAD}${actions}\n${CRASH}`);
+    const report = formatCheck(await checkModel(model, { maxStates: 5 }), { style: plain, source: model.source });
+    expect(report.match(/crash can fall between the sends of [^:]*/g)).toEqual([
+      "crash can fall between the sends of any of A, B and C",
+    ]);
+    expect(report).toMatch(/send one message a step \(\S+:2:39\)\./);
   });
 
   test("shows its bug with the advised label", async () => {
