@@ -5,7 +5,12 @@ import type { CheckResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { findForcedBranches } from "./stuttering-branches.js";
 
-/* A claim can hold only because fairness forces a branch. check/temporal/forced-branches.ts finds such claims. */
+/*
+ * A claim can hold only because fairness forces a branch. check/temporal/forced-branches.ts finds such claims.
+ *
+ * In a fair process, `away: either { skip } or { goto away }` looks like "may stay away for ever". But the second
+ * branch only stutters, and fairness ignores it. So the first is *forced*, and no behaviour stays at `away`.
+ */
 
 export const forcedBranches: Doubt<Model> = {
   review: (result, { model, unforced }) =>

@@ -13,6 +13,13 @@ import { OPPOSITES } from "./written.js";
 /*
  * Applies the thresholds of a spec, such as `2 * size(votes[p]) > N`, to sets that it never names. A quorum that a
  * process has seen and forgotten lives on as "the processes that have voted for v, or are traitors".
+ *
+ * A *cost* ranks terms, and the cheapest are kept. A plain variable costs 0. So a set of the spec, like `votes[p]`,
+ * comes before a comprehension, like `{w in Node: vote[w] == v}`, and that before the same with `w in Traitors or`.
+ *
+ * A term has its text, and no tree, because a lemma is compiled from text. So the tests of its form read that text. A
+ * threshold needs a name and exactly one `<` or `>`, whose opposite negates it. A condition on the member `w` names it
+ * once, or twice in `vote[w] == v or vote[w] == none`. `{w in Node: w in votes[p]}` is shortened to `votes[p]`.
  */
 
 const MAX_THRESHOLDS = 4;

@@ -3,6 +3,11 @@ import { type Copy, copyNow } from "../storage/row-file.js";
 import { type CopyErrand, PIECE_WORDS } from "./worker/copy-errand.js";
 import type { Workers } from "./workers.js";
 
+/*
+ * A batch has *phases*, such as expanding its states, and all workers finish one before the next begins. An *errand* is
+ * a job between two phases, of which any worker can do any part. The *sharers* are the workers that would take part.
+ */
+
 /** The most bytes of a piece, and the fewest of all pieces that pay for waking the other workers. */
 const PIECE = 1 << 15;
 const MIN_SHARED = 1 << 19;

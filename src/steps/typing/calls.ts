@@ -18,6 +18,17 @@ import { passKeys } from "./shared-keys.js";
 import type { Signature, Type, TypeVariable } from "./typed-spec.js";
 import { BOOL, ERROR_TYPE, INT, stateTypeOf } from "./unify.js";
 
+/*
+ * Checking an argument against its parameter is not enough in three cases:
+ *
+ * - `withKeysOf`: the first use can decide the type of a parameter, as in `def sum(a) = a[1] + a[2]`. A later argument
+ *   `[k in 1..5: 0]` must still keep its own keys.
+ * - `markIfMistaken`: a body such as `x in s` suggests a set. If the argument is a sequence, inference is repeated, and
+ *   the parameter starts with that type.
+ * - `passKeys`: the keys `1..3` and `1..5` unify, but a body that builds a map can build it for only one of them. So
+ *   the keys of each argument are recorded, and compared once the bounds have values.
+ */
+
 /** `f(a, b)`, or `f` alone. A generic definition or macro gets new types at each use. */
 export function inferUse(
   t: Inference,

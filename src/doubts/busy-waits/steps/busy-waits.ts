@@ -33,6 +33,12 @@ import { equalBesides, hasStatistic, placeOf, statisticsOf } from "./statistics.
  *
  * A second variant ignores the changes of statistics, and of entries that only one process touches. A third has the
  * loops that keep changing something. In it, a state is stalled if a process runs in one, and none can leave one.
+ *
+ * For example, P and Q each wait for a flag that the other sets only after its own loop. This is the loop of P:
+ *
+ *   first    wait: while not go { skip }
+ *   second   wait: while not go { spins := (spins + 1) mod 4 }      `spins` is shared, but only counts
+ *   third    wait: while not go { send true to asks }               `asks` is lossy, so the sends never end
  */
 
 /** No name of a spec has a blank. */

@@ -11,6 +11,15 @@ import { listBusyWaitQuestions, listVariants } from "../question.js";
 import type { BusyWaitAnalysis, ModelKind } from "../variant.js";
 import { busyWaitVariant } from "./busy-waits.js";
 
+/*
+ * A *standstill* is a state whose only successor is itself, and in which the spec may not stop. An example is a lone
+ * process at `spin: while not flag { skip }`.
+ *
+ * The finite variant of an endless spec has *further moves* if a step can change the state although the real
+ * step stutters. It can then miss a standstill, so only the real spec is searched. Any other variant *screens* it:
+ * it is searched first, and the real spec only if that has not ruled out a deadlock of busy waits.
+ */
+
 /** With losses and repeats, more states are mostly other mailboxes. The random walks that follow get deeper. */
 const MAX_STATES_BESIDE_SETS = 2000;
 

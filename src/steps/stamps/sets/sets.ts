@@ -13,7 +13,16 @@ import { familiesOfSteps } from "../stamps.js";
 import { obstacleInClaim, obstacleToSet } from "./reads.js";
 import { withSets, withTransfersOfSets } from "./rewrite.js";
 
-/* Chooses the channels that become sets, and the claims that allow it. docs/internals/sets.md has the argument. */
+/*
+ * Chooses the channels that become sets, and the claims that allow it. docs/internals/sets.md has the argument.
+ *
+ * A channel is *filling* if a loop of steps is shown to leave ever more messages in it, as a repeated request does. It
+ * has to become a set of all messages ever sent. Other channels that lose or duplicate become sets too, if they can.
+ * The *finer* model keeps those for which a set would add behaviours, so it has fewer false failures.
+ *
+ * A set never loses a message, and so can hide a deadlock. An added step therefore empties all sets. The state after it
+ * is *quiet*, and serves to test for a deadlock.
+ */
 
 /** A set has all messages of a behaviour, so it is larger than other collections. */
 const MAX_SIZE = 256;

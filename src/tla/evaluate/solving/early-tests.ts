@@ -16,7 +16,12 @@ import { Trait } from "../summary.js";
  * conjuncts still run in their order. A false early test only skips those before it, and only if they have run without
  * an error on the values that they read. So the states, errors and warnings are those of TLC's order.
  *
- * Position p lies before conjunct p. Passes are numbered, because a scratch heap reuses the ids of values.
+ * Position p lies before conjunct p. In `Init == a \in S /\ b \in T /\ P(a)`, the variable `a` has a value from
+ * position 1 on, which is its *source*. That of `b` is 2. The *home* of a conjunct is the last source of its variables.
+ * So `P(a)` has the home 1, and can be tested there, before the loop over `T`.
+ *
+ * A *pass* is one arrival at a position: position 1 has one for each value of `a`. Passes are numbered, because a
+ * scratch heap reuses the ids of values.
  */
 
 /** Nothing is tested early before this many passes. */

@@ -7,6 +7,16 @@ import type { FunctionContext } from "../context/function-context.js";
 import { evaluate } from "../expressions/expressions.js";
 import { type ChoiceIteration, elementsIn, elementsOfInterval } from "../expressions/iterate-sets.js";
 
+/*
+ * A random walk tries only some values of a wide range. `draws` are the host's functions that choose them: see `Draws`
+ * in engine/draws.ts. For `pick n in 1..1000 { when y == 0  x := n }`, the code does this:
+ *
+ * 1. `open` begins the choice. It gets the last index, 999, and whether `y == 0` is false. One try then stands for all.
+ * 2. `next` returns the index to try, or -1 if the choice is over. That also closes it.
+ * 3. `takeRun` returns how many of the following indices belong to the same *run*. They need no call of the host.
+ * 4. The body runs for each index of the run, until the count at the address `successors` changes. Then 2 follows.
+ */
+
 /** Like `elementsIn`, but the code of a walk draws from a wide range. The guards do not depend on the value. */
 export function drawnFrom(
   set: Expr,

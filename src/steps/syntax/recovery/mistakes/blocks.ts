@@ -6,7 +6,10 @@ import { findRestarted, restartHint } from "../../restart-advice.js";
 import { lineBefore, nestingOf } from "../../tokens.js";
 import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
 
-/* Mistakes that run through a whole block. Each gets one message, however many lines it affects. */
+/*
+ * Mistakes that run through a whole block. Each gets one message, however many lines it affects. For example,
+ * `switch x { case 0: y := 1; default: y := 2 }` gets one repair, to `match x { 0: { y := 1 }, _: { y := 2 } }`.
+ */
 
 /** The distances of an arm's first token, of its pattern, and of the token after its pattern. */
 interface ArmHead {
