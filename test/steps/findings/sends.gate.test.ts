@@ -57,7 +57,9 @@ describe("a broadcast", () => {
   test("is reported once, with its steps and its place", async () => {
     const actions = ["A", "B", "C"].map((name) => `action ${name}(i in Node) { ${ALL} }`).join("\n");
     const model = await modelOf(`spec S  type Node = 1..3  ${HEAD}${actions}\n${CRASH}`);
-    const report = formatCheck(await checkModel(model, { maxStates: 5 }), { style: plain, source: model.source });
+    const display = { style: plain, source: model.source };
+    const options = { ...display, hasWitnesses: false, expectedToFail: new Set<string>(), isSelectedByName: false };
+    const report = formatCheck(await checkModel(model, { maxStates: 5 }), options);
     expect(report.match(/crash can fall between the sends of [^:]*/g)).toEqual([
       "crash can fall between the sends of any of A, B and C",
     ]);
