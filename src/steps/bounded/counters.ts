@@ -2,7 +2,8 @@ import { present } from "../../base/present.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import { shownName } from "../../engine/scopes.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import { allParts } from "../../typed/ir/visit.js";
+import { allStatements } from "../../typed/ir/steps.js";
+import { allParts, hasPart, unchecked } from "../../typed/ir/visit.js";
 import { toDatum } from "../../typed/values/datum.js";
 import type { Model } from "../model.js";
 import { sampleStarts } from "../stamps/endless.js";
@@ -40,7 +41,8 @@ export function countersOf(slots: readonly number[], model: Model): Counters {
   const isShared = (slot: number): boolean => families.filter((each) => each.slots.includes(slot)).length > 1;
   const counters = new Map<string, Counter>();
   const add = (members: readonly number[], startOf: (slot: number) => number): void => {
-    const named = members.find((slot) => !isShared(slot) && !isChannel(slot, model)) ?? members[0];
+    const unshared = members.filter((slot) => !isShared(slot) && !isChannel(slot, model));
+    const named = unshared.find((slot) => isCounting(slot, model)) ?? unshared[0] ?? members[0];
     if (named === undefined) return;
     const name = shownName(present(model.variables[named]));
     const { slots = [], lowest = 1 } = counters.get(name) ?? {};
@@ -68,6 +70,14 @@ export function listUnread(counters: readonly Counter[], { claims, definitions }
 
 export function isChannel(slot: number, { channels }: Model): boolean {
   return channels.some((each) => each.slot === slot);
+}
+
+/** True if a step computes the variable from itself, as in `x += 1`. */
+function isCounting(slot: number, model: Model): boolean {
+  return allStatements(model).some((each) => {
+    if (each.kind !== "assign" || each.slot !== slot || unchecked(each.value).kind !== "arithmetic") return false;
+    return hasPart(each.value, model.definitions, (part) => part.kind === "variable" && part.slot === slot);
+  });
 }
 
 /** Variables that copy each other share a large start. */

@@ -108,7 +108,7 @@ function axisOf({ name }: Counter): Axis {
   return `numbers.${name}`;
 }
 
-/** In the result, `numbers` is the least bound of a counter that has cut a state. So the rung covers all runs within it. */
+/** Sets `numbers` to the least bound of a counter that has cut a state, so the rung covers all runs within it. */
 function cuttingOf(written: Bounds, counters: readonly Axis[], limits: readonly Limit[]): Cutting {
   const axes = [...new Set(limits.flatMap((each) => each.axes))];
   const mostOf = (axis: Axis): number => present(boundOf(written, axis));

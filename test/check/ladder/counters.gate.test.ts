@@ -17,7 +17,7 @@ useSmallBatches();
 const within = (text: string, bounded: Bounds | true, more: InternalOptions = {}) =>
   check(modelOf(text), { bounded, ...more } as InternalOptions);
 
-const TWO = `spec S  channel wire of (int, int)  var day: int = 0  var desk: int = 1  var seen: int = 0
+const TWO = `spec S  channel wire of (int, int)  var seen: int = 0  var day: int = 0  var desk: int = 1
   action NewDay { day += 1 }
   action Pass { send (day, desk + 1) to wire }
   action Take { receive (d, k) from wire  seen := d  desk := k }
