@@ -47,7 +47,7 @@ describe("a long search", () => {
     const { said, advice } = await listen(wide("action Even { when n mod 2 == 0  noise := 0 }"));
     expect(said).toMatch(/^n keeps growing.*\n`n` cannot be renumbered because of line 5/);
     expect(said).toContain("`everystep check test.steps --bounded`");
-    expect(advice).toContain("add `constraint Small: n <= 3`");
+    expect(advice).toContain("Give all the time to the rising bounds");
     expect(advice).toContain("because of line 5");
     expect(advice).not.toContain("symmetric");
   });

@@ -176,7 +176,7 @@ describe("caveats about crashes", () => {
 
   it("keeps the verdict if the extra search is interrupted", async () => {
     const controller = new AbortController();
-    const options = { signal: controller.signal, onProfile: () => controller.abort() };
+    const options = { signal: controller.signal, onDecided: () => controller.abort() };
     const spec = `${HEAD} var n: int = 0  process Db { a: n := n + 1  on crash { goto a } } invariant C: n >= 0`;
     const result = await check(modelOf(spec), options);
     expect([result.status, result.cut]).toEqual(["holds", undefined]);

@@ -29,7 +29,7 @@ it.each([
 it("the rows of a profile add up to the whole", () => {
   const phases = { start: 1, compile: 1, prepare: 1, search: 2, behaviours: 1, conclude: 1, total: 10 };
   const text = formatProfile({ engine: "reference", workers: [], steps: [], ...phases }, plain);
-  expect(text).toMatch(/3(\.0*)? s +random runs and other searches/);
+  expect(text).toMatch(/3(\.0*)? s +all else/);
 });
 
 const GRID = `spec Grid  var x: 0..199 = 0  var y: 0..199 = 0  done when true

@@ -56,7 +56,7 @@ const strictOf = (result: CheckResult) => strictStatusOf(remarksOf(result));
 /** Interrupts a check as soon as its first search has ended. */
 function interruptingLater(): InternalOptions {
   const controller = new AbortController();
-  return { signal: controller.signal, onProfile: () => controller.abort() };
+  return { signal: controller.signal, onDecided: () => controller.abort() };
 }
 
 describe("a later search that does not finish", () => {

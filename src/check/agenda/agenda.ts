@@ -19,8 +19,8 @@ import { LONG, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
 /** The first search is visibly ending if its queue has fallen to this share of a peak of at least so many states. */
 const ENDING = { share: 0.8, peak: 1000 };
 
-/** `onKnown` is called in the first pause. After these seconds, it follows each find, and each growth of the time. */
-const KNOWN = { seconds: 1, growth: 1.5 };
+/** `onKnown` is first called after these seconds. Then it follows each find, and each growth of the time. */
+const KNOWN = { seconds: 0.5, growth: 2 };
 
 interface Entry extends Row {
   readonly task: Task;
@@ -43,7 +43,7 @@ export class Agenda {
   #counted = { states: 0, steps: 0 };
   #peak = 0;
   #ending: CheckResult | undefined;
-  #known: { readonly seconds: number; readonly found: number } | undefined;
+  #known = { seconds: 0, found: 0 };
   #profile: Profile | undefined;
   readonly #seconds = new Map<string, number>();
 
@@ -81,6 +81,7 @@ export class Agenda {
 
   /** Counts the time of some work for a row of the profile. */
   async time<T>(name: string, work: () => Promise<T>): Promise<T> {
+    if (this.given.onProfile === undefined) return work();
     const start = this.clock.elapsed();
     const done = await work();
     this.#seconds.set(name, (this.#seconds.get(name) ?? 0) + this.clock.elapsed() - start);
@@ -97,7 +98,7 @@ export class Agenda {
   async #pause(first: PausedSearch): Promise<CheckResult | undefined> {
     const work = this.#count(first);
     const phase = this.#phase();
-    for (const entry of this.#entries) entry.credit += entry.shares[phase] * work;
+    for (const entry of this.#entries) entry.credit += (entry.shares[phase] * work) / this.#workers;
     for (let isBusy = true; isBusy; ) {
       isBusy = false;
       for (const entry of this.#entries) {
@@ -112,14 +113,14 @@ export class Agenda {
     return this.#ending;
   }
 
-  /** Returns the work of the first search since its last pause. Each worker does a part of it. */
+  /** Returns the work of the first search since its last pause. */
   #count(first: PausedSearch): number {
     const { counts, engine, hasGraph } = first;
-    const { from, workers = 1 } = this.options;
+    const { from } = this.options;
     const weight = weightOfEngine(languageOf(this.model).name, engine) * (hasGraph ? WEIGHTS.withGraph : 1);
     // A search may start again.
     if (counts.states < this.#counted.states) [this.#counted, this.#peak] = [{ states: 0, steps: 0 }, 0];
-    const work = (workOf(counts, weight) - workOf(this.#counted, weight)) / (engine.name === "reference" ? 1 : workers);
+    const work = workOf(counts, weight) - workOf(this.#counted, weight);
     const isRestored = from !== undefined && this.#first === undefined;
     this.#first = first;
     this.#counted = { states: counts.states, steps: counts.steps };
@@ -139,21 +140,26 @@ export class Agenda {
     return this.#reach >= longAt ? "long" : "short";
   }
 
+  /** A task has one worker. So that it gets its share of the time, its share of the work is divided by these. */
+  get #workers(): number {
+    return present(this.#first).engine.name === "reference" ? 1 : (this.options.workers ?? 1);
+  }
+
   get #total(): number {
     return this.#work.first + this.#work.finding + this.#work.proving;
   }
 
   get #reach(): number {
     const { first, finding } = this.#work;
-    return present(this.#first).counts.states * (1 + finding / Math.max(1, first));
+    return present(this.#first).counts.states * (1 + (this.#workers * finding) / Math.max(1, first));
   }
 
   #mayTakeTurn(entry: Entry): boolean {
-    const { signal, mustYield } = this.options;
-    const isStopped = signal?.aborted || this.clock.secondsLeft() === 0 || mustYield?.(this.#counted.states);
-    if (isStopped || this.#ending !== undefined || entry.turns.isOver) return false;
+    if (this.#ending !== undefined || entry.turns.isOver) return false;
     if (entry.shares[this.#phase()] === 0 || entry.isDue?.() === false) entry.credit = Math.min(0, entry.credit);
-    return entry.credit > 0;
+    if (entry.credit <= 0) return false;
+    const { signal, mustYield } = this.options;
+    return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield?.(this.#counted.states);
   }
 
   #entryOf(row: Row, task: Task): Entry {
@@ -206,12 +212,12 @@ export class Agenda {
 
   /** This follows the clock, so it must change nothing. */
   #reportKnown({ found, result, findGrowth }: PausedSearch): void {
-    const [{ onKnown }, last, seconds] = [this.options, this.#known, this.clock.elapsed()];
-    const isLate = seconds >= KNOWN.seconds;
-    const isDue = last === undefined || (isLate && (found > last.found || seconds >= KNOWN.growth * last.seconds));
-    if (onKnown === undefined || !isDue) return;
+    const [{ onKnown }, last] = [this.options, this.#known];
+    if (onKnown === undefined) return;
+    const seconds = this.clock.elapsed();
+    if (seconds < KNOWN.seconds || (found === last.found && seconds < KNOWN.growth * last.seconds)) return;
     this.#known = { seconds, found };
-    onKnown(this.#amend(withRemarks(result(), isLate ? findGrowth() : []), false));
+    onKnown(this.#amend(withRemarks(result(), findGrowth()), false));
   }
 
   async #close(): Promise<void> {

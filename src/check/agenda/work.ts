@@ -11,7 +11,7 @@ export const WEIGHTS = {
   interpreted: 20,
   /** TLA+ that is not lowered. */
   evaluated: 8,
-  /** A search that also builds the graph of its states, to refute a temporal claim early. This multiplies the others. */
+  /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
   withGraph: 3,
   rung: 2,
   renumbered: 6,

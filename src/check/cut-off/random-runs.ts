@@ -26,7 +26,7 @@ import { GRACE_SECONDS, MIN_GUARD_SECONDS, type Walkers, walk, walkAll, withFail
 /** A smaller search that is cut off was probably meant as a quick look. */
 const MIN_STATES = 100_000;
 
-/** The walks of a resumed check have their share of a time limit that is this many times the seconds of its checkpoint. */
+/** A resumed check leaves time for the walks if its limit is this many times the seconds of its checkpoint. */
 const SLICE_GROWTH = 2;
 
 /** The `Walk.work` of the first batch, and the most of a later one. */

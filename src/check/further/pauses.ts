@@ -15,7 +15,7 @@ export function withPause(options: InternalOptions, pause: Pause | undefined): I
 const INTERVAL = { steps: 40_000, share: 1 / 16 };
 
 /** The states before the first pause. Until the interval is reached, each pause at most doubles them. */
-const FIRST_PAUSE = 256;
+const FIRST_PAUSE = 64;
 
 /** Returns the position of the next pause. It depends only on counts, so it is the same on every machine. */
 export function nextPauseOf({ position, counters }: Search<unknown>, { stepsPerTurn }: InternalOptions): number {
