@@ -9,7 +9,7 @@ import type { Profile } from "../outcome/profile.js";
 import { type Clock, startClock } from "../progress.js";
 import type { Facts, Phase, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
-import { LONG, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
+import { COSTS, LONG, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
 
 /*
  * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
@@ -71,12 +71,23 @@ export class Agenda {
     };
   }
 
-  /** Runs the first search, which has to call the pause. Returns when all tasks have ended too. */
-  async search(rows: readonly Row[], run: (pause: Pause) => Promise<CheckResult>): Promise<CheckResult> {
+  /** Returns the pause for the first search. */
+  schedule(rows: readonly Row[]): Pause {
     this.#entries = rows.flatMap((row) => (row.task ? this.#entryOf(row, row.task) : []));
-    const result = await run((first) => this.#pause(first)).finally(() => this.#close());
-    for (const { name, task } of this.#entries) await this.time(name, async () => task.prepareReport?.(result, false));
-    return result;
+    return (first) => this.#pause(first);
+  }
+
+  /** Ends the tasks. The first search has to be over. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    for (const { name, turns } of this.#entries)
+      while (turns.hasBegun && !turns.isOver) await this.time(name, () => turns.take());
+  }
+
+  /** Lets each task do the work that the report of this search needs. */
+  async prepareReport(searched: CheckResult): Promise<void> {
+    for (const { name, task } of this.#entries)
+      await this.time(name, async () => task.prepareReport?.(searched, false));
   }
 
   /** Counts the time of some work for a row of the profile. */
@@ -96,13 +107,13 @@ export class Agenda {
   }
 
   async #pause(first: PausedSearch): Promise<CheckResult | undefined> {
-    const work = this.#count(first);
+    const work = this.#count(first) / this.#workers;
     const phase = this.#phase();
-    for (const entry of this.#entries) entry.credit += (entry.shares[phase] * work) / this.#workers;
+    for (const entry of this.#entries) entry.credit += entry.shares[phase] * work;
     for (let isBusy = true; isBusy; ) {
       isBusy = false;
       for (const entry of this.#entries) {
-        if (!this.#mayTakeTurn(entry)) continue;
+        if (!this.#mayTakeTurn(entry, work)) continue;
         isBusy = true;
         await this.time(entry.name, () => entry.turns.take());
       }
@@ -154,9 +165,10 @@ export class Agenda {
     return present(this.#first).counts.states * (1 + (this.#workers * finding) / Math.max(1, first));
   }
 
-  #mayTakeTurn(entry: Entry): boolean {
+  /** A task saves up nothing while it waits, and nothing from an earlier phase. */
+  #mayTakeTurn(entry: Entry, work: number): boolean {
     if (this.#ending !== undefined || entry.turns.isOver) return false;
-    if (entry.shares[this.#phase()] === 0 || entry.isDue?.() === false) entry.credit = Math.min(0, entry.credit);
+    entry.credit = Math.min(entry.credit, entry.isDue?.() === false ? 0 : entry.shares[this.#phase()] * work);
     if (entry.credit <= 0) return false;
     const { signal, mustYield } = this.options;
     return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield?.(this.#counted.states);
@@ -167,7 +179,8 @@ export class Agenda {
       const result = await task.run(this.#turnOf(entry, endTurn));
       if (!this.#closing.signal.aborted) this.#ending ??= result;
     });
-    const entry: Entry = { ...row, task, turns, credit: 0, isDue: undefined };
+    // A task first saves up for compiling its model.
+    const entry: Entry = { ...row, task, turns, credit: -COSTS.compiling, isDue: undefined };
     return entry;
   }
 
@@ -218,11 +231,5 @@ export class Agenda {
     if (seconds < KNOWN.seconds || (found === last.found && seconds < KNOWN.growth * last.seconds)) return;
     this.#known = { seconds, found };
     onKnown(this.#amend(withRemarks(result(), findGrowth()), false));
-  }
-
-  async #close(): Promise<void> {
-    this.#closing.abort();
-    for (const { name, turns } of this.#entries)
-      while (turns.hasBegun && !turns.isOver) await this.time(name, () => turns.take());
   }
 }

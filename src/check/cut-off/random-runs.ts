@@ -7,7 +7,7 @@ import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda/agenda.js";
 import { RUNS_AFTER_CUT } from "../agenda/budgets.js";
 import type { Task, Turn } from "../agenda/task.js";
-import { COSTS, TURN, WEIGHTS } from "../agenda/work.js";
+import { TURN, WEIGHTS } from "../agenda/work.js";
 import { optionsBeside } from "../further/search-beside.js";
 import type { InternalOptions } from "../options.js";
 import type { Clock } from "../progress.js";
@@ -96,7 +96,7 @@ export class RandomRuns implements Task {
     // If no walk was possible, further batches would only lose time.
     this.#isOver = result.status === "fails" || result.walks === paused.walks;
     turn.facts.hasFailure ||= result.status === "fails";
-    await turn.spend(weight * Math.max(batch.work, batch.done) + (isFirst ? COSTS.compiling : 0));
+    await turn.spend(weight * Math.max(batch.work, batch.done));
   }
 
   /** Each failure that a search has found stays as it is. */

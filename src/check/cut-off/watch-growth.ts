@@ -38,8 +38,8 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
       if (isReportDue()) reportedAt = turn.reach;
       if (!mustReport && !(mayGrow && !isShort && !facts.isEndless)) continue;
       const notes = turn.first.findGrowth();
-      // Near its start, a finite model grows too. Random runs go deeper.
-      if (mustReport || notes.length > 0) await runs.takeSurvey(turn);
+      // Random runs go deeper, and so can settle a doubt. After an evident note, they begin by themselves.
+      if (mustReport || (notes.length > 0 && !notes.some(isEvidentGrowth))) await runs.takeSurvey(turn);
       const surveyed = withSurvey(withRemarks(runs.open(turn), notes), runs.survey);
       const grows =
         listRemarks("note", surveyed).some(isEvidentGrowth) || (notes.length > 0 && runs.survey?.hasCounter);

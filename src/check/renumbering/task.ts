@@ -32,7 +32,8 @@ export function renumber(attempts: Attempts): Task {
       const { trial, stage } = takeDue(attempts);
       const isTried = isWorthTrying(trial, stage, attempts);
       turn.facts.isEndless ||= listFilling(trial.made).length > 0;
-      if (isTried && needsSearch(trial, stage)) await attempt(trial, stage, attempts, turn);
+      if (isTried) await turn.spend(COSTS.proof * stage.effort);
+      if (isTried && !turn.signal.aborted && needsSearch(trial, stage)) await attempt(trial, stage, attempts, turn);
       const result = isTried ? await conclude(trial, stage, attempts, turn) : undefined;
       if (result !== undefined) return result;
     }
@@ -50,9 +51,10 @@ async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Tur
   const { options, clock } = attempts;
   const { facts, signal } = turn;
   const weight = trial.row.name === "covering" ? WEIGHTS.covering : WEIGHTS.renumbered;
-  let counted = 0;
+  let counted = Infinity;
   const takeTurns: Pause = async ({ counts }) => {
     const work = workOf(counts, weight);
+    // The finer variant starts from 0 again.
     const added = work > counted ? work - counted : work + COSTS.compiling;
     counted = work;
     facts.isEndless ||= !limits.isProofLast;
@@ -66,7 +68,7 @@ async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Tur
   const own = { ...limits, ...inTurns, signal, continue: options.continue, seconds: clock.secondsLeft() };
   trial.last = await attempts.searchVariant(trial, turn.first, own);
   facts.isDeciding = false;
-  if (trial.last === undefined) return turn.spend(COSTS.proof * limits.effort);
+  if (trial.last === undefined) return;
   const { cut } = trial.last.finer ?? trial.last.found;
   const isCutShort = cut?.kind === "time" || signal.aborted;
   facts.isEndless = true;

@@ -38,7 +38,7 @@ const LATE: readonly Stage[] = [
 
 /** The sets that outgrow one small attempt. A finite spec pays for no proof that `repeats` lacks. */
 const COVERING: readonly Stage[] = [
-  { early: 20_000, late: 20_000, budget: 150_000, effort: SMALL_EFFORT },
+  { early: 20_000, late: 20_000, budget: 150_000, effort: SMALL_EFFORT, maxQueued: 0.4 },
   { early: 100_000, late: 300_000, budget: 2_000_000, effort: SMALL_EFFORT },
   { early: 2_000_000, late: 2_000_000, budget: 2_000_000, effort: 1 },
 ];

@@ -4,6 +4,7 @@ import type { Facts, Row, Task } from "../../../src/check/agenda/task.js";
 import { SHORT, TURN } from "../../../src/check/agenda/work.js";
 import type { InternalOptions, PausedSearch } from "../../../src/check/options.js";
 import { undecidedResult } from "../../../src/check/undecided-result.js";
+import type { CheckResult } from "../../../src/engine/result.js";
 import { modelOf } from "../../support/spec.js";
 
 const model = modelOf("spec Counter  var n: int = 0  action Up { n += 1 }");
@@ -23,16 +24,14 @@ interface Scene {
 async function schedule(rows: readonly Row[], { facts, options, queue = (at) => at / 2, stride = 50_000 }: Scene = {}) {
   const agenda = new Agenda(model, options ?? {});
   Object.assign(agenda.facts, facts);
-  let states = 0;
-  const result = await agenda.search(rows, async (pause) => {
-    while (states < STATES) {
-      states += stride;
-      const counts = { states, steps: 4 * states, depth: 20, unexplored: queue(states) };
-      const ending = await pause({ counts, engine: OPEN.engine, hasGraph: false, save() {} } as PausedSearch);
-      if (ending !== undefined) return ending;
-    }
-    return OPEN;
-  });
+  const pause = agenda.schedule(rows);
+  let [states, result]: [number, CheckResult | undefined] = [0, undefined];
+  while (states < STATES && result === undefined) {
+    states += stride;
+    const counts = { states, steps: 4 * states, depth: 20, unexplored: queue(states) };
+    result = await pause({ counts, engine: OPEN.engine, hasGraph: false, save() {} } as PausedSearch);
+  }
+  await agenda.close();
   return { states, result };
 }
 
@@ -70,11 +69,11 @@ describe("a task", () => {
     expect(task.isClosed).toBe(share > 0);
   });
 
-  it("does not begin in a short check", async () => {
+  it("begins after a short check, once it has saved up for its start", async () => {
     const begun: number[] = [];
     const task: Task = { run: async ({ work }) => void begun.push(work) };
     await schedule([{ name: "once", task, shares: SHARES }], { facts: { isEndless: true }, stride: 10_000 });
-    expect(begun).toEqual([SHORT]);
+    expect(begun).toEqual([SHORT + 100_000]);
   });
 
   it("takes turns with one that has a much larger share", async () => {

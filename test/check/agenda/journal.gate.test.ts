@@ -7,7 +7,7 @@ import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { InlineThreads } from "../../support/inline-threads.js";
-import { compileSpec } from "../../support/models.js";
+import { compileSpec, textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 import { journalOf } from "./journal.js";
 
@@ -42,20 +42,20 @@ Next == \\E k \\in 0..7 : noise' = (8 * noise + k) % 1000003 /\\ n' = n + 1\nLow
 }
 
 const CASES: readonly (readonly [string, () => Outline, number, InternalOptions?])[] = [
-  ["an endless protocol", () => spec("bench/models/endless/paxos.steps"), 150_000],
-  ["a spec that keeps growing", () => modelOf(ROUNDS), 300_000],
+  ["an endless protocol", () => spec("bench/models/endless/paxos.steps"), 100_000],
+  ["a spec that keeps growing", () => modelOf(ROUNDS), 200_000],
   ["a bug that a random run finds", () => modelOf(FLOOD), Infinity],
   ["a bug that a rung finds", () => modelOf(CALM), 2_000_000],
   ["a verdict by sets", () => spec("bench/models/renumbering/lossy_blowup.steps"), Infinity],
   ["a verdict beyond a constraint", () => spec("specs/bakery.steps"), Infinity],
   ["a search past a deadlock", () => spec("specs/replicas.steps", "waits"), Infinity],
   ["a limit on states", () => modelOf(ROUNDS), Infinity, { maxStates: 120_000 }],
-  ["a time limit", () => modelOf(ROUNDS), Infinity, { seconds: 0.2 }],
+  ["a time limit", () => modelOf(ROUNDS), Infinity, { seconds: 0.5 }],
   [
     "linearizable, with a time limit",
     () => spec("specs/applied_twice.steps", "remembered"),
     Infinity,
-    { seconds: 0.005 },
+    { seconds: 0.05 },
   ],
   ["TLA+", tla, Infinity, { maxStates: 110_000 }],
 ];
@@ -78,6 +78,10 @@ describe("the journal of", () => {
     const second = await journalOf(modelOf(FLOOD), Infinity, { from: restored(present(saved.at(-1))) });
     expect({ first, second }).toMatchSnapshot();
   });
+});
+
+it("the page on the agenda shows a real journal", async () => {
+  expect(textOf("docs/internals/agenda.md")).toContain((await journalOf(modelOf(ROUNDS), 200_000)).join("\n"));
 });
 
 it("a journal does not depend on the size of batches", async () => {

@@ -5,8 +5,9 @@ import type { Pause } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 
-/** The clock of a journal counts the steps of searches. */
+/** The clock of a journal counts the steps of searches. Under a time limit, it also counts its own readings. */
 const STEPS_PER_SECOND = 1_000_000;
+const STEPS_PER_READING = 500;
 
 /** Returns a line for each search and each report of a check. It is interrupted in the first pause after `states`. */
 export async function journalOf(model: Outline, states: number, options: InternalOptions = {}): Promise<string[]> {
@@ -14,7 +15,10 @@ export async function journalOf(model: Outline, states: number, options: Interna
   const interrupt = new AbortController();
   const steps = { first: 0, further: 0 };
   const clock = vi.spyOn(performance, "now");
-  clock.mockImplementation(() => (1000 * (steps.first + steps.further)) / STEPS_PER_SECOND);
+  clock.mockImplementation(() => {
+    if (options.seconds !== undefined) steps.further += STEPS_PER_READING;
+    return (1000 * (steps.first + steps.further)) / STEPS_PER_SECOND;
+  });
   const watch: Pause = async ({ counts }) => {
     steps.first = counts.steps;
     if (counts.states >= states) interrupt.abort();

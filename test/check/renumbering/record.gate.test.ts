@@ -190,7 +190,8 @@ describe("a check in slices", () => {
   it("gives the next variant its turn after one that no slice can finish", async () => {
     useCountingClock(1);
     const slice = slicesOf(modelOf(textOf("test/compat/182b76f8/specs/diaries.steps")));
-    expect((await slice(0.1)).renumberingAttempt?.variants).toEqual(["renumbering"]);
-    expect((await slice(0.1)).renumberingAttempt?.variants).toEqual(["renumbering", "owners"]);
+    expect((await slice(0.2)).renumberingAttempt?.variants).toEqual(["renumbering"]);
+    expect((await slice(0.05)).renumberingAttempt?.variants).toEqual(["renumbering"]);
+    expect((await slice(0.05)).renumberingAttempt?.variants).toEqual(["renumbering", "owners"]);
   });
 });
