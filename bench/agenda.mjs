@@ -33,9 +33,9 @@ const ROWS = [
   ]),
   ["the verdict of suzuki_kasami", ["check", "specs/suzuki_kasami.steps", "--model", "three"]],
   ["the verdict of vector_clocks_endless", ["check", "specs/vector_clocks_endless.steps", "--model", "three"]],
-  ["finite: dij", ["check", "specs/conformance/dij.steps"]],
+  ["finite: bakery", ["check", "specs/bakery.steps", "--model", "four"]],
   ["finite: paxos", ["check", "specs/paxos.steps", "--model", "three"]],
-  ["finite: abd", ["check", "specs/abd.steps", "--model", "whole"]],
+  ["finite: bracha", ["check", "specs/byzantine/bracha.steps", "--model", "seven"]],
   ...["planted", "cache_test"].flatMap((name) => [
     [`check of ${name}`, ["check", endless(name)]],
     [`test of ${name}`, ["test", endless(name)], /passed/],

@@ -26,7 +26,7 @@ export const COSTS = { compiling: 250_000, look: 150_000, proof: 400_000 };
 export const TURN = 250_000;
 
 /** Most checks end with less work in all, so nothing that grows matters before. */
-export const SHORT = 1_000_000;
+export const SHORT = 1_500_000;
 
 /** A search is long after this many states. It reports then, and again whenever it has four times as many. */
 export const LONG = { generated: 2_000_000, reference: 100_000 };
