@@ -35,7 +35,7 @@ export interface Turn {
 export interface Facts {
   /** A variable keeps growing. That is also said of some finite specs. */
   keepsGrowing: boolean;
-  /** A proof or a long random run shows that the first search has no end. */
+  /** A proof shows that the first search has no end. */
   isEndless: boolean;
   /** The search of a variant is visibly ending, and may then decide all claims. */
   isDeciding: boolean;

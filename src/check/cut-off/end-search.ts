@@ -1,5 +1,4 @@
 import type { Expectation } from "../../base/claims.js";
-import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda/agenda.js";
@@ -22,7 +21,7 @@ import { prepareWalkers, type Walkers } from "./walks.js";
 /** The first attempts of renumbering come before this, and may decide all claims. A deep search has large states. */
 const FIRST_LOOK = { states: 50_000, depth: 2000 };
 
-/** A task looks again whenever the search has grown by this factor. */
+/** A test looks again whenever the search has grown by this factor. */
 const GROWTH = 2;
 
 /** The `Walk.work` of the long runs for each state of the search. */
@@ -31,7 +30,6 @@ const WORK_PER_STATE = 16;
 /** Shows the violation that another task has found. The search goes on for a while, since its trace is shortest. */
 export function endAtFailure({ model, options }: Agenda): Task | undefined {
   if (!options.hasRandomRuns) return undefined;
-  const isEndless = testOfEnd(model, options);
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const { facts } = turn;
     if (!(await turn.until(() => facts.hasFailure))) return undefined;
@@ -39,10 +37,10 @@ export function endAtFailure({ model, options }: Agenda): Task | undefined {
     options.onProvisional?.(failed);
     options.onInterim?.(failed, model);
     if (options.continue || isLimited(options)) return undefined;
-    let due = Math.max(FURTHER.factor * turn.first.counts.states, FURTHER.share * facts.longAt);
-    for (; await turn.until(() => turn.first.counts.states >= due); due *= GROWTH)
-      if (await isEndless(turn)) return cutHere(turn.first.result());
-    return undefined;
+    const last = Math.max(FURTHER.factor * turn.first.counts.states, FURTHER.share * facts.longAt);
+    if (!(await turn.until(() => turn.first.counts.states >= last))) return undefined;
+    facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
+    return (await turn.until(() => facts.isEndless)) ? cutHere(turn.first.result()) : undefined;
   };
   return { run };
 }
@@ -55,7 +53,16 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
     expected.kind === "fails" && model.claims.some((claim) => claim.name === expected.claim && isTemporal(claim));
   const withoutGraph = { ...tested, expectations: tested.expectations.filter((each) => !needsGraph(each)) };
   const expectsLasso = tested.expectations.some(needsGraph);
-  const isEndless = testOfEnd(model, options);
+  let walkers: Walkers | undefined;
+  /** A test accepts a long random run in place of a proof. That gets more work as the search grows. */
+  const isEndless = async ({ facts, first }: Turn): Promise<boolean> => {
+    if (facts.isEndless || !languageOf(model).unbounded?.(model).length) return facts.isEndless;
+    const isFirst = walkers === undefined;
+    walkers ??= prepareWalkers(model, { ...options, claims: [] });
+    const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);
+    if (await finish(seekEndlessRun(walkers, work, () => attempts.isStopped))) return true;
+    return isFirst && endlessVariantOf(model, options.claims) !== undefined;
+  };
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     let due = 0;
     const isDue = ({ states, depth } = turn.first.counts): boolean =>
@@ -78,18 +85,4 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
 /** The user has interrupted nothing, and so sees a limit on states. */
 function cutHere(result: CheckResult): CheckResult {
   return { ...result, cut: { kind: "max-states", limit: result.counts.states } };
-}
-
-/** Returns a function that seeks evidence for the fact `isEndless`, with more work as the search grows. */
-function testOfEnd(model: Outline, options: Agenda["options"]): (turn: Turn) => Promise<boolean> {
-  let walkers: Walkers | undefined;
-  return async ({ facts, first, signal }) => {
-    if (facts.isEndless || !languageOf(model).unbounded?.(model).length) return facts.isEndless;
-    const isFirst = walkers === undefined;
-    walkers ??= prepareWalkers(model, { ...options, claims: [] });
-    const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);
-    facts.isEndless = await finish(seekEndlessRun(walkers, work, () => signal.aborted));
-    facts.isEndless ||= isFirst && endlessVariantOf(model, options.claims) !== undefined;
-    return facts.isEndless;
-  };
 }

@@ -1,6 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
-import { hasRemark, listRemarks } from "../../engine/remark.js";
-import { joinRemarks } from "../../engine/remarks/join.js";
+import { hasRemark } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { isExhaustion } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
@@ -16,7 +15,7 @@ import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
 import { refutable } from "../temporal/early-refutation.js";
 import { undecidedResult } from "../undecided-result.js";
 import { type Walked, withSurvey } from "./survey.js";
-import { GRACE_SECONDS, MIN_GUARD_SECONDS, type Walkers, walk, walkAll, withFailures } from "./walks.js";
+import { GRACE_SECONDS, MIN_GUARD_SECONDS, type Walkers, walk, walkAll, withNewFailures } from "./walks.js";
 
 /*
  * A breadth-first search sees only the shallow states. So random runs take turns with it, and follow it if it is cut
@@ -99,18 +98,12 @@ export class RandomRuns implements Task {
     await turn.spend(weight * Math.max(batch.work, batch.done));
   }
 
-  /** Each failure that a search has found stays as it is. */
   amend(result: CheckResult): CheckResult {
     const walked = this.#walked;
     if (walked === undefined) return result;
     const { walks = walked.result.walks } = result;
-    const isOpen = (name: string) => result.claims.some((each) => each.name === name && each.status === "undecided");
-    const claims = walked.result.claims.filter(({ name, status }) => status === "fails" && isOpen(name));
-    const { faults } = result.faults.length > 0 ? result : walked.result;
-    if (claims.length > 0 || faults.length > result.faults.length) {
-      const failed = withFailures(result, { claims, faults }, this.#agenda.model);
-      return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", walked.result)), walks };
-    }
+    const failed = withNewFailures(result, walked.result, this.#agenda.model);
+    if (failed !== undefined) return { ...failed, walks };
     return result.status === "fails" ? result : withSurvey({ ...result, walks }, walked.survey);
   }
 

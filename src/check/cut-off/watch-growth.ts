@@ -49,7 +49,7 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
       facts.keepsGrowing = Boolean(mayGrow && (grows || hasGrown));
       hasGrown = grows === true;
       await turn.spend(COSTS.look);
-      if (!mustReport || facts.hasFailure) continue;
+      if (!mustReport || facts.hasFailure || turn.signal.aborted) continue;
       const interim = turn.report(withRemarks(runs.open(turn), notes));
       onInterim?.(interim, model);
     }

@@ -85,7 +85,10 @@ export class Climb {
       for (const claim of this.variant ? [] : claims.filter(isWitnessed))
         if (!this.witnesses.has(claim.name)) this.witnesses.set(claim.name, { ...claim, within: [] });
       if (found.faults.length > 0 || claims.some(isViolated)) this.end = "failed";
-      else if (scout && (found.cut === undefined || found.cut.kind === "max-states")) {
+      else if (
+        scout &&
+        (found.cut === undefined || found.cut.kind === "max-states" || found.cut.kind === "max-depth")
+      ) {
         scout = undefined;
         await pause();
         continue;
@@ -127,7 +130,7 @@ export class Climb {
       // A checkpoint belongs to the search of the spec itself.
       log: undefined,
       why: options.why,
-      ...(maxStates < (options.maxStates ?? Infinity) && { maxStates }),
+      ...(maxStates < (options.maxStates ?? Infinity) && { maxStates, continue: false }),
       pauses: [takeTurns],
       stepsPerTurn: TURN / weight,
     };

@@ -72,7 +72,9 @@ export function describeAttempt({ renumberingAttempt: attempt }: CheckResult, ha
         ? [`\`--${option}\` switches off renumbering, which ${promise}. Use \`--time\` in its place.`]
         : [`An option of the saved check has switched off renumbering, which ${promise}. Check again.`];
     case "not endless":
-      return [`Renumbering of ${names} was not tried: it needs a short run that can repeat for ever, and found none.`];
+      return [
+        `Renumbering of ${names} gives no verdict: that needs a short run that can repeat for ever, and found none.`,
+      ];
     case "too large":
       return [
         `Even with ${formatChange(attempt)}, the spec has more than ${pluralize(states, "state")}.${tried}`,

@@ -18,6 +18,8 @@ const CHARGE = { least: 0.2, most: Math.log(12) };
 const WEIGHT_OF_PRICE = { messages: 1, others: 4 };
 /** The price of a counter that has not risen yet, and that no claim reads. */
 const PRICE_OF_UNREAD = 1;
+/** A bound that has cut this many rungs in a row rises next, whatever its price. Tiny rungs do not count. */
+const MAX_WAIT = 4;
 /** The most by which a stride is multiplied. */
 const MAX_SPEEDUP = 4;
 /** Scouts begin after this many states in all rungs, and get this share of them. */
@@ -30,6 +32,8 @@ interface History {
   /** Of the last rise: its size, and its growth for each unit. */
   stride: number;
   price?: number;
+  /** The rungs that it has cut since. */
+  waited: number;
 }
 
 export class Rising implements RisingBounds {
@@ -52,11 +56,14 @@ export class Rising implements RisingBounds {
     const { bounds } = this;
     if (this.#last !== undefined) this.#learn(this.#last.axis, this.#last.states, states);
     const exits = covered && isWithin(bounds, covered) ? cutting.filter((each) => isExit(each, covered)) : [];
-    const axis = least(exits.length > 0 ? exits : cutting, (each) => this.#costOf(each));
+    if (states > MIN_STATES) for (const each of cutting) this.#historyOf(each).waited += 1;
+    const overdue = cutting.filter((each) => this.#historyOf(each).waited >= MAX_WAIT);
+    const candidates = [exits, overdue].find((axes) => axes.length > 0) ?? cutting;
+    const axis = least(candidates, (each) => this.#costOf(each));
     const bound = present(boundOf(bounds, axis));
     const toExit = covered && exits.length > 0 ? present(boundOf(covered, axis)) + 1 - bound : 1;
     const stride = Math.max(toExit, this.#strideOf(axis, bound, states));
-    this.#historyOf(axis).stride = stride;
+    Object.assign(this.#historyOf(axis), { stride, waited: 0 });
     this.#last = { axis, states };
     this.bounds = withBound(bounds, axis, bound + stride);
 
@@ -77,7 +84,7 @@ export class Rising implements RisingBounds {
   }
 
   #historyOf(axis: Axis): History {
-    return cached(this.#histories, axis, () => ({ charged: 0, stride: 1 }));
+    return cached(this.#histories, axis, () => ({ charged: 0, stride: 1, waited: 0 }));
   }
 
   #learn(axis: Axis, before: number, states: number): void {

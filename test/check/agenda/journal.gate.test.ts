@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import type { InternalOptions } from "../../../src/check/check.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
@@ -78,6 +78,15 @@ describe("the journal of", () => {
     const second = await journalOf(modelOf(FLOOD), Infinity, { from: restored(present(saved.at(-1))) });
     expect({ first, second }).toMatchSnapshot();
   });
+});
+
+it("a finite search keeps its counts and its trace, although it grows and a random run fails first", async () => {
+  const model = modelOf(`spec Wide  var n: int = 0  var noise: 0..39999 = 0
+    action Up(k in 0..7) { n := (n + 1) mod (2000 * 2000)  noise := (8 * noise + k) mod 40000 }
+    invariant Low: n < 25`);
+  const journal = await journalOf(model, Infinity);
+  expect(journal.join()).toContain("interim: fails");
+  expect(journal.at(-1)).toBe(`result: fails with ${(await check(model)).counts.states} states, Low after 25`);
 });
 
 it("the page on the agenda shows a real journal", async () => {

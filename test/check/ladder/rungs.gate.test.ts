@@ -6,7 +6,7 @@ import { check, checkClaims, checkRealStates, type InternalOptions } from "../..
 import { listUnmet } from "../../../src/check/expectations.js";
 import { Ladder } from "../../../src/check/ladder/ladder.js";
 import { startClock } from "../../../src/check/progress.js";
-import type { Bounded, CheckResult } from "../../../src/engine/result.js";
+import type { Bounded, CheckResult, ClaimResult } from "../../../src/engine/result.js";
 import { describeRungs } from "../../../src/report/remarks/ladder.js";
 import { remarksOf } from "../../../src/report/remarks/remarks.js";
 import { checkThenWalk } from "../../support/random-runs.js";
@@ -290,6 +290,19 @@ describe("the ladder", () => {
       searched.counts,
       undefined,
     ]);
+  });
+
+  it("adds its violation beside the failures and witnesses of that search", async () => {
+    const model = modelOf(
+      `${ROUNDS}invariant Small: heard < 3  invariant Idle: round < 90  reachable Far: round == 80`,
+    );
+    const ladder = new Ladder(model, {}, startClock({}));
+    await ladder.checkAlone(true);
+    const searched = await checkClaims(model, { maxStates: 3 });
+    const decided = { Idle: "fails", Far: "holds" } as Record<string, ClaimResult["status"]>;
+    const claims = searched.claims.map((claim) => ({ ...claim, status: decided[claim.name] ?? claim.status }));
+    const result = ladder.withRungs({ ...searched, status: "fails", claims });
+    expect([failuresOf(result), result.claims.at(-1)?.status]).toEqual([["Small", "Idle"], "holds"]);
   });
 
   it("passes on the error of a task that runs in turns", async () => {
