@@ -10,6 +10,7 @@ import { endlessVariantOf } from "../renumbering/trial.js";
 import { finish } from "../simulate.js";
 import { isTemporal } from "../temporal/check-temporal.js";
 import { hasAllTraces, isAnswered } from "../test-answer.js";
+import { undecidedResult } from "../undecided-result.js";
 import { seekEndlessRun } from "./endless-run.js";
 import { prepareWalkers, type Walkers } from "./walks.js";
 
@@ -33,9 +34,9 @@ export function endAtFailure({ model, options }: Agenda): Task | undefined {
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const { facts } = turn;
     if (!(await turn.until(() => facts.hasFailure))) return undefined;
-    const failed = turn.report(turn.first.result());
-    options.onProvisional?.(failed);
-    options.onInterim?.(failed, model);
+    options.onProvisional?.(turn.report(turn.first.result()));
+    // The news are only those of the task.
+    options.onInterim?.(turn.report(undecidedResult(model, options.claims, { kind: "interrupted" }, 0)), model);
     if (options.continue || isLimited(options)) return undefined;
     const last = Math.max(FURTHER.factor * turn.first.counts.states, FURTHER.share * facts.longAt);
     if (!(await turn.until(() => turn.first.counts.states >= last))) return undefined;
