@@ -78,7 +78,8 @@ export function testStoredFiles(name: string): void {
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
     const args = ["check", file, ...(expected.again ?? []), "--resume", saved, "--format", "json"];
     const { stdout, stderr } = everystep(args, { cwd: specs, env });
-    expect(stderr).toMatch(warnings[name] ?? /^$/);
+    // The ladder shows its progress there until the verdict comes.
+    expect(stderr.replace(/^Within bounds: .*\n/gm, "")).toMatch(warnings[name] ?? /^$/);
     expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
   });
 

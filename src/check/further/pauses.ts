@@ -11,15 +11,18 @@ export function withPause(options: InternalOptions, pause: Pause | undefined): I
   return pause === undefined ? options : { ...options, pauses: [...(options.pauses ?? []), pause] };
 }
 
-/** The first search pauses after about this many steps, or after this share of those before if that is more. */
+/** The first search pauses after this many steps of each worker, or this share of all before if that is more. */
 const INTERVAL = { steps: 40_000, share: 1 / 16 };
 
 /** The states before the first pause. Until the interval is reached, each pause at most doubles them. */
 const FIRST_PAUSE = 64;
 
 /** Returns the position of the next pause. It depends only on counts, so it is the same on every machine. */
-export function nextPauseOf({ position, counters }: Search<unknown>, { stepsPerTurn }: InternalOptions): number {
-  const steps = stepsPerTurn ?? Math.max(INTERVAL.steps, INTERVAL.share * counters.steps);
+export function nextPauseOf(
+  { position, counters }: Search<unknown>,
+  { stepsPerTurn, workers = 1 }: InternalOptions,
+): number {
+  const steps = stepsPerTurn ?? Math.max(INTERVAL.steps * workers, INTERVAL.share * counters.steps);
   const states = Math.ceil((steps * (position + 1)) / (counters.steps + 1));
   return position + Math.min(states, Math.max(FIRST_PAUSE, position));
 }
