@@ -8,17 +8,25 @@ export function readSpec(path: string): string {
   return readFileSync(new URL(`${path}.steps`, import.meta.url), "utf8");
 }
 
-/** Checks a spec, and interrupts the real search once it has gone on from a pause with this many states. */
+/** An attempt begins within this many pauses of the one before. */
+const IDLE_PAUSES = 3;
+
+/** Checks a spec, and interrupts the real search once it has this many states, and no attempt is under way. */
 export function checkUpTo(text: string, states: number): Promise<CheckResult> {
   const controller = new AbortController();
-  let paused = Infinity;
-  // Unlike a report of progress, this pause always comes with that of the variants.
+  let [running, idle] = [0, 0];
   const notePause: Pause = async ({ counts }) => {
-    if (counts.states > paused) controller.abort();
-    else if (counts.states >= states) paused = counts.states;
+    idle = counts.states >= states && running === 0 ? idle + 1 : 0;
+    if (idle > IDLE_PAUSES) controller.abort();
     return undefined;
   };
-  const options: InternalOptions = { workers: 1, signal: controller.signal, pauses: [notePause] };
+  const wrapFurther: InternalOptions["wrapFurther"] = (search) => (model, own) => {
+    running += 1;
+    return search(model, own).finally(() => {
+      running -= 1;
+    });
+  };
+  const options: InternalOptions = { workers: 1, signal: controller.signal, pauses: [notePause], wrapFurther };
   return check(modelOf(text), options);
 }
 
