@@ -85,7 +85,9 @@ async function conclude(
 ): Promise<CheckResult | undefined> {
   if (last === undefined || !isComplete(last.found) || turn.signal.aborted) return undefined;
   const { found, variant } = last;
-  if (found.status !== "holds" && !attempts.options.continue) return undefined;
+  // A real trace outranks whatever a variant says.
+  const hasFailure = turn.facts.hasFailure || found.status !== "holds";
+  if (hasFailure && !attempts.options.continue) return undefined;
   if (variant.hasSets) attempts.partial = last;
   if (!mayEndSearch(variant, attempts)) return undefined;
   const needsTraces = found.status !== "holds" || variant.refused.length > 0;

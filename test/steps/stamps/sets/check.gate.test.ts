@@ -1,4 +1,5 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { Agenda } from "../../../../src/check/agenda/agenda.js";
 import { toReleasedCheck } from "../../../../src/engine/remarks/released-fields.js";
 import { describeAttempt, formatVariant } from "../../../../src/report/remarks/renumbering.js";
 import { checkUpTo, readSpec, statusesOf } from "./traps.js";
@@ -11,6 +12,17 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
     const { status, renumbering } = await checkUpTo(text, 10_000);
     expect([status, renumbering?.variant, renumbering?.counts.states]).toEqual(["holds", "sets", 156]);
     expect(renumbering && formatVariant(renumbering)).toBe(" with sets of messages");
+  });
+
+  test("takes no verdict from a variant once another search has found a violation", async () => {
+    const { schedule } = Agenda.prototype;
+    const spy = vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
+      this.facts.hasFailure = true;
+      return schedule.call(this, rows);
+    });
+    onTestFinished(() => spy.mockRestore());
+    const text = readSpec("../../../../bench/models/renumbering/retries_until_answered");
+    expect((await checkUpTo(text, 100_000)).status).toBe("incomplete");
   });
 
   test("covers the sets that outgrow a small attempt", async () => {
