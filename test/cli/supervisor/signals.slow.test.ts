@@ -324,7 +324,7 @@ describe("a limit of time", () => {
     const slow = `${long}model m { holds Low }\n`;
     const cwd = folderWith({ "a.steps": light, "b.steps": stuck, "c.steps": slow, "d.steps": stuck, "e.steps": light });
     const { status, stdout } = everystep(["test", ".", "--time", "2s"], { cwd, env: stuckAfter("begun", 3, 5) });
-    const failed = String.raw`.*\n {4}not decided within 2 s\n`;
+    const failed = String.raw`.*\n {4}not decided within 2 s\n {4}still searching for a deadlock and a violation of \w+\n`;
     expect(stdout).toMatch(
       new RegExp(`✗ b\\.steps m${failed}✗ c\\.steps m${failed}✗ d\\.steps m${failed}✓ e\\.steps one`),
     );
