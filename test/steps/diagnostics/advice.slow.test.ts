@@ -83,7 +83,9 @@ async function failuresOfRuns(model: Model, asked: string | undefined): Promise<
   const errors = asked === undefined || names.includes(asked) ? runErrors(model) : [unknownRun(asked, names)];
   if (errors.length > 0) return errors.map(({ message, hint }) => `${message}\n${hint ?? ""}`);
   const followed = await Promise.all(names.map((name) => createStepper(model).follow(name)));
-  return followed.flatMap((each) => (each.kind === "fits" ? [] : "message" in each ? each.message : each.kind));
+  return followed
+    .filter((each) => each.kind !== "fits")
+    .map((each) => ("details" in each ? [each.message, ...each.details].join("\n") : each.kind));
 }
 
 /** Returns all that the user reads about a spec, and the part of it that says that something is wrong. */
@@ -208,6 +210,7 @@ const WITHOUT_ROW: readonly string[] = [
   "before each `send`",
   "for names, declare",
   "add an `include` of this file there",
+  "an editor needs the spec of a part",
 ];
 
 /** Returns the fixed parts of each string with code that is a hint by its place, or that says what to write. */
