@@ -10,6 +10,17 @@ export interface Bounds {
   readonly lists?: number | undefined;
   /** Replaces `numbers` for the named variable, and for those that share its numbers. In a rung, it is greater. */
   readonly counters?: { readonly [variable: string]: number } | undefined;
+  /** The most events of a run. An event is a step that takes no message out of a channel. It mixes only with `late`. */
+  readonly events?: number | undefined;
+  /** The most messages in flight at an event. It mixes only with `events`. */
+  readonly late?: number | undefined;
+}
+
+/** The bounds of a search by events. */
+export const EVENT_BOUNDS = ["events", "late"] as const;
+
+export function isByEvents(bounds: Bounds): boolean {
+  return EVENT_BOUNDS.some((name) => bounds[name] !== undefined);
 }
 
 /** One bound, by its name in `--bounded`. */
@@ -42,7 +53,6 @@ export function listAxes(bounds: Bounds): readonly Axis[] {
 
 /** Returns the value of `--bounded`: `messages=3,numbers=2,numbers.term=4`. */
 export function formatBounds(bounds: Bounds): string {
-  return listAxes(bounds)
-    .map((axis) => `${axis}=${boundOf(bounds, axis)}`)
-    .join(",");
+  const byEvents = EVENT_BOUNDS.filter((name) => bounds[name] !== undefined).map((name) => `${name}=${bounds[name]}`);
+  return [...listAxes(bounds).map((axis) => `${axis}=${boundOf(bounds, axis)}`), ...byEvents].join(",");
 }
