@@ -41,6 +41,7 @@ const CHECK: Known<CheckOptions> = {
   ...{ claims: "both", continue: "both", why: "both", symmetry: "both", reduce: "both", induct: "both" },
   ...{ maxStates: "both", maxDepth: "both", seconds: "both", onProfile: "both", onProgress: "both", onRestart: "both" },
   ...{ memory: "compiled", resident: "compiled", available: "compiled", disk: "compiled" },
+  seed: "both",
   ...{ keeper: "compiled", from: "compiled" },
 };
 

@@ -20,7 +20,7 @@ export interface Beside {
 const KEPT = [
   // What is asked.
   ...(["claims", "continue", "engine", "symmetry", "reduce", "induct", "listing", "examinesFairness"] as const),
-  ...(["isTemporalAtEnd", "isTemporalOnlyIfComplete", "maxLookMs"] as const),
+  ...(["isTemporalAtEnd", "isTemporalOnlyIfComplete", "maxLookMs", "seed"] as const),
   // Limits and resources.
   ...(["maxStates", "maxDepth", "maxSteps", "signal", "workers"] as const),
   ...(["memory", "interpreterMemory", "resident", "available", "reclaimMemory", "collectGarbage"] as const),
