@@ -176,8 +176,10 @@ export async function checkSpec(
     news = describeInterim(interim, searched, "Cancel");
   };
   const onProgress = (now: Progress): void => progress({ ...now, news: [...news, ...rungs] });
+  let known: Bounded = {};
   const onRung = (bounded: Bounded): void => {
-    rungs = describeNewRungs(bounded).map((line) => `Within bounds: ${line}`);
+    known = { ...known, ...bounded };
+    rungs = describeNewRungs(known).map((line) => `Within bounds: ${line}`);
   };
   const listeners = { onProgress, onInterim, onRung };
   const options = { ...all, signal, memory: MEMORY, bounded: isBounded || undefined, ...listeners };

@@ -19,9 +19,22 @@ export interface Bounds {
 /** The bounds of a search by events. */
 export const EVENT_BOUNDS = ["events", "late"] as const;
 
+export type EventBound = (typeof EVENT_BOUNDS)[number];
+
 export function isByEvents(bounds: Bounds): boolean {
   return EVENT_BOUNDS.some((name) => bounds[name] !== undefined);
 }
+
+/** Returns why no search has these bounds, or undefined. */
+export function explainInvalidBounds(bounds: Bounds, hasChannels: boolean): string | undefined {
+  const name = EVENT_BOUNDS.find((each) => bounds[each] !== undefined);
+  const [other] = listAxes(bounds);
+  if (name === undefined) return undefined;
+  if (other !== undefined) return `one search cannot bound both \`${name}\` and \`${other}\``;
+  return hasChannels ? undefined : `\`${name}\` is a bound for specs with channels, and this spec has none`;
+}
+
+export const KINDS_OF_BOUNDS = "bound `messages`, `numbers` and `lists`, or else `events` and `late`";
 
 /** One bound, by its name in `--bounded`. */
 export type Axis = Dimension | `numbers.${string}`;
@@ -40,8 +53,8 @@ export function boundOf(bounds: Bounds, axis: Axis): number | undefined {
   return Object.hasOwn(counters, counterOf(axis)) ? counters[counterOf(axis)] : numbers;
 }
 
-export function withBound(bounds: Bounds, axis: Axis, most: number): Bounds {
-  if (isDimension(axis)) return { ...bounds, [axis]: most };
+export function withBound(bounds: Bounds, axis: Axis | EventBound, most: number): Bounds {
+  if (axis === "events" || axis === "late" || isDimension(axis)) return { ...bounds, [axis]: most };
   return { ...bounds, counters: { ...bounds.counters, [counterOf(axis)]: most } };
 }
 

@@ -1,3 +1,4 @@
+import { isByEvents } from "../base/bounds.js";
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
 import type { CheckVerdicts, ClaimResult } from "../engine/result.js";
@@ -48,9 +49,11 @@ const WITHIN_BOUNDS = "only states within the bounds of the model were visited";
 
 /** In a model with bounds, `holds` expects that its rung covers the claim. No rung checks an inductive step. */
 export function asSeenFromRung<R extends CheckVerdicts>(result: R): R {
-  const rung = result.bounded?.rung ?? result.bounded?.renumbered;
+  // A search by events that was cut off has covered fewer events than the model names.
+  const byEvents = result.cut === undefined ? result.bounded?.byEvents?.[0] : undefined;
+  const rung = result.bounded?.rung ?? result.bounded?.renumbered ?? byEvents;
   if (rung === undefined) return result;
-  const covered = [...rung.claims, ...rung.loops];
+  const covered = [...rung.claims, ...rung.loops, ...(byEvents?.reached ?? [])];
   const { within = [] } = rung;
   const claims = result.claims.map((claim): ClaimResult => {
     const isCovered = covered.includes(claim.name) && claim.kind !== "inductive invariant";
@@ -235,7 +238,9 @@ function implicitExpectations(result: CheckVerdicts, model: ChosenModel): Expect
   );
   const deadlock = deadlockIn(result);
   const isAllowed = expectsOnlyProofs(model) || model.expectations.some(({ kind }) => kind === "deadlock");
-  const isUnchecked = result.language === "tla" && deadlock?.status === "not selected";
+  // A search by events checks no deadlock. If it was cut off, this outcome keeps the model from passing.
+  const isLeftOut = isByEvents(model.bounds ?? {}) && result.cut === undefined && deadlock?.status === "undecided";
+  const isUnchecked = isLeftOut || (result.language === "tla" && deadlock?.status === "not selected");
   if (isAllowed || isUnchecked || deadlock === undefined || isGranted(deadlock)) return errors;
   const hint =
     deadlock.status === "fails" ? ": only if the real system may get stuck, add `deadlock` to the model" : "";

@@ -146,7 +146,7 @@ function check(): Command {
     .option("--no-symmetry", "visit every state, without symmetry reduction")
     .option("--reduce", "visit fewer states, with the same verdicts")
     .addOption(
-      new Option("--bounded [bounds]", "search within rising bounds, or within messages=3,numbers=2")
+      new Option("--bounded [bounds]", "search within rising bounds, messages=3 or events=7,late=0")
         .argParser(parseBounds)
         .conflicts(["checkpoint", "resume", "cluster", "store"]),
     )

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from "commander";
-import { type Axis, type Bounds, withBound } from "../base/bounds.js";
+import { type Axis, type Bounds, type EventBound, withBound } from "../base/bounds.js";
 import { limits } from "../base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
@@ -14,16 +14,20 @@ export function parseCount(text: string): number {
   return value;
 }
 
-/** Parses `messages=3,numbers=2,numbers.term=4`. */
+/** Parses `messages=3,numbers=2,numbers.term=4` or `events=7,late=0`. */
 export function parseBounds(text: string): Bounds {
   const pairs = text
     .split(",")
-    .map((each) => /^(messages|lists|numbers(?:\.[^\s=]+)?)=(\d{1,9})$/.exec(each.trim()) ?? []);
+    .map((each) => /^(messages|lists|events|late|numbers(?:\.[^\s=]+)?)=(\d{1,9})$/.exec(each.trim()) ?? []);
   const names = new Set(pairs.map(([, name]) => name));
   if (!names.has(undefined) && names.size === pairs.length)
-    return pairs.reduce<Bounds>((bounds, [, name, most]) => withBound(bounds, name as Axis, Number(most)), {});
+    return pairs.reduce<Bounds>(
+      (bounds, [, name, most]) => withBound(bounds, name as Axis | EventBound, Number(most)),
+      {},
+    );
   const order = text.includes("=") ? "" : " Write the file before `--bounded`.";
-  throw new InvalidArgumentError(`It must be like messages=3,numbers=2,lists=1, with each name at most once.${order}`);
+  const examples = "messages=3,numbers=2,lists=1 or events=7,late=0";
+  throw new InvalidArgumentError(`It must be like ${examples}, with each name at most once.${order}`);
 }
 
 /** Maximum number of useful threads. Each uses some 9 MiB. */

@@ -77,7 +77,7 @@ export function rungPrinter(): (bounded: Bounded) => void {
   return (bounded) => {
     for (const line of describeNewRungs(bounded, before))
       writeError(`${styleFor(process.stderr).faint("Within bounds:")} ${line}\n`);
-    before = bounded;
+    before = { ...before, ...bounded };
   };
 }
 

@@ -154,7 +154,7 @@ export class Climb {
   }
 
   #describe(found: CheckResult, { probes }: RungModel, bounds: Bounds): Omit<Rung, "conditions"> {
-    const { model } = this.ground;
+    const { model, rungs } = this.ground;
     const hasTrace = (probe: string): boolean => found.claims.some(({ name, trace }) => name === probe && trace);
     const claims = found.claims.slice(0, 1 + model.claims.length);
     const namesOf = (isSought: (claim: ClaimResult) => boolean): string[] =>
@@ -176,7 +176,7 @@ export class Climb {
       ...(this.variant && { renumbered: this.variant.variables }),
       claims: namesOf((claim) => isGranted(claim) && claim.kind !== "reachable" && !isLive(claim)),
       loops: namesOf((claim) => isLive(claim) && isUnrefutedInside(claim) && this.#tested.includes(claim.name)),
-      untaken: [...new Set(this.#watched)],
+      ...rungs.lacksOf([...new Set(this.#watched)]),
       branches: listRemarks("note", found)
         .filter(needsAllStates)
         .map(({ details, message }) => details?.unscoped ?? message),

@@ -1,23 +1,33 @@
-import { formatBounds } from "../../base/bounds.js";
+import { formatBounds, isByEvents } from "../../base/bounds.js";
 import type { Bounded, CheckResult, Rung } from "../../engine/result.js";
 import { formatDuration, joinWords, pluralize } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
+import { listSearches, listStrongest } from "./strongest-searches.js";
 
-/* What the rungs of a ladder have shown, and what they lack. */
+/* What the rungs of a ladder and the searches by events have shown, and what they lack. */
 
 const MAX_NAMED_BRANCHES = 3;
+const MAX_NAMED_EVENTS = 8;
+
+/** Each further event completes a search, so progress lines leave out those with fewer states. */
+const MIN_NEWS_BY_EVENTS = 10_000;
 
 /** Returns the sentences that follow the verdict. */
-export function describeRungs({ bounded, status, claims }: CheckResult, hasFlags = true): readonly string[] {
+export function describeRungs({ bounded, status, claims, cut }: CheckResult, hasFlags = true): readonly string[] {
   if (bounded === undefined) return [];
-  const { rung, renumbered, last = [], idle } = bounded;
+  const { last = [], idle } = bounded;
   if (status === "fails") {
     const shorter = last.length === 0 ? "" : ` Only runs with ${joinWords(last)} were searched for a shorter one.`;
-    return [sanitize(`The trace is real.${shorter}`)];
+    return [
+      sanitize(bounded.events ? "The trace is real, but may not be the shortest." : `The trace is real.${shorter}`),
+    ];
   }
-  const rungs = [renumbered, rung].filter((each) => each !== undefined);
-  if (rungs.length === 0) return ["No search within bounds was complete, or got beyond the initial states."];
-  const covered = rungs.flatMap((each) => [...each.claims, ...each.loops]);
+  const all = listSearches(bounded);
+  if (all.length === 0) return ["No search within bounds was complete, or got beyond the initial states."];
+  // The user has asked for these bounds, and reads here what they lack.
+  const rungs = bounded.isAlone && cut === undefined && all.length === 1 ? all : listStrongest(bounded);
+  if (rungs.length === 0) return ["No complete search within bounds got far enough to receive a message."];
+  const covered = [...new Set(rungs.flatMap((each) => [...each.claims, ...each.loops]))];
   const open = claims.filter(
     ({ kind, status, name }) => kind !== "reachable" && status === "undecided" && !covered.includes(name),
   );
@@ -26,7 +36,8 @@ export function describeRungs({ bounded, status, claims }: CheckResult, hasFlags
     kind === "inductive invariant" && covered.includes(name) ? name : [],
   );
   return [
-    ...rungs.flatMap((each) => describeRung(each, hasFlags)),
+    ...rungs.flatMap((each) => describeRung(each, covered, hasFlags)),
+    ...(rungs.some(({ bounds }) => isByEvents(bounds)) ? [describeEvents(bounded)] : []),
     ...(idle ? [`Within the other bounds, \`${formatBounds(idle)}\` cuts nothing.`] : []),
     ...unchecked,
     ...(inductive.length === 0 ? [] : [`No inductive step of ${joinWords(inductive, "or")} was checked.`]),
@@ -42,22 +53,43 @@ export function formatLastSearch({ bounded, cut, seconds }: CheckResult, counts:
   return `The search${where} was stopped at ${counts}, after ${time} in all.`;
 }
 
-/** Returns a line for each rung that has more states than that of `before`. */
-export function describeNewRungs({ rung, renumbered, idle }: Bounded, before: Bounded = {}): readonly string[] {
+/** Returns a line for each search that has more states than that of `before`. */
+export function describeNewRungs(bounded: Bounded, before: Bounded = {}): readonly string[] {
+  const { rung, renumbered, idle } = bounded;
   if (idle) return [sanitize(`\`${formatBounds(idle)}\` cuts nothing, so the check goes on without bounds.`)];
   const ifLarger = (now?: Rung, last?: Rung) => (now && now.counts.states !== last?.counts.states ? [now] : []);
-  const news = [...ifLarger(rung, before.rung), ...ifLarger(renumbered, before.renumbered)];
+  const byEvents = listStrongest(bounded)
+    .filter(({ bounds, counts }) => isByEvents(bounds) && counts.states >= MIN_NEWS_BY_EVENTS)
+    .filter(({ bounds }) => !before.byEvents?.some((each) => formatBounds(each.bounds) === formatBounds(bounds)));
+  const news = [...ifLarger(rung, before.rung), ...ifLarger(renumbered, before.renumbered), ...byEvents];
   return news.map((each) => sanitize(`no violation ${formatScope(each)}: ${pluralize(each.counts.states, "state")}.`));
 }
 
-function describeRung(rung: Rung, hasFlags: boolean): readonly string[] {
-  const { bounds, counts, claims, loops, untaken, branches, reached, reachedOutside, unreached } = rung;
-  const named = claims.filter((name, at) => name !== "deadlock" || at > 0);
+function describeEvents({ events = [], hasCopies }: Bounded): string {
+  const more = events.length > MAX_NAMED_EVENTS ? [`${events.length - MAX_NAMED_EVENTS} more`] : [];
+  const names = events.length === 0 ? "" : `: ${joinWords([...events.slice(0, MAX_NAMED_EVENTS), ...more])}`;
+  const copies = hasCopies ? " So is a `receive` that leaves a copy." : "";
+  return `Each step that takes no message out of a channel is an event, even a local one${names}.${copies}`;
+}
+
+/** A search by events evaluates only its own claims, so it says nothing about the errors of others. */
+function formatFinding(rung: Rung): string {
+  const { bounds, claims } = rung;
+  const named = claims.filter((name, at) => name !== "deadlock" || at > 0 || isByEvents(bounds));
   const failures = [
     ...(named.length > 0 ? [`violation of ${joinWords(named, "or")}`] : []),
     ...(named.length < claims.length ? ["deadlock"] : []),
-    "error",
+    isByEvents(bounds) ? "step with an error" : "error",
   ];
+  return `There is no ${failures.join(", no ").replace(/, (no [^,]*error)$/, " and $1")} ${formatScope(rung)}.`;
+}
+
+/** @param covered the claims of all searches in the report */
+function describeRung(rung: Rung, covered: readonly string[], hasFlags: boolean): readonly string[] {
+  const { bounds, counts, claims, loops, untaken, branches, reached, reachedOutside, unreached, crowded } = rung;
+  const leftOut = covered.filter((name) => !claims.includes(name) && !loops.includes(name));
+  const rest = leftOut.length === 0 ? "" : ` It leaves out ${joinWords(leftOut)}.`;
+  const depth = isByEvents(bounds) ? "" : `, depth ${counts.depth}`;
   const states = `${pluralize(counts.states, "state")}${rung.renumbered ? " after renumbering" : ""}`;
   const flag = hasFlags ? `, with \`--bounded=${formatBounds(bounds)}\`` : "";
   const ofLoops =
@@ -72,13 +104,19 @@ function describeRung(rung: Rung, hasFlags: boolean): readonly string[] {
     ...(unreached.length > 0 ? [`no run reaches ${joinWords(unreached, "or")}`] : []),
   ];
   return [
-    `There is no ${failures.join(", no ").replace(/, (no error)$/, " and $1")} ${formatScope(rung)}.`,
-    `  That search is complete: ${states}, depth ${counts.depth}${flag}.`,
+    formatFinding(rung),
+    `  That search is complete: ${states}${depth}${flag}.${rest}`,
     ...(loops.length > 0 ? [`  ${ofLoops}`] : []),
     ...(reached.length > 0 ? [`  Its runs reach ${joinWords(reached)}.`] : []),
     ...(reachedOutside ? [`  Only a step out of these bounds reaches ${joinWords(reachedOutside, "or")}.`] : []),
     ...(lacks.length > 0 ? [`  Within these bounds, ${lacks.join("; ")}.`] : []),
+    ...(crowded ? [`  ${describeCrowded(crowded)}`] : []),
   ];
+}
+
+function describeCrowded(steps: readonly string[]): string {
+  const subject = `${joinWords(steps)} ${steps.length === 1 ? "fits" : "fit"}`;
+  return `These bounds leave no room for a late message: ${subject} only when none is in flight.`;
 }
 
 function formatScope({ conditions, within = [], renumbered }: Rung): string {

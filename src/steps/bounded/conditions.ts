@@ -25,13 +25,16 @@ export function listsAtMost(most: number, t: Builder): Test {
 }
 
 export function messagesAtMost(most: number, t: Builder): Expr {
+  return t.atMost(countMessages(t), t.number(most));
+}
+
+export function countMessages(t: Builder): Expr {
   const lengths = t.model.channels.map(({ slot, key }) => {
     const whole = t.place({ slot, path: [] });
     if (key === undefined) return t.len(whole);
     return { ...t.sum(t.allKeys(whole.type), (each) => t.len(t.apply(whole, each))), isUnordered: true as const };
   });
-  const total = lengths.reduce((sum, each) => t.plus(sum, each));
-  return t.atMost(total, t.number(most));
+  return lengths.reduce((sum, each) => t.plus(sum, each));
 }
 
 /** Returns the conditions on all parts of a variable. Of a channel, they are about the messages. */

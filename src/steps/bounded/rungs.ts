@@ -1,16 +1,15 @@
 import { type Axis, type Bounds, boundOf, listAxes, withBound } from "../../base/bounds.js";
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Cutting, RungRequest, Rungs } from "../../engine/language.js";
 import { isInternal, shownName } from "../../engine/scopes.js";
-import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
-import type { Block, Claim, Expr, Statement, Type } from "../../typed/ir/ir.js";
+import type { Block, Claim, Expr, Type } from "../../typed/ir/ir.js";
 import { allStatements } from "../../typed/ir/steps.js";
-import { hasPart, ownExpressions, withChildren, withParts } from "../../typed/ir/visit.js";
+import { hasPart, ownExpressions, withChildren } from "../../typed/ir/visit.js";
 import { Builder } from "../memory/terms.js";
 import { type Model, withTree } from "../model.js";
 import { inVariable, listsAtMost, messagesAtMost, numbersAtLeast, numbersAtMost, type Test } from "./conditions.js";
 import { type Counter, countersOf, isChannel, listUnread } from "./counters.js";
+import { besideOthers, listSteps, receives, sends, withMarks, withRoom } from "./marks.js";
 import { Rising } from "./rising-bounds.js";
 
 /* Writes the models of a ladder: the spec with constraints, never with guards. See docs/internals/ladder.md. */
@@ -36,6 +35,12 @@ export function rungsOf(model: Model): Rungs {
   const [numbers, lists] = [having(numbersAtMost(0, t)), having(listsAtMost(0, t))];
   const { counters, offsets } = countersOf(numbers, model);
   const mayFall = hasSubtraction(model);
+  const namesOf = (isSought: (body: Block) => boolean): string[] => [
+    ...new Set(listSteps(model).flatMap(({ name, body }) => (isSought(body) ? name : []))),
+  ];
+  const handlers = namesOf(receives);
+  const senders = namesOf(sends).filter((name) => !handlers.includes(name));
+  const roomMarks = senders.flatMap((name) => [besideOthers(name), withRoom(name)]);
 
   const limitsOf = (bounds: Bounds, own: Builder): readonly Limit[] => {
     const nameOf = (slot: number): string => `\`${shownName(present(model.variables[slot]))}\``;
@@ -84,13 +89,20 @@ export function rungsOf(model: Model): Rungs {
       }),
       ...(lists.length > 0 && { lists: 1 }),
     },
-    steps: [...new Set(listSteps(model).map(({ name }) => name))],
+    steps: [...namesOf(() => true), ...roomMarks],
+    handlers,
+    lacksOf(unseen) {
+      const isCrowded = (name: string): boolean =>
+        unseen.includes(withRoom(name)) && !unseen.includes(besideOthers(name)) && !unseen.includes(name);
+      const crowded = senders.filter(isCrowded);
+      return { untaken: unseen.filter((name) => !roomMarks.includes(name)), ...(crowded.length > 0 && { crowded }) };
+    },
     within(bounds, request) {
       const base = withTree(request.base as Model);
       const own = builderOf(base);
       const limits = limitsOf(bounds, own);
       return {
-        ...write(base, limits, request, own),
+        ...write(base, limits, request, bounds, own),
         limits: limits.map(({ name }) => name),
         cuttingOf: (cut) =>
           cuttingOf(
@@ -134,7 +146,7 @@ function builderOf(model: Model): Builder {
   return new Builder(model, model.tree.spec.name.span);
 }
 
-function write(base: Model, limits: readonly Limit[], request: RungRequest, t: Builder) {
+function write(base: Model, limits: readonly Limit[], request: RungRequest, { messages }: Bounds, t: Builder) {
   // Each is called by all later limits, and by the marks.
   const tests = limits.map(({ predicate }) => t.define([], () => predicate, { isOutlined: true }));
   const meets = (count: number): Expr => t.all(tests.slice(0, count).map((test) => test()));
@@ -150,7 +162,7 @@ function write(base: Model, limits: readonly Limit[], request: RungRequest, t: B
     claim.kind === "reachable" ? witnessOf(claim, isInside(), t) : probeOf(claim, t),
   );
   const claims = base.claims.map((each) => (each.kind === "inductive invariant" ? asInvariant(each) : each));
-  const marked = base.memory ? base : withMarks(base, request.watched, () => meets(tests.length), t);
+  const marked = base.memory ? base : withMarks(base, request.watched, () => meets(tests.length), messages, t);
   const constraints = [...base.constraints, ...added];
   return {
     model: t.complete({ ...marked, constraints, claims: [...claims, ...probes.map(({ probe }) => probe)] }),
@@ -182,43 +194,6 @@ function witnessOf<C extends Claim>(claim: C, isInside: Expr, t: Builder): { nam
   const { name } = claim;
   const predicate = t.all([isInside, t.renamed(present(claim.predicate))]);
   return { name, probe: { ...claim, name: `${name} is inside`, predicate } };
-}
-
-function listSteps(model: Model) {
-  return transitionSources(model).flatMap(
-    ({ stepper, label, transition: { name, copyOf = name, span, isOfBuffer } }) =>
-      stepper.kind === "lose" || isOfBuffer ? [] : { stepper, label, name: copyOf, span },
-  );
-}
-
-/** A step that leaves the rung counts as taken. So a watched step gets an arm that it takes only if it ends inside. */
-function withMarks(model: Model, watched: readonly string[], isInside: () => Expr, t: Builder): Model {
-  const arms = [...(model.arms ?? [])];
-  const armsByName = new Map<string, number>();
-  const actions = [...model.actions];
-  const processes = model.processes.map((process) => ({ ...process, labels: [...process.labels] }));
-  for (const { stepper, label, name, span } of listSteps(model).filter((step) => watched.includes(step.name))) {
-    const reports = { finding: { code: "step never taken", name, span, isOfRung: true }, ifTaken: false } as const;
-    const arm = cached(armsByName, name, () => arms.push({ kind: "if", span, reports }) - 1);
-    const mark = (): Statement =>
-      t.statement("if", { condition: isInside(), then: [], else: [], marks: [[arm], []], isSilent: true });
-    const beforeGotos = (block: Block): Block =>
-      block.flatMap((each) => {
-        if (each.kind === "goto") return [mark(), each];
-        // A crash at a label does not take its step.
-        const crash = each.kind === "either" && each.hasCrash ? each.branches[1] : undefined;
-        const inPart = (part: Block): Block => (part === crash ? part : beforeGotos(part));
-        return withParts(each, (expr) => expr, inPart);
-      });
-    if (stepper.kind === "action") {
-      const action = present(actions[stepper.action]);
-      actions[stepper.action] = { ...action, body: [...action.body, mark()] };
-    } else {
-      const { labels } = present(processes[stepper.process]);
-      labels[label] = { ...present(labels[label]), body: beforeGotos(present(labels[label]).body) };
-    }
-  }
-  return { ...model, arms, actions, processes };
 }
 
 function entryTypeOf(slot: number, { variables }: Model): Type {

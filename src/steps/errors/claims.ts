@@ -1,3 +1,4 @@
+import { KINDS_OF_BOUNDS } from "../../base/bounds.js";
 import { type Diagnostic, error, joinCode, suggestionHint, warning, withAdvice } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type AnySymbol, declarationNote, describeKind, firstNote } from "../names/symbols.js";
@@ -203,6 +204,10 @@ export function modelCycle(base: ast.Name, cycle: readonly string[]): Diagnostic
   return error("E0654", base.span, `the model \`${cycle[0]}\` builds on itself: \`${chain}\``, {
     hint: `leave out \`like ${base.text}\`, and write the lines that the models share into \`${cycle[0]}\``,
   });
+}
+
+export function invalidBounds(span: Span, reason: string): Diagnostic {
+  return error("E0655", span, reason, { hint: KINDS_OF_BOUNDS });
 }
 
 export function noClaims(span: Span, spec: string, candidates: readonly string[]): Diagnostic {

@@ -1,5 +1,13 @@
+import { explainInvalidBounds } from "../../base/bounds.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
-import { listedTwice, modelCycle, unknownBase, unknownConstant, unknownInModel } from "../errors/claims.js";
+import {
+  invalidBounds,
+  listedTwice,
+  modelCycle,
+  unknownBase,
+  unknownConstant,
+  unknownInModel,
+} from "../errors/claims.js";
 import { sentenceOutsideStep } from "../errors/crashes.js";
 import { provedLinearizable } from "../errors/linearizable.js";
 import { nameShadows, repeatedName } from "../errors/names.js";
@@ -215,6 +223,7 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
       for (const name of expectation.within)
         if (!isPendingBound(r, name) && !isMemoryBound(r, name, whole)) resolveInModel(r, globals, name, "constraint");
   }
+  checkBounds(r, model, whole);
   resolveMemoryLines(r, globals, model, whole);
   if (model.comparison !== undefined) resolveComparison(r, globalContext(globals), model.comparison);
   const constants = model.constants.map(({ name }) => name);
@@ -223,6 +232,15 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
   );
   for (const { name, first } of [...repeatedNames(constants), ...repeatedNames(claims)])
     r.report(listedTwice(name, first.span));
+}
+
+/** `whole`: the model with what it inherits. */
+function checkBounds(r: NameResolver, model: ast.ModelDeclaration, whole: ast.ModelDeclaration): void {
+  const line = model.expectations.findLast(({ kind }) => kind === "bounded");
+  if (line === undefined) return;
+  const bounds = Object.fromEntries(whole.expectations.flatMap((each) => (each.kind === "bounded" ? each.bounds : [])));
+  const reason = explainInvalidBounds(bounds, declarationsOf(r.spec.declarations, "channel").length > 0);
+  if (reason !== undefined) r.report(invalidBounds(line.span, reason));
 }
 
 function checkBase(r: NameResolver, model: ast.ModelDeclaration, base: ast.Name): void {

@@ -83,7 +83,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["every", "`proved A for every N`: the proof covers each value of the constant N that the assumptions allow."],
   ["fails", "`fails A in 7 steps`: the model expects A to fail, with a shortest counterexample of 7 steps."],
   ["within", "`holds A within C`: the model expects A to hold in the search that the constraint C bounds."],
-  ["bounded", "`bounded messages 3, numbers 2` checks the model only within these bounds, as `--bounded` does."],
+  ["bounded", "`bounded messages 3, numbers 2` or `bounded events 7, late 0` checks only within these bounds."],
   ["reduced", "The model is checked as with `--reduce`: it has fewer states, and the same verdicts."],
   ["memory sequential, sequential", "`memory sequential`: each read and each write of a shared variable is a step."],
   ["memory tso, tso", "`memory tso`: each access is a step, and a write waits in a buffer of its process, as on x86."],

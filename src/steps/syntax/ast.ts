@@ -1,4 +1,4 @@
-import type { Dimension } from "../../base/bounds.js";
+import type { Dimension, EventBound } from "../../base/bounds.js";
 import type { ChannelOrder } from "../../base/channel-order.js";
 import type { Span } from "../../base/source.js";
 import type { Arm, Binder, Comment, Expr, Name, Node, Pattern, Template, TypeExpr } from "./ast/expressions.js";
@@ -319,7 +319,11 @@ export type Expectation =
   | { readonly kind: "deadlock"; readonly span: Span }
   | { readonly kind: "reduced"; readonly span: Span }
   /** `bounded messages 3, numbers 2` */
-  | { readonly kind: "bounded"; readonly span: Span; readonly bounds: readonly (readonly [Dimension, number])[] }
+  | {
+      readonly kind: "bounded";
+      readonly span: Span;
+      readonly bounds: readonly (readonly [Dimension | EventBound, number])[];
+    }
   | { readonly kind: "states" | "steps" | "depth"; readonly span: Span; readonly count: number };
 
 export interface Block extends Node {

@@ -48,6 +48,7 @@ export function runBlock(
         if (!holds(statement.condition, frame)) throw assertionFailed(statement, frame);
         break;
       case "let":
+        if (statement.isSilent && frame.trail !== undefined) break;
         frame = bindLet(statement, frame);
         if (!statement.isParameter) frame = recordNames([statement.pattern], frame);
         else if (frame.trail !== undefined) frame = recordAdded(statement, frame);

@@ -1,0 +1,54 @@
+import { type Bounds, boundOf, EVENT_BOUNDS, isByEvents, listAxes } from "../../base/bounds.js";
+import type { Bounded, Rung } from "../../engine/result.js";
+
+/* Chooses the complete searches within bounds that a report describes. */
+
+const MAX_SEARCHES = 3;
+
+/** A search that lacks more than the strongest one, and is this many times smaller, does nearly nothing. */
+const NEGLIGIBLE = 100;
+
+export function listSearches({ rung, renumbered, byEvents = [] }: Bounded): readonly Rung[] {
+  return [renumbered, rung, ...byEvents].filter((each) => each !== undefined);
+}
+
+/**
+ * Returns first those that lack the fewest steps and `reachable` claims, and of these the one with the most states.
+ * Leaves out a search that another covers, and one whose runs receive nothing or do nearly nothing.
+ */
+export function listStrongest(bounded: Bounded): readonly Rung[] {
+  const { handlers = [] } = bounded;
+  const receivesNothing = ({ untaken }: Rung): boolean =>
+    handlers.length > 0 && handlers.every((name) => untaken.includes(name));
+  const ranked = listSearches(bounded)
+    .filter((each) => !receivesNothing(each))
+    .sort((one, other) => countLacks(one) - countLacks(other) || other.counts.states - one.counts.states);
+  const isCovered = (search: Rung, at: number): boolean =>
+    ranked.some((other, rank) => covers(other, search) && (rank < at || !covers(search, other)));
+  const useful = ranked.filter((each, at) => !isCovered(each, at));
+  const [best] = useful;
+  if (best === undefined) return [];
+  const isNegligible = (search: Rung): boolean =>
+    countLacks(search) > countLacks(best) && NEGLIGIBLE * search.counts.states < best.counts.states;
+  return useful.filter((each) => !isNegligible(each)).slice(0, MAX_SEARCHES);
+}
+
+function countLacks({ untaken, unreached, reachedOutside = [] }: Rung): number {
+  return untaken.length + unreached.length + reachedOutside.length;
+}
+
+/** True if the sentence about one search implies that about the other. */
+function covers(one: Rung, other: Rung): boolean {
+  const shownBy = ({ claims, loops, reached }: Rung): readonly string[] => [...claims, ...loops, ...reached];
+  return shownBy(other).every((name) => shownBy(one).includes(name)) && includes(one.bounds, other.bounds);
+}
+
+function includes(outer: Bounds, inner: Bounds): boolean {
+  if (isByEvents(outer) !== isByEvents(inner)) return false;
+  const isAtLeast = (one = Infinity, other = Infinity): boolean => one >= other;
+  const axes = [...listAxes(outer), ...listAxes(inner)];
+  return (
+    EVENT_BOUNDS.every((name) => isAtLeast(outer[name], inner[name])) &&
+    axes.every((axis) => isAtLeast(boundOf(outer, axis), boundOf(inner, axis)))
+  );
+}

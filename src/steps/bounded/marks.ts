@@ -1,0 +1,108 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
+import { hasStatement, withParts } from "../../typed/ir/visit.js";
+import type { Builder } from "../memory/terms.js";
+import type { Model } from "../model.js";
+import { countMessages, messagesAtMost } from "./conditions.js";
+
+/* A *mark* is an added arm of a step. A search that never takes it reports its name as a step that is never taken. */
+
+/** The mark of a step that sends while another message is in flight. */
+export function besideOthers(step: string): string {
+  return `${step} beside other messages`;
+}
+
+/** The mark of a step that does so within the bound on messages. */
+export function withRoom(step: string): string {
+  return `${step} with room for other messages`;
+}
+
+export function sends(body: Block): boolean {
+  return hasStatement(body, ({ kind }) => kind === "send");
+}
+
+export function receives(body: Block): boolean {
+  return hasStatement(body, ({ kind }) => kind === "receive");
+}
+
+export function listSteps(model: Model) {
+  return transitionSources(model).flatMap(
+    ({ stepper, label, transition: { name, copyOf = name, span, isOfBuffer } }) => {
+      if (stepper.kind === "lose" || isOfBuffer) return [];
+      const step =
+        stepper.kind === "action" ? model.actions[stepper.action] : model.processes[stepper.process]?.labels[label];
+      return { stepper, label, name: copyOf, span, body: present(step).body };
+    },
+  );
+}
+
+/**
+ * A step that leaves the rung counts as taken. So a watched step gets an arm that it takes only if it ends inside.
+ *
+ * @param messages the bound on messages
+ */
+export function withMarks(
+  model: Model,
+  watched: readonly string[],
+  isInside: () => Expr,
+  messages: number | undefined,
+  t: Builder,
+): Model {
+  const arms = [...(model.arms ?? [])];
+  const armsByName = new Map<string, number>();
+  const actions = [...model.actions];
+  const processes = model.processes.map((process) => ({ ...process, labels: [...process.labels] }));
+  for (const { stepper, label, name, span, body: written } of listSteps(model)) {
+    const mark = (markName: string, condition: () => Expr): Block => {
+      if (!watched.includes(markName)) return [];
+      const finding = { code: "step never taken", name: markName, span, isOfRung: true } as const;
+      const add = (): number => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1;
+      const marks = [[cached(armsByName, markName, add)], []];
+      return [t.statement("if", { condition: condition(), then: [], else: [], marks, isSilent: true })];
+    };
+    const isCounted = messages !== undefined && watched.includes(withRoom(name));
+    const before = isCounted ? countSilently(t) : undefined;
+    const body = before ? afterGuards(written, before.statement) : written;
+    const marks = (): Block => {
+      const own = mark(name, isInside);
+      if (before === undefined) return own;
+      const isBusy = (): Expr => t.atMost(t.number(1), before.value);
+      const hasRoom = (): Expr => t.all([isBusy(), messagesAtMost(present(messages), t)]);
+      return [...own, ...mark(besideOthers(name), isBusy), ...mark(withRoom(name), hasRoom)];
+    };
+    if (stepper.kind === "action") {
+      actions[stepper.action] = { ...present(actions[stepper.action]), body: [...body, ...marks()] };
+    } else {
+      const { labels } = present(processes[stepper.process]);
+      labels[label] = { ...present(labels[label]), body: beforeGotos(body, marks) };
+    }
+  }
+  return { ...model, arms, actions, processes };
+}
+
+/** Returns a `let` for the number of messages in flight, and its name. */
+function countSilently(t: Builder): { statement: Statement; value: Expr } {
+  const count = countMessages(t);
+  const { pattern, value } = t.name(count.type);
+  return { statement: t.statement("let", { pattern, value: count, isParameter: true, isSilent: true }), value };
+}
+
+/** Keeps an `either` with a crash as the whole body of its label. */
+function afterGuards(body: Block, added: Statement): Block {
+  const [first, ...rest] = body;
+  if (first?.kind === "when") return [first, ...afterGuards(rest, added)];
+  if (first?.kind !== "either" || !first.hasCrash) return [added, ...body];
+  return [{ ...first, branches: first.branches.with(0, afterGuards(present(first.branches[0]), added)) }, ...rest];
+}
+
+function beforeGotos(block: Block, marks: () => Block): Block {
+  return block.flatMap((each) => {
+    if (each.kind === "goto") return [...marks(), each];
+    // A crash at a label does not take its step.
+    const crash = each.kind === "either" && each.hasCrash ? each.branches[1] : undefined;
+    const inPart = (part: Block): Block => (part === crash ? part : beforeGotos(part, marks));
+    return withParts(each, (expr) => expr, inPart);
+  });
+}
