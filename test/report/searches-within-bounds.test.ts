@@ -78,6 +78,8 @@ describe("the searches of a report", () => {
   it("lack one that another covers, but not one with a further claim", () => {
     const byEvents = [searchOf("events=4,late=0", 900), searchOf("late=1", 800), searchOf("late=1", 800)];
     expect(shownOf({ byEvents })).toEqual(["<late=1>"]);
+    const cutBursts = searchOf("late=1", 999, { conditions: ["<late=1>", "<few deliveries>"] });
+    expect(shownOf({ byEvents: [cutBursts, searchOf("events=4,late=0", 900)] })).toContain("<events=4,late=0>");
     const rung = searchOf("messages=2,numbers=3", 900);
     expect(shownOf({ rung, renumbered: searchOf("messages=2", 90) })).toEqual(["<messages=2>"]);
     expect(shownOf({ rung, renumbered: searchOf("messages=2", 90, { claims: ["deadlock"] }) })).toHaveLength(2);
@@ -86,7 +88,8 @@ describe("the searches of a report", () => {
 
   it("lack one that receives nothing or does nearly nothing, unless the user has named it", () => {
     const deaf = { rung: searchOf("messages=1", 5000, { untaken: ["Hear"] }), handlers: ["Hear"] };
-    expect(describeRungs(resultOf(deaf))).toEqual([expect.stringContaining("far enough to receive a message")]);
+    expect(describeRungs(resultOf(deaf))).toEqual([]);
+    expect(describeRungs(resultOf({ ...deaf, isAlone: true })).join()).toContain("far enough to receive a message");
     expect(describeRungs(resultOf({ ...deaf, isAlone: true }, { cut: undefined })).join()).toContain("takes Hear");
     const tiny = searchOf("late=0", 12, { unreached: ["Far"] });
     expect(shownOf({ rung: searchOf("messages=3", 5000), byEvents: [tiny] })).toEqual(["<messages=3>"]);

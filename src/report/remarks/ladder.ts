@@ -1,8 +1,8 @@
-import { formatBounds, isByEvents } from "../../base/bounds.js";
+import { formatBounds } from "../../base/bounds.js";
 import type { Bounded, CheckResult, Rung } from "../../engine/result.js";
 import { formatDuration, joinWords, pluralize } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
-import { listSearches, listStrongest } from "./strongest-searches.js";
+import { isOfEvents, listSearches, listStrongest } from "./strongest-searches.js";
 
 /* What the rungs of a ladder and the searches by events have shown, and what they lack. */
 
@@ -23,10 +23,11 @@ export function describeRungs({ bounded, status, claims, cut }: CheckResult, has
     ];
   }
   const all = listSearches(bounded);
-  if (all.length === 0) return ["No search within bounds was complete, or got beyond the initial states."];
   // The user has asked for these bounds, and reads here what they lack.
   const rungs = bounded.isAlone && cut === undefined && all.length === 1 ? all : listStrongest(bounded);
-  if (rungs.length === 0) return ["No complete search within bounds got far enough to receive a message."];
+  const goal =
+    all.length === 0 ? "was complete, or got beyond the initial states" : "got far enough to receive a message";
+  if (rungs.length === 0) return bounded.isAlone ? [`No search within bounds ${goal}.`] : [];
   const covered = [...new Set(rungs.flatMap((each) => [...each.claims, ...each.loops]))];
   const open = claims.filter(
     ({ kind, status, name }) => kind !== "reachable" && status === "undecided" && !covered.includes(name),
@@ -37,7 +38,7 @@ export function describeRungs({ bounded, status, claims, cut }: CheckResult, has
   );
   return [
     ...rungs.flatMap((each) => describeRung(each, covered, hasFlags)),
-    ...(rungs.some(({ bounds }) => isByEvents(bounds)) ? [describeEvents(bounded)] : []),
+    ...(rungs.some(isOfEvents) ? [describeEvents(bounded)] : []),
     ...(idle ? [`Within the other bounds, \`${formatBounds(idle)}\` cuts nothing.`] : []),
     ...unchecked,
     ...(inductive.length === 0 ? [] : [`No inductive step of ${joinWords(inductive, "or")} was checked.`]),
@@ -59,7 +60,7 @@ export function describeNewRungs(bounded: Bounded, before: Bounded = {}): readon
   if (idle) return [sanitize(`\`${formatBounds(idle)}\` cuts nothing, so the check goes on without bounds.`)];
   const ifLarger = (now?: Rung, last?: Rung) => (now && now.counts.states !== last?.counts.states ? [now] : []);
   const byEvents = listStrongest(bounded)
-    .filter(({ bounds, counts }) => isByEvents(bounds) && counts.states >= MIN_NEWS_BY_EVENTS)
+    .filter((each) => isOfEvents(each) && each.counts.states >= MIN_NEWS_BY_EVENTS)
     .filter(({ bounds }) => !before.byEvents?.some((each) => formatBounds(each.bounds) === formatBounds(bounds)));
   const news = [...ifLarger(rung, before.rung), ...ifLarger(renumbered, before.renumbered), ...byEvents];
   return news.map((each) => sanitize(`no violation ${formatScope(each)}: ${pluralize(each.counts.states, "state")}.`));
@@ -74,12 +75,12 @@ function describeEvents({ events = [], hasCopies }: Bounded): string {
 
 /** A search by events evaluates only its own claims, so it says nothing about the errors of others. */
 function formatFinding(rung: Rung): string {
-  const { bounds, claims } = rung;
-  const named = claims.filter((name, at) => name !== "deadlock" || at > 0 || isByEvents(bounds));
+  const { claims } = rung;
+  const named = claims.filter((name, at) => name !== "deadlock" || at > 0 || isOfEvents(rung));
   const failures = [
     ...(named.length > 0 ? [`violation of ${joinWords(named, "or")}`] : []),
     ...(named.length < claims.length ? ["deadlock"] : []),
-    isByEvents(bounds) ? "step with an error" : "error",
+    isOfEvents(rung) ? "step with an error" : "error",
   ];
   return `There is no ${failures.join(", no ").replace(/, (no [^,]*error)$/, " and $1")} ${formatScope(rung)}.`;
 }
@@ -89,9 +90,10 @@ function describeRung(rung: Rung, covered: readonly string[], hasFlags: boolean)
   const { bounds, counts, claims, loops, untaken, branches, reached, reachedOutside, unreached, crowded } = rung;
   const leftOut = covered.filter((name) => !claims.includes(name) && !loops.includes(name));
   const rest = leftOut.length === 0 ? "" : ` It leaves out ${joinWords(leftOut)}.`;
-  const depth = isByEvents(bounds) ? "" : `, depth ${counts.depth}`;
+  const depth = isOfEvents(rung) ? "" : `, depth ${counts.depth}`;
   const states = `${pluralize(counts.states, "state")}${rung.renumbered ? " after renumbering" : ""}`;
-  const flag = hasFlags ? `, with \`--bounded=${formatBounds(bounds)}\`` : "";
+  const written = formatBounds(bounds);
+  const flag = hasFlags && written !== "" ? `, with \`--bounded=${written}\`` : "";
   const ofLoops =
     `No fair run that stays within these bounds for ever breaks ${joinWords(loops, "or")}. ` +
     (rung.renumbered ? "A livelock that piles up messages still can." : "A livelock that leaves them still can.");

@@ -1,4 +1,4 @@
-import { type Bounds, boundOf, EVENT_BOUNDS, isByEvents, listAxes } from "../../base/bounds.js";
+import { type Bounds, boundOf, EVENT_BOUNDS, listAxes } from "../../base/bounds.js";
 import type { Bounded, Rung } from "../../engine/result.js";
 
 /* Chooses the complete searches within bounds that a report describes. */
@@ -7,6 +7,11 @@ const MAX_SEARCHES = 3;
 
 /** A search that lacks more than the strongest one, and is this many times smaller, does nearly nothing. */
 const NEGLIGIBLE = 100;
+
+/** A rung has a bound on messages, numbers or lists. A search by events may have no bound left that cuts a run. */
+export function isOfEvents({ bounds }: Rung): boolean {
+  return listAxes(bounds).length === 0;
+}
 
 export function listSearches({ rung, renumbered, byEvents = [] }: Bounded): readonly Rung[] {
   return [renumbered, rung, ...byEvents].filter((each) => each !== undefined);
@@ -40,11 +45,12 @@ function countLacks({ untaken, unreached, reachedOutside = [] }: Rung): number {
 /** True if the sentence about one search implies that about the other. */
 function covers(one: Rung, other: Rung): boolean {
   const shownBy = ({ claims, loops, reached }: Rung): readonly string[] => [...claims, ...loops, ...reached];
+  // A further condition of a search by events, such as a limit on deliveries in a row, is none of its bounds.
+  if (isOfEvents(one) !== isOfEvents(other) || (isOfEvents(one) && one.conditions.length > 1)) return false;
   return shownBy(other).every((name) => shownBy(one).includes(name)) && includes(one.bounds, other.bounds);
 }
 
 function includes(outer: Bounds, inner: Bounds): boolean {
-  if (isByEvents(outer) !== isByEvents(inner)) return false;
   const isAtLeast = (one = Infinity, other = Infinity): boolean => one >= other;
   const axes = [...listAxes(outer), ...listAxes(inner)];
   return (
