@@ -98,7 +98,7 @@ export function receive(
     if (mailbox.node === undefined) return mailboxAt(channel, index, f);
     return { ...mailbox, place: mailboxPlace(channel, index, f) };
   };
-  const removals = channel.duplicating ? [true, false] : [true];
+  const removals = channel.duplicating && !statement.only ? [true, false] : [statement.only !== "copy"];
   const branchAt = (at: Local | 0): void => {
     for (const isRemoved of statement.isOfSet ? [false] : removals) {
       writeTransfer(channel, index, f, branch, (inner, note) =>

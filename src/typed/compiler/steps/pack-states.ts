@@ -1,3 +1,4 @@
+import type { EmittedParts } from "../../../engine/abi/abi.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { FunctionContext } from "../context/function-context.js";
@@ -5,6 +6,7 @@ import type { ModuleContext } from "../context/module-context.js";
 import type { Chunk } from "../layout/state-layout.js";
 import { defineRepresentative } from "../symmetry/canonicalize.js";
 import { defineIntern } from "../values/intern.js";
+import { keepNodes } from "../values/passes.js";
 
 /*
  * Converts between states in frames and packed states. If the layout has chunks (compiler/layout/state-layout.ts), each
@@ -59,6 +61,18 @@ export function pushPacked(f: FunctionContext, isInitial: boolean): void {
   code.i32(frame);
   if (context.symmetry !== undefined) code.call(defineRepresentative(context, context.symmetry));
   if (context.layout.chunks.length > 0) code.call(defineCollapse(context, isInitial));
+}
+
+/** See `EmittedParts`. */
+export function writePacking(context: ModuleContext): Omit<EmittedParts, "expand"> {
+  const whole = context.allocate(context.frames.bytes);
+  const unpack = context.beginFunction(["i32"], []);
+  unpackState(unpack.code.parameters[0], whole, unpack.f);
+  const pack = context.beginFunction([], ["i32"]);
+  pack.f.frame = whole;
+  pushPacked(pack.f, true);
+  keepNodes(pack.f);
+  return { unpack: unpack.defined, pack: pack.defined, whole };
 }
 
 /** Address of the node numbers of the expanded state's chunks. */

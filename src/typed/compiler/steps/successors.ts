@@ -22,7 +22,7 @@ import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js"
 import { ifDistinct, mailboxAt, removeMessage, writeTransfer } from "./channels.js";
 import { cacheableMembers } from "./footprint-masks.js";
 import { forEachByMessage } from "./message-order.js";
-import { unpackSource } from "./pack-states.js";
+import { unpackSource, writePacking } from "./pack-states.js";
 import { writeRunningAlone } from "./run-alone.js";
 import { type SleepSetEntry, type SleepSetPlan, SleepSets } from "./sleep-sets.js";
 import { chooseBranches, writeStatements } from "./statements.js";
@@ -57,13 +57,13 @@ export function emittingIn(context: ModuleContext, actors?: Actors): StepContext
 
 /** `expand(state)` emits all successors of a state in a fixed order. */
 export function expand(stepContext: StepContext): DefinedFunction {
-  return writeExpand(writeMembers(stepContext), stepContext.context, stepContext.sleepSets);
+  return writeExpand(writeMembers(stepContext).flat(), stepContext.context, stepContext.sleepSets);
 }
 
 /** Like `expand`, with a function for each member if their results can be cached. */
 export function expandByMember(stepContext: StepContext): Pick<EmittedFunctions, "expand" | "members"> {
   const { context, sleepSets, checkStep } = stepContext;
-  const codes = writeMembers(stepContext);
+  const codes = writeMembers(stepContext).flat();
   const members = checkStep === undefined ? cacheableMembers(context, sleepSets) : undefined;
   return {
     expand: writeExpand(codes, context, sleepSets),
@@ -71,28 +71,41 @@ export function expandByMember(stepContext: StepContext): Pick<EmittedFunctions,
   };
 }
 
-function writeMembers(stepContext: StepContext): readonly MemberCode[] {
+/** Like `expand`, with a function for each part of the steppers. */
+export function expandByPart(
+  stepContext: StepContext,
+  sizes: readonly number[],
+): Pick<EmittedFunctions, "expand" | "parts"> {
+  const { context } = stepContext;
+  const codes = writeMembers(stepContext);
+  const whole = writeExpand(codes.flat(), context);
+  const parts = sizes.map((size) => writeExpand(codes.splice(0, size).flat(), context));
+  return { expand: whole, parts: { expand: parts, ...writePacking(context) } };
+}
+
+/** Returns the code of each member, by stepper. */
+function writeMembers(stepContext: StepContext): MemberCode[][] {
   const { model } = stepContext.context;
-  const steppers: MemberCode[] = [];
+  const steppers: MemberCode[][] = [];
   let transition = 0;
   for (const [index, stepper] of model.steppers.entries()) {
     switch (stepper.kind) {
       case "action":
-        steppers.push(callStepper(writeAction(stepper.action, transition, stepContext, []), index, transition));
+        steppers.push([callStepper(writeAction(stepper.action, transition, stepContext, []), index, transition)]);
         transition += 1;
         break;
       case "process":
-        for (const each of membersOfProcess(index, stepper.process, transition, stepContext)) steppers.push(each);
+        steppers.push(membersOfProcess(index, stepper.process, transition, stepContext));
         transition += present(model.processes[stepper.process]).labels.length - 1;
         break;
       case "lose":
-        steppers.push(
+        steppers.push([
           callStepper(
             writeLosses(present(model.channels[stepper.channel]), transition, stepContext),
             index,
             transition,
           ),
-        );
+        ]);
         transition += 1;
     }
   }
