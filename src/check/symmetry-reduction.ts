@@ -35,7 +35,7 @@ export interface Reduction<S> {
   /** True if its states stand for orbits. */
   readonly isReduced: boolean;
   /** Returns how the search used symmetry, for the result. */
-  describe(search: SearchResult<S>): SymmetryUsed | undefined;
+  describe(search?: SearchResult<S>): SymmetryUsed | undefined;
   /** See `BreadthOptions`. */
   readonly isDecidedByLevel: boolean;
   readonly symmetryNote: SymmetryNote;
@@ -64,7 +64,7 @@ export function reductionOf<S>(
   const [types, { permutations, labellingLimit }] = [symmetry.types.map(({ name }) => name), symmetry];
   const all = (why: string): Reduction<S> => unreduced(engine, () => ({ types, permutations, unreduced: why }));
   const afterError = (text: string): Reduction<S> =>
-    unreduced(engine, (search) => ({ types, permutations, unreduced: describeError(text, search) }), text);
+    unreduced(engine, (search) => ({ types, permutations, unreduced: describeError(text, present(search)) }), text);
   const why = whyUnreduced(engine, selected, wanted, symmetry);
   if (why !== undefined) return all(why);
   if (saved?.after !== undefined) return afterError(saved.after);

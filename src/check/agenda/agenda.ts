@@ -19,6 +19,9 @@ import { COSTS, LONG, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
 /** The first search is visibly ending if its queue has fallen to this share of a peak of at least so many states. */
 const ENDING = { share: 0.8, peak: 1000 };
 
+/** The tasks that store states give way once the process has used this share of its memory. */
+const SHARE_OF_MEMORY = 1 / 2;
+
 /** `onKnown` is first called after these seconds. Then it follows each find, and each growth of the time. */
 const KNOWN = { seconds: 0.5, growth: 2 };
 
@@ -69,6 +72,12 @@ export class Agenda {
       onProvisional: onProvisional && ((result, seconds) => onProvisional(this.#amend(result, false), seconds)),
       onProfile: onProfile && keepProfile,
     };
+  }
+
+  /** False if the tasks have to leave the rest of the memory to the first search. */
+  get hasSpareMemory(): boolean {
+    const { resident, memory = Infinity } = this.options;
+    return (resident?.() ?? 0) <= SHARE_OF_MEMORY * memory;
   }
 
   /** Returns the pause for the first search. */

@@ -4,17 +4,14 @@ import type { Task, Turn } from "../agenda/task.js";
 import { isLimited } from "../options.js";
 import { Ladder } from "./ladder.js";
 
-/** The ladder gives way to the first search once the process has used this share of its memory. */
-const SHARE_OF_MEMORY = 1 / 2;
-
 /** Climbs the ladder of bounds beside the first search. */
-export function climbLadder({ model, options, clock }: Agenda): Task | undefined {
+export function climbLadder(agenda: Agenda): Task | undefined {
+  const { model, options, clock } = agenda;
   if (!options.hasRandomRuns || isLimited(options) || !languageOf(model).rungs) return undefined;
-  const { resident, memory = Infinity } = options;
   const ladder = new Ladder(model, options, clock);
   const run = async (turn: Turn): Promise<undefined> => {
     ladder.beginBeside();
-    while (!ladder.isOver && !turn.signal.aborted && (resident?.() ?? 0) <= SHARE_OF_MEMORY * memory) {
+    while (!ladder.isOver && !turn.signal.aborted && agenda.hasSpareMemory) {
       const { work } = ladder;
       await ladder.takeTurn();
       turn.facts.hasFailure ||= ladder.hasFailed;

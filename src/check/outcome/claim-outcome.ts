@@ -133,8 +133,7 @@ function reachableOutcome<S>(claim: number, engine: Engine<S>, search: SearchRes
     const path = confirmedPath(system, search, found, (state) =>
       confirmTruth(true, system.reachable(index, state), `the witness of ${claimOf(claim, model).name}`),
     );
-    const { trace, why } = explainedTrace(claim, engine, path);
-    return { ...grantHolds({ of: "witness", trace }), trace, why };
+    return witnessOutcome(claim, engine, path);
   }
   const nowhere = outcomeWithoutViolation(
     engine.model,
@@ -142,6 +141,12 @@ function reachableOutcome<S>(claim: number, engine: Engine<S>, search: SearchRes
     search.verdicts.isUnevaluable({ kind: "reachable", index }),
   );
   return nowhere.status === "undecided" ? nowhere : { ...nowhere, status: "fails" };
+}
+
+/** Returns the outcome of a `reachable` that is true at the end of a path. */
+export function witnessOutcome<S>(claim: number, engine: Engine<S>, path: readonly PathState<S>[]): Outcome {
+  const { trace, why } = explainedTrace(claim, engine, path);
+  return { ...grantHolds({ of: "witness", trace }), trace, why };
 }
 
 function explainedTrace<S>(claim: number, engine: Engine<S>, path: readonly PathState<S>[]) {

@@ -1,0 +1,38 @@
+import type { CheckResult } from "../../engine/result.js";
+import { pacer } from "../../engine/time-slices.js";
+import { languageOf } from "../../languages.js";
+import type { Agenda } from "../agenda/agenda.js";
+import type { Task, Turn } from "../agenda/task.js";
+import { TURN } from "../agenda/work.js";
+import { isLimited } from "../options.js";
+import { EventSearch } from "./event-search.js";
+
+/** Searches by events beside the first search. */
+export function searchByEvents(agenda: Agenda): Task | undefined {
+  const { model, options } = agenda;
+  if (!options.hasRandomRuns || isLimited(options) || !languageOf(model).hasChannels?.(model)) return undefined;
+  let search: EventSearch | undefined;
+
+  const run = async (turn: Turn): Promise<undefined> => {
+    search = new EventSearch(model, options);
+    const pace = pacer();
+    for (let counted = 0; !search.isOver && !turn.signal.aborted && agenda.hasSpareMemory; ) {
+      await search.advance();
+      turn.facts.hasFailure ||= search.hasFailed;
+      await pace();
+      if (search.work < counted + TURN) continue;
+      await turn.spend(search.work - counted);
+      counted = search.work;
+    }
+  };
+
+  const amend = (result: CheckResult): CheckResult => {
+    if (search === undefined || search.refusal) return result;
+    const traced = search.withTraces(result);
+    if (result.status === "fails") return traced;
+    const { byEvents, ...named } = search.bounded;
+    if (traced.status === "fails") return { ...traced, walks: undefined, bounded: named };
+    return { ...traced, bounded: { ...traced.bounded, ...named, byEvents } };
+  };
+  return { run, amend };
+}
