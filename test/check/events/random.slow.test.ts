@@ -1,0 +1,9 @@
+import { expect, it } from "vitest";
+import { compareSpecs } from "./random.js";
+
+const { SEED = "1000", SPECS = "300" } = process.env;
+
+it("a search by events says what a plain search of its sentence finds, on many random specs", async () => {
+  const tally = await compareSpecs(Number(SEED), Number(SPECS));
+  expect((tally.equal ?? 0) + (tally.covered ?? 0)).toBeGreaterThan(Number(SPECS) / 4);
+}, 3_600_000);
