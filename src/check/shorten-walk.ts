@@ -1,50 +1,32 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
-import { ALL_ACTIONS, type Draw, PLAIN_DRAW, withDraw } from "../engine/draws.js";
+import { ALL_ACTIONS, type Draw, PLAIN_DRAW } from "../engine/draws.js";
 import type { Engine } from "../engine/engine.js";
-import type { TraceStep } from "../engine/result.js";
-import type { Signal, TimeSliced } from "../engine/time-slices.js";
-import { NOWHERE, VisitedSet } from "../search/visited-set.js";
+import type { TimeSliced } from "../engine/time-slices.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { expandUntilCertain } from "../search/walk/random-walk.js";
 import { type Trial, trialsOf } from "../search/walk/shorten.js";
+import { CausalReplay } from "./shortening/causal-replay.js";
+import { type Move, Moves } from "./shortening/moves.js";
 
-/** The work is counted in branches, so that a seed always gives the same trace. The clock is for very costly steps. */
-const MAX_BRANCHES = 100_000;
-const MAX_MS = 10_000;
+/** The work is counted in branches, so that a seed always gives the same trace. */
+const MAX_BRANCHES = 60_000;
+const MAX_BRANCHES_OF_STATE = 50_000;
 const MAX_STEPS = 10_000;
-const LOOKUPS_PER_BRANCH = 16;
+/** Of the moves that a trial only copies. */
+const MOVES_PER_BRANCH = 64;
+const MAX_BLOCKS = 16;
 const MAX_OTHER_CHOICES = 4;
 
-/** A step to `next`, in terms that also apply to other states. */
-interface Move<S> {
-  readonly step: TraceStep;
-  /** The action or process with its arguments. */
-  readonly actor: string;
-  readonly choices: string;
-  /** Its position among the moves of its state that have the same actor and choices. */
-  readonly rank: number;
-  /** It tries the same values of a wide set in any state. */
-  readonly draw: Draw;
-  /** Undefined after an error. */
-  readonly next: S | undefined;
-}
-
 /** Returns a walker at the end of a walk that has the same violations, and is no longer. */
-export function* shortenWalk<S>(
-  engine: Engine<S>,
-  walker: InterpretedWalker<S>,
-  signal?: Pick<Signal, "aborted">,
-): TimeSliced<InterpretedWalker<S>> {
+export function* shortenWalk<S>(engine: Engine<S>, walker: InterpretedWalker<S>): TimeSliced<InterpretedWalker<S>> {
   if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
   // Describing the branches of such a state would take most of the budget, and could not be stopped.
-  if (walker.mostBranches > MAX_BRANCHES / 2) return walker;
-  const trials = new Trials(engine, walker, signal);
-  if (!(yield* trials.removeLoops())) return walker;
+  if (walker.mostBranches > MAX_BRANCHES_OF_STATE) return walker;
+  const trials = new Trials(engine, walker);
+  yield* trials.removeLoops();
   for (const trial of trials.list()) {
     if (!trials.hasBudget) break;
     yield* trials.attempt(trial);
-    yield undefined;
   }
   return trials.moves.length < walker.path.length - 1 ? yield* trials.replay() : walker;
 }
@@ -53,71 +35,109 @@ class Trials<S> {
   moves: readonly Move<S>[] = [];
   readonly #engine: Engine<S>;
   readonly #found: InterpretedWalker<S>;
-  readonly #states: VisitedSet<S>;
-  readonly #enabled = new Map<string, readonly Move<S>[]>();
-  readonly #deadline = performance.now() + MAX_MS;
-  readonly #signal: Pick<Signal, "aborted"> | undefined;
-  #branches = 0;
+  readonly #enabled: Moves<S>;
+  #isStrict = true;
   /** The draw in the last state, on which an error may depend. */
   #lastDraw: Draw;
 
-  constructor(engine: Engine<S>, walker: InterpretedWalker<S>, signal: Pick<Signal, "aborted"> | undefined) {
-    this.#signal = signal;
+  constructor(engine: Engine<S>, walker: InterpretedWalker<S>) {
     this.#found = walker;
     this.#lastDraw = walker.draws.last;
     this.#engine = engine;
-    // For `engine.system`, states with the same `VIEW` are equal, but they may have other branches.
-    this.#states = new VisitedSet(engine.calls());
+    this.#enabled = new Moves(engine);
   }
 
   get hasBudget(): boolean {
-    return this.#branches < MAX_BRANCHES && performance.now() < this.#deadline && !this.#signal?.aborted;
+    return this.#enabled.work < MAX_BRANCHES;
   }
 
-  /** Returns false if the budget does not suffice. */
-  *removeLoops(): TimeSliced<boolean> {
+  *removeLoops(): TimeSliced<void> {
     const { path } = this.#found;
-    const numbers = path.slice(0, -1).map(({ state }) => this.#numberOf(state));
+    const numbers = path.slice(0, -1).map(({ state }) => this.#enabled.numberOf(state));
     const lastVisits = new Map(numbers.map((number, at) => [number, at]));
     const moves: Move<S>[] = [];
     for (let at = 0; at < numbers.length; at++) {
-      if (!this.hasBudget) return false;
       at = present(lastVisits.get(present(numbers[at])));
-      const { branch, draw } = present(path[at + 1]);
-      moves.push(present(this.#movesIn(present(path[at]).state, draw)[branch]));
-      yield undefined;
+      moves.push(this.#enabled.between(present(path[at]).state, present(path[at + 1])));
+      yield* this.#enabled.pause();
     }
     this.moves = moves;
-    return true;
+    this.#enabled.work = 0;
   }
 
-  /** Repeats the cheap trials while they succeed, and then tries the others. */
+  /** Tries each kind of trial only if the cheaper ones have failed. */
   *list(): Generator<Trial<Move<S>>> {
+    yield* this.#without(this.moves.filter(({ step }) => step.kind === "lose"));
     for (let before = Infinity; this.moves.length < before; ) {
       before = this.moves.length;
+      this.#isStrict = true;
+      yield* this.#withoutBlocksOfEvents();
       yield* trialsOf(this, false);
       if (this.moves.length < before) continue;
+      this.#isStrict = false;
       yield* trialsOf(this);
-      for (let at = 0; at < this.moves.length; at++) yield* this.#finerTrials(at);
+      for (let at = 0; at < this.moves.length; at++) yield* this.#otherChoices(at);
+      if (this.moves.length < before) continue;
+      this.#isStrict = true;
+      yield* this.#withoutGroupsOfEvents();
+    }
+    for (let kept = 0; kept < this.moves.length; kept++) {
+      const move = present(this.moves[kept]);
+      if (leavesCopy(move)) yield { kept, rest: [{ ...move, rank: 0 }, ...this.moves.slice(kept + 1)] };
     }
   }
 
-  /** Leaves out the moves of a process until it is back at its label. Or lets it make another choice. */
-  #finerTrials(kept: number): Trial<Move<S>>[] {
+  /** The moves that take no message. The replay leaves out the others with the event that causes them. */
+  get #events(): readonly Move<S>[] {
+    return this.moves.filter(({ taken }) => taken.length === 0);
+  }
+
+  /** A block of all moves can leave a message at the head of a `fifo` mailbox, so that later ones never arrive. */
+  *#withoutBlocksOfEvents(): Generator<Trial<Move<S>>> {
+    if (this.#events.length === this.moves.length) return;
+    for (let size = this.#events.length >> 1; size > this.#events.length / MAX_BLOCKS; size >>= 1) {
+      for (let at = 0; at < this.#events.length; ) {
+        const { moves } = this;
+        yield* this.#without(this.#events.slice(at, at + size));
+        if (this.moves === moves) at += size;
+      }
+    }
+  }
+
+  /** Leaves out each pair, and each series of one action. All rivals may have to skip a round together. */
+  *#withoutGroupsOfEvents(): Generator<Trial<Move<S>>> {
+    for (let first = 0; first < this.#events.length; first++) {
+      for (let last = first + 1; last < this.#events.length; last++) {
+        const span = this.#events.slice(first, last + 1);
+        const series = span.filter(({ step }) => step.name === span[0]?.step.name);
+        yield* this.#without(span.filter((_, at) => at === 0 || at === span.length - 1));
+        if (series.length > 2 && series.at(-1) === span.at(-1)) yield* this.#without(series);
+      }
+    }
+  }
+
+  *#without(moves: readonly Move<S>[]): Generator<Trial<Move<S>>> {
+    const dropped = new Set(moves);
+    const kept = this.moves.findIndex((move) => dropped.has(move));
+    if (kept >= 0) yield { kept, rest: this.moves.slice(kept).filter((move) => !dropped.has(move)) };
+  }
+
+  #otherChoices(kept: number): Trial<Move<S>>[] {
     const move = present(this.moves[kept]);
     const rest = this.moves.slice(kept + 1);
-    const end = rest.findIndex(({ actor, step }) => actor === move.actor && labelOf(step) === labelOf(move.step));
-    const withoutRound = end < 0 ? [] : [rest.filter(({ actor }, at) => at >= end || actor !== move.actor)];
-    const others = this.#movesLike(move, this.#stateAfter(kept)).filter(
-      ({ choices, rank }) => choices !== move.choices || rank !== move.rank,
-    );
-    const changed = others.slice(0, MAX_OTHER_CHOICES).map((other) => [other, ...rest]);
-    return [...withoutRound, ...changed].map((moves) => ({ kept, rest: moves }));
+    return this.#enabled
+      .like(move, this.#stateAfter(kept))
+      .filter(({ choices, rank }) => choices.join() !== move.choices.join() || rank !== move.rank)
+      .slice(0, MAX_OTHER_CHOICES)
+      .map((other) => ({ kept, rest: [{ ...other, sent: move.sent }, ...rest] }));
   }
 
   *attempt({ kept, rest }: Trial<Move<S>>): TimeSliced<void> {
     if (kept >= this.moves.length) return;
+    yield* this.#enabled.pause();
+    this.#enabled.work += this.moves.length / MOVES_PER_BRANCH;
     const walker = new InterpretedWalker(this.#engine.system);
+    const replay = new CausalReplay(this.#enabled, this.moves, kept, this.#isStrict);
     const taken = this.moves.slice(0, kept);
     let isOpen = walker.enter({ state: this.#stateAfter(kept), branch: 0, draw: PLAIN_DRAW });
     let expanded: Draw | undefined;
@@ -126,15 +146,15 @@ class Trials<S> {
       if (expanded !== wanted.draw) this.#checkSteps(walker, wanted.draw);
       expanded = wanted.draw;
       if (walker.violations.length > 0) break;
-      const move = closestTo(wanted, this.#movesLike(wanted, walker.state));
-      if (move?.next === undefined) continue;
+      const move = replay.follow(wanted, walker.state);
+      if (move === undefined) continue;
       taken.push(move);
-      this.#branches += 1;
+      this.#enabled.work += 1;
       isOpen = walker.enter({ state: move.next, branch: 0, draw: move.draw });
       expanded = undefined;
-      yield undefined;
+      yield* this.#enabled.pause();
     }
-    if (taken.length >= this.moves.length || !this.#failsAlike(walker, isOpen)) return;
+    if (!isSimpler(taken, this.moves) || !this.#failsAlike(walker, isOpen)) return;
     this.moves = taken;
     this.#lastDraw = walker.draws.last;
   }
@@ -143,12 +163,11 @@ class Trials<S> {
   *replay(): TimeSliced<InterpretedWalker<S>> {
     const walker = new InterpretedWalker(this.#engine.system, MAX_STEPS);
     let isOpen = walker.enter(present(this.#found.path[0]));
-    for (const wanted of this.moves) {
-      this.#checkSteps(walker, wanted.draw);
-      const enabled = this.#movesIn(walker.state, wanted.draw);
-      const move = closestTo(wanted, enabled);
-      if (!isOpen || walker.violations.length > 0 || move?.next === undefined) return this.#found;
-      isOpen = walker.enter({ state: move.next, branch: enabled.indexOf(move), draw: move.draw });
+    for (const move of this.moves) {
+      this.#checkSteps(walker, move.draw);
+      const next = this.#enabled.stepTo(walker.state, move);
+      if (!isOpen || walker.violations.length > 0 || next === undefined) return this.#found;
+      isOpen = walker.enter(next);
       yield undefined;
     }
     return this.#failsAlike(walker, isOpen) ? walker : this.#found;
@@ -163,7 +182,7 @@ class Trials<S> {
   #checkSteps(walker: InterpretedWalker<S>, draw: Draw): void {
     if (this.#found.verdicts.faults.every(({ during }) => !("branch" in during))) return;
     walker.draws.set(draw);
-    this.#branches += walker.expand();
+    this.#enabled.work += walker.expand();
   }
 
   /** Looks for the deadlock, or the error in a step, with which the walk ends. */
@@ -175,50 +194,19 @@ class Trials<S> {
     }
     walker.draws.set({ ...this.#lastDraw, round: 0, action: ALL_ACTIONS });
     const branches = expandUntilCertain(walker);
-    this.#branches += branches + 1;
+    this.#enabled.work += branches + 1;
     if ((branches === 0 || walker.hasCrashes) && walker.violations.length === 0) walker.checkDeadlock();
   }
 
   #stateAfter(count: number): S {
     return this.moves[count - 1]?.next ?? present(this.#found.path[0]).state;
   }
-
-  #numberOf(state: S): number {
-    return this.#states.add(state, NOWHERE, 0);
-  }
-
-  /** Lists the moves of one actor. Only that actor runs, unless a draw may leave out its arguments. */
-  #movesLike(like: Move<S>, state: S): readonly Move<S>[] {
-    const only = this.#engine.code !== undefined && like.draw === PLAIN_DRAW ? like : undefined;
-    const moves = cached(this.#enabled, `${this.#numberOf(state)} ${like.draw.position} ${only?.actor}`, () => {
-      const listed = this.#movesIn(state, like.draw, only);
-      this.#branches += Math.max(1, listed.length);
-      return listed;
-    });
-    this.#branches += 1 / LOOKUPS_PER_BRANCH;
-    return moves.filter(({ actor }) => actor === like.actor);
-  }
-
-  #movesIn(state: S, draw: Draw, only?: Move<S>): readonly Move<S>[] {
-    const engine = this.#engine;
-    const describe = () => (only && engine.code?.branches(state, only.step)) ?? engine.branches(state, true);
-    const counts = new Map<string, number>();
-    return withDraw(engine.system, draw, describe).map(({ step, next }) => {
-      const actor = JSON.stringify([step.process?.name ?? step.name, step.arguments]);
-      const choices = JSON.stringify([step.name, step.to, step.bindings, step.messages]);
-      const rank = counts.get(actor + choices) ?? 0;
-      counts.set(actor + choices, rank + 1);
-      return { step, actor, choices, rank, draw, next };
-    });
-  }
 }
 
-function labelOf({ name, from }: TraceStep): string {
-  return from ?? name;
+function leavesCopy<S>({ step, rank }: Move<S>): boolean {
+  return rank > 0 && step.messages.some(({ kind }) => kind === "receive");
 }
 
-function closestTo<S>({ actor, choices, rank }: Move<S>, enabled: readonly Move<S>[]): Move<S> | undefined {
-  const own = enabled.filter((move) => move.actor === actor);
-  const same = own.filter((move) => move.choices === choices);
-  return same[rank] ?? same.at(-1) ?? own[0];
+function isSimpler<S>(moves: readonly Move<S>[], other: readonly Move<S>[]): boolean {
+  return (moves.length - other.length || moves.filter(leavesCopy).length - other.filter(leavesCopy).length) < 0;
 }

@@ -200,7 +200,7 @@ export async function simulateWith<S>(
   const stopped = await runWithinLimits(simulation, liveness, options);
   options.onProgress?.(simulation.progress);
   if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());
-  const described = await finish(describeWalks(engine, simulation, settings, options.described, options.signal));
+  const described = await finish(describeWalks(engine, simulation, settings, options.described));
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
   const remarks = hasFailed ? [] : listOmissions(model);

@@ -2,13 +2,15 @@ import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
 import type { Branch } from "./engine.js";
 import type { Needs } from "./nearest-first.js";
-import type { AlgorithmProcess, TraceStep, Wait } from "./result.js";
+import type { AlgorithmProcess, MessageEvent, TraceStep, Wait } from "./result.js";
 import type { Fault } from "./transition-system.js";
 
 /** What the statements of steps do, in a language that has statements. Diagrams and replays use it. */
 export interface StepCode<S> {
   /** Describes the branches out of a state. They include all of the process or action instance that takes `like`. */
   branches(state: S, like: TraceStep): readonly ExecutedBranch<S>[];
+  /** Like `branches`, but without errors, `effects`, and branches that receive or lose a message that is refused. */
+  briefBranches(state: S, like: TraceStep, mayTake?: (event: MessageEvent) => boolean): readonly Branch<S>[];
   /** `Engine.blocked` for some branches. `isWanted` gets the step up to the point at which it is blocked. */
   waits(state: S, isWanted: (step: TraceStep) => boolean): readonly Wait[];
   /** Returns false if it has stopped early, after some thousand branches, or `maxWork` nodes of the interpreter. */
@@ -17,6 +19,8 @@ export interface StepCode<S> {
   choices(step: TraceStep): { readonly parameters: readonly ChosenName[]; readonly picks: readonly ChosenName[] };
   /** False for a step of an action with too many possible arguments to name its steps by them. */
   hasFewInstances(step: TraceStep): boolean;
+  /** Returns the nodes that the interpreters of this thread have evaluated so far. */
+  evaluatedNodes(): number;
 }
 
 /** What the formulas of steps do, in a language without statements. */

@@ -3,6 +3,8 @@ import { present } from "../../src/base/present.js";
 import { simulate } from "../../src/check/simulate.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { compile } from "../../src/steps/compile.js";
+import { checkThenWalk } from "../support/random-runs.js";
+import { modelOf } from "../support/spec.js";
 
 async function stepsOf(...lines: string[]) {
   const noise = [
@@ -84,4 +86,85 @@ Cool == heat < 4
     "3,0",
     "4,0",
   ]);
+});
+
+/** Returns the steps of the first failing run of a seed, before and after shortening. */
+async function firstFailure(text: string, seed: number, mix = false) {
+  const limits = { runs: 1000, steps: 200, isEndedByViolation: true };
+  const { claims, shortened } = await simulate(modelOf(text), { ...limits, seed, mix });
+  const statesOf = (results: typeof claims) => present(results[0]?.trace).states;
+  return { found: statesOf(claims).length - 1, short: statesOf(present(shortened).claims).slice(1) };
+}
+
+/** A slip counts only on the day of its writing. The shortest trace has two steps for each desk, and no new day. */
+const parcel = (order: string) => `spec Parcel
+  type Clerk = 0..2
+  type Msg = Date(day: int) | Slip(day: int, desk: int)
+  channel tray: Clerk of Msg, ${order}
+  var today: Clerk -> int = [_: 0]
+  var desk: int = 0
+  action NewDay(c in Clerk) { today[c] += 1  for o in Clerk \\ {c} { send Date(today[c]) to tray[o] } }
+  action OnDate(c in Clerk) { receive Date(d) from tray[c]  today[c] := max(today[c], d) }
+  action Pass { send Slip(today[desk mod 3], desk + 1) to tray[(desk + 1) mod 3] }
+  action OnSlip(c in Clerk) { receive Slip(d, k) from tray[c]  if d == today[c] and k == desk + 1 { desk := k } }
+  invariant NotTheEnd: desk < 5`;
+
+test.each(["lossy", "fifo", "lossy, fifo", "lossy, duplicating"])(
+  "a step that raises a counter goes, although later messages change: %s",
+  async (order) => {
+    const { found, short } = await firstFailure(parcel(order), 1, true);
+    expect(found).toBeGreaterThan(30);
+    expect(short.map(({ step }) => step?.name).join(" ")).toBe("Pass OnSlip ".repeat(5).trim());
+    expect(JSON.stringify(short.at(-1)?.values)).not.toContain("Slip");
+  },
+);
+
+test("a process skips whole rounds", async () => {
+  const text = `spec Calls
+    type Client = symmetric 2
+    channel calls of (Client, int), lossy
+    channel answers: Client of (Client, int), lossy
+    var served: int = 0
+    process C(c in Client) {
+      var round: int = 0
+      call: round += 1  send (c, round) to calls
+      wait: either { receive (_, == round) from answers[c]  served += 1 } or { }
+      goto call
+    }
+    process Server { serve: while true { receive (c, round) from calls  send (c, round) to answers[c] } }
+    invariant Few: served < 4`;
+  const { found, short } = await firstFailure(text, 1);
+  expect(found).toBeGreaterThan(30);
+  expect(short).toHaveLength(12);
+});
+
+test.each([
+  ["a pick", "Echo { pick Hop(r, n) in sent { when n == hops[r]  hops[r] += 1  sent += {Hop(r, n + 1)} } }"],
+  ["an argument", "Echo(m in sent) { let Hop(r, n) = m  when n == hops[r]  hops[r] += 1  sent += {Hop(r, n + 1)} }"],
+])("an element of a set counts as a message: %s", async (_, action) => {
+  const text = `spec Echoes
+    var round: 0..200 = 0
+    var hops: 0..200 -> int = [_: 0]
+    type Msg = Hop(round: 0..200, count: int) | Other
+    var sent: set of Msg = {}
+    action Begin(i in 1..4) { when round < 200  round += 1  sent += {Hop(round, 0)} }
+    action ${action}
+    invariant Near: forall Hop(r, n) in sent: n < 4 or r < 3`;
+  const { found, short } = await firstFailure(text, 3);
+  expect(found).toBeGreaterThan(15);
+  expect(short).toHaveLength(7);
+});
+
+test("an interrupt does not end the shortening", async () => {
+  const controller = new AbortController();
+  const model = modelOf(`spec Deep
+    var noise: int = 0
+    var n: int = 0
+    action Stir(digit in 1..5) { noise := (7 * noise + digit) mod 999999937 }
+    action Count { n += 1 }
+    invariant Small: n < 30`);
+  const onDecided = (): void => controller.abort();
+  const { claims } = await checkThenWalk(model, { maxStates: 100_001, signal: controller.signal, onDecided });
+  expect(controller.signal.aborted).toBe(true);
+  expect(claims.find(({ name }) => name === "Small")?.trace?.states).toHaveLength(31);
 });

@@ -84,7 +84,7 @@ export class RandomRuns implements Task {
     const batch = { key, work: isFirst ? BATCH : Math.min(BATCH, (2 * TURN) / weight), done: 0 };
     const paused = { ...this.open(turn), walks: this.#walked?.result.walks };
     const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
-    const own = { ...inherited, batch, walkers: this.#walkers, isEndless: turn.facts.isEndless };
+    const own = { ...inherited, batch, walkers: this.#walkers };
     const { result, survey } = await walkAll(model, paused, own, clock.secondsLeft() ?? Infinity).catch(
       (error): Walked => {
         if (!isExhaustion(error)) throw error;

@@ -9,8 +9,9 @@ import { hasFewInstances } from "../../program/atoms.js";
 import { fromDatum, toDatum } from "../../values/datum.js";
 import type { State, Access as ValueAccess } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
+import { interpretedWork } from "../semantics/work.js";
 import { blockedIn, eachBlockedIn } from "./deadlock.js";
-import { describeBranches, type Instance } from "./step.js";
+import { briefBranches, describeBranches, type Instance } from "./step.js";
 
 /** Returns the parts of the text that a branch of a step executed. */
 type SpansOf = (step: TraceStep, executed: readonly Executed[]) => readonly Span[];
@@ -26,6 +27,7 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
         accesses: () => plainAccesses(branch.accesses),
         executed: () => spansOf(branch.step, branch.executed),
       })),
+    briefBranches: (state, like, mayTake) => briefBranches(system, state, present(instanceOf(like, model)), mayTake),
     waits: (state, isWanted) => blockedIn(system.frame(state), isWanted),
     eachBlocked: (state, visit, maxWork) => eachBlockedIn(system.frame(state), visit, maxWork),
     choices(step) {
@@ -48,6 +50,7 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
       const action = actionOf(step, model);
       return action === undefined || hasFewInstances(action);
     },
+    evaluatedNodes: interpretedWork,
   };
 }
 
@@ -64,6 +67,8 @@ function instanceOf(step: TraceStep, model: Model): Instance | undefined {
   for (const stepper of model.steppers) {
     const action = stepper.kind === "action" ? model.actions[stepper.action] : undefined;
     const process = stepper.kind === "process" ? model.processes[stepper.process] : undefined;
+    if (stepper.kind === "lose" && model.channels[stepper.channel]?.name === step.name)
+      return { stepper, arguments: [] };
     if ((action ?? process)?.name !== step.name) continue;
     const types = action?.parameters.flatMap(({ patterns, set: { type } }) =>
       patterns.map(() => (type.kind === "set" ? type.of : undefined)),

@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Datum } from "../../../engine/datum.js";
 import { datumText } from "../../../engine/datum-text.js";
+import type { Branch } from "../../../engine/engine.js";
 import { writtenName } from "../../../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { isInternal } from "../../../engine/scopes.js";
@@ -220,6 +221,30 @@ export interface Instance {
 export function describeBranches(system: Interpreter, state: State, only?: Instance): readonly DescribedBranch[] {
   const branches: DescribedBranch[] = [];
   eachDescribableBranch(system, state, (describe) => branches.push(describe()) > 0, only);
+  return branches;
+}
+
+/** See `StepCode.briefBranches`. */
+export function briefBranches(
+  system: Interpreter,
+  state: State,
+  only: Instance,
+  mayTake?: (event: MessageEvent) => boolean,
+): readonly Branch<State>[] {
+  const model = { ...system.program.model, steppers: [only.stepper] };
+  const sources = transitionSources(model);
+  const start = system.frame(state).startTrail();
+  const branches: Branch<State>[] = [];
+  const visitor: SuccessorVisitor = {
+    end(frame, transition, running) {
+      const step = describeStep(present(sources[transition]), frame, running, true);
+      return branches.push({ step, next: new State(frame.values, state), fault: undefined }) > 0;
+    },
+    fault: () => true,
+    mayTake: mayTake && ((event) => messageEvent(event, start).every(mayTake)),
+    draws: system.draws,
+  };
+  eachBranch(model, start, visitor, only.arguments);
   return branches;
 }
 

@@ -3,7 +3,7 @@ import type { Draws } from "../../../engine/draws.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
 import type { Binder, Expr, Initialisation, Process, StatementNode } from "../../ir/ir.js";
 import type { Value } from "../../values/value.js";
-import type { Frame } from "./frame.js";
+import type { Frame, StepEvent } from "./frame.js";
 
 /*
  * Nondeterminism with a stack of its own. Code runs up to a choice and returns its alternatives, and `exploreBranches`
@@ -43,6 +43,8 @@ export interface BranchVisitor {
   readonly arms?: number[] | undefined;
   readonly draws?: Draws | undefined;
   readonly omitsCrashes?: boolean | undefined;
+  /** Returns false to leave out the branches that receive or lose this message. */
+  readonly mayTake?: ((event: StepEvent) => boolean) | undefined;
   /** Called before the branches for one choice of parameters, one member or one message are enumerated. */
   tried?(): void;
   /** Called at the end of a branch. Returns false to stop the enumeration, as `fault` does. */

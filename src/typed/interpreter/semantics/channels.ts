@@ -61,7 +61,8 @@ export function* receive(
   const mismatches: Expr[] = [];
   let hasMatch = false;
   for (const { message, at } of distinctMessages(offeredPrefix(mailbox))) {
-    if (!matches(statement.pattern, message, frame)) continue;
+    const event = { kind: "receive", channel: statement.channel, key, message } as const;
+    if (visitor.mayTake?.(event) === false || !matches(statement.pattern, message, frame)) continue;
     // The continuation reports an error in a comparison.
     const mismatch = catchFault(findMismatch, () => undefined);
     if (mismatch !== undefined) {
@@ -69,10 +70,7 @@ export function* receive(
       continue;
     }
     hasMatch = true;
-    const received = recordNames(
-      [statement.pattern],
-      frame.record({ kind: "receive", channel: statement.channel, key, message }),
-    );
+    const received = recordNames([statement.pattern], frame.record(event));
     if (!statement.isOfSet) yield continueIn(replaceMessages(mailbox, messages.delete(at), received));
     if (statement.isOfSet || channel.duplicating) yield continueIn(received);
   }
@@ -90,9 +88,11 @@ export function lose(index: number, frame: Frame, visitor: BranchVisitor): boole
     for (const { message, at } of distinctMessages(messages).sort((one, other) =>
       compare(one.message, other.message),
     )) {
+      const event = { kind: "lose", channel: index, key, message } as const;
+      if (visitor.mayTake?.(event) === false) continue;
       visitor.tried?.();
       const after = replaceMessages(mailbox, messages.delete(at), frame);
-      if (!visitor.end(after.record({ kind: "lose", channel: index, key, message }))) return false;
+      if (!visitor.end(after.record(event))) return false;
     }
   }
   return true;

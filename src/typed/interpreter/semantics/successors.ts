@@ -148,7 +148,7 @@ function isInPart({ labels, branches }: StepPart, label: number, { trail = [] }:
 }
 
 /** Receives the branches out of a state, each with the index of its transition. */
-export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "full" | "draws" | "omitsCrashes"> {
+export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "full" | "draws" | "omitsCrashes" | "mayTake"> {
   tried?(transition: number): void;
   end(frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
   fault(fault: Fault, frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
@@ -232,6 +232,7 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
       full: visitor.full,
       draws,
       omitsCrashes: visitor.omitsCrashes,
+      mayTake: visitor.mayTake,
       tried: () => visitor.tried?.(base + label),
       end: (after) => {
         if (draws !== undefined) draws.successors += 1;
