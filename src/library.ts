@@ -31,6 +31,7 @@ const SIMULATE: Known<SimulateOptions> = {
   ...ENGINE,
   seed: "both",
   mix: "both",
+  calm: "both",
   runs: "both",
   steps: "both",
   claims: "both",

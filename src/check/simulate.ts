@@ -32,6 +32,8 @@ export interface SimulateOptions {
   readonly seed?: number | undefined;
   /** True to mix uniform runs with weighted ones, which reach rare states. Default false. */
   readonly mix?: boolean | undefined;
+  /** True to make most runs calm: they deliver messages before a timeout or another step. Default false. */
+  readonly calm?: boolean | undefined;
   /** Number of runs. Default 100. With `seconds`, the default is to go on until a run has a violation. */
   readonly runs?: number | undefined;
   /** Maximum number of steps in each run. Default 100. */
@@ -68,6 +70,9 @@ interface InternalOptions extends SimulateOptions {
   readonly onSlowdown?: (note: CheckNote, model: Outline) => void;
 }
 
+/** No policy is best for every bug, and a calm run takes less time than the others. */
+const CALM_SHARE = 3 / 4;
+
 type OnRefused = (cause: Pick<Unsupported, "construct" | "span">) => void;
 
 export const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
@@ -77,7 +82,7 @@ export function simulatedClaims(model: Outline, selected: readonly number[]): nu
 }
 
 /**
- * Simulates random runs of a model, each up to its first violation. The runs depend only on `seed` and `mix`.
+ * Simulates random runs of a model, each up to its first violation. The runs depend only on `seed`, `mix` and `calm`.
  *
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
@@ -141,7 +146,8 @@ function compileWalker(
 ): CompiledWalker | undefined {
   if (options.engine === "reference") return undefined;
   try {
-    return new CompiledWalker(walkCode(languageOf(model).compile(model, claims, { effects: "thrown" })));
+    const compiled = languageOf(model).compile(model, claims, { effects: "thrown" });
+    return new CompiledWalker(walkCode(compiled, true, false, Infinity, options.calm));
   } catch (error) {
     const refused = asUnsupported(error);
     if (refused === undefined && !(error instanceof RangeError)) throw error;
@@ -178,6 +184,7 @@ export async function simulateWith<S>(
     seed,
     length: steps,
     isMixed: options.mix,
+    calmShare: options.calm ? CALM_SHARE : 0,
     prefersChange: options.mix && languageOf(model).name === "steps",
     runs,
     maxWork: options.maxWork ?? Infinity,
@@ -209,6 +216,7 @@ export async function simulateWith<S>(
     ...(model.pluscal && { pluscal: model.pluscal }),
     seed,
     ...(options.mix && { mix: true }),
+    ...(options.calm && { calm: true }),
     runs: simulation.runs,
     steps: simulation.steps,
     endings: simulation.endings,

@@ -255,6 +255,7 @@ function simulate(): Command {
     .option("--no-deadlock", "do not check for deadlock")
     .option("--seed <n>", "repeat the run with this seed (default: a random one)", parseSeed)
     .option("--mix", "mix uniform and weighted runs (default: only without --seed)")
+    .option("--calm", "deliver messages first (default: if no --seed or --mix)")
     .option("--runs <n>", "make n random runs (default: 100; with --time, no limit)", parseCount)
     .option("--steps <n>", "take at most n steps in each run", parseCount, 100)
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)

@@ -1,4 +1,5 @@
 import { simulate } from "../check/simulate.js";
+import { languageOf } from "../languages.js";
 import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
 import { affordableWorkers, checkResources, type EngineName } from "../node/resource-limits.js";
 import { NodeThreads } from "../node/search-threads.js";
@@ -20,6 +21,7 @@ export interface SimulateCommand extends SpecOptions, TraceDisplay, ColumnOption
   /** Undefined means a different seed for each run. */
   readonly seed: number | undefined;
   readonly mix: boolean | undefined;
+  readonly calm: boolean | undefined;
   readonly runs: number | undefined;
   readonly steps: number;
   readonly claim: readonly string[] | undefined;
@@ -46,7 +48,9 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   refuseUnknownClaims(model, claims ?? []);
   const interrupt = new Interrupt();
   const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
-  const options = { seed, mix, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
+  const isUnspecified = command.seed === undefined && command.mix === undefined;
+  const calm = command.calm ?? (isUnspecified && languageOf(model).hasChannels?.(model));
+  const options = { seed, mix, calm, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
   send({ kind: "begun", seconds, isResumed: false });
   const isEachShown = format === "text" && runs !== undefined;
   const described = format === "json" ? "all" : isEachShown ? "each" : "report";

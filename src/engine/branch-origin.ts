@@ -6,11 +6,35 @@ export interface BranchOrigin {
   actor: number;
   /** The sum of the indices that the branch has taken in each `either` or `\/`. Negative for a crash or a loss. */
   alternative: number;
+  /** Only in a calm run: what the branch does with its first message. See `transferOf`. */
+  transfer: number;
 }
 
+/** A branch removes a message by a `receive`, receives it and leaves a copy, loses it, or does none of these. */
+export const TRANSFER = { none: 0, delivery: 1, copy: 2, loss: 3 } as const;
+export const TRANSFER_BITS = 3;
+/** Distinguishes the transfer of any message from its bare kind. */
+export const HAS_MESSAGE = 4;
+
+/** Combines a kind of `TRANSFER` with the hash of a mailbox and a message. */
+export function transferOf(kind: number, hash: number): number {
+  return (hash << TRANSFER_BITS) | HAS_MESSAGE | kind;
+}
+
+export function kindOfTransfer(transfer: number): number {
+  return transfer & (HAS_MESSAGE - 1);
+}
+
+export function messageOfTransfer(transfer: number): number {
+  return transfer >> TRANSFER_BITS;
+}
+
+/** True if branches with this transfer are wanted. For a bare kind: true if some of that kind may be. */
+export type TransferFilter = (transfer: number) => boolean;
+
 /** Byte offsets in the memory of compiled code. */
-export const originCells = { transition: 0, actor: 4, alternative: 8 } as const;
-export const ORIGIN_BYTES = 12;
+export const originCells = { transition: 0, actor: 4, alternative: 8, transfer: 12 } as const;
+export const ORIGIN_BYTES = 16;
 
 /** What a crash or a loss adds to `alternative`. */
 export const FAILURE = -(1 << 30);

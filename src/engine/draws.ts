@@ -1,4 +1,4 @@
-import type { BranchOrigin } from "./branch-origin.js";
+import type { BranchOrigin, TransferFilter } from "./branch-origin.js";
 
 /*
  * A walk needs one successor, so an engine with `Draws` leaves branches out. Those that remain depend only on the state
@@ -60,7 +60,9 @@ export class Draws implements Draw {
   /** The engine adds each successor that it finds. */
   successors = 0;
   /** An interpreter sets it before it visits a successor. */
-  readonly origin: Omit<BranchOrigin, "transition"> = { actor: 0, alternative: 0 };
+  readonly origin: Omit<BranchOrigin, "transition"> = { actor: 0, alternative: 0, transfer: 0 };
+  /** Defined in a calm run. An engine may omit the other branches, and a walker ignores their errors. */
+  filter: TransferFilter | undefined;
   /** The choices that were cut in this round. */
   cuts = 0;
   /** True if a choice has ended at a successor in this round, so another seed may give other successors. */

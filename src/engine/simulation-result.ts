@@ -21,6 +21,8 @@ export interface SimulationResult extends HasRemarks {
   readonly seed: Count;
   /** True if some runs were weighted. Omitted if all were uniform. */
   readonly mix?: boolean | undefined;
+  /** True if most runs were calm. Omitted if none was. */
+  readonly calm?: boolean | undefined;
   readonly runs: Count;
   /** Steps taken in all runs. */
   readonly steps: Count;

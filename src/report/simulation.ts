@@ -74,7 +74,7 @@ export function formatVerdict(result: SimulationResult, style: Style, source?: S
     ...(result.stopped === undefined ? [] : [stop[result.stopped]]),
     `${pluralize(result.runs, "run")} of ${pluralize(result.steps, "step")} in all` +
       `${ends === "" ? "" : ` (${ends})`}; ` +
-      `repeat it with --seed ${result.seed}${result.mix ? " --mix" : ""}${runs}.`,
+      `repeat it with --seed ${result.seed}${result.mix ? " --mix" : ""}${result.calm ? " --calm" : ""}${runs}.`,
     ...listAssumptionLines(result),
   ];
 }

@@ -31,12 +31,21 @@ const SLICE_GROWTH = 2;
 /** The `Walk.work` of the first batch, and the most of a later one. */
 const BATCH = 100_000;
 
+/** The runs of the mix, or the calm ones. */
+interface Series {
+  readonly isCalm: boolean;
+  readonly walkers: Map<Outline, Walkers>;
+  batches: number;
+}
+
 export class RandomRuns implements Task {
+  /** The calm runs, if the spec has channels. This task reports their finds and counts with its own. */
+  readonly calmRuns: Task | undefined;
   readonly #agenda: Agenda;
-  readonly #walkers = new Map<Outline, Walkers>();
+  readonly #mixed: Series = { isCalm: false, walkers: new Map(), batches: 0 };
+  readonly #calm: Series = { isCalm: true, walkers: new Map(), batches: 0 };
   /** What all batches have found. */
   #walked: Walked | undefined;
-  #batches = 0;
   #isOver: boolean;
 
   constructor(agenda: Agenda) {
@@ -44,21 +53,26 @@ export class RandomRuns implements Task {
     this.#agenda = agenda;
     // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
     this.#isOver = !options.hasRandomRuns || languageOf(model).maySearchAgain?.(model) === false;
+    if (languageOf(model).hasChannels?.(model)) this.calmRuns = { run: (turn) => this.#takeBatches(turn, this.#calm) };
   }
 
   get survey(): Walked["survey"] {
     return this.#walked?.survey;
   }
 
-  async run(turn: Turn): Promise<undefined> {
+  run(turn: Turn): Promise<undefined> {
+    return this.#takeBatches(turn, this.#mixed);
+  }
+
+  async #takeBatches(turn: Turn, series: Series): Promise<undefined> {
     // A limit on states gives the runs their share after the cut.
     if (Number.isFinite(this.#agenda.options.maxStates)) return;
-    while (!this.#isOver && !turn.signal.aborted) await this.#takeBatch(turn);
+    while (!this.#isOver && !turn.signal.aborted) await this.#takeBatch(turn, series);
   }
 
   /** Takes the first batch, unless that is done. It corrects the notes on growth. */
   async takeSurvey(turn: Turn): Promise<void> {
-    if (!this.#isOver && this.#batches === 0) await this.#takeBatch(turn);
+    if (!this.#isOver && this.#mixed.batches === 0) await this.#takeBatch(turn, this.#mixed);
   }
 
   /** Returns a result without verdicts, with the counts of the first search. */
@@ -75,16 +89,17 @@ export class RandomRuns implements Task {
     });
   }
 
-  async #takeBatch(turn: Turn): Promise<void> {
+  async #takeBatch(turn: Turn, series: Series): Promise<void> {
     const { model, options, clock } = this.#agenda;
-    const weight = WEIGHTS.run[languageOf(model).name];
-    const isFirst = this.#batches++ === 0;
+    const { isCalm, walkers } = series;
+    const weight = isCalm ? WEIGHTS.calmRun : WEIGHTS.run[languageOf(model).name];
+    const isFirst = series.batches++ === 0 && !isCalm;
     // A resumed check has other seeds.
-    const key = isFirst ? 1 : this.#batches + (options.from?.head.search.counts.states ?? 0);
+    const key = isFirst ? 1 : series.batches + (options.from?.head.search.counts.states ?? 0);
     const batch = { key, work: isFirst ? BATCH : Math.min(BATCH, (2 * TURN) / weight), done: 0 };
     const paused = { ...this.open(turn), walks: this.#walked?.result.walks };
     const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
-    const own = { ...inherited, batch, walkers: this.#walkers };
+    const own = { ...inherited, batch, isCalm, walkers };
     const { result, survey } = await walkAll(model, paused, own, clock.secondsLeft() ?? Infinity).catch(
       (error): Walked => {
         if (!isExhaustion(error)) throw error;
@@ -114,7 +129,9 @@ export class RandomRuns implements Task {
     if (facts.hasFailure && !options.continue) return result;
     const known = this.amend(result);
     if (!isWorthWalking(result) || options.signal?.aborted)
-      return known.walks === undefined ? withGrowthSurveyed(result, model, options) : result;
+      return known.walks === undefined || this.#mixed.batches === 0
+        ? withGrowthSurveyed(result, model, options)
+        : result;
     options.onProvisional?.(result);
     await options.reclaimMemory?.();
     options.onMemoryLimit?.(options.memory);
@@ -122,8 +139,12 @@ export class RandomRuns implements Task {
       clock.secondsLeft() ?? Infinity,
       Math.min(GRACE_SECONDS, RUNS_AFTER_CUT * (options.seconds ?? Infinity)),
     );
-    const own = { ...options, known: result, walkers: this.#walkers };
-    const walked = await walkAll(model, { ...result, walks: known.walks }, own, left);
+    const all = this.calmRuns ? [this.#calm, this.#mixed] : [this.#mixed];
+    let walked: Walked = { result: { ...result, walks: known.walks } };
+    for (const { isCalm, walkers } of all) {
+      const own = { ...options, known: result, isCalm, walkers };
+      walked = await walkAll(model, walked.result, own, left / all.length);
+    }
     this.#walked = { result: this.#walked?.result ?? walked.result, survey: walked.survey ?? this.survey };
     return { ...walked.result, seconds: clock.totalSeconds() };
   }

@@ -15,6 +15,9 @@ import { STORED_BRANCHES, type WalkCode } from "./walk-code.js";
 /** Bytes of interned values of earlier states at which the heap is cleared. */
 const GARBAGE_BYTES = 1 << 24;
 
+/** The steps of calm runs mostly intern values. They are up to twice as fast if the heap fits into a cache. */
+const CALM_GARBAGE_BYTES = 1 << 20;
+
 /** The heap may also hold this many of the largest step. So clearing takes a bounded share of the time. */
 const GARBAGE_STEPS = 8;
 
@@ -26,7 +29,7 @@ export class CompiledWalker implements Walker {
   readonly #memory: Memory;
   #loaded: Loaded;
   #hasState = false;
-  readonly #origin: BranchOrigin = { transition: 0, actor: 0, alternative: 0 };
+  readonly #origin: BranchOrigin = { transition: 0, actor: 0, alternative: 0, transfer: 0 };
   /** The first branch whose successor is stored. */
   #firstStored = 0;
   /** The violations of step invariants by the branches of the current state. */
@@ -94,6 +97,7 @@ export class CompiledWalker implements Walker {
     this.#origin.transition = views.get(address + originCells.transition) | 0;
     this.#origin.actor = views.get(address + originCells.actor) | 0;
     this.#origin.alternative = views.get(address + originCells.alternative) | 0;
+    this.#origin.transfer = views.get(address + originCells.transfer) | 0;
     return this.#origin;
   }
 
@@ -181,7 +185,8 @@ export class CompiledWalker implements Walker {
   #maintainHeap(): void {
     const bytes = this.#internedBytes;
     this.#stepBytes = Math.max(this.#stepBytes, bytes - this.#heapBytes);
-    if (bytes > GARBAGE_BYTES + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
+    const garbage = this.code.isCalm && this.code.hosted === undefined ? CALM_GARBAGE_BYTES : GARBAGE_BYTES;
+    if (bytes > garbage + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
     else {
       const iterations = this.takeIterations();
       this.#loaded.instance.rehash();
@@ -216,6 +221,7 @@ export class CompiledWalker implements Walker {
 
   #load(): Loaded {
     const fault = (_: number, location: number): number => {
+      if (this.draws.filter?.(instance.views.get(this.code.plan.origin + originCells.transfer) | 0) === false) return 0;
       if (!this.violations.includes(`error ${location}`)) this.violations.push(`error ${location}`);
       return 0;
     };
@@ -237,6 +243,8 @@ export class CompiledWalker implements Walker {
       openDraw,
       nextDraw,
       takeRun: () => this.draws.takeRun(),
+      // A choice from a wide set ends at its first successor, so it has to see the same ones in both engines.
+      isWanted: (transfer: number) => Number(this.draws.isInChoice || this.draws.filter?.(transfer) !== false),
       hosted: this.code.hosted,
     };
     const instance = new Instance(this.code.code, this.#memory, imports);

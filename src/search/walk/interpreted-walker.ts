@@ -67,11 +67,12 @@ export class InterpretedWalker<S> implements Walker {
     this.#successors = [];
     let branch = 0;
     const add = (state: S, transition = -1): boolean => {
-      const { actor, alternative } = this.draws.origin;
-      return this.#successors.push({ state, branch: branch++, transition, actor, alternative }) > 0;
+      const { actor, alternative, transfer } = this.draws.origin;
+      return this.#successors.push({ state, branch: branch++, transition, actor, alternative, transfer }) > 0;
     };
     const fault = (found: Fault, transition = 0): boolean => {
-      this.verdicts.fault(found, last ? { kind: "step", transition, branch } : { kind: "init" }, last && "last");
+      if (this.draws.filter?.(this.draws.origin.transfer) !== false)
+        this.verdicts.fault(found, last ? { kind: "step", transition, branch } : { kind: "init" }, last && "last");
       branch += 1;
       return true;
     };

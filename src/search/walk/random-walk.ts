@@ -1,5 +1,6 @@
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws, keyAt, MAX_LISTED } from "../../engine/draws.js";
+import { CalmRun } from "./calm-run.js";
 import { type Branches, changing, mixed, type Policy, type Stuttering, uniform } from "./policies.js";
 import { type Cursor, takeSteps } from "./take-steps.js";
 
@@ -42,6 +43,8 @@ export interface WalkSettings {
   readonly growth?: { readonly from: number; readonly depth: number } | undefined;
   /** True to weight the branches in some walks. Otherwise all walks are uniform. */
   readonly isMixed?: boolean | undefined;
+  /** The share of the walks that are calm runs. Compiled code has to be made for them: see `walkCode`. */
+  readonly calmShare?: number | undefined;
   /** True to prefer steps that change the state. Not for TLA+, where a `VIEW` decides which states are equal. */
   readonly prefersChange?: boolean | undefined;
   /**
@@ -86,6 +89,7 @@ export class Walk implements Cursor, Branches, Stuttering {
   readonly #seed: number;
   readonly #uniform: Policy;
   readonly #policy: Policy<Branches & Stuttering>;
+  readonly #calm: CalmRun | undefined;
   readonly #picksActionFirst: boolean;
   /** With `picksActionFirst`, the branches to choose from. They are checked already. */
   #checked: number[] | undefined;
@@ -101,11 +105,14 @@ export class Walk implements Cursor, Branches, Stuttering {
     const random = new Random(seed, start);
     this.#uniform = uniform(random);
     const policy = isMixed && !picksActionFirst ? mixed(random, keyAt(seed, start)) : this.#uniform;
-    this.#policy = settings.prefersChange ? changing(random, policy) : policy;
+    const ofCalm = new Random(keyAt(seed, start));
+    this.#calm = ofCalm.chance(settings.calmShare ?? 0) ? new CalmRun(walker, ofCalm) : undefined;
+    this.#policy = this.#calm?.policy ?? (settings.prefersChange ? changing(random, policy) : policy);
     this.rewind = walker.save?.();
     this.#picksActionFirst = picksActionFirst;
     this.#seed = seed;
     walker.draws.start = start;
+    walker.draws.filter = undefined;
     walker.restart();
   }
 
@@ -152,7 +159,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     walker.draws.position = this.start + this.draws;
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
-    const branches = expandUntilCertain(walker);
+    const branches = (this.draws > 0 && this.#calm?.expand()) || expandUntilCertain(walker);
     const weight = this.#growth && this.draws > this.#growth.from ? Math.ceil(this.draws / this.#growth.depth) : 1;
     this.work += weight * (1 + branches) + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
     if (this.draws === 0) this.#maxWork += this.work;
@@ -216,6 +223,10 @@ export class Random {
     this.#seed = seed | 0;
     this.#counter = (this.#seed + Math.imul(position, INCREMENT)) | 0;
     this.#periods = Math.floor(position / 2 ** 32);
+  }
+
+  chance(probability: number): boolean {
+    return this.below(2 ** 30) < probability * 2 ** 30;
   }
 
   /** Returns an integer in 0..bound-1; `bound` is in 1..2^32. */

@@ -35,6 +35,7 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
   readonly plan: WalkPlan;
   readonly code: Uint8Array<ArrayBuffer>;
   readonly layout: StoredLayout;
+  readonly isCalm: boolean;
 }
 
 /**
@@ -46,6 +47,7 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
  * @param isDrawing true to draw from wide ranges, with imports for the `DrawFunctions`
  * @param isCounting true to count the iterations of loops, as a measure of work
  * @param maxIterations the code traps when the count exceeds it
+ * @param isCalm true to compute the transfers of branches, and to skip those that `env.isWanted` refuses
  * @throws Unsupported
  */
 export function walkCode(
@@ -53,6 +55,7 @@ export function walkCode(
   isDrawing = true,
   isCounting = false,
   maxIterations = Infinity,
+  isCalm = false,
 ): WalkCode {
   const layout = model.storage?.().layout;
   if (layout === undefined) throw new Error("internal error: the model has no layout");
@@ -85,15 +88,16 @@ export function walkCode(
         successors: plan.branches,
       }
     : undefined;
+  const isWanted = isCalm ? module.import("env", "isWanted", { parameters: ["i32"], results: ["i32"] }) : undefined;
   const emit = module.function(signature);
   writeEmit(emit.code, model.words, plan);
-  const host: HostFunctions = { emit, fault, verdict, evaluate, draws, origin: plan.origin };
+  const host: HostFunctions = { emit, fault, verdict, evaluate, draws, isWanted, origin: plan.origin };
   const target: EmitTarget = { module, host, base: plan.transitions + ORIGIN_BYTES * STORED_BRANCHES };
   const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted }: EmittedFunctions =
     model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
     module.export(name, callee);
-  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined, hosted, hasCrashes };
+  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined, hosted, hasCrashes, isCalm };
 }
 
 function countIteration(code: Code, { iterations, maxIterations }: WalkPlan): void {

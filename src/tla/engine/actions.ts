@@ -49,7 +49,7 @@ export interface NamedAction {
 export interface ActionInstance extends NamedAction {
   /** Index into `Machine.transitions`. */
   readonly transition: number;
-  readonly origin: Omit<BranchOrigin, "transition">;
+  readonly origin: Pick<BranchOrigin, "actor" | "alternative">;
   /** Defined if it shares its code with other instances. */
   readonly use: TemplateUse | undefined;
 }

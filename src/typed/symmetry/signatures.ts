@@ -54,6 +54,11 @@ export function signaturesOf(
   return signer.signatures;
 }
 
+/** Returns the hash of a value, in which each symmetric value counts as itself. */
+export function hashOf(value: Value, type: Type): number {
+  return new Signer(new Map(), new Int32Array()).hash(value, type);
+}
+
 /** `isUnordered` is true for an unordered mailbox, and for a function to such mailboxes. */
 class Signer {
   readonly signatures: Int32Array;
@@ -77,17 +82,17 @@ class Signer {
         return;
       }
       case "set":
-        for (const element of asSet(value)) this.sign(element, type.of, mix(context, this.#hash(element, type.of)));
+        for (const element of asSet(value)) this.sign(element, type.of, mix(context, this.hash(element, type.of)));
         return;
       case "seq":
         asSequence(value).forEach((element, at) => {
-          this.sign(element, type.of, mix(context, isUnordered ? this.#hash(element, type.of) : at));
+          this.sign(element, type.of, mix(context, isUnordered ? this.hash(element, type.of) : at));
         });
         return;
       case "function":
         for (const [key, item] of entriesOf(value)) {
           if (item === null) continue;
-          const entry = mix(context, mix(this.#hash(key, type.key), this.#hash(item, type.value, isUnordered)));
+          const entry = mix(context, mix(this.hash(key, type.key), this.hash(item, type.value, isUnordered)));
           this.sign(key, type.key, entry);
           this.sign(item, type.value, mix(entry, VALUE_POSITION), isUnordered);
         }
@@ -101,34 +106,32 @@ class Signer {
     }
   }
 
-  #hash(value: Value, type: Type, isUnordered = false): number {
+  hash(value: Value, type: Type, isUnordered = false): number {
     if (value === null) return HASH_OF_NONE;
     if (typeof value !== "object") return Number(value) | 0;
     switch (type.kind) {
       case "option":
-        return this.#hash(value, type.of);
+        return this.hash(value, type.of);
       case "symmetric":
-        return this.cells[this.#memberOf(value, type.name) ?? -1] ?? 0;
+        return this.cells[this.#memberOf(value, type.name) ?? -1] ?? asProduct(value).shape.index;
       case "set":
       case "seq": {
         const isOrdered = type.kind === "seq" && !isUnordered;
         let hash = 0;
         for (const element of type.kind === "set" ? asSet(value) : asSequence(value))
-          hash = isOrdered
-            ? mix(hash, this.#hash(element, type.of))
-            : (hash + mix(0, this.#hash(element, type.of))) | 0;
+          hash = isOrdered ? mix(hash, this.hash(element, type.of)) : (hash + mix(0, this.hash(element, type.of))) | 0;
         return hash;
       }
       case "function": {
         let hash = 0;
         for (const [key, item] of entriesOf(value))
-          if (item !== null) hash = (hash + mix(this.#hash(key, type.key), this.#hash(item, type.value))) | 0;
+          if (item !== null) hash = (hash + mix(this.hash(key, type.key), this.hash(item, type.value))) | 0;
         return hash;
       }
       default: {
         const { shape, items } = asProduct(value);
         const types = itemTypes(type, shape.index);
-        return types.reduce((hash, of, at) => mix(hash, this.#hash(present(items[at]), of)), shape.index);
+        return types.reduce((hash, of, at) => mix(hash, this.hash(present(items[at]), of)), shape.index);
       }
     }
   }

@@ -7,6 +7,7 @@ import { discardAll } from "../values/heap-nodes.js";
 import { keepNodes } from "../values/passes.js";
 import type { Actors } from "./actor-numbers.js";
 import { commitArms, copyArms } from "./arms.js";
+import { restoringTransfer } from "./branch-origins.js";
 import { pushPacked } from "./pack-states.js";
 
 /*
@@ -68,6 +69,10 @@ export function writeAlternative(
   branch: Omit<Branch, "next">,
   body: (branch: Branch) => void,
 ): void {
+  restoringTransfer(f, branch, () => writeCatching(f, branch, body));
+}
+
+function writeCatching(f: FunctionContext, branch: Omit<Branch, "next">, body: (branch: Branch) => void): void {
   const { code, context } = f;
   code.block("none", (next) => {
     code.block("none", (fault) => {

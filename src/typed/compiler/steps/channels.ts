@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { TRANSFER } from "../../../engine/branch-origin.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Channel, Expr, StatementNode, Type } from "../../ir/ir.js";
 import { fullWordOf } from "../../program/full-mailboxes.js";
@@ -11,6 +12,7 @@ import { matchPattern } from "../expressions/patterns.js";
 import { testAfter, testDifferent } from "../values/compare.js";
 import { element, headIn, type Place, placeOf, popToCopy, read, write } from "../values/places.js";
 import { addToNode, lengthBound, removeFromNode, type SequenceView, viewOf } from "../values/sequences.js";
+import { setTransfer } from "./branch-origins.js";
 import { type Branch, onCopy, writeAlternative } from "./branches.js";
 import type { Continuation } from "./statements.js";
 
@@ -88,6 +90,7 @@ export function receive(
       message = popToCopy(message.type, f);
     }
     matchPattern(statement.pattern, message, f, inner.next);
+    setTransfer({ kind: isRemoved ? TRANSFER.delivery : TRANSFER.copy, channel, index, message }, f, inner);
     note?.(message);
     if (isRemoved) removeMessage(makeWritable(mailbox), at, f);
     continuation(f, inner);

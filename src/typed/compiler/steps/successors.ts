@@ -1,11 +1,12 @@
 import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { EmittedFunctions } from "../../../engine/abi/abi.js";
-import { actorOfMember, FAILURE } from "../../../engine/branch-origin.js";
+import { actorOfMember, FAILURE, TRANSFER } from "../../../engine/branch-origin.js";
 import type { Callee, Label, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import { withoutCrash } from "../../ir/crashes.js";
 import type { Block, Channel, Process, Type } from "../../ir/ir.js";
+import { hasStatement } from "../../ir/visit.js";
 import { fairChoicesOf, stutterWordOf } from "../../program/fair-choices.js";
 import { sizeOf } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
@@ -17,7 +18,7 @@ import { pushConstant } from "../values/constants.js";
 import { read } from "../values/places.js";
 import type { Actors } from "./actor-numbers.js";
 import { deferArms } from "./arms.js";
-import { addToOrigin, setOrigin } from "./branch-origins.js";
+import { addToOrigin, returnUnlessWanted, setOrigin, setTransfer } from "./branch-origins.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { ifDistinct, mailboxAt, removeMessage, writeTransfer } from "./channels.js";
 import { cacheableMembers } from "./footprint-masks.js";
@@ -197,6 +198,12 @@ function branchOf(
   };
 }
 
+/** While a calm run delivers messages, it needs no step without a `receive`. */
+function skipUnwantedEvent(body: Block, transition: number, stepContext: StepContext, f: FunctionContext): void {
+  if (hasStatement(body, ({ kind }) => kind === "receive")) return;
+  returnUnlessWanted(TRANSFER.none, f, branchOf(transition, stepContext, undefined));
+}
+
 /** Returns a function that executes the branches of an action. Its parameters are the wanted arguments, if any. */
 export function writeAction(
   index: number,
@@ -215,6 +222,7 @@ export function writeAction(
   });
   const isEmitting = stepContext.tried !== undefined;
   if (isEmitting) setOrigin(0, 0, f);
+  skipUnwantedEvent(body, transition, stepContext, f);
   const visit = (branch: Branch, chosen: readonly Choice[]): void => {
     if (isEmitting && chosen.length > 0) addToOrigin("actor", 1, f);
     countTried(transition, stepContext, f);
@@ -352,6 +360,7 @@ function writeLabel(
   }
   const whole = present(process.labels[label]).body;
   const body = stepContext.omitsCrashes ? withoutCrash(whole) : whole;
+  skipUnwantedEvent(body, transition, stepContext, f);
   deferArms(body, stepContext.arms, f);
   countTried(transition, stepContext, f);
   const part = stepContext.part?.labels.includes(label) ? undefined : stepContext.part;
@@ -372,12 +381,15 @@ export function writeLosses(channel: Channel, transition: number, stepContext: S
   setOrigin(0, FAILURE, f);
   const { type } = context.slot(channel.slot);
   const branch = branchOf(transition, stepContext, undefined);
+  returnUnlessWanted(TRANSFER.loss, f, branch);
   const loseFrom = (index: Local | undefined): void => {
     const mailbox = mailboxAt(channel, index, f);
     const loseAt = (at: Local): void =>
       writeTransfer(channel, index, f, branch, (inner, note) => {
         countTried(transition, stepContext, f);
-        note?.(mailbox.element(at));
+        const message = mailbox.element(at);
+        setTransfer({ kind: TRANSFER.loss, channel, index, message }, f, inner);
+        note?.(message);
         onCopy(f, () => {
           f.copyBeforeWrite();
           removeMessage(mailboxAt(channel, index, f), at, f);

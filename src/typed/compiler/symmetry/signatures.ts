@@ -64,6 +64,11 @@ function storeKeys(slot: number, context: ModuleContext): number | undefined {
   return context.storeWords(Uint32Array.from(valuesOf(type.key), (key) => Number(members.has(key))));
 }
 
+/** Pushes the `hashOf` a value (i32). */
+export function pushHash(place: Place, f: FunctionContext): void {
+  new Signer(new Map(), { cells: 0, signatures: 0 }, f).pushHash(place);
+}
+
 /** Replaces the two numbers on the stack by their mix (i32). */
 export function writeMix({ code }: FunctionContext): void {
   const bits = code.local("i32");
@@ -123,7 +128,7 @@ class Signer {
       case "set":
       case "seq":
         this.#forEachElement(place, type, (each, at) => {
-          const pushPosition = () => (type.kind === "seq" && !isUnordered ? code.get(at) : this.#pushHash(each));
+          const pushPosition = () => (type.kind === "seq" && !isUnordered ? code.get(at) : this.pushHash(each));
           this.sign(each, within(context, pushPosition));
         });
         return;
@@ -145,7 +150,7 @@ class Signer {
   }
 
   /** Pushes the hash of a value (i32). */
-  #pushHash(place: Place, isUnordered = false): void {
+  pushHash(place: Place, isUnordered = false): void {
     const { f } = this;
     const { code } = f;
     const { type } = place;
@@ -170,7 +175,7 @@ class Signer {
         readHead(place, f);
         code.op("i32.wrap_i64").if(
           "i32",
-          () => this.#pushHash(payloadIn(place)),
+          () => this.pushHash(payloadIn(place)),
           () => code.i32(HASH_OF_NONE),
         );
         return;
@@ -189,13 +194,13 @@ class Signer {
     const hash = f.pop("i32");
     const append = (part: Place): void => {
       code.get(hash);
-      this.#pushHash(part);
+      this.pushHash(part);
       writeMix(f);
       code.set(hash);
     };
     const add = (part: Place): void => {
       code.i32(0);
-      this.#pushHash(part);
+      this.pushHash(part);
       writeMix(f);
       code.get(hash).op("i32.add").set(hash);
     };
@@ -211,8 +216,8 @@ class Signer {
   }
 
   #pushEntryHash(key: Place, value: Place, isUnordered: boolean | undefined): void {
-    this.#pushHash(key);
-    this.#pushHash(value, isUnordered);
+    this.pushHash(key);
+    this.pushHash(value, isUnordered);
     writeMix(this.f);
   }
 

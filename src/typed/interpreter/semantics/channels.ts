@@ -1,7 +1,9 @@
 import { List } from "immutable";
 import { present } from "../../../base/present.js";
+import { TRANSFER, transferOf } from "../../../engine/branch-origin.js";
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Channel, Expr, StatementNode } from "../../ir/ir.js";
+import { hashOf, mix } from "../../symmetry/signatures.js";
 import { valuesOf } from "../../values/domain.js";
 import {
   asSequence,
@@ -54,8 +56,12 @@ export function* receive(
   visitor: BranchVisitor,
   continuation: (frame: Frame) => Progress,
 ): Generator<Alternative> {
-  const continueIn = (next: Frame): Alternative => ({ frame: next, run: () => continuation(next) });
   const mailbox = mailboxOf(statement, frame);
+  function* continueIn(next: Frame, kind: number, message: Value): Generator<Alternative> {
+    const restore = setTransfer(kind, mailbox, message, visitor);
+    yield { frame: next, run: () => continuation(next) };
+    restore?.();
+  }
   const { channel, key, messages } = mailbox;
   const findMismatch = () => comparisons.find((condition) => !holds(condition, frame));
   const mismatches: Expr[] = [];
@@ -71,8 +77,9 @@ export function* receive(
     }
     hasMatch = true;
     const received = recordNames([statement.pattern], frame.record(event));
-    if (!statement.isOfSet) yield continueIn(replaceMessages(mailbox, messages.delete(at), received));
-    if (statement.isOfSet || channel.duplicating) yield continueIn(received);
+    if (!statement.isOfSet)
+      yield* continueIn(replaceMessages(mailbox, messages.delete(at), received), TRANSFER.delivery, message);
+    if (statement.isOfSet || channel.duplicating) yield* continueIn(received, TRANSFER.copy, message);
   }
   if (!hasMatch) yield { frame, run: () => reportBlocked({ ...statement, mismatches }, frame, visitor) };
 }
@@ -92,10 +99,22 @@ export function lose(index: number, frame: Frame, visitor: BranchVisitor): boole
       if (visitor.mayTake?.(event) === false) continue;
       visitor.tried?.();
       const after = replaceMessages(mailbox, messages.delete(at), frame);
+      const restore = setTransfer(TRANSFER.loss, mailbox, message, visitor);
       if (!visitor.end(after.record(event))) return false;
+      restore?.();
     }
   }
   return true;
+}
+
+/** In a calm run, sets the first transfer of a branch. Returns a function that undoes this. */
+function setTransfer(kind: number, { channel, key }: Mailbox, message: Value, { draws }: BranchVisitor) {
+  if (draws?.filter === undefined || draws.origin.transfer !== TRANSFER.none) return undefined;
+  const index = channel.key === undefined ? 0 : valuesOf(channel.key).findIndex((each) => same(each, key ?? null));
+  draws.origin.transfer = transferOf(kind, mix(mix(channel.slot, index), hashOf(message, channel.message)));
+  return (): void => {
+    draws.origin.transfer = TRANSFER.none;
+  };
 }
 
 export function emptyMailboxes({ key }: Channel): Value {

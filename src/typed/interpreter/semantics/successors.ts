@@ -225,7 +225,8 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
       continue;
     }
     const base = first;
-    if (draws) Object.assign(draws.origin, { actor: 0, alternative: stepper.kind === "lose" ? FAILURE : 0 });
+    const alternative = stepper.kind === "lose" ? FAILURE : 0;
+    if (draws) Object.assign(draws.origin, { actor: 0, alternative, transfer: 0 });
     const visitorAt = (label: number, running: RunningProcess | undefined): BranchVisitor => ({
       running,
       arms: visitor.arms,
