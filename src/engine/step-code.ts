@@ -9,7 +9,7 @@ import type { Fault } from "./transition-system.js";
 export interface StepCode<S> {
   /** Describes the branches out of a state. They include all of the process or action instance that takes `like`. */
   branches(state: S, like: TraceStep): readonly ExecutedBranch<S>[];
-  /** Like `branches`, but without errors, `effects`, and branches that receive or lose a message that is refused. */
+  /** Like `branches`, but it may leave out `effects`, errors, and branches that take a message that is refused. */
   briefBranches(state: S, like: TraceStep, mayTake?: (event: MessageEvent) => boolean): readonly Branch<S>[];
   /** `Engine.blocked` for some branches. `isWanted` gets the step up to the point at which it is blocked. */
   waits(state: S, isWanted: (step: TraceStep) => boolean): readonly Wait[];
@@ -24,7 +24,7 @@ export interface StepCode<S> {
 }
 
 /** What the formulas of steps do, in a language without statements. */
-export interface ActionCode<S> extends Pick<StepCode<S>, "branches" | "eachBlocked"> {
+export interface ActionCode<S> extends Pick<StepCode<S>, "branches" | "briefBranches" | "eachBlocked"> {
   /** Returns the processes of PlusCal, in the order of the text. */
   positions(state: S): readonly ProcessPosition[];
   /** Adds to the fault in which a branch ends what the branch shows about its cause. */

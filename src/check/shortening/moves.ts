@@ -86,8 +86,10 @@ export class Moves<S> {
     const mayTake = messages && ((event: MessageEvent) => messages.includes(messageOf(event).text));
     const list = () =>
       code?.briefBranches(state, { ...step, arguments: this.#fixedArguments(step) }, mayTake) ??
+      engine.actions?.briefBranches(state, step) ??
       engine.branches(state, true);
-    const key = `${this.numberOf(state)} ${code ? `${actor} ${messages}` : draw.position}`;
+    const part = code ? `${actor} ${messages}` : `${draw.position} ${engine.actions && !step.process && step.name}`;
+    const key = `${this.numberOf(state)} ${part}`;
     const moves = cached(this.#enabled, key, () => {
       const branches = withDraw(engine.system, draw, list);
       this.work += Math.max(1, branches.length);

@@ -53,6 +53,7 @@ export function engineOf(
     branches: (state, isBrief) => steps.branches(state, isBrief),
     actions: {
       branches: (state) => steps.branches(state, true),
+      briefBranches: (state, like) => steps.branchesLike(state, like),
       eachBlocked: (state, visit) => steps.eachBlocked(state, visit),
       explainFault: (fault, state, branch) => steps.explainFault(fault, state, branch),
       positions: (state) => steps.processes.positions(state),

@@ -63,6 +63,22 @@ export class StepDescriber {
     return isBrief ? all : all.map((branch) => this.#withEffects(branch));
   }
 
+  /** Describes the branches of the action that has taken a step of a walk. In PlusCal, it describes all. */
+  branchesLike(state: State, like: TraceStep): readonly ExecutedBranch<State>[] {
+    const known = walkedInstances.get(like);
+    if (known === undefined || like.process !== undefined) return this.branches(state, true);
+    const { instances } = this.#machine;
+    const endings = endingsOf(this.#machine, state).filter(
+      ({ instance }) => instances[instance]?.name === instances[known]?.name,
+    );
+    return [...new Set(endings.map(({ instance }) => instance))].flatMap((instance) => {
+      const own = endings.filter((each) => each.instance === instance);
+      const branches = this.#stepsOf(state, instance, own);
+      for (const { step } of branches) walkedInstances.set(step, instance);
+      return branches;
+    });
+  }
+
   /** Visits the blocked branches. A process of PlusCal has only those of the label at which it is. */
   eachBlocked(state: State, visit: (branch: BlockedBranch) => void): boolean {
     const { evaluator, instances, behaviour } = this.#machine;
