@@ -6,7 +6,7 @@ import type { Story } from "../../src/pictures/space-time/layout.js";
 import { selectArrows } from "../../src/pictures/space-time/narrow-form.js";
 import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import { formatStorySvg } from "../../src/pictures/svg-file.js";
-import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/models.js";
+import { compileSpec, modelsOf, specsIn, textOf, WITH_DEEP_BUGS } from "../../test/support/models.js";
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
 import { axeViolations, chromium, expectState, linkTo, nextFrame, openBrowser, poll, resize } from "./open-browser.js";
 
@@ -80,7 +80,8 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
     return page;
   }
 
-  const failing = modelsOf(specsIn("specs").filter((file) => /\b(fails|deadlock)\b/.test(textOf(file)))).flatMap(
+  const searched = specsIn("specs").filter((file) => file !== WITH_DEEP_BUGS);
+  const failing = modelsOf(searched.filter((file) => /\b(fails|deadlock)\b/.test(textOf(file)))).flatMap(
     ({ file, name }) => {
       const { model } = compileSpec(file, name);
       if (model === undefined) throw new Error(`${file} has errors`);

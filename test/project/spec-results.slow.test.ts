@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
 import { shownCountsOf } from "../../src/report/remarks/renumbering.js";
 import { projectFiles } from "../support/files.js";
-import { compileSpec, textOf } from "../support/models.js";
+import { compileSpec, textOf, WITH_DEEP_BUGS } from "../support/models.js";
 
 /* Pins the verdict and counts of each model of specs/, also if it states no counts. `-u` adds a new model. */
 
@@ -21,7 +21,7 @@ it("each model of specs/ keeps its result", async () => {
 async function rows(): Promise<string[]> {
   const folders = (path: string): number => path.split("/").length;
   const specs = projectFiles()
-    .filter((path) => /^specs\/.*\.steps$/.test(path))
+    .filter((path) => /^specs\/.*\.steps$/.test(path) && path !== WITH_DEEP_BUGS)
     .sort((a, b) => folders(a) - folders(b) || (a < b ? -1 : 1));
   const found: string[] = [];
   for (const file of specs) {
