@@ -1,7 +1,7 @@
 import { isByEvents } from "../base/bounds.js";
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
-import type { CheckVerdicts, ClaimResult } from "../engine/result.js";
+import type { CheckResult, CheckVerdicts, ClaimResult } from "../engine/result.js";
 import type { CheckOptions } from "./options.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { isFromLasso, lengthOf } from "./outcome/trace.js";
@@ -61,6 +61,14 @@ export function asSeenFromRung<R extends CheckVerdicts>(result: R): R {
     return { ...claim, status: within.length === 0 ? "holds" : "holds within", within, reason: WITHIN_BOUNDS };
   });
   return { ...result, claims, exact: true };
+}
+
+/** Adds the findings that keep a model with few events from passing `--strict` with an empty search. */
+export function withUntakenByEvents(result: CheckResult, chosen: ChosenModel | undefined): CheckResult {
+  const [search] = (result.bounded?.isAlone && result.bounded.byEvents) || [];
+  if (search === undefined || chosen === undefined) return result;
+  const findings = search.untaken.map((name) => ({ code: "step never taken", name, span: chosen.span }) as const);
+  return { ...result, remarks: [...findings, ...result.remarks] };
 }
 
 /** Returns a sentence for each expectation that the result does not meet. */

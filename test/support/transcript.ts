@@ -69,7 +69,10 @@ export function shows(expected: readonly string[], actual: readonly string[]): b
   if (first === undefined) return actual.length === 0;
   if (first.trim() === "…") return actual.some((_, index) => shows(rest, actual.slice(index + 1)));
   const [line, ...more] = actual;
-  return line !== undefined && withoutTimes(first) === withoutTimes(line) && shows(rest, more);
+  if (line === undefined) return false;
+  const isShown =
+    withoutTimes(first) === withoutTimes(line) || (first.endsWith(". …") && line.startsWith(first.slice(0, -2)));
+  return isShown && shows(rest, more);
 }
 
 const TIME = String.raw`(?:\d+ h \d\d min|\d+ min \d\d s|[\d.]+ m?s)`;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Bounds } from "../../src/base/bounds.js";
 import { present } from "../../src/base/present.js";
-import { listUnmet } from "../../src/check/expectations.js";
+import { check } from "../../src/check/check.js";
+import { listUnmet, withUntakenByEvents } from "../../src/check/expectations.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
 import { parseBounds } from "../../src/cli/option-values.js";
 import type { Bounded, CheckResult, Rung } from "../../src/engine/result.js";
@@ -108,6 +109,13 @@ describe("a model with bounds on events", () => {
     expect(unmetBy("holds Heard", { cut: undefined })).toHaveLength(1);
     expect(unmetBy("deadlock", { cut: undefined })).toHaveLength(1);
     expect(unmetBy("holds Behind", {})).toHaveLength(2);
+  });
+
+  it("passes after a real search, which has a finding if it is empty", async () => {
+    const model = present(compile(`${SPEC}model m { bounded events 0  holds Behind }`, { model: "m" }).model);
+    const result = await check(model);
+    expect(listUnmet(result, present(model.chosen))).toEqual([]);
+    expect(withUntakenByEvents(result, model.chosen).remarks).toMatchObject([{ name: "Try" }, { name: "Hear" }]);
   });
 
   it.each([
