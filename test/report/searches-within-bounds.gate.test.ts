@@ -115,7 +115,7 @@ describe("a model with bounds on events", () => {
     const model = present(compile(`${SPEC}model m { bounded events 0  holds Behind }`, { model: "m" }).model);
     const result = await check(model);
     expect(listUnmet(result, present(model.chosen))).toEqual([]);
-    expect(withUntakenByEvents(result, model.chosen).remarks).toMatchObject([{ name: "Try" }, { name: "Hear" }]);
+    expect(withUntakenByEvents(result, model.chosen).remarks).toMatchObject([{ name: "Hear" }, { name: "Try" }]);
   });
 
   it.each([
