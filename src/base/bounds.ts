@@ -34,6 +34,8 @@ export function explainInvalidBounds(bounds: Bounds, hasChannels: boolean): stri
   return hasChannels ? undefined : `\`${name}\` is a bound for specs with channels, and this spec has none`;
 }
 
+export const INVALID_BOUNDS = "E0655";
+
 export const KINDS_OF_BOUNDS = "bound `messages`, `numbers` and `lists`, or else `events` and `late`";
 
 /** One bound, by its name in `--bounded`. */

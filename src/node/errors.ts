@@ -1,5 +1,5 @@
 import { formatCommand } from "../base/advised-command.js";
-import { KINDS_OF_BOUNDS } from "../base/bounds.js";
+import { INVALID_BOUNDS, KINDS_OF_BOUNDS } from "../base/bounds.js";
 import { CallError, callError, FILE_NOT_FOUND } from "../base/call-error.js";
 import { type Diagnostic, didYouMean, hintText, joinCode } from "../base/diagnostic.js";
 import { NOT_UTF8 } from "../base/source.js";
@@ -166,7 +166,7 @@ export function unknownClaim(name: string, claims: readonly string[], what = "cl
 }
 
 export function invalidBounds(reason: string): CallError {
-  return callError("E0655", reason, KINDS_OF_BOUNDS);
+  return callError(INVALID_BOUNDS, reason, KINDS_OF_BOUNDS);
 }
 
 export function noInductionOf(name: string): CallError {

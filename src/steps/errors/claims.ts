@@ -1,4 +1,4 @@
-import { KINDS_OF_BOUNDS } from "../../base/bounds.js";
+import { INVALID_BOUNDS, KINDS_OF_BOUNDS } from "../../base/bounds.js";
 import { type Diagnostic, error, joinCode, suggestionHint, warning, withAdvice } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type AnySymbol, declarationNote, describeKind, firstNote } from "../names/symbols.js";
@@ -207,7 +207,7 @@ export function modelCycle(base: ast.Name, cycle: readonly string[]): Diagnostic
 }
 
 export function invalidBounds(span: Span, reason: string): Diagnostic {
-  return error("E0655", span, reason, { hint: KINDS_OF_BOUNDS });
+  return error(INVALID_BOUNDS, span, reason, { hint: KINDS_OF_BOUNDS });
 }
 
 export function noClaims(span: Span, spec: string, candidates: readonly string[]): Diagnostic {
