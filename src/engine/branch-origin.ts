@@ -43,3 +43,8 @@ export const FAILURE = -(1 << 30);
 export function actorOfMember(process: number, member: number): number {
   return ((process + 1) << 16) ^ member;
 }
+
+/** True if the actor is a member of a process. An action with very many arguments has such actors too. */
+export function isMember(actor: number): boolean {
+  return actor >= actorOfMember(0, 0);
+}

@@ -18,7 +18,7 @@ export const WEIGHTS = {
   renumbered: 6,
   covering: 20,
   run: { steps: 3, tla: 32 },
-  calmRun: 3,
+  calmRun: 2,
 };
 
 /** The work of compiling a model, of a look at what grows, and of a proof of endlessness for each unit of effort. */

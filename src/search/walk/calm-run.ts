@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import {
   type BranchOrigin,
+  isMember,
   kindOfTransfer,
   messageOfTransfer,
   TRANSFER,
@@ -12,8 +13,8 @@ import type { Random, Walker } from "./random-walk.js";
 
 /*
  * A calm run delivers the messages that are due, and then takes an event: a step that neither receives nor loses one.
- * A delayed message is held, and is not due until an event releases it. The run expands only the branches that it wants,
- * so held messages cost little. docs/internals/walks.md has the measurements behind each rule.
+ * A delayed message is held, and is not due until an event releases it. The run expands only the branches that it
+ * wants, so held messages cost little. docs/internals/walks.md has the measurements behind each rule.
  */
 
 /** True if a message between two actors is delayed. `isDown` gives the same answer until the faults change. */
@@ -39,6 +40,8 @@ function drawStyle(random: Random) {
     losing: oneOf(0, 0, 0.8),
     /** The probability that an event releases a held message. */
     releasing: oneOf(0.15, 0.5),
+    /** The probability that a process goes on to its next label at once. */
+    continuing: oneOf(0.9, 1),
     /** If a kind of event has had n branches in this run, each has the weight 1 / n ** rarity. */
     rarity: oneOf(0, 1, 1, 1, 2, 2),
   };
@@ -68,7 +71,11 @@ export class CalmRun {
   /** Determines what is down. */
   #faults: number;
   #lastActor = 0;
+  /** The transitions that the last actor has taken in a row. */
+  #chain: number[] = [];
   #mayCopy = false;
+  /** The wanted branches in all expansions of the current state. */
+  #listed = 0;
   #chosen: number | undefined;
 
   constructor(walker: Walker, random: Random) {
@@ -81,17 +88,19 @@ export class CalmRun {
   /** Takes the branch that `expand` has chosen, or any branch if there is none. */
   readonly policy: Policy = (count) => this.#chosen ?? this.#random.below(count);
 
-  /** Chooses a branch, and returns the number of candidates. After 0, the caller has to expand the state in full. */
+  /** Chooses a branch, and returns how many it has listed. After 0, the caller has to expand the state in full. */
   expand(): number {
     const { haste, network } = this.#style;
-    const count =
+    this.#listed = 0;
+    const hasChosen =
+      this.#chooseContinuation() ||
       (this.#random.chance(haste) && this.#chooseEvent()) ||
       this.#chooseDelivery(network) ||
       this.#chooseLoss() ||
       this.#chooseEvent() ||
       this.#chooseHeld();
     // After an error, the report needs all errors of the state.
-    if (count > 0 && this.#walker.violations.length === 0) return count;
+    if (hasChosen && this.#walker.violations.length === 0) return this.#listed;
     this.#chosen = undefined;
     this.#walker.draws.filter = undefined;
     return 0;
@@ -104,7 +113,31 @@ export class CalmRun {
     const count = walker.expand();
     const branches: number[] = [];
     for (let branch = 0; branch < count; branch++) if (filter(walker.originOf(branch).transfer)) branches.push(branch);
+    this.#listed += branches.length;
     return branches;
+  }
+
+  #beginChain(branch: number): void {
+    const { actor, transition } = this.#walker.originOf(branch);
+    this.#chosen = branch;
+    this.#lastActor = actor;
+    this.#chain = [transition];
+  }
+
+  /** A handler may have several labels. So a process goes on until it waits, or comes back to a label. */
+  #chooseContinuation(): boolean {
+    if (!isMember(this.#lastActor) || this.#chain.length === 0) return false;
+    const isNext = (branch: number): boolean => {
+      const { actor, transition, alternative } = this.#walker.originOf(branch);
+      return actor === this.#lastActor && alternative >= 0 && !this.#chain.includes(transition);
+    };
+    const next = this.#random.chance(this.#style.continuing) ? this.#list(isEvent).filter(isNext) : [];
+    if (next.length === 0) this.#chain = [];
+    else {
+      this.#chosen = present(next[this.#random.below(next.length)]);
+      this.#chain.push(this.#walker.originOf(this.#chosen).transition);
+    }
+    return next.length > 0;
   }
 
   #messageOf(branch: number): number {
@@ -119,11 +152,10 @@ export class CalmRun {
 
   readonly #isDown = (part: number): boolean => mix(this.#faults, part) >>> 0 < DOWN.share * 2 ** 32;
 
-  #chooseDelivery(isDelayed: Network): number {
+  #chooseDelivery(isDelayed: Network): boolean {
     const [random, style] = [this.#random, this.#style];
     this.#mayCopy = random.chance(style.copying);
     let due = this.#list(this.#isDue);
-    const count = due.length;
     for (const branch of due) {
       const message = this.#messageOf(branch);
       if (!this.#senders.has(message)) this.#senders.set(message, this.#lastActor);
@@ -135,52 +167,51 @@ export class CalmRun {
       if (!isDelayed(present(this.#senders.get(message)), actor, this.#isDown, random)) {
         if (kindOfTransfer(transfer) === TRANSFER.copy) this.#held.add(message);
         else this.#senders.delete(message);
-        this.#chosen = branch;
-        this.#lastActor = actor;
-        return count;
+        this.#beginChain(branch);
+        return true;
       }
       this.#held.add(message);
       if (random.chance(style.losing)) this.#doomed.add(message);
       due = due.filter((other) => this.#messageOf(other) !== message);
     }
-    return 0;
+    return false;
   }
 
   readonly #isDoomed: TransferFilter = (transfer) =>
     kindOfTransfer(transfer) === TRANSFER.loss &&
     (transfer === TRANSFER.loss || this.#doomed.has(messageOfTransfer(transfer)));
 
-  #chooseLoss(): number {
-    if (this.#doomed.size === 0) return 0;
+  #chooseLoss(): boolean {
+    if (this.#doomed.size === 0) return false;
     const [branch] = this.#list(this.#isDoomed);
     if (branch === undefined) {
       this.#doomed.clear();
-      return 0;
+      return false;
     }
     const message = this.#messageOf(branch);
     for (const known of [this.#doomed, this.#held, this.#senders]) known.delete(message);
     this.#chosen = branch;
-    return 1;
+    return true;
   }
 
-  #chooseEvent(): number {
+  #chooseEvent(): boolean {
     const [walker, random, offers] = [this.#walker, this.#random, this.#offers];
     const events = this.#list(isEvent).filter((branch) => !walker.isStuttering(branch));
-    if (events.length === 0) return 0;
+    if (events.length === 0) return false;
     for (const branch of events) {
       const kind = kindOfEvent(walker.originOf(branch));
       offers.set(kind, (offers.get(kind) ?? 0) + 1);
     }
-    let sum = 0;
+    let [sum, chosen] = [0, 0];
     for (const branch of events) {
       const weight = this.#weightOf(walker.originOf(branch));
       sum += weight;
-      if (random.chance(weight / sum)) this.#chosen = branch;
+      if (random.chance(weight / sum)) chosen = branch;
     }
-    this.#lastActor = walker.originOf(present(this.#chosen)).actor;
+    this.#beginChain(chosen);
     for (const message of this.#held) if (random.chance(this.#style.releasing)) this.#held.delete(message);
     if (random.chance(DOWN.change)) this.#faults = mix(this.#faults, 0);
-    return events.length;
+    return true;
   }
 
   #weightOf(origin: BranchOrigin): number {
@@ -191,8 +222,8 @@ export class CalmRun {
   }
 
   /** Without an event, nothing else would release a message. */
-  #chooseHeld(): number {
-    if (this.#held.size === 0) return 0;
+  #chooseHeld(): boolean {
+    if (this.#held.size === 0) return false;
     this.#held.clear();
     return this.#chooseDelivery(prompt);
   }

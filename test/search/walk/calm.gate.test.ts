@@ -27,6 +27,21 @@ describe("calm runs", () => {
     expect(formatSimulation(result, { style: plain, source: model.source })).toContain("--seed 1 --calm");
   });
 
+  it("let a process finish a handler of several labels", async () => {
+    const handler = `process Relay {
+      var taken: (int, int) = (0, 0)
+      wait: while true {
+        receive m from air
+        taken := m
+        count: if taken == (round, hops + 1) { hops += 1 }
+        pass: if taken == (round, hops) { send (round, hops + 1) to air }
+      }
+    }`;
+    const model = modelOf(RELAY.replace(/action Pass.*/, handler).replace("spec Relay", "spec Labels"));
+    const result = await simulate(model, { calm: true, runs: 20, described: "unshortened" });
+    expect(result.claims).toMatchObject([{ name: "Short", status: "fails" }]);
+  });
+
   it.each([
     ["a late message", "", "assert n > last - 3"],
     ["a copy", ", duplicating", "assert n != last"],

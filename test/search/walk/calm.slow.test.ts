@@ -26,7 +26,7 @@ it.each([
   ["a wide choice after a receive", "action Wide { receive m from air  pick n in 1..100000 { last := n mod 7 } }"],
   ["two receives", "action Two { receive a from air  receive b from air  last := a + b }"],
   ["a receive or a timeout", "action Wait { either { receive _ from air } or { last := 0 } }"],
-  ["a guard on a receive", "action Idle { when not enabled Take  last := 0 }"],
+  ["a claim about a receive", "step invariant Ready: enabled Take or last == last'"],
   ["a step invariant", "step invariant Near: last' < last + 4"],
 ])("calm runs are the same in both engines with %s", async (_, more) => {
   await simulateCalmly(modelOf(`${counting(", lossy, duplicating", "")}\n${more}`), 30);
