@@ -122,6 +122,8 @@ export interface Gain {
 }
 
 interface MeasuredRun extends RunGrowth {
+  /** The notes on the collections that never shrink, and gain elements at a steady rate. */
+  readonly filling: readonly CheckNote[];
   readonly gains: readonly Gain[];
   /** True if a number has risen that no guard limits. */
   readonly hasCounter: boolean;
@@ -133,6 +135,7 @@ interface MeasuredRun extends RunGrowth {
 export function growthInRun<S>(engine: Engine<S>, sample: Sample): MeasuredRun {
   const { parts, isComplete } = measureSample(engine, sample);
   const rising: CheckNote[] = [];
+  const filling: CheckNote[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
   for (const { part, sizes } of parts) {
@@ -143,6 +146,9 @@ export function growthInRun<S>(engine: Engine<S>, sample: Sample): MeasuredRun {
     const totals = sizes.map((size) => MEASURES.reduce((sum, each) => sum + size[each], 0));
     const gainIn = (from: number, to?: number) => Math.max(...totals.slice(from, to)) - (totals[0] ?? 0);
     gains.push({ name: part.label, first: gainIn(0, sizes.length >> 1), second: gainIn(sizes.length >> 1) });
+    const members = growingMembers(sizes);
+    if (members && isFilling(members) && !isGuarded(part, sizes, "elements", engine.model))
+      filling.push(noteOnGrowth(part, members, "members"));
     if (lastRise < sizes.length / 2) settled.push(part.label);
     else if (isGrowing(numbers, EVIDENT_RECORDS.number) && !isGuarded(part, sizes, "number", engine.model))
       rising.push(noteOnGrowth(part, numbers, "number"));
@@ -151,7 +157,14 @@ export function growthInRun<S>(engine: Engine<S>, sample: Sample): MeasuredRun {
     const hasRisen = typeof part.initial === "number" && sizes.some(({ number }) => number > present(sizes[0]).number);
     return hasRisen && !isGuarded(part, sizes, "number", engine.model);
   });
-  return { rising, settled, gains, hasCounter, isComplete };
+  return { rising, filling, settled, gains, hasCounter, isComplete };
+}
+
+/** A set of finitely many values gains ever fewer. */
+function isFilling(series: readonly number[]): boolean {
+  const [first = 0, middle = 0, last = 0] = [series[0], series[series.length >> 1], series.at(-1)];
+  const isSteady = last - middle >= Math.max(EVIDENT_RECORDS.elements, 0.75 * (middle - first));
+  return isSteady && series.every((size, at) => size >= (series[at - 1] ?? 0));
 }
 
 /** Removes the notes of `growingVariables`. */

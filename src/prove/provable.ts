@@ -8,13 +8,51 @@ import { Problem } from "./problem.js";
 /** A trial takes about a tenth of a second at most. It says nothing about the rest of a larger formula. */
 const MAX_WORK = 30_000;
 
-/** Returns those of the invariants that `prove` does not refuse at once. It needs no solver. */
-export function listEncodable(checked: Model, claims: readonly string[]): readonly string[] {
+export interface EncodingTrial {
+  /** The invariants that `prove` does not refuse at once. */
+  readonly claims: readonly string[];
+  /** True if the trial has not reached the end of each formula. */
+  readonly isStopped: boolean;
+}
+
+/** A TLA+ model as a `.steps` spec. */
+interface Translation {
+  readonly text: string;
+  readonly claims: readonly { readonly name: string; readonly id: string }[];
+}
+
+const REFUSED: EncodingTrial = { claims: [], isStopped: false };
+
+/** Needs no solver. */
+export function tryEncoding(checked: Model, claims: readonly string[]): EncodingTrial {
   const { text, name } = checked.source;
-  const { model } = new Problem({ text, name, files: checked.tree.files, ...choiceOf(checked) }).compilation;
-  if (model === undefined) return [];
-  const listWith = (room: number): readonly string[] => {
-    let taken = claims;
+  return tryProblem(new Problem({ text, name, files: checked.tree.files, ...choiceOf(checked) }), claims);
+}
+
+/** A claim is taken if all its parts are. */
+export function tryTranslation(translation: Translation | undefined): EncodingTrial {
+  const parts = translation?.claims ?? [];
+  const ids = parts.map(({ id }) => id);
+  const trial = translation ? tryProblem(new Problem({ text: translation.text }), ids) : REFUSED;
+  const refused = parts.flatMap(({ name, id }) => (trial.claims.includes(id) ? [] : name));
+  return { ...trial, claims: [...new Set(parts.map(({ name }) => name))].filter((name) => !refused.includes(name)) };
+}
+
+function tryProblem({ compilation: { model } }: Problem, claims: readonly string[]): EncodingTrial {
+  if (model === undefined) return REFUSED;
+  const tryWith = (room: number): EncodingTrial => {
+    let [taken, isStopped] = [claims, false];
+    const isEncodable = (trial: () => unknown): boolean => {
+      try {
+        trial();
+        return true;
+      } catch (error) {
+        if (!(error instanceof Unencodable)) throw error;
+        const isLarge = causeOf(error.diagnostic) === "large formula";
+        isStopped ||= isLarge;
+        return isLarge;
+      }
+    };
     const isTaken = isEncodable(() => {
       const system = encode(model, { room, maxWork: MAX_WORK });
       const state = system.freshState("now");
@@ -23,18 +61,8 @@ export function listEncodable(checked: Model, claims: readonly string[]): readon
       system.initial();
       system.steps(state);
     });
-    return isTaken ? taken : [];
+    return { claims: isTaken ? taken : [], isStopped };
   };
-  const withCells = listWith(DEFAULT_ROOM);
-  return withCells.length === 0 && model.channels.length > 0 ? listWith(BAGS) : withCells;
-}
-
-function isEncodable(trial: () => unknown): boolean {
-  try {
-    trial();
-    return true;
-  } catch (error) {
-    if (error instanceof Unencodable) return causeOf(error.diagnostic) === "large formula";
-    throw error;
-  }
+  const withCells = tryWith(DEFAULT_ROOM);
+  return withCells.claims.length === 0 && model.channels.length > 0 ? tryWith(BAGS) : withCells;
 }

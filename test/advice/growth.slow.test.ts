@@ -100,4 +100,31 @@ describe("if all random runs end", () => {
     "a guard is no pump: %#",
     async (body) => expect(await survey(body)).toEqual({ seemsFinite: true, growth: "" }),
   );
+
+  it("a round that only a rare coin repeats is no sign of an end", async () => {
+    const body = `var round: int = 0  var phase: 0..9 = 0
+      action Start { when phase < 8  phase += 1 }
+      action Toss(k in 1..40) { when phase == 8  if k == 1 { round += 1 } else { phase := 9 } }`;
+    expect((await survey(body)).seemsFinite).toBe(false);
+  });
+});
+
+describe("a wide search of TLA+", () => {
+  const growthOf = async (model: Outline) => describeGrowth(await checkThenWalk(model, { maxStates: 20_000 })).join();
+
+  it.each([
+    ["<<>>", "Append(log, v)", /^log keeps growing/],
+    ["{}", "log \\cup {v}", /^$/],
+  ])("has a note from random runs only if its log grows for ever: %s", async (empty, grown, growth) => {
+    const model = tla(`VARIABLE log  Init == log = ${empty}  Next == \\E v \\in 1..30 : log' = ${grown}`);
+    expect(await growthOf(model)).toMatch(growth);
+  });
+
+  it.each(["ops < 7", "ops # 7"])("has none if each operation needs `%s`", async (guard) => {
+    const text = `VARIABLES ops, log, clock  Init == ops = 0 /\\ log = <<>> /\\ clock = [s \\in 1..3 |-> 0]
+Op(s, v) == ${guard} /\\ ops' = ops + 1 /\\ log' = Append(log, v) /\\ clock' = [clock EXCEPT ![s] = @ + 1]
+Sync(s, t) == clock[t] > clock[s] /\\ clock' = [clock EXCEPT ![s] = clock[t]] /\\ UNCHANGED <<ops, log>>
+Next == \\E s, t \\in 1..3 : Op(s, t) \\/ Sync(s, t)`;
+    expect(await growthOf(tla(text, "CHECK_DEADLOCK FALSE"))).toBe("");
+  });
 });

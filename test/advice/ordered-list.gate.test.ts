@@ -92,8 +92,8 @@ invariant Once: runs[1] <= 1  ${rest}`;
   const bounded = {};
   const SERVED = "property Served: len(requests[1]) > 0 ~> runs[1] > 0";
 
-  it("gets rising bounds, a proof, and a constraint that keeps the bug", async () => {
-    const [ladder, proof, bound = "", ...rest] = await entriesFor(steps(retry(false)), 200);
+  it("gets rising bounds, a constraint that keeps the bug, and a proof", async () => {
+    const [ladder, bound = "", proof, ...rest] = await entriesFor(steps(retry(false)), 200);
     expect([ladder, proof, rest]).toEqual([
       expect.stringContaining("`everystep check s.steps --bounded`"),
       expect.stringContaining("`everystep prove s.steps`"),
@@ -130,7 +130,7 @@ invariant Once: runs[1] <= 1  ${rest}`;
     const model = steps("var n: int = 0  action Up { n += 1 }  invariant I: n >= 0");
     const renumberingAttempt = { outcome: "out of time", variables: ["n"] } as const;
     expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt, bounded }, model).join("\n")).toMatch(
-      /1\. Give renumbering more time.*\n2\. Prove.*\n3\. Give all the time.*--bounded/,
+      /1\. Give renumbering more time.*\n2\. Give all the time.*--bounded.*\n3\. Prove/,
     );
   });
 
@@ -140,6 +140,11 @@ invariant Once: runs[1] <= 1  ${rest}`;
     expect(adviseOnSize({ ...(await search(model, 200)), renumberingAttempt, bounded }, model).join("\n")).toMatch(
       /1\. Check a smaller model.*\n2\. Give renumbering more time/,
     );
+  });
+
+  it("gets no smaller model, in which its counter would grow too", async () => {
+    const model = steps("const N = 9  var n: int = 0  action Up(p in 1..N) { when n mod 2 < 2  n += 1 }");
+    expect((await entriesFor(model, 200)).join()).not.toContain("--const");
   });
 
   it("gets no bound on a set of messages that grows with a term, which would hide the bug", async () => {
@@ -191,7 +196,7 @@ action Down(p in 1..4) { n[p] := 0 }  constraint Small: forall p in 1..4: n[p] <
   it("in TLA+ gets a constraint to paste", async () => {
     const text = `VARIABLE box  Init == box = [n \\in 1..2 |-> <<>>]
 Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine == box[2] = <<>>`;
-    const [proof, bound = ""] = await entriesFor(tla(text, "INVARIANT Fine"), 200);
+    const [bound = "", , proof] = await entriesFor(tla(text, "INVARIANT Fine"), 200);
     expect(proof).toContain("`everystep prove M.tla`");
     const [, line, entry] = present(/`(.*?)` to the module, and `(.*?)`/.exec(bound) ?? undefined);
     expect((await search(tla(`${text}\n${line}`, `INVARIANT Fine ${entry}`))).exact).toBe(true);
@@ -202,7 +207,7 @@ Next == box' = [box EXCEPT ![1] = Append(@, 0)]  Short == Len(box[1]) < 2  Fine 
     ["switched off", /`--max-states` switches off.*missed that way\.$/],
     ["too large", /--const N=3/],
     ["out of time", /^Give renumbering more time: `everystep check s.steps`/],
-    ["failed", /everystep prove/],
+    ["failed", /--bounded/],
     ["running", /^Renumbering has not finished/],
   ])("names its first advice in a pause if renumbering is: %s", async (outcome, first) => {
     const model = steps("const N = 9  var n: int = 0  action Up(p in 1..N) { n += 1 }  invariant I: n >= 0");

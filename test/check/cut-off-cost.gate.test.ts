@@ -44,6 +44,18 @@ it("a search that is near its end is advised to go on, which finds the bug", () 
   expect(everystep(command.split(" "), { cwd }).status).toBe(1);
 });
 
+it("only levels that shrink promise an end, and those that grow fast get their factor", async () => {
+  const adviceOn = async (text: string, maxStates: number) => {
+    const model = present(compile(text, { name: "grid.steps" }).model);
+    return adviseOnSize(await check(model, { maxStates }), model).join();
+  };
+  expect(await adviceOn(GRID, 39_000)).toContain("may end soon");
+  expect(await adviceOn(GRID, 15_000)).not.toContain("may end soon");
+  const dials =
+    "spec Dials  var dial: 1..7 -> 0..29 = [_: 0]  action Up(d in 1..7) { when dial[d] < 29  dial[d] += 1 }";
+  expect(await adviceOn(dials, 100_000)).toMatch(/^(?!.*Go on).*multiplied the states by about 1\.[56]/);
+});
+
 it("a search whose queue explodes, or that has hardly begun, is not", async () => {
   const [wide, grid] = [history("TRUE"), present(compile(GRID, { name: "grid.steps" }).model)];
   expect(adviseOnSize(await check(wide, { maxStates: 20_000 }), wide).join()).not.toContain("Go on");

@@ -37,13 +37,25 @@ export function notePumps<S>(engine: Engine<S>, runs: readonly Run[]): readonly 
       state.filter((_, slot) => !parts.some((part) => part.slot === slot)),
       closed.map((part) => valuesOfPart(part, state)),
     ]);
-  const pumped = new Set(runs.flatMap((run) => findPumped(open, run, restOf)));
+  // No state recurs after a step of a counter that only rises or only falls, such as one that each operation uses up.
+  const counters = closed.filter((part) => runs.every((run) => isMonotone(run.map((state) => state[part.slot]))));
+  const countsOf = (state: readonly Datum[]): string => counters.map(({ slot }) => state[slot]).join();
+  const stretches = new Map<string, (readonly Datum[])[]>();
+  for (const [at, run] of runs.entries())
+    for (const state of run) cached(stretches, `${at} ${countsOf(state)}`, () => []).push(state);
+  const pumped = new Set([...stretches.values()].flatMap((run) => findPumped(open, run, restOf)));
   return open
     .filter((part) => pumped.has(part))
     .map((part) => {
       const unit = typeof part.initial === "number" ? "number" : "members";
       return noteOnGrowth(part, [extentOf(part.initial), ...peaksOf(part)], unit);
     });
+}
+
+function isMonotone(series: readonly (Datum | undefined)[]): boolean {
+  if (!series.every((each) => typeof each === "number")) return false;
+  const signs = new Set(series.map((now, at) => Math.sign(now - (series[at - 1] ?? now))));
+  return !(signs.has(1) && signs.has(-1));
 }
 
 function findPumped(open: readonly VariablePart[], run: Run, restOf: (state: Run[number]) => string) {

@@ -24,6 +24,7 @@ import { GRACE_SECONDS, MIN_GUARD_SECONDS, type Walkers, walk, walkAll, withNewF
 
 /** A smaller search that is cut off was probably meant as a quick look. */
 const MIN_STATES = 100_000;
+const MIN_WIDE_STATES = 10_000;
 
 /** A resumed check leaves time for the walks if its limit is this many times the seconds of its checkpoint. */
 const SLICE_GROWTH = 2;
@@ -146,7 +147,10 @@ export class RandomRuns implements Task {
       walked = await walkAll(model, walked.result, own, left / all.length);
     }
     this.#walked = { result: this.#walked?.result ?? walked.result, survey: walked.survey ?? this.survey };
-    return { ...walked.result, seconds: clock.totalSeconds() };
+    // Costly claims can keep every walk from ending.
+    const lacksSurvey = this.survey === undefined && result.cut.kind === "max-states";
+    const surveyed = lacksSurvey ? await withGrowthSurveyed(walked.result, model, options) : walked.result;
+    return { ...surveyed, seconds: clock.totalSeconds() };
   }
 }
 
@@ -176,7 +180,9 @@ function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
 
 /** After a small or interrupted search, walks check no claim. They only correct its notes on growth. */
 async function withGrowthSurveyed(result: CheckResult, model: Outline, options: InternalOptions): Promise<CheckResult> {
-  if (!hasRemark(result, "variable grows")) return result;
+  // A wide search is too shallow to show a log that grows.
+  const isWide = result.counts.states >= MIN_WIDE_STATES && languageOf(model).unbounded?.(model).length;
+  if (!isWide && !hasRemark(result, "variable grows")) return result;
   if (result.status === "fails" || result.cut?.kind === "memory") return result;
   options.onProvisional?.(result);
   const seconds = result.cut?.kind === "max-states" ? MIN_GUARD_SECONDS : GRACE_SECONDS;

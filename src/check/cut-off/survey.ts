@@ -34,6 +34,8 @@ const MIN_LEAD = 2;
 /** `depth`: the states of the longest run. `hasCounter`: see `MeasuredRun`. */
 type Survey = ((RunGrowth & { readonly depth: number }) | { readonly endWithin: number }) & {
   readonly hasCounter?: boolean;
+  /** True if all runs end, but nothing shows that the step of such a counter cannot repeat. */
+  readonly mayRepeat?: boolean;
 };
 
 export interface Walked {
@@ -64,6 +66,7 @@ export function* surveyRuns<S>(
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, walker, compiled);
   const risen: CheckNote[] = [];
+  const filling: CheckNote[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
   const beginnings: (readonly Datum[])[][] = [];
@@ -82,6 +85,7 @@ export function* surveyRuns<S>(
       const growth = growthInRun(engine, sample);
       risen.push(...growth.rising);
       if (ending === "length") settled.push(...growth.settled);
+      if (ending === "length") filling.push(...growth.filling);
       gains.push(...growth.gains);
       hasCounter ||= growth.hasCounter;
       if (haveAllEnded && growth.isComplete) {
@@ -99,8 +103,12 @@ export function* surveyRuns<S>(
     yield undefined;
   }
   const pumped = haveAllEnded ? notePumps(engine, beginnings) : [];
-  if (finite && pumped.length === 0) return { ...finite, hasCounter };
-  const isUsual = (name: string) => settled.filter((each) => each === name).length > longest.length / 2;
+  // The runs of a randomised algorithm all end soon too, but at no common length.
+  const hasCeiling = longest.length > 1 && longest.every(({ draws }) => draws === longest[0]?.draws);
+  if (finite && pumped.length === 0) return { ...finite, hasCounter, mayRepeat: hasCounter && !hasCeiling };
+  const isInMost = (name: string, names: readonly string[]) =>
+    names.filter((each) => each === name).length > longest.length / 2;
+  const isUsual = (name: string) => isInMost(name, settled);
   const steady = longest.every(({ ending }) => ending === "length") ? listSteady(gains) : [];
   const ended = haveAllEnded ? gains.map(({ name }) => name) : [];
   // A counter that wraps around can seem to rise in one run.
@@ -109,6 +117,8 @@ export function* surveyRuns<S>(
   const rising = new Map(
     [...pumped, ...risen.filter((note) => !isChance(labelOf(note)))].map((note) => [labelOf(note), note]),
   );
+  for (const note of filling)
+    if (isInMost(labelOf(note), filling.map(labelOf)) && !rising.has(labelOf(note))) rising.set(labelOf(note), note);
   // Runs say nothing about a variable that only a rare order of steps raises.
   const isRaised = (name: string) => gains.some((each) => each.name === name && each.first > 0);
   const bounded = [...settled.filter(isUsual), ...steady, ...ended].filter(
@@ -147,7 +157,10 @@ export function withSurvey(result: CheckResult, survey: Survey | undefined): Che
   if ("endWithin" in survey)
     return counts.depth > survey.endWithin + 1
       ? result
-      : { ...withoutGrowth(result), ...(walks && { walks: { ...walks, endWithin: survey.endWithin } }) };
+      : {
+          ...withoutGrowth(result),
+          ...(walks && !survey.mayRepeat && { walks: { ...walks, endWithin: survey.endWithin } }),
+        };
   const evident = notes.filter(({ code, isEarly }) => code === "variable grows" && !isEarly);
   const added = survey.rising.filter((note) => !evident.map(labelOf).includes(labelOf(note)));
   const dropped = [...added.map(labelOf), ...(survey.depth >= MIN_LEAD * counts.depth ? survey.settled : [])];

@@ -61,6 +61,10 @@ export function restateClause(clause: string, translation: Translation): string 
 const CONSTRUCTS: readonly (readonly [message: RegExp, what: string])[] = [
   [/inside the keys of a map/, "sets, functions or sequences of varying size as elements of a domain"],
   [/keys contain sequences/, "a function whose domain has sequences of any length"],
+  [/the subsets of a set whose/, "`SUBSET` of a set of unbounded size, whose elements contain sets or sequences"],
+  [/the size of a set whose/, "`Cardinality` of a set of unbounded size"],
+  [/(sum|`fold`).*cannot be listed/, "a sum, a fold or a recursion over a set of unbounded size"],
+  [/in this place, of a set whose/, "a `CHOOSE`, a minimum or a maximum in this place, over a set of unbounded size"],
   [/`.*cannot be listed/, "this operation on a set of unbounded size"],
   [/in a bound/, "a range with this bound for every value of the constants"],
   [/types that meet here/, "functions or sets whose domains agree only for some values of the constants"],

@@ -11,8 +11,21 @@ export interface CommandFlags {
   readonly options?: OptionChanges;
   /** The checkpoint from which a check without limits can go on. */
   readonly resumable?: string | undefined;
-  /** Returns those of some invariants that the prover takes. */
-  readonly listProvable?: ((claims: readonly string[]) => readonly string[]) | undefined;
+  /** Returns those of some invariants that the prover takes, as far as a trial has got. */
+  readonly tryProver?: ((claims: readonly string[]) => ProverTrial) | undefined;
+  readonly tried?: TriedEdit | undefined;
+}
+
+interface ProverTrial {
+  readonly claims: readonly string[];
+  readonly isStopped: boolean;
+}
+
+/** An edit after which a search has given a verdict. */
+export interface TriedEdit {
+  readonly lines: readonly string[];
+  /** Present if that verdict is only about these claims. */
+  readonly claims?: readonly string[] | undefined;
 }
 
 const ONLY_OF_CHECK = { "--continue": false, "--no-symmetry": false, "--reduce": false };
