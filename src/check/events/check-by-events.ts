@@ -1,4 +1,4 @@
-import type { Bounds } from "../../base/bounds.js";
+import { type Bounds, INVALID_BOUNDS } from "../../base/bounds.js";
 import { callError } from "../../base/call-error.js";
 import { present } from "../../base/present.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
@@ -14,7 +14,7 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
   const { model, options, clock } = agenda;
   const { late = Infinity, events = Infinity } = bounds;
   const search = new EventSearch(model, options, { late, events });
-  if (search.refusal) throw callError("E0655", `this spec cannot be searched by events: ${search.refusal}`);
+  if (search.refusal) throw callError(INVALID_BOUNDS, `this spec cannot be searched by events: ${search.refusal}`);
   const pace = pacer();
   let levels: Levels | undefined;
   let cut: Cut | undefined;

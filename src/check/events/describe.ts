@@ -1,6 +1,5 @@
 import { present } from "../../base/present.js";
 import type { Bounded, Rung } from "../../engine/result.js";
-import type { BranchKind } from "../../engine/split-model.js";
 import { type Coverage, MAX_BURST } from "../../search/events/levels.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import type { PreparedEvents } from "./prepare.js";
@@ -14,14 +13,12 @@ export function describeCovered(
   reached: readonly string[],
 ): Bounded {
   const all = [...covered.values()];
-  const takenAs = (part: BranchKind): string[] =>
-    prepared.module.split.transitions.flatMap((each, at) =>
-      each.part === part && all.some(({ taken }) => taken[at]) ? each.name : [],
-    );
+  const { transitions } = prepared.module.split;
+  const events = transitions.filter(({ part }, at) => part === "events" && all.some(({ taken }) => taken[at]));
   return {
     byEvents: [...covered].map(([late, coverage]) => rungOf(prepared, late, coverage, reached)),
-    events: [...new Set(takenAs("events"))],
-    ...(takenAs("copies").length > 0 && { hasCopies: true }),
+    events: [...new Set(events.map(({ name }) => name))],
+    ...(transitions.some(({ part }) => part === "copies") && { hasCopies: true }),
   };
 }
 

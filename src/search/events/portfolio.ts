@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { isExhaustion } from "../../engine/time-slices.js";
 import { Random } from "../walk/random-walk.js";
 import { type EventModule, TooWide } from "./event-code.js";
@@ -10,14 +11,19 @@ import { type Coverage, Levels, type Plan } from "./levels.js";
 
 const SHARES = { complete: [2, 1, 1], beams: 4 };
 
-/** Each beam takes the next entry of each list. `states`: those of the first beam, over all its levels. */
-const BEAMS = {
-  states: 14_000,
-  growth: 1.15,
-  late: [0, 2, 0, 1, 0, 4],
-  events: [14, 14, 20, 14, 20, 20, 40],
-  hasCopies: [false, false, false, false, true],
-};
+/** The states of the first beam over all its levels, and the factor by which each one has more. */
+const BEAM_STATES = { first: 30_000, growth: 1.1 };
+
+/** The beams take these in turn. Copies raise no number, so they fill a level, and few beams have them. */
+const BEAMS = [
+  { late: 1, events: 9, hasCopies: false },
+  { late: 0, events: 16, hasCopies: false },
+  { late: 2, events: 10, hasCopies: false },
+  { late: 1, events: 16, hasCopies: true },
+  { late: 0, events: 24, hasCopies: false },
+  { late: 1, events: 20, hasCopies: false },
+  { late: 4, events: 14, hasCopies: true },
+];
 
 const MAX_LATE = 32;
 
@@ -99,13 +105,11 @@ export class Portfolio {
 
   #nextBeam(): Plan {
     const count = this.#beams++;
-    const inTurn = <T>(list: readonly T[]): T => list[count % list.length] as T;
-    const events = inTurn(BEAMS.events);
+    const { late, events, hasCopies } = present(BEAMS[count % BEAMS.length]);
     // Where few late messages allow only finitely many states, the beams get more too.
     let lowest = 0;
     while (this.covered.get(lowest)?.events === Infinity) lowest += 1;
-    const width = Math.ceil((BEAMS.states * BEAMS.growth ** count) / events);
-    const beam = { width, hasCopies: inTurn(BEAMS.hasCopies), random: this.#random };
-    return { late: lowest + inTurn(BEAMS.late), events, beam };
+    const width = Math.ceil((BEAM_STATES.first * BEAM_STATES.growth ** count) / events);
+    return { late: lowest + late, events, beam: { width, hasCopies, random: this.#random } };
   }
 }
