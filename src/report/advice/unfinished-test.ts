@@ -1,3 +1,4 @@
+import { DIMENSIONS } from "../../base/bounds.js";
 import type { ChosenModel } from "../../base/claims.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
@@ -26,8 +27,8 @@ export function describeUnfinishedTest(result: CheckResult, model: Outline, test
 }
 
 function describeBound(model: Outline): string {
-  const lowest = Object.entries(languageOf(model).rungs?.(model).lowest ?? {});
-  const bounds = lowest.map(([dimension, least]) => `${dimension} ${least + 1}`);
+  const lowest = languageOf(model).rungs?.(model).lowest ?? {};
+  const bounds = DIMENSIONS.flatMap((name) => (lowest[name] === undefined ? [] : `${name} ${lowest[name] + 1}`));
   return bounds.length === 0 ? "a constraint" : `a line such as \`bounded ${bounds.join(", ")}\``;
 }
 
