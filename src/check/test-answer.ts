@@ -13,6 +13,12 @@ export function compareModel(result: CheckResult, tested: ChosenModel, unreduced
   return { failures: listUnmet({ ...result, claims }, tested, unreduced), undecided: open.map(({ name }) => name) };
 }
 
+/** True unless a model expects a count, or the length of a shortest trace. Only the first search can show those. */
+export function acceptsAnyTrace(tested: ChosenModel | undefined): boolean {
+  const isCounted = (each: Expectation): boolean => "count" in each || ("steps" in each && each.steps !== undefined);
+  return tested?.expectations.some(isCounted) !== true;
+}
+
 /** A test has no other limit on states. */
 export function hasEndedAtAnswer(result: CheckResult, tested: ChosenModel): boolean {
   return result.cut?.kind === "max-states" && isAnswered(result, tested);

@@ -32,7 +32,7 @@ import { limitAssumptions, onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, figureOfRun, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
-import { interimPrinter, ProgressLine, rungPrinter, showPhase } from "./progress.js";
+import { interimPrinter, ProgressLine, printFailures, rungPrinter, showPhase } from "./progress.js";
 import { describeProofs } from "./prove/proof-groups.js";
 import { onLargeSpec, readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
@@ -54,7 +54,12 @@ const host: Host = {
   readSpec,
   onLargeSpec,
   check: checkSupervised,
-  optionsFor: (settings) => ({ hasRandomRuns: true, onInterim: interimPrinter(settings), onRung: rungPrinter() }),
+  optionsFor: (settings) => ({
+    hasRandomRuns: true,
+    onInterim: interimPrinter(settings),
+    onGoingOn: printFailures,
+    onRung: rungPrinter(),
+  }),
   onNotice: (text) => {
     // A terminated thread has printed it.
     if (termination() === undefined) writeError(`${text}\n`);

@@ -8,9 +8,11 @@ import { describeInterim } from "../report/advice/large-search.js";
 import { describeUnfinishedTest } from "../report/advice/unfinished-test.js";
 import { formatSlowdown } from "../report/findings.js";
 import { formatTypeCorrect } from "../report/induction.js";
-import { groupDigits, pluralize } from "../report/phrases.js";
+import { groupDigits, joinBlocks, pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { describeNewRungs } from "../report/remarks/ladder.js";
+import { formatFaultLines } from "../report/runtime-errors.js";
+import { formatClaimBlocks } from "../report/text.js";
 import { send } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError } from "./terminal.js";
 
@@ -55,6 +57,14 @@ export function interimPrinter(settings: FileCheckSettings): (interim: CheckResu
     printed = news;
     writeError(`${styleFor(process.stderr).caution("Long search:")} ${lines.join("\n")}\n`);
   };
+}
+
+/** Prints the traces that a check has while its search goes on. */
+export function printFailures({ claims, faults }: CheckResult, { source }: Outline): void {
+  const options = { style: styleFor(process.stderr), source };
+  const failed = claims.filter(({ status }) => status === "fails");
+  const blocks = [...faults.map((fault) => formatFaultLines(fault, options)), ...formatClaimBlocks(failed, options)];
+  writeError(joinBlocks([...blocks, ["This may not be the shortest trace. The search goes on, and Ctrl-C ends it."]]));
 }
 
 const LONG_TEST_SECONDS = 5;

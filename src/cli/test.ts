@@ -13,7 +13,7 @@ import {
   withUntakenByEvents,
 } from "../check/expectations.js";
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
-import { compareModel } from "../check/test-answer.js";
+import { acceptsAnyTrace, compareModel } from "../check/test-answer.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
@@ -380,7 +380,12 @@ async function runSearch(
   const config = isStepsModel(model) ? undefined : chosen;
   const ofConfig = config && { continue: !expectsOneFailure(config), endsAtDeadlock: true, reduce: config.isReduced };
   const options = { continue: true, signal, symmetry, engine, seconds, ...ofConfig };
-  const ofTest = { ...options, tested: chosen, onKnown: longTestPrinter(model, chosen) };
+  const ofTest = {
+    ...options,
+    tested: chosen,
+    hasRandomRuns: isStepsModel(model) && acceptsAnyTrace(chosen),
+    onKnown: longTestPrinter(model, chosen),
+  };
   const first = await checkSupervised(model, ofTest, command);
   const memory = memoryForRetry(first, command);
   const result = memory === undefined ? first : await checkSupervised(model, ofTest, { ...command, memory });

@@ -4,7 +4,7 @@ import { check, type InternalOptions } from "../../src/check/check.js";
 import { seekEndlessRun } from "../../src/check/cut-off/endless-run.js";
 import { prepareWalkers } from "../../src/check/cut-off/walks.js";
 import { finish } from "../../src/check/simulate.js";
-import { compareModel } from "../../src/check/test-answer.js";
+import { acceptsAnyTrace, compareModel } from "../../src/check/test-answer.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
 import { modelOf } from "../support/spec.js";
@@ -122,4 +122,29 @@ it("reports what a search knows in its pauses, for a check that is terminated la
   const known = present(reports.at(-1));
   expect(known.constants).toEqual([{ name: "N", value: 3 }]);
   expect(known.claims.map(({ status }) => status)).toEqual(["undecided", "fails", "undecided", "undecided", "holds"]);
+});
+
+describe("a test with the searches for bugs", () => {
+  /** Only a random run gets deep enough to break a claim. */
+  const FLOOD = `spec Flood  channel link of 1..8, fifo  var age: 0..60 = 0
+    action Send(m in 1..8) { send m to link  age := min(age + 1, 60) }
+    invariant Young: age < 30  invariant Alive: age < 60\n`;
+
+  it("finds each deep bug that the model expects", async () => {
+    const { failures } = await test(`${FLOOD}model m { fails Young  fails Alive }`, { hasRandomRuns: true });
+    expect(failures).toEqual([]);
+  });
+
+  it("fails for a deep bug that the model rules out", async () => {
+    const { failures } = await test(`${FLOOD}model m { holds Young }`, { hasRandomRuns: true });
+    expect(failures).toEqual([expect.stringContaining("it fails in 30 steps")]);
+  });
+
+  it.each([
+    ["fails Young", true],
+    ["fails Young in 30 steps", false],
+    ["holds Young  states 5", false],
+  ])("is only for a model that expects no count: %s", (lines, isAccepted) => {
+    expect(acceptsAnyTrace(modelOf(`${FLOOD}model m { ${lines} }`).chosen)).toBe(isAccepted);
+  });
 });

@@ -6,10 +6,11 @@ import { languageOf } from "../../languages.js";
 import { yieldingToWalks } from "../cut-off/random-runs.js";
 import type { InternalOptions, Pause, PausedSearch } from "../options.js";
 import type { Profile } from "../outcome/profile.js";
+import { shortestFailureIn } from "../outcome/trace.js";
 import { type Clock, startClock } from "../progress.js";
 import type { Facts, Phase, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
-import { COSTS, LONG, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
+import { COSTS, LONG, OPEN, SHORT, WANING, WEIGHTS, weightOfEngine, workOf } from "./work.js";
 
 /*
  * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
@@ -39,6 +40,8 @@ export class Agenda {
   readonly options: InternalOptions;
   readonly facts: Facts;
   readonly #closing = new AbortController();
+  /** True if the spec has channels, and a variable whose type sets no limit. */
+  readonly #isOpen: boolean;
   #entries: readonly Entry[] = [];
   #first: PausedSearch | undefined;
   /** The work of the first search, that of the searches for bugs, and that of the others. */
@@ -55,12 +58,15 @@ export class Agenda {
     readonly given: InternalOptions,
   ) {
     const { onProvisional, onProfile } = given;
+    const language = languageOf(model);
+    this.#isOpen = language.hasChannels?.(model) === true && hasUnboundedType(model);
     this.clock = startClock(given);
     this.facts = {
       keepsGrowing: false,
       isEndless: false,
       isDeciding: false,
       hasFailure: false,
+      isShortened: false,
       longAt: LONG.generated,
     };
     const keepProfile = (profile: Profile): void => {
@@ -151,12 +157,14 @@ export class Agenda {
   }
 
   #phase(): Phase {
-    const { keepsGrowing, isEndless, isDeciding, hasFailure, longAt } = this.facts;
-    if (hasFailure && !this.options.continue) return "failed";
+    const { keepsGrowing, isEndless, isDeciding, hasFailure, isShortened, longAt } = this.facts;
+    const { finding } = this.#work;
+    if (hasFailure && !this.options.continue) return isShortened ? "failed" : "shortening";
     if (this.#total < SHORT) return "short";
     if (isDeciding) return "deciding";
     const isEnding = this.#peak >= ENDING.peak && present(this.#first).counts.unexplored < ENDING.share * this.#peak;
-    if (isEndless || (keepsGrowing && !isEnding)) return "growing";
+    if (isEndless || (keepsGrowing && !isEnding)) return finding < WANING ? "growing" : "waning";
+    if (this.#isOpen && !isEnding && this.#total >= OPEN.after && finding < OPEN.budget) return "open";
     return this.#reach >= longAt ? "long" : "short";
   }
 
@@ -229,7 +237,13 @@ export class Agenda {
 
   #amend(result: CheckResult, isRunning: boolean): CheckResult {
     if (result.cut === undefined || result.exact) return result;
-    return this.#entries.reduce((amended, { task }) => task.amend?.(amended, isRunning) ?? amended, result);
+    const amend = (each: CheckResult, { task }: Entry): CheckResult => task.amend?.(each, isRunning) ?? each;
+    // A claim keeps the first trace that it gets.
+    const steps = (entry: Entry): number => shortestFailureIn(amend(result, entry));
+    const entries = this.facts.hasFailure
+      ? this.#entries.toSorted((one, other) => steps(one) - steps(other))
+      : this.#entries;
+    return entries.reduce(amend, result);
   }
 
   /** This follows the clock, so it must change nothing. */
@@ -241,4 +255,10 @@ export class Agenda {
     this.#known = { seconds, found };
     onKnown(this.#amend(withRemarks(result(), findGrowth()), false));
   }
+}
+
+/** A constraint does not count: a search within one may be huge. */
+function hasUnboundedType(model: Outline): boolean {
+  const language = languageOf(model);
+  return language.unbounded?.({ ...model, constraints: [] }).length !== 0;
 }

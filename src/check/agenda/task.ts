@@ -41,12 +41,16 @@ export interface Facts {
   isDeciding: boolean;
   /** A task has found a violation. */
   hasFailure: boolean;
+  /** Its trace is short, or the searches have had their budget for a shorter one. */
+  isShortened: boolean;
   /** The reach from which the check is long. It is less if the states are large. */
   longAt: number;
 }
 
 /** The columns of the table. The first one that is true applies. */
-export type Phase = "failed" | "deciding" | "growing" | "long" | "short";
+export const PHASES = ["failed", "shortening", "short", "deciding", "waning", "growing", "open", "long"] as const;
+
+export type Phase = (typeof PHASES)[number];
 
 export interface Row {
   /** For the profile. */

@@ -14,11 +14,11 @@ export const WEIGHTS = {
   /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
   withGraph: 3,
   rung: 2,
-  events: 1,
+  events: 3,
   renumbered: 6,
   covering: 20,
   run: { steps: 3, tla: 32 },
-  calmRun: 2,
+  calmRun: 4,
 };
 
 /** The work of compiling a model, of a look at what grows, and of a proof of endlessness for each unit of effort. */
@@ -33,8 +33,14 @@ export const SHORT = 1_500_000;
 /** A search is long after this many states. It reports then, and again whenever it has four times as many. */
 export const LONG = { generated: 2_000_000, reference: 100_000 };
 
-/** After another search has found a violation, the first one grows by a factor, and to a share of a long search. */
-export const FURTHER = { factor: 1.25, share: 1 / 4 };
+/** A spec that may be endless without showing it gets this budget for the searches for bugs, after so much work. */
+export const OPEN = { after: 4_000_000, budget: 4_000_000 };
+
+/** Most finds come early. The shares of the searches for bugs fall once these have done this much work. */
+export const WANING = 100_000_000;
+
+/** After a task has found a violation, the first search gets this budget. Others share it if the trace is longer. */
+export const SHORTENING = { budget: 1_000_000, steps: 20 };
 
 export function workOf({ states, steps }: Pick<Counts, "states" | "steps">, weight: number): number {
   return weight * (states + steps);

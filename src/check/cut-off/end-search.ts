@@ -3,8 +3,9 @@ import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda/agenda.js";
 import type { Task, Turn } from "../agenda/task.js";
-import { FURTHER } from "../agenda/work.js";
+import { SHORTENING } from "../agenda/work.js";
 import { isLimited } from "../options.js";
+import { shortestFailureIn } from "../outcome/trace.js";
 import type { Attempts } from "../renumbering/attempts.js";
 import { endlessVariantOf } from "../renumbering/trial.js";
 import { finish } from "../simulate.js";
@@ -28,20 +29,24 @@ const GROWTH = 2;
 /** The `Walk.work` of the long runs for each state of the search. */
 const WORK_PER_STATE = 16;
 
-/** Shows the violation that another task has found. The search goes on for a while, since its trace is shortest. */
+/** Announces the violation that another task has found. After a budget for a shorter trace, it shows the best one. */
 export function endAtFailure({ model, options }: Agenda): Task | undefined {
-  if (!options.hasRandomRuns) return undefined;
+  if (!options.hasRandomRuns || options.tested) return undefined;
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const { facts } = turn;
     if (!(await turn.until(() => facts.hasFailure))) return undefined;
     options.onProvisional?.(turn.report(turn.first.result()));
     // The news are only those of the task.
-    options.onInterim?.(turn.report(undecidedResult(model, options.claims, { kind: "interrupted" }, 0)), model);
-    if (options.continue || isLimited(options)) return undefined;
-    const last = Math.max(FURTHER.factor * turn.first.counts.states, FURTHER.share * facts.longAt);
-    if (!(await turn.until(() => turn.first.counts.states >= last))) return undefined;
-    facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
-    return (await turn.until(() => facts.isEndless)) ? cutHere(turn.first.result()) : undefined;
+    const news = () => turn.report(undecidedResult(model, options.claims, { kind: "interrupted" }, 0));
+    options.onInterim?.(news(), model);
+    facts.isShortened = shortestFailureIn(news()) <= SHORTENING.steps;
+    const last = turn.work + SHORTENING.budget;
+    if (!(await turn.until(() => turn.work >= last))) return undefined;
+    facts.isShortened = true;
+    const mayEnd = !options.continue && !isLimited(options);
+    if (mayEnd) facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
+    if (!mayEnd || !facts.isEndless) options.onGoingOn?.(news(), model);
+    return mayEnd && (await turn.until(() => facts.isEndless)) ? cutHere(turn.first.result()) : undefined;
   };
   return { run };
 }
@@ -65,13 +70,16 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
     return isFirst && endlessVariantOf(model, options.claims) !== undefined;
   };
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
-    let due = 0;
-    const isDue = ({ states, depth } = turn.first.counts): boolean =>
-      states >= due && (states >= FIRST_LOOK.states || depth >= FIRST_LOOK.depth) && !turn.facts.isDeciding;
+    const { facts } = turn;
+    let due = { reach: 0, hadFailure: false };
+    const isDue = ({ depth } = turn.first.counts): boolean =>
+      (turn.reach >= due.reach || facts.hasFailure !== due.hadFailure) &&
+      (turn.reach >= FIRST_LOOK.states || depth >= FIRST_LOOK.depth) &&
+      !facts.isDeciding;
     while (await turn.until(isDue)) {
       const known = turn.first.result();
-      due = GROWTH * known.counts.states;
-      const isSettled = isAnswered(known, tested);
+      due = { reach: GROWTH * turn.reach, hadFailure: facts.hasFailure };
+      const isSettled = isAnswered(facts.hasFailure ? turn.report(known) : known, tested);
       if (!(isSettled || (expectsLasso && hasAllTraces(known, withoutGraph))) || !(await isEndless(turn))) continue;
       if (isSettled) return cutHere(known);
       // The paused search has no graph yet.

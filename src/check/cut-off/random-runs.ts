@@ -9,6 +9,7 @@ import type { Task, Turn } from "../agenda/task.js";
 import { TURN, WEIGHTS } from "../agenda/work.js";
 import { optionsBeside } from "../further/search-beside.js";
 import type { InternalOptions } from "../options.js";
+import { claimOf } from "../outcome/claim-outcome.js";
 import type { Clock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
@@ -47,11 +48,15 @@ export class RandomRuns implements Task {
   readonly #calm: Series = { isCalm: true, walkers: new Map(), batches: 0 };
   /** What all batches have found. */
   #walked: Walked | undefined;
+  /** With `continue`, the results of the batches after which the runs have gone on with fewer claims. */
+  readonly #failed: CheckResult[] = [];
+  #claims: readonly string[] | undefined;
   #isOver: boolean;
 
   constructor(agenda: Agenda) {
     const { model, options } = agenda;
     this.#agenda = agenda;
+    this.#claims = options.claims;
     // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
     this.#isOver = !options.hasRandomRuns || languageOf(model).maySearchAgain?.(model) === false;
     if (languageOf(model).hasChannels?.(model)) this.calmRuns = { run: (turn) => this.#takeBatches(turn, this.#calm) };
@@ -100,7 +105,7 @@ export class RandomRuns implements Task {
     const batch = { key, work: isFirst ? BATCH : Math.min(BATCH, (2 * TURN) / weight), done: 0 };
     const paused = { ...this.open(turn), walks: this.#walked?.result.walks };
     const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
-    const own = { ...inherited, batch, isCalm, walkers };
+    const own = { ...inherited, claims: this.#claims, batch, isCalm, walkers };
     const { result, survey } = await walkAll(model, paused, own, clock.secondsLeft() ?? Infinity).catch(
       (error): Walked => {
         if (!isExhaustion(error)) throw error;
@@ -111,15 +116,30 @@ export class RandomRuns implements Task {
     // If no walk was possible, further batches would only lose time.
     this.#isOver = result.status === "fails" || result.walks === paused.walks;
     turn.facts.hasFailure ||= result.status === "fails";
+    if (options.continue && result.status === "fails") this.#goOnAfter(result);
     await turn.spend(weight * Math.max(batch.work, batch.done));
+  }
+
+  /** Leaves out the claims that have failed. A deadlock or an error would end each further batch. */
+  #goOnAfter(result: CheckResult): void {
+    const failed = result.claims.filter(({ status }) => status === "fails");
+    if (result.faults.length > 0 || failed.some(({ kind }) => kind === "deadlock")) return;
+    const { model } = this.#agenda;
+    const names = selectClaims(model, this.#claims).map((claim) => claimOf(claim, model).name);
+    this.#claims = names.filter((name) => failed.every((each) => each.name !== name));
+    this.#failed.push(result);
+    this.#isOver = false;
+    for (const { walkers } of [this.#mixed, this.#calm]) walkers.clear();
   }
 
   amend(result: CheckResult): CheckResult {
     const walked = this.#walked;
     if (walked === undefined) return result;
     const { walks = walked.result.walks } = result;
-    const failed = withNewFailures(result, walked.result, this.#agenda.model);
-    if (failed !== undefined) return { ...failed, walks };
+    const addFailures = (known: CheckResult, other: CheckResult): CheckResult =>
+      withNewFailures(known, other, this.#agenda.model) ?? known;
+    const failed = [...this.#failed, walked.result].reduce(addFailures, result);
+    if (failed !== result) return { ...failed, walks };
     return result.status === "fails" ? result : withSurvey({ ...result, walks }, walked.survey);
   }
 
@@ -127,7 +147,7 @@ export class RandomRuns implements Task {
   async walkAfterCut(result: CheckResult): Promise<CheckResult> {
     const { model, options, clock, facts } = this.#agenda;
     if (!options.hasRandomRuns || result.cut === undefined || result.exact || hasEffects(model)) return result;
-    if (facts.hasFailure && !options.continue) return result;
+    if (facts.hasFailure && (!options.continue || options.tested)) return result;
     const known = this.amend(result);
     if (!isWorthWalking(result) || options.signal?.aborted)
       return known.walks === undefined || this.#mixed.batches === 0
@@ -143,7 +163,7 @@ export class RandomRuns implements Task {
     const all = this.calmRuns ? [this.#calm, this.#mixed] : [this.#mixed];
     let walked: Walked = { result: { ...result, walks: known.walks } };
     for (const { isCalm, walkers } of all) {
-      const own = { ...options, known: result, isCalm, walkers };
+      const own = { ...options, claims: this.#claims, known: result, isCalm, walkers };
       walked = await walkAll(model, walked.result, own, left / all.length);
     }
     this.#walked = { result: this.#walked?.result ?? walked.result, survey: walked.survey ?? this.survey };

@@ -1,7 +1,7 @@
 import type { Engine } from "../../engine/engine.js";
 import { notationOf } from "../../engine/notation.js";
 import { dataFilesMember, languageMember } from "../../engine/outline.js";
-import type { FaultResult, LanguageName, Trace, TraceState, TraceStep } from "../../engine/result.js";
+import type { CheckResult, FaultResult, LanguageName, Trace, TraceState, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type PathState, stepTo } from "../../search/path.js";
 import type { During, FoundFault } from "../../search/verdicts.js";
@@ -143,4 +143,10 @@ export function lengthOf({ states, loop }: Trace): number {
 
 export function isFromLasso(trace: Trace | undefined): boolean {
   return trace?.loop !== undefined || trace?.lassoSteps !== undefined;
+}
+
+/** Returns the steps of the shortest counterexample, or a huge number. */
+export function shortestFailureIn({ claims, faults }: CheckResult): number {
+  const failures = [...claims.filter(({ status }) => status === "fails"), ...faults];
+  return Math.min(Number.MAX_SAFE_INTEGER, ...failures.flatMap(({ trace }) => (trace ? lengthOf(trace) : [])));
 }

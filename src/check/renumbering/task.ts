@@ -1,7 +1,7 @@
 import type { Stage } from "../../engine/language.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { Task, Turn } from "../agenda/task.js";
-import { COSTS, TURN, WEIGHTS, workOf } from "../agenda/work.js";
+import { COSTS, SHORT, TURN, WEIGHTS, workOf } from "../agenda/work.js";
 import type { Pause } from "../options.js";
 import { type Attempts, isComplete } from "./attempts.js";
 import { isOpen, joinClaims } from "./join.js";
@@ -25,14 +25,20 @@ const MAX_TRACED_STATES = 50_000;
 /** The result has a search of its own with this many states, so that it does not depend on the shares. */
 const REPORTED_STATES = 1000;
 
+/** A long wait spares a finite spec a proof. Once the spec is known to be endless, a stage is due this much sooner. */
+const HASTE = 3;
+
 export function renumber(attempts: Attempts): Task {
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     if (switchOf(attempts) !== undefined || attempts.options.induct !== undefined) return undefined;
-    while (await turn.until(() => turn.reach >= nextMoment(attempts))) {
+    const isDue = (): boolean =>
+      turn.reach * (turn.work >= SHORT && turn.facts.isEndless ? HASTE : 1) >= nextMoment(attempts);
+    while (await turn.until(isDue)) {
       const { trial, stage } = takeDue(attempts);
       const isTried = isWorthTrying(trial, stage, attempts);
       turn.facts.isEndless ||= listFilling(trial.made).length > 0;
-      if (isTried) await turn.spend(COSTS.proof * stage.effort);
+      // A proof that succeeds seldom needs all of a large effort.
+      if (isTried) await turn.spend(COSTS.proof * Math.min(stage.effort, 1));
       if (isTried && !turn.signal.aborted && needsSearch(trial, stage)) await attempt(trial, stage, attempts, turn);
       const result = isTried ? await conclude(trial, stage, attempts, turn) : undefined;
       if (result !== undefined) return result;

@@ -28,7 +28,7 @@ const ROUNDS = `spec Rounds  var round: int = 0  var heard: 1..2 -> set of int =
   action Hear(l in 1..2) { receive r from air[l]  heard[l] += {r} }
   invariant NotAhead: forall l in 1..2: forall r in heard[l]: r <= round`;
 
-/** The bug is deep, and needs an empty network at each step. So only a rung finds it. */
+/** The bug is deep, and needs an empty network at each step. So no random run finds it. */
 const CALM = `spec Calm  channel link of 1..8, fifo  var calm: 0..40 = 0  var sent: 0..2 = 0
   action Send(m in 1..8) { send m to link  sent := min(sent + 1, 2) }
   action Take { receive m from link  if sent == 1 and m == 1 + calm mod 8 { sent := 0  calm := min(calm + 1, 40) } }
@@ -45,7 +45,7 @@ const CASES: readonly (readonly [string, () => Outline, number, InternalOptions?
   ["an endless protocol", () => spec("bench/models/endless/paxos.steps"), 100_000],
   ["a spec that keeps growing", () => modelOf(ROUNDS), 200_000],
   ["a bug that a random run finds", () => modelOf(FLOOD), Infinity],
-  ["a bug that a rung finds", () => modelOf(CALM), 2_000_000],
+  ["a bug that a search within bounds finds", () => modelOf(CALM), 2_000_000],
   ["a verdict by sets", () => spec("bench/models/renumbering/lossy_blowup.steps"), Infinity],
   ["a verdict beyond a constraint", () => spec("specs/bakery.steps"), Infinity],
   ["a search past a deadlock", () => spec("specs/replicas.steps", "waits"), Infinity],
@@ -85,7 +85,7 @@ it("a finite search keeps its counts and its trace, although it grows and a rand
     action Up(k in 0..7) { n := (n + 1) mod (2000 * 2000)  noise := (8 * noise + k) mod 40000 }
     invariant Low: n < 25`);
   const journal = await journalOf(model, Infinity);
-  expect(journal.join()).toContain("interim: fails");
+  expect(journal.join()).toMatch(/interim: fails.*going on: fails/);
   expect(journal.at(-1)).toBe(`result: fails with ${(await check(model)).counts.states} states, Low after 25`);
 });
 

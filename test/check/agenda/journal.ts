@@ -29,6 +29,7 @@ export async function journalOf(model: Outline, states: number, options: Interna
     pauses: [watch],
     onProvisional: (result) => note("provisional", result),
     onInterim: (result) => note("interim", result),
+    onGoingOn: (result) => note("going on", result),
     wrapFurther: (search) => async (searched, own) => {
       const found = await search(searched, own);
       steps.further += found.counts.steps;
@@ -43,7 +44,7 @@ export async function journalOf(model: Outline, states: number, options: Interna
 
 function summarise({ status, counts, cut, claims, walks, bounded, renumbering, renumberingAttempt }: CheckResult) {
   const traces = claims.flatMap(({ name, trace }) => (trace ? `${name} after ${trace.states.length - 1}` : []));
-  const rungs = [bounded?.rung, bounded?.renumbered].flatMap((rung) =>
+  const rungs = [bounded?.rung, bounded?.renumbered, ...(bounded?.byEvents ?? [])].flatMap((rung) =>
     rung ? `rung ${formatBounds(rung.bounds)}` : [],
   );
   const facts = [
