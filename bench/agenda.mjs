@@ -14,6 +14,7 @@ const renumbered = (name) => `bench/models/renumbering/${name}.steps`;
 /** A check that waits for a line is ended there, or after this many seconds without it. */
 const PATIENCE = 12;
 
+const FIND = /run( within bounds)? breaks/;
 const RUNG = /^Within bounds:.*: \d+,\d+ states/m;
 
 /** A title, the arguments, and the line of standard error to wait for. Without one, the command runs to its end. */
@@ -24,7 +25,9 @@ const ROWS = [
     ["check", endless(name)],
     RUNG,
   ]),
-  ["the bug of late_ack", ["check", endless("late_ack")], /breaks Regular/],
+  ["the bug of late_ack", ["check", endless("late_ack")], FIND],
+  ...["any_log", "figure8"].map((model) => [`the bug ${model}`, ["check", "specs/raft.steps", "-m", model], FIND]),
+  ...[2, 3, 4].map((bug) => [`the bug ${bug} of paxos`, ["check", endless("paxos"), "-c", `Bug=${bug}`], FIND]),
   ["a rung with all tokens: itai_rodeh", ["check", endless("itai_rodeh")], /any run with (`round`|at most 3 messages)/],
   ...["gifford", "itai_rodeh"].map((name) => [`the verdict of ${name}`, ["check", endless(name)]]),
   ...["followers", "stamps", "token_requests_short", "colours", "lossy_blowup"].map((name) => [
@@ -36,6 +39,7 @@ const ROWS = [
   ["finite: bakery", ["check", "specs/bakery.steps", "--model", "four"]],
   ["finite: paxos", ["check", "specs/paxos.steps", "--model", "three"]],
   ["finite: bracha", ["check", "specs/byzantine/bracha.steps", "--model", "seven"]],
+  ["finite, with a constraint: itai_rodeh", ["check", endless("itai_rodeh_rounds")]],
   ...["planted", "cache_test"].flatMap((name) => [
     [`check of ${name}`, ["check", endless(name)]],
     [`test of ${name}`, ["test", endless(name)], /passed/],
