@@ -51,7 +51,7 @@ describe("forgetting", () => {
   it("keeps each choice of messages", async () => {
     const text = `${HEAD} channel wire of 1..3
       action Send { when not sent  sent := true  for m in 1..3 { send m to wire } }  ${TICK}
-      action Take { receive m from wire  if bad { got += {m} } }  invariant Safe: got != {2, 3}`;
+      action Take { when bad  receive m from wire  got += {m} }  invariant Safe: got != {2, 3}`;
     expect(await expectTrueSentence(modelOf(text), { late: 2, events: 2 })).toBe("find");
     expect(await expectTrueSentence(modelOf(text), { late: 1, events: 2 })).toBe("covered");
   });
