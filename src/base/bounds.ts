@@ -10,14 +10,16 @@ export interface Bounds {
   readonly lists?: number | undefined;
   /** Replaces `numbers` for the named variable, and for those that share its numbers. In a rung, it is greater. */
   readonly counters?: { readonly [variable: string]: number } | undefined;
-  /** The most events of a run. An event is a step that takes no message out of a channel. It mixes only with `late`. */
+  /** The most events of a run: steps that take no message out of a channel. It mixes only with the next two. */
   readonly events?: number | undefined;
-  /** The most messages in flight at an event. It mixes only with `events`. */
+  /** The most messages in flight at an event. */
   readonly late?: number | undefined;
+  /** The most steps in a row that are no events. */
+  readonly deliveries?: number | undefined;
 }
 
 /** The bounds of a search by events. */
-export const EVENT_BOUNDS = ["events", "late"] as const;
+export const EVENT_BOUNDS = ["events", "late", "deliveries"] as const;
 
 export type EventBound = (typeof EVENT_BOUNDS)[number];
 
@@ -41,7 +43,7 @@ export const KINDS_OF_BOUNDS = "bound `messages`, `numbers` and `lists`, or else
 /** One bound, by its name in `--bounded`. */
 export type Axis = Dimension | `numbers.${string}`;
 
-function counterOf(axis: Axis): string {
+function counterOf(axis: string): string {
   return axis.slice("numbers.".length);
 }
 
@@ -56,7 +58,7 @@ export function boundOf(bounds: Bounds, axis: Axis): number | undefined {
 }
 
 export function withBound(bounds: Bounds, axis: Axis | EventBound, most: number): Bounds {
-  if (axis === "events" || axis === "late" || isDimension(axis)) return { ...bounds, [axis]: most };
+  if (!axis.startsWith("numbers.")) return { ...bounds, [axis]: most };
   return { ...bounds, counters: { ...bounds.counters, [counterOf(axis)]: most } };
 }
 

@@ -10,7 +10,8 @@ export function compareModel(result: CheckResult, tested: ChosenModel, unreduced
   const mayStayOpen = hasEndedAtAnswer(result, tested) && tested.expectations.every(({ kind }) => kind !== "deadlock");
   const open = mayStayOpen ? result.claims.filter(isOpen) : [];
   const claims = result.claims.filter((claim) => !open.includes(claim));
-  return { failures: listUnmet({ ...result, claims }, tested, unreduced), undecided: open.map(({ name }) => name) };
+  const undecided = [...open.map(({ name }) => name), ...(hasEndedAtAnswer(result, tested) ? ["errors"] : [])];
+  return { failures: listUnmet({ ...result, claims }, tested, unreduced), undecided };
 }
 
 /** True unless a model expects a count, or the length of a shortest trace. Only the first search can show those. */

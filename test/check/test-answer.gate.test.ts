@@ -31,7 +31,10 @@ describe("the test of an endless spec", () => {
   it.each(["fails Fresh", "fails Fresh in 3 steps  holds Served", "fails Fresh  fails Filled"])(
     "passes, and leaves deadlock open: %s",
     async (lines) => {
-      expect(await test(`${CACHE}model m { ${lines} }`)).toMatchObject({ failures: [], undecided: ["deadlock"] });
+      expect(await test(`${CACHE}model m { ${lines} }`)).toMatchObject({
+        failures: [],
+        undecided: ["deadlock", "errors"],
+      });
     },
   );
 

@@ -39,7 +39,7 @@ describe("the sentence about a search by events", () => {
     expect(describeRungs(resultOf(bounded))).toEqual([
       "There is no violation of Behind and no step with an error in any run inside Small with <events=7,late=0>.",
       "  That search is complete: 500 states, with `--bounded=events=7,late=0`.",
-      "  Its runs reach Near.",
+      "  It has found a trace to Near.",
       "  Within these bounds, no run takes Stop; no run reaches Far.",
       "Each step that takes no message out of a channel is an event, even a local one: Try and Tick. " +
         "So is a `receive` that leaves a copy.",
@@ -79,7 +79,7 @@ describe("the searches of a report", () => {
   it("lack one that another covers, but not one with a further claim", () => {
     const byEvents = [searchOf("events=4,late=0", 900), searchOf("late=1", 800), searchOf("late=1", 800)];
     expect(shownOf({ byEvents })).toEqual(["<late=1>"]);
-    const cutBursts = searchOf("late=1", 999, { conditions: ["<late=1>", "<few deliveries>"] });
+    const cutBursts = searchOf("events=9,late=1,deliveries=32", 999);
     expect(shownOf({ byEvents: [cutBursts, searchOf("events=4,late=0", 900)] })).toContain("<events=4,late=0>");
     const rung = searchOf("messages=2,numbers=3", 900);
     expect(shownOf({ rung, renumbered: searchOf("messages=2", 90) })).toEqual(["<messages=2>"]);

@@ -3,7 +3,6 @@ import { callError } from "../../base/call-error.js";
 import { present } from "../../base/present.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
 import { pacer } from "../../engine/time-slices.js";
-import type { Levels } from "../../search/events/levels.js";
 import type { Agenda } from "../agenda/agenda.js";
 import { headOf } from "../build-result.js";
 import { undecidedResult } from "../undecided-result.js";
@@ -12,15 +11,16 @@ import { EventSearch } from "./event-search.js";
 /** Runs one complete search by events, in place of all others. Returns undefined if its bounds cut nothing. */
 export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<CheckResult | undefined> {
   const { model, options, clock } = agenda;
-  const { late = Infinity, events = Infinity } = bounds;
-  const search = new EventSearch(model, options, { late, events });
-  if (search.refusal) throw callError(INVALID_BOUNDS, `this spec cannot be searched by events: ${search.refusal}`);
+  const { late = Infinity, events = Infinity, deliveries = Infinity } = bounds;
+  if (options.engine === "reference") throw refusal("it needs the compiled engine");
+  if (Number.isFinite(options.maxDepth)) throw refusal("it has no limit on the depth");
+  const search = new EventSearch(model, options, { late, events, deliveries });
+  if (search.refusal) throw refusal(search.refusal);
   const pace = pacer();
-  let levels: Levels | undefined;
   let cut: Cut | undefined;
   while (!search.isOver && cut === undefined) {
-    levels = (await search.advance()) ?? levels;
-    const { states, steps, depth } = levels?.counts ?? { states: 0, steps: 0, depth: 0 };
+    await search.advance();
+    const { states, steps, depth } = search.latest?.counts ?? { states: 0, steps: 0, depth: 0 };
     options.onProgress?.({ states, steps, depth, queue: 0, seconds: clock.totalSeconds() });
     await pace();
     cut = search.isOver ? undefined : cutOf(agenda, states);
@@ -40,12 +40,16 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
     ...open,
     ...headOf(prepared.engine),
     cut,
-    counts: levels?.counts ?? open.counts,
+    counts: search.latest?.counts ?? open.counts,
     claims: open.claims.map((claim) => (claim.status === "undecided" ? { ...claim, reason } : claim)),
     symmetry: prepared.reduction.describe(),
   });
   const hasRung = result.faults.length === 0 && (isComplete || !search.hasFailed);
   return { ...result, bounded: { ...named, ...(hasRung && { byEvents }), isAlone: true } };
+}
+
+function refusal(reason: string): Error {
+  return callError(INVALID_BOUNDS, `this check cannot search by events: ${reason}`);
 }
 
 function cutOf({ options, clock }: Agenda, states: number): Cut | undefined {

@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Bounded, Rung } from "../../engine/result.js";
-import { type Coverage, MAX_BURST } from "../../search/events/levels.js";
+import type { Coverage } from "../../search/events/levels.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import type { PreparedEvents } from "./prepare.js";
 
@@ -14,7 +14,12 @@ export function describeCovered(
 ): Bounded {
   const all = [...covered.values()];
   const { transitions } = prepared.module.split;
-  const events = transitions.filter(({ part }, at) => part === "events" && all.some(({ taken }) => taken[at]));
+  const mayReceive = (name: string): boolean =>
+    transitions.some((each) => each.name === name && each.part === "deliveries");
+  // A step with a `receive` is named only if it has had a branch without one.
+  const events = transitions.filter(
+    ({ name, part }, at) => part === "events" && (!mayReceive(name) || all.some(({ taken }) => taken[at])),
+  );
   return {
     byEvents: [...covered].map(([late, coverage]) => rungOf(prepared, late, coverage, reached)),
     events: [...new Set(events.map(({ name }) => name))],
@@ -29,7 +34,7 @@ export function listSought({ engine, module }: PreparedEvents): readonly number[
 
 function rungOf(prepared: PreparedEvents, late: number, coverage: Coverage, reached: readonly string[]): Rung {
   const { engine, module, partial } = prepared;
-  const { events, isLateCut, counts, taken, cutting, witnessed } = coverage;
+  const { events, deliveries, isLateCut, counts, taken, cutting, witnessed } = coverage;
   const { model } = engine;
   const nameOf = (claim: number): string => claimOf(claim, model).name;
   const sought = listSought(prepared);
@@ -38,7 +43,11 @@ function rungOf(prepared: PreparedEvents, late: number, coverage: Coverage, reac
   const written = steps.flatMap(({ name, isLoss }) => (isLoss ? [] : name));
   const within = [...new Set(cutting.map((index) => present(model.constraints[index]).name))];
   return {
-    bounds: { ...(events < Infinity && { events }), ...(isLateCut && { late }) },
+    bounds: {
+      ...(events < Infinity && { events }),
+      ...(isLateCut && { late }),
+      ...(deliveries < Infinity && { deliveries }),
+    },
     conditions: conditionsOf(late, coverage),
     ...(within.length > 0 && { within }),
     counts,
@@ -53,10 +62,10 @@ function rungOf(prepared: PreparedEvents, late: number, coverage: Coverage, reac
   };
 }
 
-function conditionsOf(late: number, { events, isLateCut, isBurstCut }: Coverage): readonly string[] {
+function conditionsOf(late: number, { events, isLateCut, deliveries }: Coverage): readonly string[] {
   const atMost = (count: number, noun: string): string =>
     count === 0 ? `no ${noun}` : `at most ${count} ${noun}${count === 1 ? "" : "s"}`;
   const count = events === Infinity ? "any number of events" : atMost(events, "event");
   const flight = isLateCut ? `,${events === 1 ? "" : " each"} with ${atMost(late, "message")} in flight` : "";
-  return [count + flight, ...(isBurstCut ? [`at most ${MAX_BURST} deliveries in a row`] : [])];
+  return [count + flight, ...(deliveries < Infinity ? [`at most ${deliveries} deliveries in a row`] : [])];
 }

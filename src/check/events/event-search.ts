@@ -32,6 +32,8 @@ export class EventSearch {
   /** Why the spec cannot be searched, as a clause. */
   refusal: string | undefined;
   failures: Failures = { claims: [], faults: [] };
+  /** The search that has had the last turn. */
+  latest: Levels | undefined;
   #running: { readonly prepared: PreparedEvents; readonly portfolio: Portfolio } | undefined;
   #hasSymmetry: boolean | undefined;
   /** By name, the `reachable` claims whose first witness was replayed. Undefined if that has an error. */
@@ -55,14 +57,15 @@ export class EventSearch {
     return this.failures.claims.length + this.failures.faults.length > 0;
   }
 
-  /** Works for a few milliseconds, unless it finds a trace. Returns the search that has had the turn. */
-  async advance(): Promise<Levels | undefined> {
+  /** Works for a few milliseconds, unless it finds a trace. */
+  async advance(): Promise<void> {
     const { prepared, portfolio } = present(this.#running);
     const before = portfolio.work;
     const search = portfolio.advance();
     this.work += WEIGHTS.events * (portfolio.work - before);
     this.isOver = search === undefined;
-    if (search === undefined) return undefined;
+    if (search === undefined) return;
+    this.latest = search;
     for (const [index, number] of search.witnesses) {
       const claim = present(listSought(prepared)[index]);
       if (this.#witnesses.has(claimOf(claim, this.model).name)) continue;
@@ -70,14 +73,13 @@ export class EventSearch {
       if (walker.violations.length > 0) return this.#addFailure(walker, prepared);
       this.#addWitness(claim, walker, prepared);
     }
-    if (search.failure === undefined) return search;
+    if (search.failure === undefined) return;
     const walker = followWay(prepared, search.code, search.failure);
     takeFailingStep(prepared.engine, walker);
     if (walker.violations.length > 0) return this.#addFailure(walker, prepared);
     if (!prepared.reduction.isDecidedByLevel) throw unconfirmed("a violation of the search by events");
     this.#hasSymmetry = false;
     this.#start();
-    return undefined;
   }
 
   /** What the complete searches have shown. */
@@ -118,13 +120,12 @@ export class EventSearch {
     this.#witnesses.set(outline.name, restate({ claims, faults: [] }, prepared).claims[0]);
   }
 
-  async #addFailure(walker: InterpretedWalker<unknown>, prepared: PreparedEvents): Promise<undefined> {
+  async #addFailure(walker: InterpretedWalker<unknown>, prepared: PreparedEvents): Promise<void> {
     const found = restate(await finish(describeRun(prepared.engine, walker)), prepared);
     const faults: readonly FaultResult[] = found.faults;
     this.failures = { claims: [...this.failures.claims, ...found.claims], faults };
     this.isOver = true;
     if (this.options.continue && faults.length === 0) this.#start();
-    return undefined;
   }
 }
 

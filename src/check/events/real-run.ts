@@ -29,7 +29,7 @@ export function followWay({ engine, reduction, module }: PreparedEvents, code: E
     const wanted = representative(engine.stateOf(valuesOf(packed, code)));
     const isWanted = (state: unknown): boolean => system.equals(representative(state), wanted);
     if (isQuiet) {
-      shadow = confirmed(messages.findWithOnly(shadow, messages.listIn(wanted).length, isWanted));
+      shadow = confirmed(messages.forget(shadow, wanted, representative));
       continue;
     }
     const before = walker.path.at(-1)?.state;
@@ -85,11 +85,18 @@ class Messages<S> {
     return this.engine.stateOf(this.#filter(state, isKept));
   }
 
-  /** Returns a wanted state that has only so many of the messages. */
-  findWithOnly(state: S, count: number, isWanted: (state: S) => boolean): S | undefined {
-    for (const kept of subsetsOf(this.listIn(state), count)) {
+  /** Returns the state with only some of its messages, so that its representative is `wanted`. */
+  forget(state: S, wanted: S, representative: (state: S) => S): S | undefined {
+    const { system } = this.engine;
+    const late = this.listIn(wanted);
+    const alone = late.map((message) => representative(this.withOnly(wanted, [message])));
+    const mayStay = (message: string): boolean => {
+      const own = representative(this.withOnly(state, [message]));
+      return alone.some((each) => system.equals(each, own));
+    };
+    for (const kept of subsetsOf(this.listIn(state).filter(mayStay), late.length)) {
       const candidate = this.withOnly(state, kept);
-      if (isWanted(candidate)) return candidate;
+      if (system.equals(representative(candidate), wanted)) return candidate;
     }
     return undefined;
   }
@@ -105,8 +112,11 @@ class Messages<S> {
   }
 }
 
+/** Equal entries are neighbours, and give one subset. */
 function* subsetsOf(all: readonly string[], size: number): Generator<readonly string[]> {
   if (size === 0) yield [];
-  for (let at = 0; size > 0 && at + size <= all.length; at++)
+  for (let at = 0; size > 0 && at + size <= all.length; at++) {
+    if (all[at] === all[at - 1]) continue;
     for (const rest of subsetsOf(all.slice(at + 1), size - 1)) yield [present(all[at]), ...rest];
+  }
 }

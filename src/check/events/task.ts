@@ -21,6 +21,7 @@ export function searchByEvents(agenda: Agenda): Task | undefined {
       turn.facts.hasFailure ||= search.hasFailed;
       await pace();
       if (search.work < counted + TURN) continue;
+      if (!search.hasFailed) options.onRung?.(search.bounded);
       await turn.spend(search.work - counted);
       counted = search.work;
     }

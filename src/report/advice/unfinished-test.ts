@@ -27,6 +27,8 @@ export function describeUnfinishedTest(result: CheckResult, model: Outline, test
 }
 
 function describeBound(model: Outline): string {
+  // A bound on messages that is too small for one broadcast would leave no run.
+  if (languageOf(model).hasChannels?.(model)) return "a line such as `bounded events 4, late 1`";
   const lowest = languageOf(model).rungs?.(model).lowest ?? {};
   const bounds = DIMENSIONS.flatMap((name) => (lowest[name] === undefined ? [] : `${name} ${lowest[name] + 1}`));
   return bounds.length === 0 ? "a constraint" : `a line such as \`bounded ${bounds.join(", ")}\``;

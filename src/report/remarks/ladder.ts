@@ -29,8 +29,10 @@ export function describeRungs({ bounded, status, claims, cut }: CheckResult, has
     all.length === 0 ? "was complete, or got beyond the initial states" : "got far enough to receive a message";
   if (rungs.length === 0) return bounded.isAlone ? [`No search within bounds ${goal}.`] : [];
   const covered = [...new Set(rungs.flatMap((each) => [...each.claims, ...each.loops]))];
+  const named = [...covered, ...rungs.flatMap(({ unreached }) => unreached)];
+  const isSought = (kind: string): boolean => kind === "reachable" && !rungs.every(isOfEvents);
   const open = claims.filter(
-    ({ kind, status, name }) => kind !== "reachable" && status === "undecided" && !covered.includes(name),
+    ({ kind, status, name }) => !isSought(kind) && status === "undecided" && !named.includes(name),
   );
   const unchecked = open.length === 0 ? [] : [`This says nothing about ${joinWords(open.map(({ name }) => name))}.`];
   const inductive = claims.flatMap(({ kind, name }) =>
@@ -105,11 +107,13 @@ function describeRung(rung: Rung, covered: readonly string[], hasFlags: boolean)
     ...more,
     ...(unreached.length > 0 ? [`no run reaches ${joinWords(unreached, "or")}`] : []),
   ];
+  // A search by events also visits runs in which further messages stay in flight for ever.
+  const reaching = isOfEvents(rung) ? "It has found a trace to" : "Its runs reach";
   return [
     formatFinding(rung),
     `  That search is complete: ${states}${depth}${flag}.${rest}`,
     ...(loops.length > 0 ? [`  ${ofLoops}`] : []),
-    ...(reached.length > 0 ? [`  Its runs reach ${joinWords(reached)}.`] : []),
+    ...(reached.length > 0 ? [`  ${reaching} ${joinWords(reached)}.`] : []),
     ...(reachedOutside ? [`  Only a step out of these bounds reaches ${joinWords(reachedOutside, "or")}.`] : []),
     ...(lacks.length > 0 ? [`  Within these bounds, ${lacks.join("; ")}.`] : []),
     ...(crowded ? [`  ${describeCrowded(crowded)}`] : []),
@@ -117,8 +121,8 @@ function describeRung(rung: Rung, covered: readonly string[], hasFlags: boolean)
 }
 
 function describeCrowded(steps: readonly string[]): string {
-  const subject = `${joinWords(steps)} ${steps.length === 1 ? "fits" : "fit"}`;
-  return `These bounds leave no room for a late message: ${subject} only when none is in flight.`;
+  const subject = joinWords(steps, "or");
+  return `These bounds leave no room for a late message at ${subject}, which fits only when none is in flight.`;
 }
 
 function formatScope({ conditions, within = [], renumbered }: Rung): string {

@@ -45,8 +45,7 @@ function countLacks({ untaken, unreached, reachedOutside = [] }: Rung): number {
 /** True if the sentence about one search implies that about the other. */
 function covers(one: Rung, other: Rung): boolean {
   const shownBy = ({ claims, loops, reached }: Rung): readonly string[] => [...claims, ...loops, ...reached];
-  // A further condition of a search by events, such as a limit on deliveries in a row, is none of its bounds.
-  if (isOfEvents(one) !== isOfEvents(other) || (isOfEvents(one) && one.conditions.length > 1)) return false;
+  if (isOfEvents(one) !== isOfEvents(other)) return false;
   return shownBy(other).every((name) => shownBy(one).includes(name)) && includes(one.bounds, other.bounds);
 }
 

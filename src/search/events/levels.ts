@@ -13,9 +13,6 @@ import { StateTable } from "./state-table.js";
  * More messages only allow more, so a quiet state keeps as many as it may.
  */
 
-/** Handlers may answer each other for ever. What lies deeper in a burst goes on in the next level. */
-export const MAX_BURST = 32;
-
 /** The work between two yields. */
 const STRIDE = 4096;
 
@@ -28,7 +25,8 @@ export interface Plan {
   /** The most messages in flight at an event. */
   readonly late: number;
   readonly events: number;
-  readonly maxBurst?: number;
+  /** The most steps of a burst. What lies deeper goes on in the next level. */
+  readonly deliveries: number;
   readonly beam?: Beam;
 }
 
@@ -45,7 +43,8 @@ export interface Coverage {
   readonly events: number;
   /** False if no run was left out because of its messages. */
   readonly isLateCut: boolean;
-  readonly isBurstCut: boolean;
+  /** Infinite if no burst was cut. */
+  readonly deliveries: number;
   readonly counts: Counts;
   /** For each transition, whether it had a branch. */
   readonly taken: Uint8Array;
@@ -179,7 +178,7 @@ export class Levels {
   *#burst(end: number): Generator<void> {
     const { states, plan } = this;
     for (let depth = 0; this.#next < states.size; depth++) {
-      if (depth > (plan.maxBurst ?? MAX_BURST)) {
+      if (depth > plan.deliveries) {
         this.#isBurstCut = true;
         return;
       }
@@ -250,7 +249,7 @@ export class Levels {
     this.coverage = {
       events,
       isLateCut: this.#isLateCut,
-      isBurstCut: this.#isBurstCut && events < Infinity,
+      deliveries: this.#isBurstCut && events < Infinity ? this.plan.deliveries : Infinity,
       counts,
       taken: this.taken.slice(),
       cutting: this.code.listCutting(),

@@ -27,6 +27,9 @@ const BEAMS = [
 
 const MAX_LATE = 32;
 
+/** Handlers may answer each other for ever. */
+const DELIVERIES = 32;
+
 /** The work of making the memory and the tables of a search. */
 const WORK_OF_START = 2000;
 
@@ -100,7 +103,7 @@ export class Portfolio {
   }
 
   #nextComplete(): Plan {
-    return { late: this.#nextLate++, events: Infinity };
+    return { late: this.#nextLate++, events: Infinity, deliveries: DELIVERIES };
   }
 
   #nextBeam(): Plan {
@@ -110,6 +113,6 @@ export class Portfolio {
     let lowest = 0;
     while (this.covered.get(lowest)?.events === Infinity) lowest += 1;
     const width = Math.ceil((BEAM_STATES.first * BEAM_STATES.growth ** count) / events);
-    return { late: lowest + late, events, beam: { width, hasCopies, random: this.#random } };
+    return { late: lowest + late, events, deliveries: DELIVERIES, beam: { width, hasCopies, random: this.#random } };
   }
 }

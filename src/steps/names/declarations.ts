@@ -1,4 +1,4 @@
-import { explainInvalidBounds } from "../../base/bounds.js";
+import { explainInvalidBounds, isByEvents } from "../../base/bounds.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import {
   invalidBounds,
@@ -236,11 +236,17 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
 
 /** `whole`: the model with what it inherits. */
 function checkBounds(r: NameResolver, model: ast.ModelDeclaration, whole: ast.ModelDeclaration): void {
-  const line = model.expectations.findLast(({ kind }) => kind === "bounded");
+  const line = model.expectations.findLast((each) => each.kind === "bounded" || isOfLength(each));
   if (line === undefined) return;
   const bounds = Object.fromEntries(whole.expectations.flatMap((each) => (each.kind === "bounded" ? each.bounds : [])));
   const reason = explainInvalidBounds(bounds, declarationsOf(r.spec.declarations, "channel").length > 0);
   if (reason !== undefined) r.report(invalidBounds(line.span, reason));
+  else if (isByEvents(bounds) && whole.expectations.some(isOfLength))
+    r.report(invalidBounds(line.span, "a search by events finds no shortest trace, so a model cannot expect a length"));
+}
+
+function isOfLength(line: ast.ModelDeclaration["expectations"][number]): boolean {
+  return (line.kind === "fails" && line.steps !== undefined) || line.kind === "depth";
 }
 
 function checkBase(r: NameResolver, model: ast.ModelDeclaration, base: ast.Name): void {

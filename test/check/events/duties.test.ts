@@ -80,6 +80,20 @@ describe("it finds", () => {
     expect(rungOf(result)?.claims).toEqual(["Begun"]);
   });
 
+  it("a violation at the end of a long burst, unless the deliveries have a bound", async () => {
+    const text = `spec S  channel ring of int  init { send 0 to ring }  var last: int = 0
+      action Pass { receive n from ring  last := n  send n + 1 to ring }  invariant Low: last < 150`;
+    expect(tracesOf(await search(text, { events: 1 }))).toEqual(["Low fails after 151"]);
+  });
+
+  it("a violation that needs the last of many messages", async () => {
+    const text = `spec S  channel wire of 1..40  var phase: 0..2 = 0  var got: set of 1..40 = {}
+      action Send { when phase == 0  phase := 1  for m in 1..40 { send m to wire } }
+      action Tick { when phase == 1  phase := 2 }
+      action Take { when phase == 2  receive m from wire  when m > 37  got += {m} }  invariant Few: size(got) < 3`;
+    expect(tracesOf(await search(text, { events: 2, late: 3 }))).toEqual(["Few fails after 5"]);
+  });
+
   it("a witness", async () => {
     const result = await search(`${LOCK} reachable Two: ticks == 2  reachable Nine: ticks == 9`);
     expect(tracesOf(result)).toEqual(["Two holds after 5"]);
@@ -121,8 +135,10 @@ describe("it reports", () => {
   });
 
   it("the limit on deliveries if handlers answer each other for ever", async () => {
-    const result = await search(`spec S  channel ring of int, fifo  init { send 0 to ring }
-      action Pass { receive n from ring  send n + 1 to ring }`);
+    const ring = `spec S  channel ring of int, fifo  init { send 0 to ring }
+      action Pass { receive n from ring  send n + 1 to ring }`;
+    const result = await search(ring, { events: 4, deliveries: 32 });
+    expect(rungOf(result)?.bounds).toEqual({ events: 4, deliveries: 32 });
     expect(rungOf(result)?.conditions).toEqual(["at most 4 events", "at most 32 deliveries in a row"]);
   });
 
@@ -130,6 +146,16 @@ describe("it reports", () => {
     const text = "spec S  channel ring of 0..39  init { send 0 to ring }";
     const result = await search(`${text} action Pass { receive n from ring  send (n + 1) mod 40 to ring }`);
     expect([result.status, result.counts.states]).toEqual(["holds", 40]);
+  });
+});
+
+describe("it refuses", () => {
+  it.each<InternalOptions>([{ engine: "reference" }, { maxDepth: 3 }])("an option without effect: %o", (options) =>
+    expect(search(LOCK, undefined, options)).rejects.toThrow("cannot search by events"),
+  );
+
+  it.each(["fails Safe in 4 steps", "depth 3"])("a model that expects a length: %s", (line) => {
+    expect(() => modelOf(`${LOCK}${FIRE}${SAFE} model m { bounded events 2  ${line} }`)).toThrow("E0655");
   });
 });
 

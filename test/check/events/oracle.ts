@@ -8,7 +8,7 @@ import type { Branch, Engine } from "../../../src/engine/engine.js";
 import type { Rung } from "../../../src/engine/result.js";
 import { BRANCH_KINDS } from "../../../src/engine/split-model.js";
 import { EventCode } from "../../../src/search/events/event-code.js";
-import { type Levels, MAX_BURST, type Plan } from "../../../src/search/events/levels.js";
+import type { Plan } from "../../../src/search/events/levels.js";
 import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 
@@ -71,20 +71,19 @@ export function expectPartition(model: Model): void {
 export type Agreement = "find" | "equal" | "covered" | "part" | "too large";
 
 /** Runs one complete search, and expects that its sentence is true. The search itself confirms a find. */
-export async function expectTrueSentence(model: Model, plan: Plan): Promise<Agreement> {
+export async function expectTrueSentence(model: Model, bounds: Omit<Plan, "deliveries">): Promise<Agreement> {
+  const plan = { deliveries: 32, ...bounds };
   const search = new EventSearch(model, {}, plan);
-  let levels: Levels | undefined;
   while (!search.isOver) {
-    levels = (await search.advance()) ?? levels;
-    if ((levels?.states.size ?? 0) > MAX_STATES.search) return "too large";
+    await search.advance();
+    if ((search.latest?.states.size ?? 0) > MAX_STATES.search) return "too large";
   }
   if (search.hasFailed) return "find";
   const { prepared } = present(search.running);
-  const { states, code, coverage } = present(levels);
+  const { states, code } = present(search.latest);
   const rung = present(search.bounded.byEvents?.[0]);
-  const { events = plan.events + 2, late = Infinity } = rung.bounds;
-  const maxBurst = coverage?.isBurstCut ? (plan.maxBurst ?? MAX_BURST) : Infinity;
-  const plain = searchSentence(model, rung, { events, late, maxBurst });
+  const { events = plan.events + 2, late = Infinity, deliveries = Infinity } = rung.bounds;
+  const plain = searchSentence(model, rung, { events, late, deliveries });
   const { states: inside, outside } = rung.counts;
   const visited = Array.from({ length: inside + outside }, (_, at) => restOf(valuesOf(states.at(at), code), prepared));
   const literal = new Set(plain.states.map((values) => restOf(values, prepared)));
@@ -93,7 +92,7 @@ export async function expectTrueSentence(model: Model, plan: Plan): Promise<Agre
   // Otherwise the search also visits runs in which a message stays in flight for ever, or a burst goes on later.
   const { channels } = prepared.module.split;
   const isAllLossy = channels.every(({ isForgettable }, at) => !isForgettable || model.channels[at]?.lossy);
-  if (!isAllLossy || coverage?.isBurstCut || rung.bounds.events === undefined) return "covered";
+  if (!isAllLossy || deliveries < Infinity || rung.bounds.events === undefined) return "covered";
   expect(visited.filter((each) => !literal.has(each))).toEqual([]);
   return "equal";
 }
@@ -111,7 +110,7 @@ function restOf(values: Values, { engine, reduction, module }: PreparedEvents): 
 }
 
 /** Visits the runs that the sentence names, and expects of them all that the rung says. */
-function searchSentence(model: Model, rung: Rung, { events, late, maxBurst = Infinity }: Plan) {
+function searchSentence(model: Model, rung: Rung, { events, late, deliveries }: Plan) {
   const named = [...rung.claims, ...rung.unreached];
   const engine = interpret(
     model,
@@ -129,7 +128,7 @@ function searchSentence(model: Model, rung: Rung, { events, late, maxBurst = Inf
     for (const [state, row] of level) {
       const values = engine.values(state);
       const key = JSON.stringify(values);
-      if ((rows.get(key) ?? Infinity) <= (maxBurst === Infinity ? Number.MAX_VALUE : row)) continue;
+      if ((rows.get(key) ?? Infinity) <= (deliveries === Infinity ? Number.MAX_VALUE : row)) continue;
       rows.set(key, row);
       if (states.push(values) > MAX_STATES.plain) return { states, isComplete: false };
       for (let at = 0; at < system.invariants; at++) expect(system.invariant(at, state), key).toBe(true);
@@ -141,7 +140,7 @@ function searchSentence(model: Model, rung: Rung, { events, late, maxBurst = Inf
       for (const branch of engine.branches(state)) {
         const { step, next } = branch;
         const isOfEvent = next === undefined ? !step.messages?.some(isReceipt) : isEvent(branch, values, engine);
-        if (isOfEvent ? !mayHappen : row >= maxBurst) continue;
+        if (isOfEvent ? !mayHappen : row >= deliveries) continue;
         if (next === undefined && !mayHappen && model.channels.some(({ duplicating }) => duplicating)) continue;
         expect(branch.fault, key).toBeUndefined();
         if (step.kind === "action") expect(rung.untaken).not.toContain(step.name);

@@ -124,8 +124,7 @@ class Writer {
       () => `either ${inner()} or ${inner()}`,
       () => `pick ${name} in N ${inner({ ...scope, nodes: [...scope.nodes, name] })}`,
       () => `for ${name} in N { ${this.#send({ ...scope, nodes: [name] })} }`,
-      () =>
-        `for ${name} in 0..1 { ${this.#block({ ...scope, labels: [] }, depth + 1)}  if ${test()} { break } }`,
+      () => `for ${name} in 0..1 { ${this.#block({ ...scope, labels: [] }, depth + 1)}  if ${test()} { break } }`,
       ...(scope.labels ?? []).map((label) => () => `if ${test()} { goto ${label} }`),
     ];
     return this.#one(...simple, guard, ...(depth > 1 ? [] : nested))();

@@ -9,7 +9,7 @@ export async function compareSpecs(first: number, count: number): Promise<Partia
     const text = randomSpec(seed);
     const { model } = compile(text, { name: "random.steps" });
     if (model === undefined) continue;
-    const plan = { late: seed % 3, events: 1 + (Math.floor(seed / 3) % 3), ...(seed % 4 === 0 && { maxBurst: 2 }) };
+    const plan = { late: seed % 3, events: 1 + (Math.floor(seed / 3) % 3), ...(seed % 4 === 0 && { deliveries: 2 }) };
     try {
       expectPartition(model);
       const agreement = await expectTrueSentence(model, plan);
