@@ -6,6 +6,7 @@ import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { expandUntilCertain } from "../search/walk/random-walk.js";
 import { type Trial, trialsOf } from "../search/walk/shorten.js";
 import { CausalReplay } from "./shortening/causal-replay.js";
+import type { Grace } from "./shortening/grace.js";
 import { type Move, Moves } from "./shortening/moves.js";
 
 /** The work is counted in branches, so that a seed always gives the same trace. */
@@ -16,19 +17,22 @@ const MAX_STEPS = 10_000;
 const MOVES_PER_BRANCH = 64;
 const MAX_BLOCKS = 16;
 const MAX_OTHER_CHOICES = 4;
+/** The seconds of grace after which each phase ends. The main thread waits 10 s for the report of an interrupt. */
+const GRACE_ENDS = { trials: 4, replay: 7 };
 
 /** Returns a walker at the end of a walk that has the same violations, and is no longer. */
-export function* shortenWalk<S>(engine: Engine<S>, walker: InterpretedWalker<S>): TimeSliced<InterpretedWalker<S>> {
+export function* shortenWalk<S>(
+  engine: Engine<S>,
+  walker: InterpretedWalker<S>,
+  grace: Grace,
+): TimeSliced<InterpretedWalker<S>> {
   if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
   // Describing the branches of such a state would take most of the budget, and could not be stopped.
   if (walker.mostBranches > MAX_BRANCHES_OF_STATE) return walker;
   const trials = new Trials(engine, walker);
-  yield* trials.removeLoops();
-  for (const trial of trials.list()) {
-    if (!trials.hasBudget) break;
-    yield* trials.attempt(trial);
-  }
-  return trials.moves.length < walker.path.length - 1 ? yield* trials.replay() : walker;
+  yield* grace.allow(trials.run(), GRACE_ENDS.trials);
+  if (trials.moves.length >= walker.path.length - 1) return walker;
+  return (yield* grace.allow(trials.replay(), GRACE_ENDS.replay)) ?? walker;
 }
 
 class Trials<S> {
@@ -49,6 +53,15 @@ class Trials<S> {
 
   get hasBudget(): boolean {
     return this.#enabled.work < MAX_BRANCHES;
+  }
+
+  /** It may be left at any pause. The replay then tells whether `moves` has the violations. */
+  *run(): TimeSliced<void> {
+    yield* this.removeLoops();
+    for (const trial of this.list()) {
+      if (!this.hasBudget) break;
+      yield* this.attempt(trial);
+    }
   }
 
   *removeLoops(): TimeSliced<void> {

@@ -22,6 +22,7 @@ import { monitor } from "./monitor/monitored.js";
 import { simulateMonitored } from "./monitor/simulate-monitored.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { selectClaims } from "./select-claims.js";
+import { Grace } from "./shortening/grace.js";
 import { Slowdowns } from "./slowdowns.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
 
@@ -204,10 +205,11 @@ export async function simulateWith<S>(
   const compiled = liveness || onWalk ? undefined : makeWalker(checked, onInterpreted);
   const onPassed = onWalk && (() => onWalk(interpreted.path.map(({ state }) => state)));
   const simulation = new Simulation(interpreted, compiled, { ...settings, onPassed });
+  const grace = new Grace(options.signal, seconds);
   const stopped = await runWithinLimits(simulation, liveness, options);
   options.onProgress?.(simulation.progress);
   if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());
-  const described = await finish(describeWalks(engine, simulation, settings, options.described));
+  const described = await finish(describeWalks(engine, simulation, settings, grace, options.described));
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
   const remarks = hasFailed ? [] : listOmissions(model);

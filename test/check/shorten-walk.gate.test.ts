@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { simulate } from "../../src/check/simulate.js";
 import { compileTla } from "../../src/languages/tla/index.js";
@@ -155,16 +155,57 @@ test.each([
   expect(short).toHaveLength(7);
 });
 
-test("an interrupt does not end the shortening", async () => {
+const DEEP = modelOf(`spec Deep
+  var noise: int = 0
+  var n: int = 0
+  action Stir(digit in 1..5) { noise := (7 * noise + digit) mod 999999937 }
+  action Count { n += 1 }
+  invariant Small: n < 30`);
+
+/** From now on, each look at the clock takes these milliseconds. */
+function slowDown(milliseconds: number) {
+  const clock = { now: performance.now(), milliseconds };
+  const spy = vi.spyOn(performance, "now").mockImplementation(() => (clock.now += clock.milliseconds));
+  onTestFinished(() => spy.mockRestore());
+  return clock;
+}
+
+test.each([
+  ["does not end a quick shortening", 0.001, true],
+  ["ends a slow shortening, and keeps the violation", 20, false],
+])("an interrupt %s", async (_, milliseconds, isShortest) => {
   const controller = new AbortController();
-  const model = modelOf(`spec Deep
-    var noise: int = 0
-    var n: int = 0
-    action Stir(digit in 1..5) { noise := (7 * noise + digit) mod 999999937 }
-    action Count { n += 1 }
-    invariant Small: n < 30`);
-  const onDecided = (): void => controller.abort();
-  const { claims } = await checkThenWalk(model, { maxStates: 100_001, signal: controller.signal, onDecided });
+  const onDecided = (): void => {
+    slowDown(milliseconds);
+    controller.abort();
+  };
+  const { claims } = await checkThenWalk(DEEP, { maxStates: 100_001, signal: controller.signal, onDecided });
   expect(controller.signal.aborted).toBe(true);
-  expect(claims.find(({ name }) => name === "Small")?.trace?.states).toHaveLength(31);
+  const { states } = present(claims.find(({ name }) => name === "Small")?.trace);
+  expect(states.at(-1)?.values[1]).toBe(30);
+  expect(states.length === 31).toBe(isShortest);
+});
+
+/** Returns the numbers of states before and after a shortening in which each look at the clock takes some time. */
+async function lengthsAt(milliseconds: number, limit: "interrupt" | "time" | "none") {
+  const controller = new AbortController();
+  const clock = slowDown(0);
+  const onProgress = (): void => {
+    clock.milliseconds = milliseconds;
+    if (limit === "interrupt") controller.abort();
+  };
+  const limits = { runs: 1, steps: 1000, signal: controller.signal, seconds: limit === "time" ? 0.001 : undefined };
+  const { status, claims, shortened } = await simulate(DEEP, { ...limits, onProgress });
+  expect(status).toBe("fails");
+  return { found: present(claims[0]?.trace).states.length, short: shortened?.claims[0]?.trace?.states.length };
+}
+
+test.each(["interrupt", "time"] as const)("a simulation keeps the best trace of the grace: %s", async (limit) => {
+  const { found, short } = await lengthsAt(3, limit);
+  expect(short).toBeGreaterThan(31);
+  expect(short).toBeLessThan(found);
+});
+
+test("without an interrupt or a time limit, the clock does not change the trace", async () => {
+  expect((await lengthsAt(3, "none")).short).toBe(31);
 });
