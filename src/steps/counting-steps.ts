@@ -2,18 +2,14 @@ import { isInside, type Span } from "../base/source.js";
 import { storedReader } from "../base/sources/read-log.js";
 import { applyEdits } from "../engine/crash-caveat.js";
 import type { Counting, Raise } from "../engine/language.js";
+import type * as ir from "../typed/ir/ir.js";
+import { allStatements } from "../typed/ir/steps.js";
+import { hasPart, ownExpressions, unchecked } from "../typed/ir/visit.js";
 import { compile } from "./compile.js";
 import { listCrashConditions } from "./findings/ending.js";
 import { asWritten, choiceOf, type Model } from "./model.js";
 import type * as ast from "./syntax/ast.js";
-import {
-  allExpressions,
-  declarationStatements,
-  expressionsIn,
-  keysOf,
-  rootOf,
-  statementExpressions,
-} from "./syntax/visit.js";
+import { allExpressions, declarationStatements, keysOf, rootOf, statementExpressions } from "./syntax/visit.js";
 
 /* Finds the statements that let a number or a log grow. It goes by names, so each edit that rests on it is tried. */
 
@@ -25,6 +21,7 @@ export function countingOf(model: Model): Counting {
     raises: own.flatMap((declaration) => raisesIn(declaration, model)),
     mailboxes: mailboxesOf(asWritten(model)),
     done: done?.condition.span,
+    readsSteps: (claims) => readsSteps(claims, model),
     compileWith: (edits) => {
       const options = { ...choiceOf(model), name: source.name, read: storedReader(tree.files) };
       return compile(applyEdits(source.text, edits), options).model;
@@ -50,7 +47,7 @@ function raisesIn(declaration: ast.Declaration, model: Model): readonly Raise[] 
       ({ name }) => keys.includes(name) || (isLocal && name === member),
     );
     const isCopy = !allExpressions([grown.from]).some((each) => each.kind === "name" && each.text === root);
-    const modulus = target.kind === "field" || grown.isLog || statement.isIndirect ? undefined : modulusOf(root, model);
+    const modulus = target.kind === "field" || grown.isLog || statement.isIndirect ? undefined : modulusOf(span, model);
     const sum = statement.operator ? `${textOf(target)} + ${textOf(statement.value)}` : textOf(statement.value);
     return [
       {
@@ -124,26 +121,59 @@ function isLowered(target: ast.Expr, model: Model): boolean {
   });
 }
 
-/** Returns the constant `k` if only `(… + name) mod k` and the raises of a variable read it. */
-function modulusOf(name: string, model: Model): string | undefined {
-  const all = model.tree.spec.declarations.flatMap(expressionsIn);
-  const termsOf = (expr: ast.Expr): readonly ast.Expr[] => {
-    if (expr.kind === "paren") return termsOf(expr.inner);
-    const isSum = expr.kind === "binary" && (expr.operator === "+" || expr.operator === "-");
-    return isSum ? [expr.left, expr.right].flatMap(termsOf) : [expr];
+/** True if `enabled` or `taken` occurs in a step, a constraint or one of these claims. */
+function readsSteps(names: readonly string[], model: Model): boolean {
+  const conditions = [...model.claims.filter(({ name }) => names.includes(name)), ...model.constraints];
+  return [
+    ...conditions.flatMap(({ predicate }) => predicate ?? []),
+    ...allStatements(model).flatMap(ownExpressions),
+  ].some((expr) => hasPart(expr, model.definitions, ({ kind }) => kind === "enabled" || kind === "taken"));
+}
+
+/** Returns the constant `k` if only `(… + x) mod k` and its own assignments read the variable that a statement raises. */
+function modulusOf(raise: Span, model: Model): string | undefined {
+  const assignments = allStatements(model).filter((each) => each.kind === "assign");
+  const raises = assignments.filter(({ span }) => span.start === raise.start && span.end === raise.end);
+  const [slot, ...otherSlots] = new Set(raises.map((each) => each.slot));
+  if (slot === undefined || otherSlots.length > 0 || model.memory !== undefined) return undefined;
+  if (!raises.every(({ value }) => isNeverRefused(value))) return undefined;
+  const moduli = new Set<string>();
+  const keysIn = (expr: ir.Expr): readonly ir.Expr[] | undefined => {
+    if (expr.kind !== "apply") return expr.kind === "variable" && expr.slot === slot ? [] : undefined;
+    return keysIn(expr.target)?.concat(expr.key);
   };
-  const placeOf = (expr: ast.Expr): ast.Expr => (expr.kind === "index" ? placeOf(expr.target) : expr);
-  const isUse = (expr: ast.Expr): boolean =>
-    expr.kind === "name" ? expr.text === name : expr.kind === "field" && expr.name.text === name;
-  const usesIn = (expr: ast.Expr) => termsOf(expr).map(placeOf).filter(isUse);
-  const remainders = all
-    .filter((each) => each.kind === "binary")
-    .filter(({ operator, left, right }) => operator === "mod" && isNumber(right, model) && usesIn(left).length > 0);
-  const own = assignmentsOf(model).filter(({ target }) => isUse(placeOf(target)));
-  const allowed = [...remainders.map(({ left }) => left), ...own.flatMap(({ target, value }) => [target, value])];
-  const harmless = new Set(allowed.flatMap(usesIn));
-  const [modulus, ...others] = new Set(remainders.map(({ right }) => model.source.slice(right.span)));
-  return others.length === 0 && all.filter(isUse).every((each) => harmless.has(each)) ? modulus : undefined;
+  const othersIn = (sum: ir.Expr) => termsOf(sum).flatMap((term) => keysIn(term) ?? term);
+  // It enters every member, so that it also finds the reads of a refinement, of fairness and of a template.
+  const readsWhole = (part: unknown): boolean => {
+    if (typeof part !== "object" || part === null) return false;
+    const node = part as ir.Expr | ir.Statement;
+    if (node.kind === "variable") return node.slot === slot;
+    if (node.kind === "assign" && node.slot === slot) return readsWhole([node.path, othersIn(unchecked(node.value))]);
+    const isRemainder = node.kind === "arithmetic" && node.operator === "mod";
+    if (isRemainder && ["literal", "constant"].includes(node.right.kind) && termsOf(node.left).some(keysIn)) {
+      moduli.add(model.source.slice(node.right.span));
+      return readsWhole(othersIn(node.left));
+    }
+    return Object.entries(part).some(([key, inner]) => !WITHOUT_READS.includes(key) && readsWhole(inner));
+  };
+  return readsWhole(model) || moduli.size > 1 ? undefined : [...moduli][0];
+}
+
+/** The members of a model that hold no expression about its own slots. */
+const WITHOUT_READS = ["tree", "source", "type", "abstract"];
+
+function termsOf(expr: ir.Expr): readonly ir.Expr[] {
+  const isSum = expr.kind === "arithmetic" && (expr.operator === "+" || expr.operator === "-");
+  return isSum ? [expr.left, expr.right].flatMap(termsOf) : [expr];
+}
+
+/** False if a raise may leave the type of its counter. A remainder would hide that error. */
+function isNeverRefused(value: ir.Expr): boolean {
+  if (value.kind !== "check" || value.type.kind === "int") return true;
+  const { type, operand } = value;
+  if (type.kind !== "range" || !type.isOpen || operand.kind !== "arithmetic") return false;
+  const [from, added] = [operand.left.type, operand.right];
+  return from.kind === "range" && from.low >= type.low && added.kind === "literal" && Number(added.value) >= 0;
 }
 
 /** Leaves out the channels that a deadlock always finds empty, and those whose messages stay when they are read. */

@@ -33,6 +33,9 @@ import { formatLines } from "./symmetry.js";
 const BUDGET = { factor: 3, least: 200_000, most: 2_000_000, stepsPerState: 10, depth: 1000, seconds: 6 };
 const INTERPRETER_COST = 20;
 
+/** After an interrupt or a time limit, the user waits for the end. */
+const SECONDS_AFTER_STOP = 2;
+
 /** The limits lie this far above the least one. A clock may need several ticks for one operation. */
 const ROOMS = [0, 1, 2, 4, 7];
 
@@ -50,11 +53,16 @@ interface Searched {
   readonly left: number;
 }
 
+export interface TrialOptions extends CheckOptions {
+  /** Called before the first trial, with the time for all of them. */
+  readonly onTrial?: ((seconds: number) => void) | undefined;
+}
+
 /** Returns undefined at once unless the size of the spec has cut off its check. */
 export async function tryFiniteEdits(
   result: CheckResult,
   model: Outline,
-  options: CheckOptions = {},
+  options: TrialOptions = {},
 ): Promise<TriedEdit | undefined> {
   const { status, cut, walks } = result;
   if (status !== "incomplete" || cut === undefined || !isCutBySize(result)) return undefined;
@@ -75,11 +83,12 @@ export async function tryFiniteEdits(
     const trial = await search(wraps, claims);
     // A remainder may lie outside the type of the counter.
     if (trial === undefined || trial.found.faults.length > 0) return undefined;
+    if (mayFailByEdit(trial.found, counting)) return undefined;
     const head = "Wrap the counter, since only its remainder is read. No bug can be missed that way.";
     return { lines: [head, ...wrapLines, describeTrial(trial.found)] };
   }
 
-  const safety = selected.filter(({ kind }) => kind !== "property" && kind !== "always possible" && kind !== "refines");
+  const safety = selected.filter(isSafety);
   const checked = safety.map(({ name }) => name);
   if (checked.length === 0 && claims.length > 0) return undefined;
   let best: TriedEdit | undefined;
@@ -91,6 +100,7 @@ export async function tryFiniteEdits(
     const trial = hasUnread ? await searchWith(limit.loose) : strict;
     if (trial === undefined || isDeadlock(trial.found)) break;
     if (wraps.length > 0 && trial.found.faults.length > 0) break;
+    if (mayFailByEdit(trial.found, counting)) break;
     const failed = trial.found.claims.filter(({ status }) => status === "fails");
     if (trial.found.faults.length === 0 && failed.length > 0 && failed.every(({ kind }) => kind === "reachable"))
       continue;
@@ -119,6 +129,16 @@ export async function tryFiniteEdits(
 
 const UNREAD = "With these edits, a trial ended in a deadlock with unread mail.";
 
+function isSafety({ kind }: CheckResult["claims"][number]): boolean {
+  return kind !== "property" && kind !== "always possible" && kind !== "refines";
+}
+
+/** A run of the edited spec is one of the spec too. But a guard disables a step, and a remainder may make it stutter. */
+function mayFailByEdit({ status, claims }: CheckResult, counting: Counting): boolean {
+  const failed = claims.filter((claim) => claim.status === "fails");
+  return status === "fails" && (!failed.every(isSafety) || counting.readsSteps(failed.map(({ name }) => name)));
+}
+
 /** Returns the raises of what may grow for ever, and the number above which a limit must lie. */
 function selectRaises({ raises }: Counting, result: CheckResult, model: Outline) {
   const { engine, state } = startOf(model);
@@ -141,14 +161,19 @@ function selectRaises({ raises }: Counting, result: CheckResult, model: Outline)
 }
 
 /** Its function returns undefined unless the search of the edited spec has a verdict. */
-function searcherOf(counting: Counting, result: CheckResult, options: CheckOptions): Search {
-  const { factor, least, most, stepsPerState, depth, seconds } = BUDGET;
+function searcherOf(counting: Counting, result: CheckResult, { onTrial, ...options }: TrialOptions): Search {
+  const { factor, least, most, stepsPerState, depth } = BUDGET;
   const affordable = result.engine.name === "reference" ? most / INTERPRETER_COST : most;
   let left = Math.min(affordable, Math.max(least, factor * result.counts.states));
-  const clock = startClock({ seconds: Math.min(seconds, result.cut?.kind === "time" ? result.cut.seconds : Infinity) });
+  const { cut } = result;
+  const allowed = cut?.kind === "time" || cut?.kind === "interrupted" ? SECONDS_AFTER_STOP : BUDGET.seconds;
+  const seconds = Math.min(allowed, cut?.kind === "time" ? cut.seconds : Infinity);
+  const clock = startClock({ seconds });
+  onTrial?.(seconds);
   return async (edits, claims) => {
     const ordered = edits.toSorted((one, other) => one.span.start - other.span.start);
-    const edited = left > 0 ? counting.compileWith(ordered) : undefined;
+    const isOver = left <= 0 || clock.secondsLeft() === 0 || options.signal?.aborted;
+    const edited = isOver ? undefined : counting.compileWith(ordered);
     if (edited === undefined) return undefined;
     const limits = { maxStates: left, maxSteps: stepsPerState * left, maxDepth: depth, seconds: clock.secondsLeft() };
     const found = await checkClaims(edited, { ...options, ...limits, claims, isVariant: true });
