@@ -13,6 +13,7 @@ import { type Failures, restateFailures } from "../monitor/monitored.js";
 import type { InternalOptions } from "../options.js";
 import { claimOf, claimResult, witnessOutcome } from "../outcome/claim-outcome.js";
 import { confirmTruth, unconfirmed } from "../outcome/confirm.js";
+import { Grace } from "../shortening/grace.js";
 import { finish } from "../simulate.js";
 import { describeCovered, listSought } from "./describe.js";
 import { type PreparedEvents, prepareEvents } from "./prepare.js";
@@ -35,6 +36,7 @@ export class EventSearch {
   /** The search that has had the last turn. */
   latest: Levels | undefined;
   #running: { readonly prepared: PreparedEvents; readonly portfolio: Portfolio } | undefined;
+  readonly #grace: Grace;
   #hasSymmetry: boolean | undefined;
   /** By name, the `reachable` claims whose first witness was replayed. Undefined if that has an error. */
   readonly #witnesses = new Map<string, ClaimResult | undefined>();
@@ -46,6 +48,7 @@ export class EventSearch {
     readonly only?: Plan,
   ) {
     this.#hasSymmetry = options.symmetry;
+    this.#grace = new Grace(options.signal, options.seconds);
     this.#start();
   }
 
@@ -121,7 +124,7 @@ export class EventSearch {
   }
 
   async #addFailure(walker: InterpretedWalker<unknown>, prepared: PreparedEvents): Promise<void> {
-    const found = restate(await finish(describeRun(prepared.engine, walker)), prepared);
+    const found = restate(await finish(describeRun(prepared.engine, walker, this.#grace)), prepared);
     const faults: readonly FaultResult[] = found.faults;
     this.failures = { claims: [...this.failures.claims, ...found.claims], faults };
     this.isOver = true;
