@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { chmodSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { gzipSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import { filesIn, root } from "./stages.mjs";
 
 const [stage, workshop] = process.argv.slice(2);
@@ -75,7 +75,8 @@ function write(path, content) {
 
 /** The package has only the compressed copy. */
 function compress(path) {
-  write(`${path}.gz`, gzipSync(readFileSync(join(out, path))));
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  write(`${path}.br`, brotliCompressSync(readFileSync(join(out, path)), { params }));
 }
 
 /** Runs a script of Node, and returns its output. If the script fails, the stage ends with that output. */

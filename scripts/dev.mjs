@@ -13,7 +13,7 @@ const pages = [...(needsPage ? ["page"] : []), ...(needsSite ? ["explorer", "man
 if (needsPage && process.stderr.isTTY)
   console.error("Building the pages that are out of date. That can take a minute.");
 await build(["modules", ...pages]);
-if (needsPage) putBesideModules("site.html.gz");
+if (needsPage) putBesideModules("site.html.br");
 if (needsSite) putBesideModules("site");
 
 // npm starts a script in the root of the project, and the arguments are relative to the user's folder.

@@ -8,7 +8,7 @@ import { offerDownloads } from "./manual/downloads.mjs";
 const path = (name) => new URL(`../${name}`, import.meta.url);
 
 rmSync(path("site"), { recursive: true, force: true });
-cpSync(path("dist/site"), path("site"), { recursive: true, filter: (file) => !file.endsWith(".gz") });
+cpSync(path("dist/site"), path("site"), { recursive: true, filter: (file) => !file.endsWith(".br") });
 cpSync(path("dist/site.html"), path("site/one-file.html"));
 
 // Z3 has 35 MB, or 8 MB with gzip. Some static hosts refuse files over 25 MB, and not all compress them.

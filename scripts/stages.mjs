@@ -43,7 +43,7 @@ export const STAGES = {
     facts: () => filesIn("docs/tutorial", /\.md$/).map((page) => [page, read(page).match(/examples\/\S+?\.steps/g)]),
     outputs: () => filesIn("dist/site", /^dist\/site\/(?!manual\/)/),
   },
-  page: { needs: "parser", inputs: pageSources, outputs: () => ["dist/site.html", "dist/site.html.gz"].filter(exists) },
+  page: { needs: "parser", inputs: pageSources, outputs: () => ["dist/site.html", "dist/site.html.br"].filter(exists) },
   command: { needs: "modules", inputs: sources, outputs: () => filesIn("dist/cli", /^(?!.*\.cache)/) },
   validators: {
     needs: "parser",

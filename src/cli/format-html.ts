@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { gunzipSync } from "node:zlib";
+import { brotliDecompressSync } from "node:zlib";
 import type { Outline } from "../engine/outline.js";
 import { type ReleasedCheck, toReleasedCheck } from "../engine/remarks/released-fields.js";
 import type { CheckResult } from "../engine/result.js";
@@ -13,7 +13,7 @@ import { explorerSpec, shortFileNames } from "./explorer-spec.js";
 import { writeError } from "./terminal.js";
 
 /** The explorer as one document, with an empty element for a run. It is compressed, as it repeats the site. */
-export const ONE_FILE_PAGE = new URL("../site.html.gz", import.meta.url);
+export const ONE_FILE_PAGE = new URL("../site.html.br", import.meta.url);
 
 /**
  * Returns the explorer with a run in it, and names its data on standard error. The page is passed on to others, so it
@@ -37,7 +37,7 @@ export async function formatHtml(
     writeError("To share it without this data, open it, and choose Save … under Menu.\n");
   }
   const run = { spec, result: { ...result, file: spec.file }, linkBase: linkBaseOfEnvironment() };
-  return embedRun(gunzipSync(readFileSync(ONE_FILE_PAGE)).toString(), run);
+  return embedRun(brotliDecompressSync(readFileSync(ONE_FILE_PAGE)).toString(), run);
 }
 
 /** Renames the files in places and messages. The strings of the spec keep their values. */

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join, sep } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
 import { attempt } from "../node/attempt.js";
 import { z3Files } from "../node/z3-files.js";
 
@@ -45,7 +46,7 @@ export interface PageServer {
 }
 
 /**
- * Serves the files of a folder, with `a.js.gz` in the place of `a.js`, and the installed Z3. Port 0 means a free one.
+ * Serves the files of a folder, with `a.js.br` in the place of `a.js`, and the installed Z3. Port 0 means a free one.
  *
  * @param others further files on the disk, by their paths in the address
  */
@@ -55,7 +56,7 @@ export async function servePage(
   others: ReadonlyMap<string, string> = new Map(),
 ): Promise<PageServer> {
   let files = filesIn(folder);
-  const find = (path: string) => files.get(`${path}.gz`) ?? files.get(path);
+  const find = (path: string) => files.get(`${path}.br`) ?? files.get(path);
   const pages = new Set<ServerResponse>();
   let latest = "";
   const server = createServer((request, response) => {
@@ -75,9 +76,8 @@ export async function servePage(
       // A new build removes files, and adds others.
       if (find(path) === undefined) files = attempt(() => filesIn(folder)) ?? files;
       const file = find(path) ?? others.get(path);
-      const content = attempt(() => (file === undefined ? z3Files().get(path.slice(1))?.() : readFileSync(file)));
+      const content = attempt(() => (file === undefined ? z3Files().get(path.slice(1))?.() : contentOf(file)));
       const type = TYPES[extname(path)] ?? "application/octet-stream";
-      if (content !== undefined && file?.endsWith(".gz")) response.setHeader("content-encoding", "gzip");
       if (content === undefined) refuse(response, 404, "There is no such file.");
       else response.writeHead(200, { ...HEADERS, "content-type": type, "content-length": content.length }).end(content);
     }
@@ -98,6 +98,11 @@ export async function servePage(
       server.closeAllConnections();
     },
   };
+}
+
+/** Not every browser accepts Brotli without TLS. */
+function contentOf(file: string): Buffer {
+  return file.endsWith(".br") ? brotliDecompressSync(readFileSync(file)) : readFileSync(file);
 }
 
 function refuse(response: ServerResponse<IncomingMessage>, status: number, reason: string): void {
