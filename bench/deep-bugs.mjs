@@ -24,6 +24,8 @@ function processorSeconds() {
 
 /** Returns the seconds until the find and until its trace is shown, and the steps of that trace. */
 async function seek(bug, seed, patience) {
+  // With the flags of the command, V8 spends less time on optimising. The library still starts more slowly.
+  (await import("../.modules/cli/supervisor/optimiser.js")).optimiseJavaScriptLater();
   const { check, compile } = await import("../dist/index.js");
   const [file, choice = ""] = bug.split(":");
   const [name, value] = choice.split("=");
