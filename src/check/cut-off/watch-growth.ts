@@ -1,6 +1,5 @@
 import { type Datum, partsOf } from "../../engine/datum.js";
 import type { CheckNote } from "../../engine/note.js";
-import type { Outline } from "../../engine/outline.js";
 import { listRemarks, withRemarks } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda/agenda.js";
@@ -39,9 +38,8 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
       if (isReportDue()) reportedAt = turn.reach;
       if (!mustReport && !(mayGrow && !isShort && !facts.isEndless)) continue;
       const notes = turn.first.findGrowth();
-      // Random runs go deeper, and so can settle a doubt. After an evident note, they begin by themselves.
-      const isInDoubt = notes.length > 0 && !notes.some(isEvidentGrowth) && hasOpenNumbers(model);
-      if (mustReport || isInDoubt) await runs.takeSurvey(turn);
+      // Near its start, a finite spec grows too. Random runs go deeper.
+      if (mustReport || notes.length > 0) await runs.takeSurvey(turn);
       const surveyed = withSurvey(withRemarks(runs.open(turn), notes), runs.survey);
       const grows =
         listRemarks("note", surveyed).some(isEvidentGrowth) || (notes.length > 0 && runs.survey?.hasCounter);
@@ -55,10 +53,6 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
     }
   };
   return { run };
-}
-
-function hasOpenNumbers(model: Outline): boolean {
-  return languageOf(model).rungs?.(model).lowest.numbers !== undefined;
 }
 
 function isEvidentGrowth({ code, isEarly }: CheckNote): boolean {

@@ -7,6 +7,9 @@ import { TURN } from "../agenda/work.js";
 import { isLimited } from "../options.js";
 import { EventSearch } from "./event-search.js";
 
+/** It reports its progress whenever its work has grown by this factor. */
+const NEWS_GROWTH = 3;
+
 /** Searches by events beside the first search. */
 export function searchByEvents(agenda: Agenda): Task | undefined {
   const { model, options } = agenda;
@@ -16,12 +19,15 @@ export function searchByEvents(agenda: Agenda): Task | undefined {
   const run = async (turn: Turn): Promise<undefined> => {
     search = new EventSearch(model, options);
     const pace = pacer();
-    for (let counted = 0; !search.isOver && !turn.signal.aborted && agenda.hasSpareMemory; ) {
+    for (let counted = 0, reported = 0; !search.isOver && !turn.signal.aborted && agenda.hasSpareMemory; ) {
       await search.advance();
       turn.facts.hasFailure ||= search.hasFailed;
       await pace();
       if (search.work < counted + TURN) continue;
-      if (!search.hasFailed) options.onRung?.(search.bounded);
+      if (!search.hasFailed && search.work >= NEWS_GROWTH * reported) {
+        options.onRung?.(search.bounded);
+        reported = search.work;
+      }
       await turn.spend(search.work - counted);
       counted = search.work;
     }
