@@ -38,7 +38,7 @@ export function explainInvalidBounds(bounds: Bounds, hasChannels: boolean): stri
 
 export const INVALID_BOUNDS = "E0655";
 
-export const KINDS_OF_BOUNDS = "bound `messages`, `numbers` and `lists`, or else `events` and `late`";
+export const KINDS_OF_BOUNDS = "bound `messages`, `numbers` and `lists`, or else `events`, `late` and `deliveries`";
 
 /** One bound, by its name in `--bounded`. */
 export type Axis = Dimension | `numbers.${string}`;

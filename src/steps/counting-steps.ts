@@ -136,7 +136,9 @@ function modulusOf(raise: Span, model: Model): string | undefined {
   const raises = assignments.filter(({ span }) => span.start === raise.start && span.end === raise.end);
   const [slot, ...otherSlots] = new Set(raises.map((each) => each.slot));
   if (slot === undefined || otherSlots.length > 0 || model.memory !== undefined) return undefined;
-  if (!raises.every(({ value }) => isNeverRefused(value))) return undefined;
+  const isRead = (part: ir.Expr): boolean => part.kind === "variable" && part.slot === slot;
+  const own = assignments.filter((each) => each.slot === slot && hasPart(each.value, model.definitions, isRead));
+  if (![...raises, ...own].every(({ value }) => isNeverRefused(value))) return undefined;
   const moduli = new Set<string>();
   const keysIn = (expr: ir.Expr): readonly ir.Expr[] | undefined => {
     if (expr.kind !== "apply") return expr.kind === "variable" && expr.slot === slot ? [] : undefined;

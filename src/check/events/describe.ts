@@ -67,5 +67,10 @@ function conditionsOf(late: number, { events, isLateCut, deliveries }: Coverage)
     count === 0 ? `no ${noun}` : `at most ${count} ${noun}${count === 1 ? "" : "s"}`;
   const count = events === Infinity ? "any number of events" : atMost(events, "event");
   const flight = isLateCut ? `,${events === 1 ? "" : " each"} with ${atMost(late, "message")} in flight` : "";
-  return [count + flight, ...(deliveries < Infinity ? [`at most ${deliveries} deliveries in a row`] : [])];
+  return [
+    count + flight,
+    ...(deliveries < Infinity
+      ? [`at most ${deliveries} ${deliveries === 1 ? "delivery" : "deliveries"} in a row`]
+      : []),
+  ];
 }

@@ -89,16 +89,18 @@ class Messages<S> {
   forget(state: S, wanted: S, representative: (state: S) => S): S | undefined {
     const { system } = this.engine;
     const late = this.listIn(wanted);
-    const alone = late.map((message) => representative(this.withOnly(wanted, [message])));
-    const mayStay = (message: string): boolean => {
-      const own = representative(this.withOnly(state, [message]));
-      return alone.some((each) => system.equals(each, own));
+    const orbitOf = (whole: S, kept: readonly string[]): S => representative(this.withOnly(whole, kept));
+    // It matches one message after the other, since all choices together can be too many.
+    const extend = (kept: readonly string[], left: readonly string[]): S | undefined => {
+      if (!system.equals(orbitOf(state, kept), orbitOf(wanted, late.slice(0, kept.length)))) return undefined;
+      if (kept.length === late.length) return this.withOnly(state, kept);
+      for (const message of new Set(left)) {
+        const found = extend([...kept, message], left.toSpliced(left.indexOf(message), 1));
+        if (found !== undefined) return found;
+      }
+      return undefined;
     };
-    for (const kept of subsetsOf(this.listIn(state).filter(mayStay), late.length)) {
-      const candidate = this.withOnly(state, kept);
-      if (system.equals(representative(candidate), wanted)) return candidate;
-    }
-    return undefined;
+    return extend([], this.listIn(state));
   }
 
   #filter(state: S, isKept: (message: string) => boolean): readonly Datum[] {
@@ -109,14 +111,5 @@ class Messages<S> {
       return { ...datum, function: datum.function.map(([key, box]) => [key, filter(box, [place, key])] as const) };
     };
     return this.engine.values(state).map((value, slot) => (this.slots.includes(slot) ? filter(value, [slot]) : value));
-  }
-}
-
-/** Equal entries are neighbours, and give one subset. */
-function* subsetsOf(all: readonly string[], size: number): Generator<readonly string[]> {
-  if (size === 0) yield [];
-  for (let at = 0; size > 0 && at + size <= all.length; at++) {
-    if (all[at] === all[at - 1]) continue;
-    for (const rest of subsetsOf(all.slice(at + 1), size - 1)) yield [present(all[at]), ...rest];
   }
 }

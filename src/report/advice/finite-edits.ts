@@ -84,7 +84,7 @@ export async function tryFiniteEdits(
     // A remainder may lie outside the type of the counter.
     if (trial === undefined || trial.found.faults.length > 0) return undefined;
     if (mayFailByEdit(trial.found, counting)) return undefined;
-    const head = "Wrap the counter, since only its remainder is read. No bug can be missed that way.";
+    const head = "Wrap the counter, since only its remainder is read. That hides no violation of an invariant.";
     return { lines: [head, ...wrapLines, describeTrial(trial.found)] };
   }
 
