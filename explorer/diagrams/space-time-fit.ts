@@ -41,8 +41,12 @@ export function withoutGreyLabels({ causality, ...story }: Story): Story {
   return { ...story, causality: { ...causality, arrows } };
 }
 
-/** Magnifies a short trace if that costs no line. */
-export function fitInto(story: Story, { width, height }: Room): Fit {
+/** Magnifies a short trace if that costs no line. With `isLarge`, it magnifies every trace that has the width. */
+export function fitInto(story: Story, { width, height }: Room, isLarge = false): Fit {
+  if (isLarge && width >= MIN_MAGNIFIED * MAX_ZOOM) {
+    const room = { width: width / MAX_ZOOM, height: height && height / MAX_ZOOM };
+    return { zoom: MAX_ZOOM, layout: layOutInWindow(story, room) };
+  }
   const magnify = (): Fit => ({
     zoom: MAX_ZOOM,
     layout: layOut(story, { width: width / MAX_ZOOM, height: height && height / MAX_ZOOM }),

@@ -5,7 +5,7 @@ import type { Form, Layout, Story } from "../../src/pictures/space-time/layout.j
 import { paragraphsOf } from "../../src/pictures/space-time/row-texts.js";
 import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
 import "./space-time.css";
-import { isLow } from "../page/layout.js";
+import { isCalm, isLow } from "../page/layout.js";
 import { PALETTE } from "../palette.js";
 import { type Fit, fitInto, useRoom, withoutGreyLabels } from "./space-time-fit.js";
 import { Lanes } from "./space-time-lanes.jsx";
@@ -39,11 +39,13 @@ export function SpaceTime(props: SpaceTimeProps) {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame, fillsHeight);
   const isTight = fillsHeight && isLow.value;
+  const isLarge = fillsHeight && isCalm.value;
   const fit = useMemo(() => {
     if (room === undefined) return undefined;
-    const whole = fitInto(story, room);
-    return isTight && whole.layout.height > (room.height ?? 0) ? fitInto(withoutGreyLabels(story), room) : whole;
-  }, [story, room, isTight]);
+    const whole = fitInto(story, room, isLarge);
+    const isTooHigh = isTight && whole.layout.height * whole.zoom > (room.height ?? 0);
+    return isTooHigh ? fitInto(withoutGreyLabels(story), room, isLarge) : whole;
+  }, [story, room, isTight, isLarge]);
   const legend = useMemo(() => listLegend(story, fit?.layout.form), [story, fit]);
   return (
     <>

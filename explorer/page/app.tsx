@@ -6,7 +6,7 @@ import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
-import { activeTab, hasDetails, isAtGame, isNarrow, showDetails } from "./layout.js";
+import { activeTab, hasDetails, isAtGame, isCalm, isNarrow, showDetails } from "./layout.js";
 import { NextSteps } from "./next-steps/next-steps.jsx";
 import { isProofVisible, isSourceVisible, isStateBelowSource, isVisible, sizeOf } from "./panels.js";
 import { ReplayOffer } from "./result/replay-offer.jsx";
@@ -40,11 +40,11 @@ export function App({ session }: Props) {
         </div>
         {isSourceVisible.value && <Splitter pane="source" />}
         <div class="stage">
-          <Toolbar session={session} />
+          {!isCalm.value && <Toolbar session={session} />}
           <Notices session={session} />
           <div class="panes">
             <ViewPane session={session} />
-            {!isStateBelowSource.value && <StatePanel session={session} pane="side" />}
+            {!isStateBelowSource.value && !isCalm.value && <StatePanel session={session} pane="side" />}
           </div>
         </div>
         {isNarrow.value && <StepControls session={session} />}
@@ -114,7 +114,7 @@ function ViewPane({ session }: Props) {
       {hasRun && !isGame && <RunCaption session={session} />}
       {(tab === "Space-time" || tab === "Steps") && <CallsPanel session={session} />}
       {(tab === "Proof" || (hasRun && tab !== "Steps")) && <TabPanel session={session} tab={tab} />}
-      {hasRun && (
+      {hasRun && !isCalm.value && (
         <>
           <div class="run" hidden={tab !== "Steps"}>
             {/* A list that appears scrolls to its current step. */}

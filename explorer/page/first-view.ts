@@ -1,10 +1,24 @@
-import { computed, effect } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import { editableFiles } from "../spec-texts.js";
 import type { SpecError } from "../worker/check.js";
-import { activeTab, isAtAdvice, isAtFailure, isAtRun, openTab } from "./layout.js";
-import { isProofVisible, isVisible } from "./panels.js";
+import { activeTab, isAtAdvice, isAtFailure, isAtRun, isCalm, openTab } from "./layout.js";
+import { isProofVisible, isVisible, showSource } from "./panels.js";
 import { labOf } from "./session/lab.js";
 import type { Session } from "./session/session.js";
+import { readSetting, writeSetting } from "./settings.js";
+
+/** True if the user wants the editor beside every link. */
+export const prefersEditor = signal(readSetting("first-view") === "editor");
+
+export function preferEditor(isPreferred: boolean): void {
+  prefersEditor.value = isPreferred;
+  writeSetting("first-view", isPreferred ? "editor" : "picture");
+}
+
+/** True if a link should not take the editor away: the user prefers it, or has changed the open spec. */
+export function keepsEditor({ edits }: Session): boolean {
+  return prefersEditor.peek() || (!isCalm.peek() && edits.isUnsaved.peek());
+}
 
 /** Checks the spec, in a tab that has the result. On a phone, a failure leads from the spec to its diagram. */
 export async function checkAndShow(session: Session): Promise<void> {
@@ -39,6 +53,8 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
   run.subscribe((latest) => {
     if (latest.kind !== "done") return;
     const { report } = latest;
+    // Errors have no picture.
+    if (report.errors !== undefined && isCalm.peek()) showSource();
     if (report.errors !== undefined) scrollTo(report.errors[0]);
     else if (report.outcomes[0]?.trace === undefined) scrollTo(report.fault);
   });

@@ -2,15 +2,18 @@ import { openProof } from "../proof/choices.js";
 import { isTla } from "../spec-texts.js";
 import { nameOf } from "./files/local-files.js";
 import { checkAndShow } from "./first-view.js";
+import { isCalm, isNarrow } from "./layout.js";
 import { PageMenu } from "./page-menu.jsx";
-import { isProofVisible } from "./panels.js";
+import { isProofVisible, showSource } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
 import { SiteHeader } from "./site-header.jsx";
+import { StepControls } from "./trace/step-controls.jsx";
 import { MENU, openDialog } from "./widgets/dialog.jsx";
 
 export function Header({ session }: { readonly session: Session }) {
   const { file } = session.spec.value;
+  if (isCalm.value) return <CalmHeader session={session} />;
   return (
     <SiteHeader>
       {isEmbedded ? (
@@ -48,6 +51,20 @@ export function Header({ session }: { readonly session: Session }) {
           Prove
         </button>
       )}
+      <PageMenu session={session} />
+    </SiteHeader>
+  );
+}
+
+function CalmHeader({ session }: { readonly session: Session }) {
+  return (
+    <SiteHeader>
+      <span class="file">{nameOf(session.spec.value.file)}</span>
+      <ModelChoice session={session} />
+      {!isNarrow.value && <StepControls session={session} />}
+      <button type="button" onClick={showSource} title="Show the spec and all views (e)">
+        Editor and tabs
+      </button>
       <PageMenu session={session} />
     </SiteHeader>
   );

@@ -12,6 +12,8 @@ export const TABS: readonly Tab[] = isEmbedded
   ? [...VIEWS_OF_A_RUN, "Scene"]
   : ["Spec", ...VIEWS_OF_A_RUN, "Proof", "Scene"];
 
+const PICTURES: readonly Tab[] = ["Scene", "Space-time", "State graph"];
+
 /** A longer walk is drawn in part. With 100, a step takes over 50 ms. */
 export const MAX_DRAWN_STEPS = 100;
 
@@ -24,6 +26,8 @@ export const isLow = matches("(min-width: 50.01rem) and (max-height: 44rem)");
 
 const view = signal<View>("Space-time");
 const isSpecOpen = signal(false);
+/** True while the page has only the verdict and a picture. Whatever needs another panel ends that. */
+export const isCalm = signal(false);
 
 /** Whether the spec has a scene; undefined until that is known. Without one, the diagram takes its place. */
 export const hasScene = signal<boolean | undefined>(undefined);
@@ -51,21 +55,25 @@ export const hasDetails = computed(() => (isNarrow.value ? activeTab.value === "
 
 export function showDetails(isShown: boolean): void {
   isUnfolded.value = isShown;
+  if (isShown) isCalm.value = false;
   if (isShown && isNarrow.peek()) openTab("Steps");
 }
 
 export function openTab(tab: Tab): void {
   if (!TABS.includes(tab)) return;
+  if (!PICTURES.includes(tab)) isCalm.value = false;
   isSpecOpen.value = tab === "Spec";
   if (tab !== "Spec") view.value = tab;
 }
 
-/** Opens the tab that a link names, or else the diagram. */
-export function restoreTab(name: string | undefined): void {
+/** Opens the tab that a link names, or else a picture. */
+export function restoreTab(name: string | undefined, isCalmWanted: boolean): void {
+  isCalm.value = isCalmWanted;
+  if (isCalmWanted) isUnfolded.value = false;
   view.value = "Space-time";
   hasScene.value = undefined;
   isSourceNeeded.value = false;
-  openTab(TABS.find((tab) => tab === name) ?? "Space-time");
+  openTab(TABS.find((tab) => tab === name) ?? (isCalmWanted ? "Scene" : "Space-time"));
 }
 
 function matches(query: string): ReadonlySignal<boolean> {

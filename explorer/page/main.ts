@@ -8,6 +8,7 @@ import "./widgets/dialog.css";
 import "./run.css";
 import "./next-steps/next-steps.css";
 import "./state/state.css";
+import "./calm.css";
 
 /* The checker takes longest to start, so it starts before the page. */
 

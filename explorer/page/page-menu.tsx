@@ -1,6 +1,7 @@
 import { CopyLink, SHARE } from "./files/share.jsx";
+import { preferEditor, prefersEditor } from "./first-view.js";
 import { HELP } from "./keys.js";
-import { isNarrow } from "./layout.js";
+import { isCalm, isNarrow } from "./layout.js";
 import { isVisible, PANELS, resetPanels, togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
@@ -36,7 +37,12 @@ export function PageMenu({ session }: { readonly session: Session }) {
         <button type="button" onClick={closeAnd(() => openDialog(HELP))} title="Keys (?)">
           Keys
         </button>
-        {!isNarrow.value && (
+        {isInSite && (
+          <label>
+            <input type="checkbox" checked={prefersEditor.value} onChange={() => preferEditor(!prefersEditor.value)} /> Open links with the editor
+          </label>
+        )}
+        {!isNarrow.value && !isCalm.value && (
           <fieldset>
             <legend>Panels</legend>
             {PANELS.map((panel) => (

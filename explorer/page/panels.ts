@@ -7,6 +7,7 @@ import {
   isAtFailure,
   isAtGame,
   isAtRun,
+  isCalm,
   isCramped,
   isLow,
   isNarrow,
@@ -33,6 +34,7 @@ export const isSourceVisible = computed(() => isVisible("Spec"));
 export const isStateBelowSource = computed(() => isSourceVisible.value && !isWide.value && !isNarrow.value);
 
 export function isVisible(panel: Panel): boolean {
+  if (isCalm.value) return panel === "Result";
   const tab = activeTab.value;
   const choice = choices.value[panel];
   if (panel === "Next steps") {
@@ -53,6 +55,7 @@ export function isVisible(panel: Panel): boolean {
 
 export function togglePanel(panel: Panel): void {
   choose({ ...choices.peek(), [panel]: !isVisible(panel) });
+  isCalm.value = false;
 }
 
 export function showSource(): void {

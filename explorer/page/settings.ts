@@ -1,6 +1,6 @@
 /* Choices of the user that the browser stores. If it stores nothing, a choice lasts as long as the page. */
 
-type Setting = "theme" | "panels" | "link-base";
+type Setting = "theme" | "panels" | "link-base" | "first-view";
 
 export function readSetting(name: Setting): string | undefined {
   try {

@@ -1,12 +1,13 @@
 import type { ComponentChildren } from "preact";
 import { LOGO_PATH, SITE_LINKS, THEME_LABEL } from "../site-header/content.js";
+import { isCalm } from "./layout.js";
 import { isInSite } from "./site-links.jsx";
 import { toggleTheme } from "./theme.js";
 
 /** The header of the site around the explorer's tools. A page without a site has no links. */
 export function SiteHeader({ children }: { readonly children: ComponentChildren }) {
   return (
-    <header class="site-header">
+    <header class={isCalm.value ? "site-header calm" : "site-header"}>
       <h1>
         <a class="brand" {...(isInSite && { href: "index.html" })}>
           <svg viewBox="0 0 32 32" aria-hidden="true">

@@ -46,21 +46,31 @@ const shared = test
 
 const idleProfiles: UsedProfile[] = [];
 
+/** What links open. Most tests are about the whole page, so their user has ticked "Open links with the editor". */
+type FirstView = "editor" | "picture";
+
+async function withFirstView(page: Page, firstView: FirstView): Promise<Page> {
+  // A blank page has no storage.
+  const script = 'try { localStorage.setItem("everystep-first-view", "editor"); } catch {}';
+  if (firstView === "editor") await page.addInitScript(script);
+  return page;
+}
+
 /** Serves the page under a path and provides a browser, for all tests of the `describe` that calls it. */
-export function openBrowser(path: string): Opened {
+export function openBrowser(path: string, firstView: FirstView = "editor"): Opened {
   needs("explorer", "manual", "page");
   const opened = {} as Opened;
   opened.newPage = async (options = {}) => {
     const context = await opened.browser.newContext(options);
     onTestFinished(() => context.close());
     context.setDefaultTimeout(TIMEOUT_MS);
-    return context.newPage();
+    return withFirstView(await context.newPage(), firstView);
   };
   opened.openInNewProfile = async (hash, options) =>
     visitStrictly(await opened.newPage({ viewport: DESKTOP, ...options }), opened.address, hash);
   opened.open = async (hash, options = {}) => {
     if (Object.keys(options).some((name) => name !== "viewport")) return opened.openInNewProfile(hash, options);
-    const page = await newPageInUsedProfile(opened);
+    const page = await withFirstView(await newPageInUsedProfile(opened), firstView);
     await page.setViewportSize(options.viewport ?? DESKTOP);
     return visitStrictly(page, opened.address, hash);
   };

@@ -28,7 +28,7 @@ export function specLinksOf(page: string): ReadonlyMap<number, string | undefine
     const texts = new Map([...files.toReversed(), ...earlier, own].map(({ name, text }) => [name, text]));
     const command = next?.lines.find((line) => line.startsWith("$ ") && line.split(" ").includes(own.name)) ?? "";
     const spec = own.name.endsWith(".steps") ? stepsSpec(own, texts, command) : tlaSpec(own.name, texts, command);
-    return spec && `1.${deflateRawSync(JSON.stringify({ spec })).toString("base64url")}`;
+    return spec && `1.${deflateRawSync(JSON.stringify({ spec, isCalm: true })).toString("base64url")}`;
   }
 
   return new Map(fences.map((fence) => [fence.start, fragmentOf(fence)]));

@@ -52,6 +52,8 @@ export interface Snapshot {
   readonly proof?: ProofChoices | undefined;
   /** True if the walk is a game in the scene. */
   readonly isPlaying?: true | undefined;
+  /** True if the page has only the verdict and a picture. */
+  readonly isCalm?: true | undefined;
 }
 
 /** Returns a link to the explorer at an address. */
@@ -153,6 +155,7 @@ export function parseSnapshot(data: unknown): Snapshot {
     comparison: optional(comparison, parseComparison),
     proof: optional(proof, parseProof),
     isPlaying: record(data).isPlaying === true || undefined,
+    isCalm: record(data).isCalm === true || undefined,
   };
 }
 

@@ -5,7 +5,8 @@ import { isTla, withTextsOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
 import { nameOf, newSpec } from "../files/local-files.js";
-import { activeTab, openTab, restoreTab, type Tab } from "../layout.js";
+import { keepsEditor } from "../first-view.js";
+import { activeTab, isCalm, openTab, restoreTab, type Tab } from "../layout.js";
 import { isSourceVisible } from "../panels.js";
 import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
@@ -67,7 +68,7 @@ export function navigate(session: Session, spec: SpecInput | string, origin?: Or
   save(session);
   if (typeof spec === "string") history.pushState(null, "", `#${spec}`);
   else history.pushState({ spec, origin, tab }, "", "#draft");
-  openEntry(session).catch(session.reportError);
+  openEntry(session, isCalm.peek()).catch(session.reportError);
 }
 
 /** Opens a text that is in no file, so that it becomes a draft at once. */
@@ -113,6 +114,7 @@ export function takeSnapshot(session: Session): Snapshot {
     verdict: verdict.value,
     proof: proofChoices.value,
     isPlaying: isPlaying.value || undefined,
+    isCalm: isCalm.value || undefined,
   };
 }
 
@@ -130,7 +132,8 @@ function save(session: Session): void {
   if (maySave) history.replaceState(takeEntry(session), "");
 }
 
-async function openEntry(session: Session): Promise<void> {
+/** @param mayBeCalm false to keep the editor. An entry that the page has saved returns as it was. */
+async function openEntry(session: Session, mayBeCalm = history.state !== null || !keepsEditor(session)): Promise<void> {
   if (location.hash === "#open") {
     history.replaceState(null, "", location.pathname + location.search);
     openDialog(MENU);
@@ -146,7 +149,7 @@ async function openEntry(session: Session): Promise<void> {
     // An entry with an origin is the page's own. Marks in its text were typed into the editor.
     const entry = read.origin === undefined ? await withHandout(read, session.workers) : read;
     if (request !== lastRequest) return;
-    show(session, entry);
+    show(session, mayBeCalm ? entry : { ...entry, isCalm: undefined });
     if (read.origin === undefined && entry.spec.lab !== undefined) session.edits.offerDraft();
   } catch (error) {
     if (!hasGivenFile || hash !== location.hash) throw error;
@@ -193,11 +196,9 @@ function showFile(session: Session, file: GivenFile, entry: Entry | undefined, i
   if (!isSame) session.open(spec).catch(session.reportError);
 }
 
-function show(
-  session: Session,
-  { spec, walk, run, tab, expressions = [], groupBy, comparison, verdict, proof, isPlaying, origin }: Entry,
-): void {
-  restoreTab(tab ?? (spec.lab === undefined ? undefined : "Spec"));
+function show(session: Session, entry: Entry): void {
+  const { spec, walk, run, tab, expressions = [], groupBy, comparison, verdict, proof, isPlaying, origin } = entry;
+  restoreTab(tab ?? (spec.lab === undefined ? undefined : "Spec"), entry.isCalm === true && spec.lab === undefined);
   if (spec.text === newSpec().text && walk === undefined) openTab("Spec");
   session.expressions.value = expressions;
   session.groupBy.value = groupBy;
@@ -238,7 +239,8 @@ async function readEntry({ workers }: Session): Promise<Entry> {
   if (location.hash === "#new") return { spec: newSpec(), tab: "Spec" };
   const linked = (await readLink(location.hash)) ?? DEFAULT_SPEC;
   if (typeof linked !== "string") return linked;
-  const { file, model, ...view } = parsePath(linked);
+  const { file, model, ...named } = parsePath(linked);
+  const view = { ...named, isCalm: location.hash !== "" || undefined };
   const text = await bundledText(file);
   if (text === undefined) throw new Error(`There is no spec ${file}.`);
   const spec = { file: isTla({ file }) ? nameOf(file) : file, text, model, constants: {} };

@@ -1,4 +1,4 @@
-import { isNarrow } from "../layout.js";
+import { isCalm, isNarrow } from "../layout.js";
 import { isProofVisible } from "../panels.js";
 import type { Session } from "../session/session.js";
 import { playing, togglePlay } from "./playback.js";
@@ -12,7 +12,7 @@ export function StepControls({ session }: { readonly session: Session }) {
   const move = (steps: number) => () => session.enqueue((now) => session.go(now.position + steps));
   return (
     <fieldset class="step-controls" aria-label="Move along the trace" disabled={shown === undefined}>
-      {isNarrow.value && shown && (
+      {(isNarrow.value || isCalm.value) && shown && (
         <h2 id="state-title" aria-live="polite">
           <StateNumber session={session} />
         </h2>
