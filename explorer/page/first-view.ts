@@ -1,7 +1,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { editableFiles } from "../spec-texts.js";
 import type { SpecError } from "../worker/check.js";
-import { activeTab, isAtAdvice, isAtFailure, isAtRun, isCalm, openTab } from "./layout.js";
+import { activeTab, isAtAdvice, isAtFailure, isAtRun, isCalm, openTab, PICTURES, showDetails } from "./layout.js";
 import { isProofVisible, isVisible, showSource } from "./panels.js";
 import { labOf } from "./session/lab.js";
 import type { Session } from "./session/session.js";
@@ -15,9 +15,24 @@ export function preferEditor(isPreferred: boolean): void {
   writeSetting("first-view", isPreferred ? "editor" : "picture");
 }
 
-/** True if a link should not take the editor away: the user prefers it, or has changed the open spec. */
+/** True once the user has left the calm view for the editor. A new page forgets that. */
+let hasAskedForEditor = false;
+
+export function showEditor(): void {
+  hasAskedForEditor = true;
+  showSource();
+}
+
+export function showOnlyPicture(): void {
+  hasAskedForEditor = false;
+  showDetails(false);
+  if (!PICTURES.includes(activeTab.peek())) openTab("Scene");
+  isCalm.value = true;
+}
+
+/** True if a link must not take the editor away. */
 export function keepsEditor({ edits }: Session): boolean {
-  return prefersEditor.peek() || (!isCalm.peek() && edits.isUnsaved.peek());
+  return prefersEditor.peek() || (!isCalm.peek() && (hasAskedForEditor || edits.isUnsaved.peek()));
 }
 
 /** Checks the spec, in a tab that has the result. On a phone, a failure leads from the spec to its diagram. */

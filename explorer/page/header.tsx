@@ -1,10 +1,10 @@
 import { openProof } from "../proof/choices.js";
 import { isTla } from "../spec-texts.js";
 import { nameOf } from "./files/local-files.js";
-import { checkAndShow } from "./first-view.js";
+import { checkAndShow, showEditor } from "./first-view.js";
 import { isCalm, isNarrow } from "./layout.js";
 import { PageMenu } from "./page-menu.jsx";
-import { isProofVisible, showSource } from "./panels.js";
+import { isProofVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
 import { SiteHeader } from "./site-header.jsx";
@@ -62,7 +62,7 @@ function CalmHeader({ session }: { readonly session: Session }) {
       <span class="file">{nameOf(session.spec.value.file)}</span>
       <ModelChoice session={session} />
       {!isNarrow.value && <StepControls session={session} />}
-      <button type="button" onClick={showSource} title="Show the spec and all views (e)">
+      <button type="button" onClick={showEditor} title="Show the spec and all views (e)">
         Editor and tabs
       </button>
       <PageMenu session={session} />

@@ -1,5 +1,5 @@
 import { CopyLink, SHARE } from "./files/share.jsx";
-import { preferEditor, prefersEditor } from "./first-view.js";
+import { preferEditor, prefersEditor, showOnlyPicture } from "./first-view.js";
 import { HELP } from "./keys.js";
 import { isCalm, isNarrow } from "./layout.js";
 import { isVisible, PANELS, resetPanels, togglePanel } from "./panels.js";
@@ -37,9 +37,15 @@ export function PageMenu({ session }: { readonly session: Session }) {
         <button type="button" onClick={closeAnd(() => openDialog(HELP))} title="Keys (?)">
           Keys
         </button>
+        {!isEmbedded && !isCalm.value && (
+          <button type="button" onClick={closeAnd(showOnlyPicture)}>
+            Only the picture
+          </button>
+        )}
         {isInSite && (
           <label>
-            <input type="checkbox" checked={prefersEditor.value} onChange={() => preferEditor(!prefersEditor.value)} /> Open links with the editor
+            <input type="checkbox" checked={prefersEditor.value} onChange={() => preferEditor(!prefersEditor.value)} />{" "}
+            Open links with the editor
           </label>
         )}
         {!isNarrow.value && !isCalm.value && (

@@ -14,7 +14,9 @@ export async function measureView(page: Page) {
     const isInSight = (element: Element): boolean => {
       const { top, bottom, width } = element.getBoundingClientRect();
       const panel = element.closest(".space-time, .result")?.getBoundingClientRect() ?? { top: 0, bottom: innerHeight };
-      return element.checkVisibility({ visibilityProperty: true }) && width > 1 && bottom > panel.top && top < panel.bottom;
+      return (
+        element.checkVisibility({ visibilityProperty: true }) && width > 2 && bottom > panel.top && top < panel.bottom
+      );
     };
     const texts = [...document.body.querySelectorAll("*")].filter(isInSight).flatMap((element) => {
       const own = [...element.childNodes].flatMap((node) => (node instanceof Text ? node.data : [])).join(" ");
