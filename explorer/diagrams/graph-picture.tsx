@@ -3,14 +3,13 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { Box } from "../../src/pictures/geometry.js";
 import { MAX_LABELLED } from "../../src/pictures/graph-dots.js";
 import { pluralize } from "../../src/report/phrases.js";
-import { isCalm, isNarrow } from "../page/layout.js";
 import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import type { DrawnGraph } from "../worker/graph.js";
 import { briefState, briefStep } from "./far-text.js";
 import { useRoom } from "./space-time-fit.js";
 
 /* Limits of the initial zoom. Dots and small graphs are shown whole, and other labels stay readable. */
-const MIN_ZOOM = { labels: 0.9, whole: 0.2, projected: 1.2 };
+const MIN_ZOOM = { labels: 0.9, whole: 0.2 };
 const MAX_ZOOM = 1.4;
 /* Below this zoom, a box has a brief text in larger letters. */
 const MIN_READABLE = 0.5;
@@ -42,9 +41,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
   const isSmall = !hasLabels || states <= MAX_LABELLED;
   const isFar = hasLabels && zoom.value < MIN_READABLE;
   const room = useRoom(frame, true);
-  const isProjected = hasLabels && isCalm.value && !isNarrow.value;
-  const least = isProjected ? MIN_ZOOM.projected : isSmall ? MIN_ZOOM.whole : MIN_ZOOM.labels;
-  useLayoutEffect(() => zoomToFit(least), [layout, room?.height, least]);
+  useLayoutEffect(() => zoomToFit(isSmall ? MIN_ZOOM.whole : MIN_ZOOM.labels), [layout, room?.height]);
   const node = path[position];
   useEffect(() => {
     if (node !== undefined) bringIntoView(frame.current, `[data-node="${node}"]`);

@@ -86,7 +86,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
           <p class="bad">The next step returns to state {walk.back.to}, and so on for ever.</p>
         )}
         {isPlaying && <GameExports session={session} spec={spec} walk={played} />}
-        <button type="button" onClick={() => save().catch(session.reportError)}>
+        <button type="button" class="save" onClick={() => save().catch(session.reportError)}>
           Save as SVG
         </button>
       </div>

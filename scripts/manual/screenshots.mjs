@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { runnerImport } from "vite";
+import { animate } from "./animation.mjs";
 
 /**
  * @typedef {import("playwright-core").Page} Page
@@ -14,6 +15,10 @@ const PIXEL_RATIO = 1.5;
 const CALLOUT_PX = 26;
 const CALLOUT_STYLE = `position: fixed; z-index: 1000; width: ${CALLOUT_PX}px; border-radius: 50%; color: white;
   background: #c2410c; box-shadow: 0 0 0 2px white; font: bold 16px/${CALLOUT_PX}px sans-serif; text-align: center`;
+const PROJECTOR = { width: 960, height: 540 };
+const HEADER_PX = 46;
+const MAX_ANIMATION_BYTES = 200_000;
+const CLICK_STYLE = "outline: 4px solid #c2410c; outline-offset: 3px";
 
 /** @param {string} path From the root of the repository. */
 const fileOf = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -64,10 +69,49 @@ async function capture(page, name, callouts = [], part = undefined) {
   await page.locator(".callout").evaluateAll((all) => all.map((callout) => callout.remove()));
 }
 
+/**
+ * Writes the picture of README: a game that breaks the three generals. Each frame marks the next click.
+ *
+ * @param {Page} page
+ */
+async function captureGame(page) {
+  await page.setViewportSize(PROJECTOR);
+  const session = await page.context().newCDPSession(page);
+  const clip = { x: 0, y: HEADER_PX, width: PROJECTOR.width, height: PROJECTOR.height - HEADER_PX, scale: 1 };
+  const takeFrame = async (/** @type {number} */ milliseconds) => {
+    await page.waitForTimeout(1000);
+    const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 40, clip });
+    return { picture: Buffer.from(data, "base64"), milliseconds };
+  };
+  await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await page.getByRole("button", { name: "Only the picture" }).click();
+  await page.getByRole("button", { name: "Try to break it" }).click();
+  const frames = [];
+  for (const name of [
+    "Michael",
+    /^Steps of Romanos · loyal/,
+    "Romanos orders his lieutenants to attack",
+    "Deliver attack from Romanos to Michael",
+    /lies: “he said retreat”/,
+    "Deliver attack from Romanos to Zoe",
+    "Deliver retreat from Michael to Zoe",
+  ]) {
+    const button = page.getByRole("button", { name, exact: true }).first();
+    await page.waitForTimeout(1000);
+    await button.evaluate((element, style) => (element.style.cssText += style), CLICK_STYLE);
+    frames.push(await takeFrame(1700));
+    await button.evaluate((element) => (element.style.outline = ""));
+    await button.click();
+  }
+  await page.locator(".game-bar", { hasText: "You broke" }).waitFor();
+  const animation = animate([...frames, await takeFrame(5000)], clip);
+  if (animation.length > MAX_ANIMATION_BYTES) throw new Error(`the animation has ${animation.length} bytes`);
+  writeFileSync(fileOf("docs/pictures/explorer.webp"), animation);
+}
+
 /** @param {Page} page */
 async function captureGenerals(page) {
   await page.locator(".space-time svg").first().waitFor();
-  await capture(page, "explorer");
   await capture(page, "explorer-failure", [
     [".editor", "inside"],
     ["header .quiet", "right"],
@@ -141,6 +185,7 @@ async function captureErrors(page) {
 const scenes = {
   "examples/01-counter.steps": captureErrors,
   "examples/byzantine.steps?model=three": captureGenerals,
+  "examples/byzantine.steps?model=three&scene": captureGame,
   "examples/04-peterson.steps": capturePeterson,
   "examples/08-neighbours.steps": captureProof,
   "specs/proofs/ticket_progress.steps": captureProgress,
@@ -158,6 +203,7 @@ const site = await servers.serve("/");
 try {
   for (const [spec, scene] of Object.entries(scenes)) {
     const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: "light", reducedMotion: "reduce" });
+    await page.addInitScript('localStorage.setItem("everystep-first-view", "editor")');
     await page.goto(`${site.address}index.html#${spec}`);
     await page.locator(".verdict:not(.running)").first().waitFor();
     await scene(page);
