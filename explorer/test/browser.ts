@@ -55,6 +55,9 @@ export const FEWER_PROCESSES = [
   "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies",
 ];
 
+/** A script that ticks "Open links with the editor". A blank page has no storage. */
+export const PREFER_EDITOR = 'try { localStorage.setItem("everystep-first-view", "editor"); } catch {}';
+
 export function launch(executablePath: string, ...flags: readonly string[]): Promise<Browser> {
   const args = ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join()}`, ...QUIET_FLAGS, ...flags];
   return chromium.launch({ executablePath, args });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { deflateRawSync, gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
-import { findChromium, launch } from "./browser.js";
+import { findChromium, launch, PREFER_EDITOR } from "./browser.js";
 import { serve } from "./serve.js";
 
 /* Measures the size of the page and its waiting times. Run it on an idle machine. */
@@ -228,7 +228,9 @@ async function gzipSize(url: string): Promise<number> {
 }
 
 async function newPage(browser: Browser): Promise<Page> {
-  return (await browser.newContext({ viewport: { width: 1600, height: 900 } })).newPage();
+  const context = await browser.newContext({ viewport: { width: 1600, height: 900 } });
+  await context.addInitScript(PREFER_EDITOR);
+  return context.newPage();
 }
 
 function secondsIn(text: string | null): number {

@@ -6,7 +6,7 @@ import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-c
 import { expect, onTestFinished, test } from "vitest";
 import { z3Files } from "../../src/node/z3-files.js";
 import { needs } from "../../test/support/command.js";
-import { FEWER_PROCESSES, FOR_SHORT_VISITS, findChromium, launch } from "./browser.js";
+import { FEWER_PROCESSES, FOR_SHORT_VISITS, findChromium, launch, PREFER_EDITOR } from "./browser.js";
 import { ONE_PROCESS_PER_PROFILE, UsedProfile } from "./profile/used-profile.js";
 import { serve } from "./serve.js";
 
@@ -50,9 +50,7 @@ const idleProfiles: UsedProfile[] = [];
 type FirstView = "editor" | "picture";
 
 async function withFirstView(page: Page, firstView: FirstView): Promise<Page> {
-  // A blank page has no storage.
-  const script = 'try { localStorage.setItem("everystep-first-view", "editor"); } catch {}';
-  if (firstView === "editor") await page.addInitScript(script);
+  if (firstView === "editor") await page.addInitScript(PREFER_EDITOR);
   return page;
 }
 

@@ -203,7 +203,7 @@ const site = await servers.serve("/");
 try {
   for (const [spec, scene] of Object.entries(scenes)) {
     const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: "light", reducedMotion: "reduce" });
-    await page.addInitScript('localStorage.setItem("everystep-first-view", "editor")');
+    await page.addInitScript(browsers.PREFER_EDITOR);
     await page.goto(`${site.address}index.html#${spec}`);
     await page.locator(".verdict:not(.running)").first().waitFor();
     await scene(page);

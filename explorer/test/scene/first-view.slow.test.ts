@@ -37,7 +37,9 @@ describe.skipIf(chromium === undefined)("the first view of a link", () => {
       const { controls, texts } = await measureView(await opened.open(`#${target}`, PROJECTOR));
       expect(controls).toBeLessThanOrEqual(12);
       expect(texts.filter(({ isInPicture }) => !isInPicture).length).toBeLessThanOrEqual(120);
-      expect(texts.filter(({ pixels }) => pixels < 13.95)).toEqual([]);
+      // A graph is shown whole, and has buttons to zoom.
+      const fixed = texts.filter(({ isInPicture }) => !isInPicture || !target.endsWith("graph"));
+      expect(fixed.filter(({ pixels }) => pixels < 13.95)).toEqual([]);
     },
   );
 
