@@ -44,6 +44,7 @@ import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
 import { followLines } from "./runs/follow.js";
+import { describeRefusal } from "./runs/refusals.js";
 import type { Path } from "./runs/ways.js";
 import { sameStepsAs } from "./step-effects.js";
 
@@ -53,7 +54,7 @@ import { sameStepsAs } from "./step-effects.js";
  */
 
 /** A state: one value for each of `Stepper.variables`, and the values of the `show` declarations. */
-export type StepperState = Pick<TraceState, "values" | "shows">;
+export type StepperState = Pick<TraceState, "values" | "shows" | "refused">;
 
 /** An enabled step, or one that ends in an error of the spec. */
 export interface StepperStep {
@@ -356,12 +357,18 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   }
 
   #describePath(path: Path<S>): { readonly start: StepperState; readonly steps: readonly StepperStep[] } {
-    const start = this.#toPlain(path.start);
+    const withRefused = (plain: StepperState, at: number): StepperState => {
+      const describe = () => path.refused[at]?.map((line) => describeRefusal(line, this.#stateOf(plain), this.#engine));
+      const refused = this.#format(describe);
+      return refused === undefined ? plain : { ...plain, refused };
+    };
+    const start = withRefused(this.#toPlain(path.start), 0);
     let state = start;
-    const steps = path.branches.map((branch) => {
+    const steps = path.branches.map((branch, at) => {
       const step = this.#format(() => this.#describeStep(state, this.#stateOf(state), branch));
-      state = step.state ?? state;
-      return step;
+      if (step.state === undefined) return step;
+      state = withRefused(step.state, at + 1);
+      return { ...step, state };
     });
     return { start, steps };
   }

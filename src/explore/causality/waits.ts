@@ -115,8 +115,7 @@ function endsInDeadlock({ states }: Trace, model: Outline): boolean {
 /** Returns the words that follow the name of the participant. */
 function describeActor(actor: IdleActor, participant: string, { loop }: Trace): string {
   const step = asLabelStep(actor.step);
-  const conditions = actor.waits.map((wait, at) => (at < MAX_CONDITIONS ? describeWait(wait).text : "…"));
-  const needs = [...new Set(conditions)].join("; or ");
+  const needs = describeWaits(actor.waits);
   const action = step.kind === "label" || formatProcess(step) === participant ? "" : formatProcess(step);
   const label = step.kind === "label" ? `at ${sanitize((step.written ?? step).from ?? "")}` : "";
   const words =
@@ -124,6 +123,12 @@ function describeActor(actor: IdleActor, participant: string, { loop }: Trace): 
       ? [action, "waits", label, loop?.back && `for ever, as in state ${actor.state}`]
       : [action, label, describeCause(actor, { back: loop?.back })];
   return words.filter(Boolean).join(" ") + (needs && `: ${needs}`);
+}
+
+/** Describes the conditions at which the branches of a step are blocked. */
+export function describeWaits(waits: readonly Wait[]): string {
+  const conditions = waits.map((wait, at) => (at < MAX_CONDITIONS ? describeWait(wait).text : "…"));
+  return [...new Set(conditions)].join("; or ");
 }
 
 /** `needs turn == 0, but turn = 1`, `requests is full`. It describes the first branch that is blocked there. */

@@ -194,7 +194,10 @@ export class Follower<S> {
         after.add(way);
       }
     }
-    if (line.kind === "refused") return undefined;
+    if (line.kind === "refused") {
+      for (const way of this.#set) way.refused = [...(way.refused ?? []), line];
+      return undefined;
+    }
     const { wanted, last } = present(first);
     if (after.list.length === 0) return misfits.blocked(ways.trim(last), this.#count, wanted, ways.engine);
     this.#set = after.list;

@@ -107,8 +107,8 @@ export function errorInLine<S>(way: Way<S>, fault: Fault): Misfit<S> {
 }
 
 export function errorInStep<S>(way: Way<S>, step: TraceStep, fault: Fault): Misfit<S> {
-  const { start, branches } = pathOf(way);
-  const path = { start, branches: [...branches, { step, next: undefined, fault }] };
+  const before = pathOf(way);
+  const path = { ...before, branches: [...before.branches, { step, next: undefined, fault }] };
   const message = `${describe(step)} ends in an error: ${sanitize(fault.message)}`;
   return { reason: "error", message, details: listParts(fault), path };
 }

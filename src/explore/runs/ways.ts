@@ -4,6 +4,7 @@ import type { TraceStep } from "../../engine/result.js";
 import type { Copies } from "../../engine/runs/run.js";
 import type { Signal } from "../../engine/time-slices.js";
 import type { Fault, StepVisitor } from "../../engine/transition-system.js";
+import type { StepLine } from "./refusals.js";
 
 /** A state, with one way to it. Ways to one state count as the same only if they have broken the same claims. */
 export interface Way<S> {
@@ -12,6 +13,8 @@ export interface Way<S> {
   readonly last: { readonly from: Way<S>; describe(): TraceStep } | undefined;
   /** In the order in which they broke. */
   readonly broken: readonly Broken<S>[];
+  /** The `refused` lines that were followed in this state. */
+  refused?: readonly StepLine<S>[] | undefined;
 }
 
 export interface Broken<S> {
@@ -79,10 +82,14 @@ export class Ways<S> {
     let origin = way;
     while (!this.#origins.has(origin) && origin.last !== undefined) origin = origin.last.from;
     const later = pathOf(end, way).branches.map(({ step }) => step);
-    const branches = this.copies.trim(origin.state, pathOf(way, origin).branches, later);
+    const path = pathOf(way, origin);
+    const branches = this.copies.trim(origin.state, path.branches, later);
     if (branches === undefined) throw new NeedsRemovals();
     const trimmed = branches.reduce(
-      (from, { step, next }) => this.to(present(next), { from, describe: () => step }),
+      (from, { step, next }, at) => ({
+        ...this.to(present(next), { from, describe: () => step }),
+        refused: path.refused[at + 1],
+      }),
       origin,
     );
     if (this.isOverfull && breaksOf(trimmed) !== breaksOf(way)) throw new NeedsRemovals();
@@ -167,12 +174,17 @@ function isAlike(one: Pick<Broken<unknown>, "claim" | "fault">, other: typeof on
 export interface Path<S> {
   readonly start: S;
   readonly branches: readonly Branch<S>[];
+  /** One entry for each state. */
+  readonly refused: readonly Way<S>["refused"][];
 }
 
-export function pathOf<S>(end: Pick<Way<S>, "state" | "last">, origin?: Way<S>): Path<S> {
+export function pathOf<S>(end: Omit<Way<S>, "broken">, origin?: Way<S>): Path<S> {
   const branches: Branch<S>[] = [];
   let way = end;
-  for (; way !== origin && way.last !== undefined; way = way.last.from)
+  const refused = [end.refused];
+  for (; way !== origin && way.last !== undefined; way = way.last.from) {
     branches.push({ step: way.last.describe(), next: way.state, fault: undefined });
-  return { start: way.state, branches: branches.reverse() };
+    refused.push(way.last.from.refused);
+  }
+  return { start: way.state, branches: branches.reverse(), refused: refused.reverse() };
 }

@@ -39,6 +39,8 @@ export interface Story {
   /** One for each event. */
   readonly sentences: readonly string[];
   readonly facts?: readonly (readonly Fact[])[] | undefined;
+  /** For each row, the `refused` lines of a run that follow it. */
+  readonly refused?: readonly (readonly string[] | undefined)[] | undefined;
   /** Index of the state before the first event. Default 0. */
   readonly first?: number | undefined;
   /** The sentence of that state. */

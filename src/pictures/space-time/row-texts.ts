@@ -7,6 +7,7 @@ const SENTENCE: Font = { size: 13, lineHeight: 17, isBold: false };
 const NOTE: Font = { size: 14, lineHeight: 21, isBold: true };
 export const FACT: Font = { ...SENTENCE, size: 12 };
 const STRONG: Font = { ...FACT, isBold: true };
+const REFUSED: Font = { ...SENTENCE, lineHeight: 21, isBold: true };
 /** Between a number and its sentence. */
 export const NUMBER_GAP = 8;
 
@@ -55,6 +56,7 @@ export function paragraphsOf(story: Story, row: number, form: Form): readonly (r
   ];
   return [
     step,
+    ...(story.refused?.[row] ?? []).map((text) => [wordsOf(`⊘\u00a0${text}`, REFUSED, "text")]),
     loop === first + row ? [wordsOf("↺ the loop begins below", STRONG, "text")] : [],
     ...(row === sentences.length ? endingOf(story) : []),
   ];

@@ -11,6 +11,7 @@ import { type Failure, formatFailure } from "../../explore/failure.js";
 import { drawSpaceTime } from "../../report/messages/space-time-diagram.js";
 import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
 import { findWitnesses } from "../../report/messages/witnesses.js";
+import { sanitize } from "../../report/printable-text.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import { arrowsOf, factsOf } from "./facts.js";
@@ -66,6 +67,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     start: first > 0 ? "" : trace.arbitrary ? "Arbitrary state" : "Initial state",
     facts: told.map(({ facts }) => facts),
     sentences: found.events.map(({ state, label, text }) => accounts[state]?.sentence ?? label ?? text),
+    refused: trace.states.map(({ refused }) => refused?.map(sanitize)),
     first,
     loop: loop?.back && first + loop.start,
     stays: loop !== undefined && loop.back === undefined,

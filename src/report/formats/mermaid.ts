@@ -71,6 +71,7 @@ function drawSteps(
       lines.push({ note: `states ${groupDigits(from)} to ${groupDigits(to - 1)} are left out of this diagram` });
     const account = index < from || index >= to ? accountAt(index) : undefined;
     if (account !== undefined) lines.push(...formatStepLines(account, index, index < trace.states.length, idOf));
+    if (index < from || index >= to) lines.push(...(trace.states[index]?.refused ?? []).map((note) => ({ note })));
     if (isLoop && index === loop.start) lines.push("loop infinitely often");
   }
   if (isLoop) lines.push("end");
