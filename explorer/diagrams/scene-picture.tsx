@@ -59,7 +59,7 @@ export function ScenePicture({ scene, index, overlay }: PictureProps) {
         </div>
       )}
       <p class="hidden" role="status">
-        {scene.frames[index]?.caption}
+        {[scene.frames[index]?.caption, scene.frames[index]?.refused].filter(Boolean).join(" ")}
       </p>
     </div>
   );

@@ -49,7 +49,11 @@ export function SpaceTime(props: SpaceTimeProps) {
   const legend = useMemo(() => listLegend(story, fit?.layout.form), [story, fit]);
   return (
     <>
-      <div class="space-time" ref={frame}>
+      <div
+        class="space-time"
+        ref={frame}
+        onScroll={({ currentTarget }) => currentTarget.toggleAttribute("data-scrolled", currentTarget.scrollTop > 0)}
+      >
         {fit && <Diagram {...props} fit={fit} />}
       </div>
       <div class="space-time-legend">

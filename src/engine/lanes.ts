@@ -23,6 +23,8 @@ export interface PartSet extends LaneSet {
 export interface DeclaredLanes {
   /** By action. The first entry that applies to a step chooses its lane. */
   readonly actions: ReadonlyMap<string, readonly LaneSource[]>;
+  /** The lane of all actions, if their sentences have one subject: `the ferryman`. */
+  readonly subject?: string | undefined;
   /** By variable, channel or `show`. */
   readonly parts: ReadonlyMap<string, readonly PartSet[]>;
 }

@@ -110,6 +110,15 @@ export interface Receiver {
   readonly process: string;
   /** True if the key of a mailbox is the parameter of its receiver. */
   readonly isByKey: boolean;
+  /** Present if no single process owns the channel. `process` is then the lane of the first of them. */
+  readonly readers?: readonly Reader[];
+}
+
+/** An action or a label that receives, and whose steps all have one lane. */
+export interface Reader {
+  readonly lane: string;
+  /** The variables that it uses. Absent if `by` names the lane. */
+  readonly variables?: readonly string[];
 }
 
 export interface ProcessOutline {

@@ -1,11 +1,7 @@
 import type { Datum } from "../../engine/datum.js";
-import type { Outline } from "../../engine/outline.js";
-import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
+import type { Trace } from "../../engine/result.js";
 import type { Causality } from "../../explore/causality/causality.js";
-import { attempt } from "../../explore/causality/claim-causes.js";
-import { engineOf } from "../../explore/engine-of.js";
 import type { Arrow, SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
-import { laneOf } from "../../report/messages/step-lane.js";
 import { groupBy, hasForm, isEqual } from "../../report/plain-data.js";
 import { accessesOf, namePlace, type Place, valueAt, valuesAround } from "../../report/steps/places.js";
 import type { StepAccount } from "../../report/steps/step-account.js";
@@ -80,25 +76,6 @@ export function messagesOf(
   return [...letters, ...copies.values()].sort((one, other) => one.start - other.start);
 }
 
-/** A mailbox that nobody has read is no party. Readdresses its messages if only one actor could take them next. */
-export function withReaders(letters: readonly Letter[], trace: Trace, model: Outline, cast: Cast): readonly Letter[] {
-  const mailboxes = trace.variables.flatMap(({ name, role }) => (role === "channel" ? name : []));
-  if (!letters.some(({ to }) => mailboxes.includes(to))) return letters;
-  const engine = engineOf(model);
-  const branches = attempt(() => engine.branches(engine.stateOf(trace.states.at(-1)?.values ?? []), true)) ?? [];
-  const takersOf = (step: TraceStep): readonly string[] => {
-    if (cast.actors.includes(laneOf(step)) || laneOf(step) !== step.name) return [laneOf(step)];
-    const used = cast.holdings.filter(({ slot }) => accessesOf(trace, step).some((each) => each.slot === slot));
-    return used.flatMap(({ owner }) => owner ?? []);
-  };
-  return letters.map((letter) => {
-    const takes = ({ kind, channel }: MessageEvent): boolean => kind === "receive" && channel === letter.to;
-    const [to, other] = new Set(branches.flatMap(({ step }) => (step.messages.some(takes) ? takersOf(step) : [])));
-    const isKnown = to !== undefined && other === undefined && to !== letter.from && cast.actors.includes(to);
-    return isKnown && letter.end === undefined ? { ...letter, to } : letter;
-  });
-}
-
 /** Returns the writes of the step into this state to other actors, also idle ones, or else its reads from them. */
 export function accessesIn(trace: Trace, cast: Cast, state: number, account: StepAccount | undefined): Letter[] {
   const [before, after] = valuesAround(trace, state);
@@ -137,6 +114,13 @@ export function accessesIn(trace: Trace, cast: Cast, state: number, account: Ste
   // What a receiver looks up at another actor, such as the stamp of an event, stands for a part of the message.
   const isReceipt = account.messages.some(({ kind }) => kind === "receive");
   if (isReceipt || accesses.some(({ kind }) => kind === "write") || others.length > MAX_READS) return tellings;
+  // Beside messages, a guard about several actors is an assumption of the spec, such as "at most one crash".
+  const isSurvey = ({ slot }: Place): boolean => {
+    const read = ownersOf(slot, "read");
+    const { length } = cast.holdings.filter((each) => each.slot === slot);
+    return (length > 1 && read.size === length) || read.size - Number(read.has(actor)) > 1;
+  };
+  if (cast.hasMessages && accesses.some(isSurvey)) return tellings;
   return others.map(([owner, [read]]) => {
     return letter("read", owner, actor, `${namePlace(trace, step, read).place} = ${brief(valueAt(before, read))}`);
   });

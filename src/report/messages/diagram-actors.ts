@@ -1,15 +1,15 @@
 import { type End, endNamedBy } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import { fieldPart, type LaneSet, laneIn } from "../../engine/lanes.js";
-import type { Receiver } from "../../engine/outline.js";
+import type { Reader, Receiver } from "../../engine/outline.js";
 import type { AlgorithmProcess, MessageEvent, Trace, TraceStep } from "../../engine/result.js";
-import { groupBy, hasForm } from "../plain-data.js";
+import { groupBy, hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
 import { keysOf } from "../untyped-values.js";
 import { formatArguments, formatDatum } from "../values.js";
 import { fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
-import { findParties } from "./parties.js";
+import { findOwners, findParties } from "./parties.js";
 import type { SetEvent, StepMeaning } from "./set-messages.js";
 import { formatLane } from "./step-lane.js";
 
@@ -17,7 +17,8 @@ import { formatLane } from "./step-lane.js";
  * Names the participants of a space-time diagram. A message that is lost or in transit has no step that receives it,
  * and an initial message none that sends it. For a channel, the missing end is derived from the mailbox's key. Other
  * messages of the channel show which part of the key names the receiver; without any, it is the last part. A mailbox
- * without such a key has a line of its own. If the spec has only one receiver for a mailbox, that one comes first.
+ * without such a key belongs to the participant of all actions that read it, or else has a line of its own.
+ * If the spec has only one receiver for a mailbox, that one comes first.
  *
  * A message in a variable has the ends that its fields or its box name. If it names no receiver, it goes to the only
  * participant that receives others of its kind. If there is no such participant, it stays at its sender.
@@ -73,7 +74,9 @@ export class Actors {
       if (step.lane !== undefined) return formatLane(step.lane);
       return participant === undefined ? sanitize(step.name) : this.nameOf(participant);
     });
-    this.aliases = new Map([...findAliases(this.#steps, own), ...findParties(trace, this.#steps, own, meanings)]);
+    const parties = findParties(trace, this.#steps, own, meanings);
+    const owners = findOwners(this.#steps, own, parties);
+    this.aliases = new Map([...findAliases(this.#steps, own), ...parties, ...owners]);
     this.ofStep = own.map((name, at) => name && sanitize(this.#steps[at]?.actor ?? this.columnOf(name)));
     for (const [at, { events }] of meanings.entries()) {
       for (const destination of events.filter(({ kind }) => kind === "receive").map(destinationOf))
@@ -98,14 +101,42 @@ export class Actors {
     }
     const { channel, key } = event;
     const known = this.known.find((each) => each.channel === channel);
-    if (known !== undefined) {
+    if (known !== undefined && known.readers === undefined) {
       const name = sanitize(known.process) + formatArguments(key === undefined ? [] : [key]);
       if (!known.isByKey || this.#processes.has(name)) return this.columnOf(name);
     }
     const parts = splitKey(key);
     const at = this.#receiverAt(channel, parts.length);
     const part = at === undefined ? undefined : parts[at];
-    return part === undefined ? formatMailbox(channel, key) : this.nameOf(part, this.#setOf(channel, at));
+    if (part !== undefined) return this.nameOf(part, this.#setOf(channel, at));
+    const readers = known?.readers?.map((each) => this.#participantOf(each, sender));
+    const [reader, ...others] = new Set(readers ?? this.#membersReading(event));
+    return reader === undefined || others.length > 0 ? formatMailbox(channel, key) : reader;
+  }
+
+  /** Returns the member with this key of each process that has taken such a message from its own mailbox. */
+  #membersReading({ channel, key, message }: MessageEvent): string[] {
+    const isAlike = (each: MessageEvent): boolean =>
+      each.kind === "receive" && each.channel === channel && kindOf(each.message) === kindOf(message);
+    const steps = this.#steps.filter(({ messages }) => messages.some(isAlike));
+    const isOwn = ({ kind, arguments: [member], messages }: TraceStep): boolean =>
+      kind === "label" && messages.filter(isAlike).every((each) => isSameDatum(each.key, member));
+    const names = steps.map(({ name }) => formatLane({ name, value: key }));
+    const areMembers = steps.every(isOwn) && names.every((name) => this.#processes.has(name));
+    return areMembers ? names.map((name) => this.columnOf(name)) : [];
+  }
+
+  /** An action that has taken no step belongs to the only other participant that uses its variables, if any. */
+  #participantOf({ lane, variables }: Reader, sender: string): string {
+    const column = this.columnOf(sanitize(lane));
+    if (variables === undefined || this.ofStep.includes(column)) return column;
+    const users = this.#steps.flatMap(({ accesses, lane: own, kind }, at) =>
+      kind === "action" && own?.value === undefined && accesses?.some(({ variable }) => variables.includes(variable))
+        ? (this.ofStep[at] ?? [])
+        : [],
+    );
+    const [user = column, other] = new Set(users.filter((each) => each !== sender));
+    return other === undefined ? user : column;
   }
 
   /** Returns the sender of an initial message: if the key is a pair, the part that does not name the receiver. */

@@ -1,5 +1,5 @@
 import type { Trace, TraceStep } from "../../engine/result.js";
-import { groupBy } from "../plain-data.js";
+import { groupBy, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatMailbox } from "../step.js";
 import { formatDatum } from "../values.js";
@@ -52,6 +52,40 @@ export function findParties(
   const all = [...new Set(taken.map(({ lane }) => lane))];
   const talking = [...parties].filter(([, party]) => events.some(({ lane }) => party.includes(lane)));
   return new Map(talking.map(([lane, party]) => [lane, nameOf(party, all)]));
+}
+
+/**
+ * Returns the participant of each nameless action that reads only that one's mailbox, as `receive m from inbox[1]`
+ * does, and of the other actions of its party. All other steps have to receive at their own key.
+ */
+export function findOwners(
+  steps: readonly TraceStep[],
+  lanes: readonly (string | undefined)[],
+  parties: ReadonlyMap<string, string>,
+): ReadonlyMap<string, string> {
+  const receipts = steps.flatMap((step, at) =>
+    step.messages.flatMap(({ kind, channel, key }) => (kind === "receive" ? { step, channel, key, at } : [])),
+  );
+  const isNameless = ({ step, at }: (typeof receipts)[number]): boolean =>
+    step.kind === "action" && step.actor === undefined && lanes[at] === sanitize(step.name);
+  const named = receipts.filter((each) => !isNameless(each));
+  const ownerOf = ({ channel, key }: (typeof receipts)[number]): string | undefined => {
+    const others = named.filter((each) => each.channel === channel);
+    const like = others[0]?.step;
+    const areOwners = others.every(({ step, key: own }) => own !== undefined && isSameDatum(own, step.lane?.value));
+    const owner = steps.find(({ lane }) => lane?.name === like?.lane?.name && isSameDatum(lane?.value, key));
+    return like && areOwners && owner ? (owner.actor ?? lanes[steps.indexOf(owner)]) : undefined;
+  };
+  const partyOf = (lane = ""): string => parties.get(lane) ?? lane;
+  const owners = new Map<string, string>();
+  for (const [party, own] of groupBy(receipts.filter(isNameless), ({ at }) => partyOf(lanes[at]))) {
+    const mailboxes = groupBy(own, ({ channel, key }) => formatMailbox(channel, key));
+    const [owner, ...others] = new Set([...mailboxes.values()].map(([first]) => ownerOf(first)));
+    if (owner === undefined || others.length > 0) continue;
+    for (const lane of new Set(lanes))
+      if (lane !== undefined && partyOf(lane) === party) owners.set(lane, sanitize(owner));
+  }
+  return owners;
 }
 
 /** `TM` for `TMCommit` and `TMAbort`, if no other lane begins with that word. Otherwise `Ask/Hear`. */

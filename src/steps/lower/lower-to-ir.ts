@@ -139,7 +139,7 @@ function lowerSpec(
   const claims = lowerClaims(declared, variables, context);
   const hasOtherTypesInDisplay = context.displayTypes !== undefined || context.typed.hasOtherOrderInDisplay;
   const abstractReadsLostFrames = claims.some(({ refinement }) => refinement?.abstract.readsLostFrames);
-  const model = withReceivers<Model>({
+  const model: Model = {
     name: spec.name.text,
     doc: spec.doc,
     source,
@@ -188,14 +188,14 @@ function lowerSpec(
     tree: { spec, chosen, imported, files },
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
     ...((context.cellsReadAtCrash.size > 0 || abstractReadsLostFrames) && { readsLostFrames: true }),
-  });
+  };
   const initialisations = [...model.initialisations, ...initialiseCells(context)].toSorted((a, b) => a.slot - b.slot);
   const joined = checkGuestCode(model, context);
   // The labels that guest code needs may also repair the loops.
   if (context.diagnostics.length === 0) context.diagnostics.push(...checkLoopChoices(model, context));
   const lanes = declared.length > 0 && { lanes: declareLanes(model, context.typed.resolved) };
   const tree = { ...model.tree, joined, lateWaits: listLateWaits(model, context.typed) };
-  return { ...model, ...lanes, tree, initialisations, bindings: context.bindingCount };
+  return withReceivers({ ...model, ...lanes, tree, initialisations, bindings: context.bindingCount });
 }
 
 /** With several symbolic constants or a set, each conjunct is an assumption, since they may be about different ones. */

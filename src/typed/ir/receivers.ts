@@ -1,5 +1,6 @@
-import type { Block, Expr, Model, Process } from "./ir.js";
-import { statementsIn } from "./visit.js";
+import type { Reader, Receiver } from "../../engine/outline.js";
+import type { Action, Block, Expr, Label, Model, Process } from "./ir.js";
+import { eachStatement, statementsIn } from "./visit.js";
 
 /** Adds the receivers that the text determines. Only diagrams use them. */
 export function withReceivers<M extends Model>(model: M): M {
@@ -14,10 +15,12 @@ export function withReceivers<M extends Model>(model: M): M {
     const isRenamed = process.labels.some(({ by }) => by !== undefined);
     for (const { body } of process.labels) visit(body, isRenamed ? undefined : process);
   }
-  const receivers = model.channels.flatMap(({ name }, at) => {
+  const receivers = model.channels.flatMap(({ name }, at): Receiver[] => {
     const [process, ...others] = found[at] ?? [];
-    if (process === undefined || others.length > 0) return [];
-    return [{ channel: name, process: process.name, isByKey: process.parameter !== undefined }];
+    if (process !== undefined && others.length === 0)
+      return [{ channel: name, process: process.name, isByKey: process.parameter !== undefined }];
+    const readers = readersOf(at, model);
+    return readers[0] === undefined ? [] : [{ channel: name, process: readers[0].lane, isByKey: false, readers }];
   });
   return receivers.length === 0 ? model : { ...model, receivers };
 }
@@ -26,4 +29,34 @@ export function withReceivers<M extends Model>(model: M): M {
 function isOwn(key: Expr | undefined, { parameter }: Process): boolean {
   if (parameter === undefined) return key === undefined;
   return key?.kind === "binding" && key.binding.number === parameter.number;
+}
+
+/** Returns the actions and labels that receive from a channel; none if the lane of one depends on a value. */
+function readersOf(channel: number, model: Model): readonly Reader[] {
+  const receives = ({ body }: Action | Label): boolean =>
+    statementsIn(body).some((each) => each.kind === "receive" && each.channel === channel);
+  const readerOf = ({ by, body }: Action | Label, own: string | undefined): Reader | undefined => {
+    const isConstant = by?.condition === undefined && by?.parts.every((part) => typeof part === "string");
+    if (by !== undefined) return isConstant ? { lane: by.parts.join("") } : undefined;
+    return own === undefined ? undefined : { lane: own, variables: variablesIn(body, model) };
+  };
+  const all = [
+    ...model.actions.filter(receives).map((action) => {
+      const hasParticipant = Boolean(model.lanes?.actions.get(action.name)?.length);
+      return readerOf(action, hasParticipant ? undefined : action.name);
+    }),
+    ...model.processes.flatMap(({ name, parameter, labels }) =>
+      labels.filter(receives).map((label) => readerOf(label, parameter === undefined ? name : undefined)),
+    ),
+  ];
+  return all.every((each) => each !== undefined) ? all : [];
+}
+
+function variablesIn(body: Block, { variables }: Model): readonly string[] {
+  const slots = new Set<number>();
+  eachStatement(body, {
+    statement: (each) => each.kind === "assign" && slots.add(each.slot),
+    expr: (each) => each.kind === "variable" && slots.add(each.slot),
+  });
+  return [...slots].flatMap((slot) => variables[slot]?.name ?? []);
 }

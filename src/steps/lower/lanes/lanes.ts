@@ -10,6 +10,7 @@ import type * as ast from "../../syntax/ast.js";
 import { declarationsOf, expressionsIn } from "../../syntax/visit.js";
 import { type DeclaredSet, keysOf, setOfExpr, setOfType, splitKey } from "./declared-sets.js";
 import { findCollectors, findReceivingParameters, useFinder } from "./link-ends.js";
+import { findOnlySubject } from "./subject.js";
 
 /* Chooses the lanes of actions from the declarations. docs/internals/reports.md has the rules. */
 
@@ -49,11 +50,17 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
 
   const owners = [...processes, ...channels.flatMap(({ parts }) => parts)];
   const owned = new Set(owners.flatMap(({ sets }) => sets.map(({ id }) => id)));
+  const parameters = declarationsOf(declarations, "action").flatMap((owner, at) =>
+    parametersOf(owner, present(model.actions[at]), spec),
+  );
   const setOf = (holder: Holder): DeclaredSet => {
     // A parameter with one value, as in `p in {1}`, has no other purpose than to name a participant.
     const mayJoin = isNumber(holder) && holder.sets[0]?.isSingleton && owned.size === 1;
     const { sets } = (mayJoin && owners.find(isNumber)) || holder;
-    return sets.find(({ id }) => owned.has(id)) ?? present(sets[0]);
+    // If one action uses its `p in Reader` as the key of a mailbox, the readers of all actions own mailboxes.
+    const own = present(sets[0]);
+    const alike = parameters.filter((each) => own.kind === "type" && each.sets.some(({ id }) => id === own.id));
+    return [...sets, ...alike.flatMap((each) => each.sets)].find(({ id }) => owned.has(id)) ?? own;
   };
   // The keys of a sparse map are too many to be participants.
   const maps = new Set(model.variables.filter(({ type }) => isSparse(type)).map(({ name }) => name));
@@ -96,7 +103,9 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
   for (const { declaration, all } of choices) actors.set(declaration, all[0]?.name);
   const receivers = findReceivingParameters(declarations, actors);
   const collectors = findCollectors(declarations, actors);
+  const subject = findOnlySubject(model);
   const actions = choices.map(({ declaration, name, all: own }, at) => {
+    if (subject !== undefined) return { name, sources: [] };
     const all = collectors.has(declaration) && model.actions[at]?.by === undefined ? own.slice(1) : own;
     const receiver = all.find((each) => each.part === undefined && each.name === receivers.get(declaration));
     if (receiver !== undefined) return { name, sources: [receiver] };
@@ -119,6 +128,7 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
   const partOf = (each: Part): PartSet => ({ part: each.part, ...describe(each) });
   return {
     actions: new Map(actions.map(({ name, sources }) => [name, sources.map(sourceOf)])),
+    subject,
     parts: new Map(
       [...shows, ...channels, ...variables].map(({ name, parts }) => [name, parts.filter(isKnown).map(partOf)]),
     ),

@@ -10,9 +10,10 @@ import type { Frame } from "../semantics/frame.js";
 
 /** Adds the lane that the declarations choose for the step of an action. The arguments before its own are data. */
 export function withLane(step: TraceStep, frame: Frame): TraceStep {
-  const sources = frame.program.model.lanes?.actions.get(step.name);
+  const { actions, subject = step.name } = frame.program.model.lanes ?? {};
+  const sources = actions?.get(step.name);
   if (sources === undefined) return step;
-  const [lane = { name: step.name }] = sources.flatMap(({ origin, part, ...set }) => {
+  const [lane = { name: subject }] = sources.flatMap(({ origin, part, ...set }) => {
     const found = (step.witnesses ?? []).filter(({ name }) => name === origin).map(({ value }) => value);
     const values = typeof origin === "number" ? step.arguments.slice(origin, origin + 1) : found;
     const named = part === undefined ? values : values.flatMap((message) => fieldOf(message, part) ?? []);

@@ -1,0 +1,63 @@
+import { expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { createStepper } from "../../../src/index.js";
+import { sceneOf } from "../../../src/pictures/scene/scene.js";
+import { formatSpaceTimeSvg } from "../../../src/pictures/space-time/space-time-svg.js";
+import { formatMermaid } from "../../../src/report/formats/mermaid.js";
+import { plain } from "../../../src/report/style.js";
+import { formatTraceLines } from "../../../src/report/trace.js";
+import { modelOf } from "../../support/spec.js";
+
+async function follow(text: string, lines: string) {
+  const stepper = createStepper(modelOf(`spec S\n${text}`));
+  const followed = await stepper.follow({ lines });
+  if (followed.kind === "invalid") throw new Error(JSON.stringify(followed.diagnostics));
+  const trace = stepper.trace(present(followed.start), followed.steps);
+  const refused = trace.states.flatMap((state, at) => (state.refused ?? []).map((each) => `${at} ${each}`));
+  return { kind: followed.kind, trace, model: stepper.model, refused };
+}
+
+const FLAGS = `var flag: 1..2 -> bool = [_: false]
+process P(i in 1..2) { var j: 1..2 = 3 - i
+  up: flag[i] := true
+  wait: when not flag[j]
+  down: flag[i] := false }`;
+
+const POST = `type Node = 1..2
+var got: Node -> int = [_: 0]
+channel inbox: Node of Node, duplicating
+action Send(n in Node) { send n to inbox[3 - n] }
+action Take(n in Node) { receive _ from inbox[n]  got[n] += 1 }
+action Win(n in Node) { when got[n] > 50  got[n] := 0 }`;
+
+it("a refused line belongs to its state, with the guard that is false", async () => {
+  const { trace, refused } = await follow(FLAGS, "P(1)\nP(2)\nrefused P(2)\nrefused P(1): down");
+  expect(trace.states).toHaveLength(3);
+  expect(refused).toEqual([
+    "2 P(2) cannot go on: it needs not flag[1], but flag[1] = true",
+    "2 P(1): down is not enabled",
+  ]);
+});
+
+it("a run that fails later keeps its earlier refusals, and not the line that fails", async () => {
+  const { kind, refused } = await follow(POST, "refused Win(1)\nSend(1)\nrefused Take(2)");
+  expect([kind, refused]).toEqual(["fails", ["0 Win(1) is not enabled: it needs got[1] > 50, but got[1] = 0"]]);
+});
+
+it("a refusal keeps its place if the report drops copies of messages", async () => {
+  const takes = "Send(1)\nTake(2)\n".repeat(10);
+  const { kind, refused } = await follow(POST, `${takes}refused Win(2)\n${takes}`);
+  expect([kind, refused]).toEqual(["fits", ["20 Win(2) is not enabled: it needs got[2] > 50, but got[2] = 10"]]);
+});
+
+it("the text, the diagrams and the scene show a refusal", async () => {
+  const { trace, model } = await follow(POST, "Send(1)\nrefused Win(2)\nTake(2)");
+  const words = "Win(2) is not enabled";
+  const marked = formatTraceLines(trace, { style: plain }).flatMap((line) => /^ +([\d⊘]) /.exec(line)?.[1] ?? []);
+  expect(marked).toEqual(["0", "1", "⊘", "2"]);
+  expect(formatSpaceTimeSvg(trace, model)).toContain(words);
+  expect(formatMermaid({ title: "run", trace })).toContain(words);
+  const { frames, ending } = present(sceneOf(trace, model));
+  expect(frames.map(({ refused }) => refused.includes(words))).toEqual([false, true, false]);
+  expect(ending.steps).toContain(words);
+});
