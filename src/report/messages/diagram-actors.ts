@@ -117,7 +117,7 @@ export class Actors {
   /** Returns the member with this key of each process that has taken such a message from its own mailbox. */
   #membersReading({ channel, key, message }: MessageEvent): string[] {
     const isAlike = (each: MessageEvent): boolean =>
-      each.kind === "receive" && each.channel === channel && kindOf(each.message) === kindOf(message);
+      each.kind === "receive" && each.channel === channel && isSameDatum(kindOf(each.message), kindOf(message));
     const steps = this.#steps.filter(({ messages }) => messages.some(isAlike));
     const isOwn = ({ kind, arguments: [member], messages }: TraceStep): boolean =>
       kind === "label" && messages.filter(isAlike).every((each) => isSameDatum(each.key, member));

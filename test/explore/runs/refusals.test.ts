@@ -53,7 +53,7 @@ it("a refusal keeps its place if the report drops copies of messages", async () 
 it("the text, the diagrams and the scene show a refusal", async () => {
   const { trace, model } = await follow(POST, "Send(1)\nrefused Win(2)\nTake(2)");
   const words = "Win(2) is not enabled";
-  const marked = formatTraceLines(trace, { style: plain }).flatMap((line) => /^ +([\d⊘]) /.exec(line)?.[1] ?? []);
+  const marked = formatTraceLines(trace, { style: plain }).flatMap((line) => /^ {2}([\d⊘]) /.exec(line)?.[1] ?? []);
   expect(marked).toEqual(["0", "1", "⊘", "2"]);
   expect(formatSpaceTimeSvg(trace, model)).toContain(words);
   expect(formatMermaid({ title: "run", trace })).toContain(words);
