@@ -52,6 +52,7 @@ function withFactsOnly(wait: Wait, { constants }: Outline): Wait {
   const isTest = ({ text, value }: Part): boolean =>
     typeof value === "boolean" && /[( ]/.test(text.replace(/\[.*?\]/g, ""));
   const facts = values.filter((part) => !isTest(part));
+  const inner = values.filter(({ text }) => !wait.text.includes(text));
   const bindings = [...named, ...way.bindings];
-  return { ...wait, ways: [{ ...way, bindings, parts: facts.length > 0 ? facts : values }] };
+  return { ...wait, ways: [{ ...way, bindings, parts: facts.length > 0 ? facts : inner }] };
 }

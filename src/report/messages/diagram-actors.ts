@@ -127,7 +127,7 @@ export class Actors {
   }
 
   /** An action that has taken no step belongs to the only other participant that uses its variables, if any. */
-  #participantOf({ lane, variables }: Reader, sender: string): string {
+  #participantOf({ lane, variables }: Reader, sender: string): string | undefined {
     const column = this.columnOf(sanitize(lane));
     if (variables === undefined || this.ofStep.includes(column)) return column;
     const users = this.#steps.flatMap(({ accesses, lane: own, kind }, at) =>
@@ -135,8 +135,8 @@ export class Actors {
         ? (this.ofStep[at] ?? [])
         : [],
     );
-    const [user = column, other] = new Set(users.filter((each) => each !== sender));
-    return other === undefined ? user : column;
+    const [user, other] = new Set(users.filter((each) => each !== sender));
+    return other === undefined ? user : undefined;
   }
 
   /** Returns the sender of an initial message: if the key is a pair, the part that does not name the receiver. */
