@@ -36,6 +36,13 @@ export interface LaneSource extends LaneSet {
   readonly part?: PartSet["part"] | undefined;
 }
 
+/** An action or a label that receives, and whose steps all have one lane. */
+export interface Reader {
+  readonly lane: string;
+  /** The variables that it uses. Absent if `by` names the lane. */
+  readonly variables?: readonly string[];
+}
+
 /** `Vote.to` for a variant, and `.to` for a record. */
 export function fieldPart(variant: string | undefined, field: string): string {
   return `${variant ?? ""}.${field}`;

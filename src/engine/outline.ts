@@ -5,7 +5,7 @@ import type { PlusCalUsed } from "../base/pluscal.js";
 import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
 import type { Linearizable } from "./history.js";
-import type { DeclaredLanes } from "./lanes.js";
+import type { DeclaredLanes, Reader } from "./lanes.js";
 import type { Language } from "./language.js";
 import type { ReductionUsed } from "./reduction.js";
 
@@ -112,13 +112,6 @@ export interface Receiver {
   readonly isByKey: boolean;
   /** Present if no single process owns the channel. `process` is then the lane of the first of them. */
   readonly readers?: readonly Reader[];
-}
-
-/** An action or a label that receives, and whose steps all have one lane. */
-export interface Reader {
-  readonly lane: string;
-  /** The variables that it uses. Absent if `by` names the lane. */
-  readonly variables?: readonly string[];
 }
 
 export interface ProcessOutline {

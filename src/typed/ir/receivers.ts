@@ -1,4 +1,4 @@
-import type { Reader, Receiver } from "../../engine/outline.js";
+import type { Reader } from "../../engine/lanes.js";
 import type { Action, Block, Expr, Label, Model, Process } from "./ir.js";
 import { eachStatement, statementsIn } from "./visit.js";
 
@@ -15,7 +15,7 @@ export function withReceivers<M extends Model>(model: M): M {
     const isRenamed = process.labels.some(({ by }) => by !== undefined);
     for (const { body } of process.labels) visit(body, isRenamed ? undefined : process);
   }
-  const receivers = model.channels.flatMap(({ name }, at): Receiver[] => {
+  const receivers = model.channels.flatMap(({ name }, at): NonNullable<Model["receivers"]> => {
     const [process, ...others] = found[at] ?? [];
     if (process !== undefined && others.length === 0)
       return [{ channel: name, process: process.name, isByKey: process.parameter !== undefined }];
