@@ -1,10 +1,11 @@
-import { useLayoutEffect } from "preact/hooks";
-import { joinWords, pluralize } from "../../src/report/phrases.js";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { isAtGame } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
+import { useReply } from "../page/widgets/use-reply.js";
 import type { Walk } from "../types.js";
+import type { Standing } from "../worker/game/standing.js";
 import type { Turn } from "../worker/game.js";
-import { isNewGame, play, startGame } from "./game.js";
+import { isNewGame, lastMoveOf, play, startGame, stop } from "./game.js";
 import { Offer } from "./offer.jsx";
 
 interface GameProps {
@@ -16,13 +17,19 @@ interface GameProps {
   readonly turn: Turn | undefined;
 }
 
-/** The names of more claims would leave no room for the hint. */
-const MAX_NAMED = 3;
+/** A standing without its goals, if they are hidden or not known yet. */
+type Known = Omit<Standing, "goals"> & Partial<Standing>;
 
-/** Stands in place of the verdict during a game: the claims, what to do next, and the way back. */
+/** More sentences would leave no room for the picture. */
+const MAX_GOALS = 2;
+const BLANK: Known = { text: "", tone: "", mayStop: false };
+
+/** Stands in place of the verdict during a game: the goal, the claims, what to do next, and the way back. */
 export function GameBar({ session, shown, walk, turn }: GameProps) {
   const { start, steps } = walk;
-  const { text, tone } = standingOf(shown, walk, session.verdict.value === "hidden");
+  const last = lastMoveOf(walk);
+  const { goals, text, tone, mayStop } = useStanding(session, shown, walk);
+  const isOver = typeof last === "object" || (last === "stop" && tone === "bad");
   useLayoutEffect(() => {
     isAtGame.value = true;
     return () => (isAtGame.value = false);
@@ -30,8 +37,9 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
   const skip = async (): Promise<void> =>
     play(session, walk, await session.workers.stepper.call("forcedSteps", { spec: shown.spec, walk }));
   return (
-    <div class={`game-bar ${tone}`}>
+    <div class={`game-bar ${tone} ${isOver ? "over" : ""}`}>
       <h2 class="hidden">Game</h2>
+      {goals && <Goals goals={goals} />}
       <p role="status">
         <strong>{text}</strong> {turn && tone !== "bad" && hintOf(shown, turn)}
       </p>
@@ -46,7 +54,12 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
           badge={`${name}: ${value}`}
         />
       ))}
-      {steps.length > 0 && turn?.moves.length === 1 && (
+      {mayStop && (
+        <button type="button" onClick={() => stop(walk)} title="Take no further step, for ever">
+          Stop here
+        </button>
+      )}
+      {steps.length > 0 && !isOver && turn?.moves.length === 1 && (
         <button
           type="button"
           onClick={() => skip().catch(session.reportError)}
@@ -55,9 +68,9 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
           Skip ahead
         </button>
       )}
-      {steps.length > 0 && (
+      {(steps.length > 0 || last) && (
         <>
-          <button type="button" onClick={() => play(session, { start, steps: steps.slice(0, -1) })}>
+          <button type="button" onClick={() => play(session, { start, steps: last ? steps : steps.slice(0, -1) })}>
             Take back
           </button>
           <button type="button" onClick={() => startGame(session)}>
@@ -69,23 +82,34 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
   );
 }
 
-/** A claim stays broken for the rest of the game, even if it is true again. */
-function standingOf({ view: { claims, ending } }: Shown, { steps }: Walk, isHidden: boolean) {
-  const bad = (text: string) => ({ text: `✗ ${text}.`, tone: "bad" });
-  if (isHidden) return { text: "The claims are hidden.", tone: "" };
-  const invariants = claims.filter(({ kind }) => kind !== "reachable");
-  const namesWith = (value: boolean | undefined) =>
-    invariants.flatMap((each) => (each.value === value ? each.name : []));
-  const first = steps.findIndex(({ breaks }) => breaks.length > 0);
-  if (first >= 0) return bad(`You broke ${joinWords(steps[first]?.breaks ?? [])} with move ${first + 1}`);
-  if (namesWith(false).length > 0) return bad(`This state breaks ${joinWords(namesWith(false))}`);
-  if (namesWith(undefined).length > 0) return bad(`An error leaves ${joinWords(namesWith(undefined))} without a value`);
-  if (ending === "deadlock") return bad("Deadlock: the run is stuck, and may not stop here");
-  const names = namesWith(true);
-  if (names.length === 0) return { text: "", tone: "" };
-  const subject = names.length > MAX_NAMED ? pluralize(names.length, "invariant") : joinWords(names);
-  const verb = names.length === 1 ? "holds" : "hold";
-  return { text: `✓ ${subject} ${ending === "done" ? "held" : `${verb} so far`}.`, tone: "good" };
+function Goals({ goals }: Pick<Standing, "goals">) {
+  if (goals.length === 0) return <div class="goal">Your goal: reach a deadlock, a false assertion or an error.</div>;
+  const further = goals.slice(MAX_GOALS);
+  return (
+    <div class="goal">
+      Your goal: break{" "}
+      {goals.slice(0, MAX_GOALS).map(({ name, words }, at) => (
+        <span key={name}>
+          {at > 0 && " or "}
+          <b>{name}</b>
+          {words && `: “${words}”`}
+        </span>
+      ))}
+      {further.length > 0 && (
+        <span title={further.map(({ name, words }) => `${name}: ${words}`).join("\n")}> or {further.length} more</span>
+      )}
+    </div>
+  );
+}
+
+/** Until the worker answers, the standing stays as it is, like the picture. */
+function useStanding(session: Session, { spec }: Shown, walk: Walk): Known {
+  const last = lastMoveOf(walk);
+  const reply = useReply(() => session.workers.stepper.call("standingOf", { spec, walk, last }), [spec, walk, last]);
+  const latest = useRef(BLANK);
+  if (reply !== undefined) latest.current = reply.value ?? { ...BLANK, text: `No claim was checked: ${reply.error}` };
+  if (session.verdict.value !== "hidden" || typeof last === "object") return latest.current;
+  return { ...BLANK, text: "The claims are hidden." };
 }
 
 function hintOf({ view: { ending } }: Shown, { moves, starts }: Turn): string {

@@ -1,16 +1,18 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { groupBy } from "../../src/report/plain-data.js";
 import { sanitize } from "../../src/report/printable-text.js";
 import { moveFocus } from "../page/widgets/roving-focus.js";
 import type { Move } from "../worker/game.js";
+import { Switches } from "./switches.jsx";
 
 export interface Choice {
   readonly text: string;
   readonly detail?: string | undefined;
   /** The word of a step that the spec marks, such as `lie`. */
   readonly mark?: string | undefined;
-  /** Undefined if it cannot be chosen. */
-  readonly choose: (() => void) | undefined;
+  readonly switched?: Move["switched"];
+  readonly choose: () => void;
 }
 
 interface OfferProps {
@@ -33,10 +35,9 @@ const GAP = 6;
 const MAX_ROWS = 8;
 
 /** It does not say which move breaks a claim: the player is to find that. */
-export function choiceOf({ text, detail, step }: Move, take: () => void): Choice {
-  if (step.state === undefined) return { text, detail: `ends in an error: ${step.fault?.message}`, choose: undefined };
+export function choiceOf({ text, detail, step, switched }: Move, take: () => void): Choice {
   const mark = step.step.mark ?? (step.step.isCrash ? "crash" : undefined);
-  return { text, detail, mark: mark && sanitize(mark), choose: take };
+  return { text, detail, mark: mark && sanitize(mark), switched, choose: take };
 }
 
 /** A button that lists choices beside itself. */
@@ -56,6 +57,24 @@ export function Offer({ name, choices, isDirect, startsOpen = false, note, badge
     requestAnimationFrame(place);
     list.current.querySelector<HTMLElement>("button:enabled")?.focus();
   }, [isOpen.value]);
+  const plain = choices.filter(({ switched }) => !switched);
+  const panels = groupBy(
+    choices.filter(({ switched }) => switched),
+    ({ switched }) => `${switched?.panel}`,
+  );
+  const buttonOf = ({ text, detail, mark, choose }: Choice) => (
+    <button
+      type="button"
+      class={mark ? "marked" : undefined}
+      tabindex={0}
+      onClick={() => {
+        list.current?.hidePopover();
+        choose();
+      }}
+    >
+      {mark && <b>{mark}</b>} {text} {detail && <small>{detail}</small>}
+    </button>
+  );
   return (
     <>
       <button
@@ -64,14 +83,14 @@ export function Offer({ name, choices, isDirect, startsOpen = false, note, badge
         ref={button}
         aria-label={badge ? `${name}, ${badge}` : name}
         title={direct?.text}
-        aria-expanded={direct?.choose ? undefined : isOpen.value}
+        aria-expanded={direct ? undefined : isOpen.value}
         onClick={direct?.choose ?? (() => (isOpen.value = true))}
       >
         {badge && <span>{badge} ▾</span>}
       </button>
       {isOpen.value && (
         <fieldset
-          class={choices.length > MAX_ROWS ? "choices many" : "choices"}
+          class={plain.length > MAX_ROWS ? "choices many" : "choices"}
           ref={list}
           popover="auto"
           aria-label={name}
@@ -79,21 +98,10 @@ export function Offer({ name, choices, isDirect, startsOpen = false, note, badge
           onKeyDown={moveFocus}
         >
           <p aria-hidden="true">{name}</p>
-          {choices.map(({ text, detail, mark, choose }, at) => (
-            <button
-              key={at}
-              type="button"
-              class={mark ? "marked" : undefined}
-              tabindex={choose && 0}
-              disabled={choose === undefined}
-              onClick={() => {
-                list.current?.hidePopover();
-                choose?.();
-              }}
-            >
-              {mark && <b>{mark}</b>} {text} {detail && <small>{detail}</small>}
-            </button>
+          {[...panels].map(([panel, own]) => (
+            <Switches key={panel} choices={own} button={buttonOf} />
           ))}
+          {plain.map(buttonOf)}
           {note && <p>{note}</p>}
         </fieldset>
       )}

@@ -2,6 +2,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { Box } from "../../src/pictures/geometry.js";
 import type { DrawnScene, Stage } from "../../src/pictures/scene/scene.js";
 import { pluralize } from "../../src/report/phrases.js";
+import type { Setting } from "../worker/game/switches.js";
 import type { Move } from "../worker/game.js";
 import { choiceOf, Offer } from "./offer.jsx";
 
@@ -22,16 +23,35 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
   const boxOf = ({ x, y, width, height }: Box) => {
     return { ...pointOf(x, y), width: percent(width, stage.width), height: percent(height, stage.height) };
   };
-  const choicesOf = (own: readonly Move[]) => own.map((move) => choiceOf(move, () => take(move)));
-  const messages = drawn.messages.map(({ at, posts, name }) => {
-    const taking = (kind: "receives" | "loses") =>
-      moves.filter((move) => move[kind].some((post) => posts.includes(post)));
-    return { at, name, deliveries: taking("receives"), losses: taking("loses") };
-  });
-  const cards = stage.scene.cards.map(({ name, title }) => ({
-    title,
+  const cardOf = (actor: string | undefined) =>
     // Before its first step, only the title has the name that `by` gives a participant.
-    own: moves.filter(({ actor }) => actor === name || actor === title.split(" · ")[0]),
+    stage.scene.cards.find(({ name, title }) => actor === name || actor === title.split(" · ")[0]);
+  const nameSwitch = (setting: Setting): Setting => {
+    const hasKey = ({ name }: { readonly name: string }) => name.split(/[ ()]/).includes(setting.listener);
+    const [only, other] = stage.scene.cards.filter(hasKey);
+    const card = cardOf(setting.listener) ?? (other ? undefined : only);
+    return card ? { ...setting, label: `to ${card.title.split(" · ")[0]}` } : setting;
+  };
+  const choicesOf = (own: readonly Move[]) =>
+    own.map((move) => {
+      const switched = move.switched && { ...move.switched, settings: move.switched.settings.map(nameSwitch) };
+      return choiceOf({ ...move, switched }, () => take(move));
+    });
+  const copies = drawn.messages.map((message) => {
+    const taking = (kind: "receives" | "loses") =>
+      moves.filter((move) => move[kind].some((post) => message.posts.includes(post)));
+    const reader = cardOf(stage.scene.letters.find(({ id }) => id === message.id)?.to);
+    const own = taking("receives").filter(({ actor }) => reader !== undefined && cardOf(actor) === reader);
+    return { ...message, own, all: taking("receives"), losses: taking("loses") };
+  });
+  // A message without an addressee is drawn once for each reader. A copy has only the moves of its own reader.
+  const messages = copies.map(({ own, all, ...message }) => ({
+    ...message,
+    deliveries: own.length > 0 ? own : all.filter((move) => !copies.some((copy) => copy.own.includes(move))),
+  }));
+  const cards = stage.scene.cards.map((card) => ({
+    title: card.title,
+    own: moves.filter(({ actor }) => cardOf(actor) === card),
   }));
   const placed = new Set([
     ...messages.flatMap(({ deliveries, losses }) => [...deliveries, ...losses]),
@@ -51,7 +71,7 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
             class={mark ? "target card marked" : "target card"}
             style={boxOf(box)}
             name={`Steps of ${title}`}
-            badge={mark ? `${mark}?` : pluralize(own.length, "step")}
+            badge={mark ? `${mark}?` : pluralize(countOf(own), "step")}
             choices={choices}
           />
         );
@@ -74,12 +94,20 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
         <Offer
           class="target others"
           name="Other steps"
-          badge={pluralize(others.length, "other step")}
+          badge={
+            (others.length === 1 && others[0]?.step.step.says && others[0].text) ||
+            pluralize(countOf(others), "other step")
+          }
           choices={choicesOf(others)}
         />
       )}
     </>
   );
+}
+
+/** The moves of one panel of switches count as one. */
+function countOf(moves: readonly Move[]): number {
+  return new Set(moves.map((move) => move.switched?.panel ?? move)).size;
 }
 
 /** A move removes its button. If that had the focus, the first button of the next turn gets it. */

@@ -71,6 +71,7 @@ export const calls = {
   sceneOfWalk: lazy(async () => (await import("./scene.js")).sceneOfWalk),
   sceneSvg: lazy(async () => (await import("./scene.js")).sceneSvg),
   turnAfter: lazy(async () => (await import("./game.js")).turnAfter),
+  standingOf: lazy(async () => (await import("./game/standing.js")).standingOf),
   forcedSteps: lazy(async () => (await import("./game.js")).forcedSteps),
   runOfGame: lazy(async () => (await import("./game.js")).runOfGame),
   drawGraph: lazy(async () => (await import("./graph.js")).drawGraph),

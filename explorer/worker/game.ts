@@ -12,6 +12,7 @@ import { phrasesOf } from "../../src/report/steps/step-phrases.js";
 import { formatDatum, inLanguage } from "../../src/report/values.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
+import { type Switched, switchesOf } from "./game/switches.js";
 
 /* What a player of the scene can do after a walk. */
 
@@ -33,6 +34,8 @@ export interface Move {
   /** The `postOf` of the messages that it receives, and of those that it loses. */
   readonly receives: readonly string[];
   readonly loses: readonly string[];
+  /** Undefined unless switches select it. */
+  readonly switched: Switched | undefined;
 }
 
 /** A variable that differs among the initial states. */
@@ -124,6 +127,7 @@ function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
     const posts = (kind: string) => messages.filter((message) => message.kind === kind).map(postOf);
     return {
       step,
+      account,
       text: account?.sentence ?? formatStep(step.step),
       phrases: phrases.filter(({ kind }) => kind !== "read").map(({ text }) => text),
       actor: account?.participant,
@@ -132,12 +136,14 @@ function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
     };
   });
   const namesakes = groupBy(moves, ({ text }) => text);
-  return moves.map(({ phrases, ...move }) => {
+  const switches = switchesOf(moves.map(({ account }) => account));
+  return moves.map(({ phrases, account, ...move }, at) => {
     const alike = namesakes.get(move.text) ?? [];
     const own = phrases.filter((phrase) => !alike.every((other) => other.phrases.includes(phrase)));
     const telling = move.step.step.says ? own : phrases;
     const isUnclear = alike.length > 1 && own.length === 0;
-    return { ...move, detail: isUnclear ? formatChoices(move.step.step).trim() : telling.join("; ") };
+    const detail = isUnclear ? formatChoices(move.step.step).trim() : telling.join("; ");
+    return { ...move, detail, switched: switches.get(at) };
   });
 }
 

@@ -14,12 +14,15 @@ async function move(page: Page, state: number, ...names: readonly (string | RegE
   await expectWords(page).toMatch(new RegExp(`^State ${state}:`));
 }
 
-async function playMichael(page: Page): Promise<void> {
+/** @param switches the listeners to whom Michael lies, if he has several */
+async function playMichael(page: Page, ...switches: readonly string[]): Promise<void> {
   await waitForVerdict(page);
   await button(page, "Try to break it").click();
   await button(page, "Michael").click();
   await move(page, 1, /^Steps of Romanos · loyal/, "Romanos orders his lieutenants to attack");
-  await move(page, 2, "Deliver attack from Romanos to Michael", /lies: “he said retreat”/);
+  await button(page, "Deliver attack from Romanos to Michael").click();
+  for (const name of switches) await page.getByRole("group", { name, exact: true }).getByText("retreat").click();
+  await move(page, 2, /lies: “he said retreat”/);
   await move(page, 3, "Deliver attack from Romanos to Zoe");
 }
 
@@ -44,7 +47,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
 
   it("fails to break the four, and becomes a link", async () => {
     const page = await opened.open("#examples/byzantine.steps", { viewport });
-    await playMichael(page);
+    await playMichael(page, "to Zoe", "to John");
     for (let state = 4; state <= 10; state++) await move(page, state, /^Deliver/);
     await expectStanding(page).toBe("✓ Agreement and Obedience held. The run is over.");
     expect(await page.locator(".target").count()).toBe(0);

@@ -29,6 +29,22 @@ Next == \\E n \\in Node: Send(n) \\/ Take(n)
 Deaf == ~seen["b"]
 ====`;
 
+const NEWS = `---- MODULE News ----
+VARIABLES msgs, seen
+Node == {"a", "b", "c"}
+Init == msgs = {} /\\ seen = [n \\in Node |-> 0]
+Send(n) == msgs = {} /\\ msgs' = msgs \\cup {[type |-> "news", from |-> n]} /\\ UNCHANGED seen
+Take(n) == \\E m \\in msgs: m.from # n /\\ seen[n] # 2 /\\ seen' = [seen EXCEPT ![n] = IF @ = 0 THEN 1 ELSE 2] /\\ UNCHANGED msgs
+Next == \\E n \\in Node: Send(n) \\/ Take(n)
+Deaf == seen["b"] = 0 \\/ seen["c"] = 0
+====`;
+
+function linkToModule(name: string, text: string): string {
+  const files = { [`${name}.cfg`]: "INIT Init NEXT Next INVARIANT Deaf" };
+  const snapshot = { spec: { file: `${name}.tla`, text, model: `${name}.cfg`, files }, tab: "Scene" };
+  return `#1.${deflateRawSync(JSON.stringify(snapshot)).toString("base64url")}`;
+}
+
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();
 const expectWords = (page: Page) => poll(() => page.locator(".scene svg").getAttribute("aria-label"));
 const expectFocus = (page: Page) => poll(() => page.evaluate("document.activeElement.ariaLabel"));
@@ -52,7 +68,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, /^Lose/).press("Enter");
     await expectWords(page).toMatch(/^State 2.*lost/);
     await button(page, "Other steps").click();
-    await button(page, "night falls").click();
+    await page.locator(".choices button", { hasText: "night falls" }).click();
     await expectWords(page).toMatch(/^State 3: night falls/);
   });
 
@@ -75,11 +91,48 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await expectText(page, ".target").toContain("lie?");
   });
 
+  it("breaks the availability of CAP", async () => {
+    const page = await opened.open("#examples/cap.steps?model=waits&scene", { viewport });
+    await button(page, "Try to break it").click();
+    await expectText(page, ".goal").toContain("A write is eventually answered.");
+    await button(page, "Steps of Constantinople").click();
+    await button(page, "begins to write").click();
+    await expectWords(page).toMatch(/^State 1/);
+    await button(page, "Stop here").click();
+    await expectText(page, ".game-bar > p").toContain("fairness demands Store(Syracuse)");
+    await button(page, "the road is cut").click();
+    await page.locator(".choices button").click();
+    await expectText(page, ".game-bar.bad > p").toContain("You broke Available");
+  });
+
+  it("takes a move with a false assertion, and takes it back", async () => {
+    const page = await opened.open(linkTo(CALL.replace("got[n] := true", "assert m == n")), { viewport });
+    await button(page, "Try to break it").click();
+    await button(page, "Steps of 1").click();
+    await page.locator(".choices button").click();
+    await button(page, /^Deliver/).click();
+    await expectText(page, ".game-bar.bad > p").toContain("You broke the assertion in line 10 with move 2");
+    await button(page, "Take back").click();
+    await expectText(page, ".game-bar > p").toContain("Click a message");
+    await expectWords(page).toMatch(/^State 1/);
+  });
+
+  it("gives the copy of a message to its own reader", async () => {
+    const page = await opened.open(linkToModule("News", NEWS), { viewport });
+    await expectWords(page).toContain("Deaf is violated");
+    await button(page, "Try to break it").click();
+    await expectWords(page).toMatch(/^State 0/);
+    await button(page, /^Steps of "?a/).click();
+    await page.locator(".choices button").click();
+    await button(page, /^Deliver.* to "?c/).click();
+    await expectWords(page).toMatch(/^State 2: Take\("?c/);
+  });
+
   it("breaks a TLA+ module by touch, on a phone", async () => {
-    const files = { "Ping.cfg": "INIT Init NEXT Next INVARIANT Deaf" };
-    const snapshot = { spec: { file: "Ping.tla", text: PING, model: "Ping.cfg", files }, tab: "Scene" };
-    const hash = `#1.${deflateRawSync(JSON.stringify(snapshot)).toString("base64url")}`;
-    const page = await opened.open(hash, { viewport: { width: 390, height: 760 }, hasTouch: true });
+    const page = await opened.open(linkToModule("Ping", PING), {
+      viewport: { width: 390, height: 760 },
+      hasTouch: true,
+    });
     await expectWords(page).toContain("Deaf is violated");
     await button(page, "Try to break it").tap();
     await expectWords(page).toMatch(/^State 0/);

@@ -1,0 +1,145 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import type { SpecInput, Walk } from "../../types.js";
+import { stepperOf } from "../../worker/compile.js";
+import { type LastMove, standingOf } from "../../worker/game/standing.js";
+import { turnAfter } from "../../worker/game.js";
+
+const specOf = (text: string, model?: string): SpecInput => ({ file: "game.steps", text, model, constants: {} });
+const example = (name: string, model: string) =>
+  specOf(readFileSync(new URL(`../../../examples/${name}.steps`, import.meta.url), "utf8"), model);
+
+/** Takes the first step whose description contains each of these texts. */
+async function play(spec: SpecInput, moves: readonly string[], start = "true") {
+  const stepper = await stepperOf(spec);
+  const fits = (state: Walk["start"]) => JSON.stringify(stepper.evaluate(state, start)).includes('"value":true');
+  const starts = stepper.initialStates();
+  let walk: Walk = { start: present(starts.find(fits) ?? starts[0]), steps: [] };
+  let last: LastMove | undefined;
+  for (const move of moves) {
+    const enabled = stepper.steps(walk.steps.at(-1)?.state ?? walk.start);
+    const step = move === "stop" ? move : present(enabled.find(({ description }) => description.includes(move)));
+    if (step === "stop" || step.state === undefined) last = step;
+    else walk = { ...walk, steps: [...walk.steps, step] };
+  }
+  return { spec, walk, last };
+}
+
+async function barAfter(spec: SpecInput, ...moves: readonly string[]): Promise<string> {
+  const { tone, text } = await standingOf(await play(spec, moves));
+  return `${tone || "plain"}: ${text}`;
+}
+
+const lamp = (fairness: string, guard = "true") =>
+  specOf(`spec Lamp
+var on: bool = false
+var seen: bool = false
+action Flip { on := not on }
+action Idle { }
+${fairness} action Look { when not seen and ${guard}  seen := true }
+property Seen: eventually seen`);
+
+describe("the standing of a game", () => {
+  it("states the goal, and is won by the counterexample of CAP", async () => {
+    const spec = example("cap", "waits");
+    const { goals } = await standingOf(await play(spec, []));
+    expect(goals).toEqual([{ name: "Available", words: "A write is eventually answered." }]);
+    expect(await barAfter(spec, "Write")).toMatch(/^plain: Consistent holds so far. Available is undecided/);
+    expect(await barAfter(spec, "Write", "Cut")).toMatch(/^bad: ✗ You broke Available: nothing more can happen/);
+    expect(await barAfter(spec, "Write", "stop")).toBe(
+      "plain: No win if you stop for ever: fairness demands Store(Syracuse).",
+    );
+    expect(await barAfter(spec, "Cut")).not.toMatch(/^(good|bad)/);
+    expect(await barAfter(spec, "Write", "Store", "Answer", "Read", "Cut")).toMatch(
+      /^good: ✓ Consistent and Available held/,
+    );
+  });
+
+  it("checks a loop with its fairness", async () => {
+    const [won, unfair] = [/^bad: .*Seen: moves 1 to 2 repeat/, /^plain: No win.*demands Look/];
+    expect(await barAfter(lamp(""), "Flip", "Flip")).toMatch(won);
+    expect(await barAfter(lamp(""), "Idle")).toMatch(/^bad: .*move 1 repeats/);
+    expect(await barAfter(lamp(""), "stop")).toMatch(/^bad/);
+    expect(await barAfter(lamp("fair"), "Flip", "Flip")).toMatch(unfair);
+    expect(await barAfter(lamp("fair"), "Idle")).toMatch(unfair);
+    expect(await barAfter(lamp("fair", "on"), "Flip", "Flip")).toMatch(won);
+    expect(await barAfter(lamp("strongly fair", "on"), "Flip", "Flip")).toMatch(unfair);
+    expect(await barAfter(lamp("fair"), "Look", "Flip", "Flip")).toBe("plain: Seen survives this loop.");
+  });
+
+  it("checks the fairness of a TLA+ module", async () => {
+    const moduleWith = (fairness: string): SpecInput => ({
+      ...specOf(
+        `---- MODULE Lamp ----
+VARIABLES on, seen
+Flip == on' = ~on /\\ UNCHANGED seen
+Look == on /\\ seen' = TRUE /\\ UNCHANGED on
+Spec == on = FALSE /\\ seen = FALSE /\\ [][Flip \\/ Look]_<<on, seen>> /\\ ${fairness}_<<on, seen>>(Look)
+Seen == <>seen
+====`,
+        "Lamp.cfg",
+      ),
+      file: "Lamp.tla",
+      files: { "Lamp.cfg": "SPECIFICATION Spec PROPERTY Seen" },
+    });
+    expect(await barAfter(moduleWith("WF"), "Flip", "Flip")).toMatch(/^bad: ✗ You broke Seen/);
+    expect(await barAfter(moduleWith("WF"), "Flip", "stop")).toMatch(/^plain: No win.*Look/);
+    expect(await barAfter(moduleWith("SF"), "Flip", "Flip")).toMatch(/^plain: No win.*Look/);
+  });
+
+  it("does not let a fair channel lose a message for ever", async () => {
+    const spec = specOf(`spec Retry
+channel mail of 1..1 max 1, fair lossy
+var got: bool = false
+fair action Send { when mail == []  send 1 to mail }
+fair action Take { receive m from mail  got := true }
+property Got: eventually got`);
+    expect(await barAfter(spec, "Send", "lose")).toMatch(/^plain: No win.*the delivery of 1 in mail/);
+  });
+
+  const counter = (rest: string) => specOf(`spec Count\nvar x: 0..2 = 0\naction Up { x += 1 }\n${rest}`);
+
+  it("is won by an assertion or an error", async () => {
+    expect(await barAfter(counter("action Test { assert x == 1 }"), "Test")).toMatch(
+      /^bad: ✗ You broke the assertion in line 4 with move 1/,
+    );
+    expect(await barAfter(counter(""), "Up", "Up", "Up")).toMatch(/^bad: ✗ You caused an error in line 3 with move 3/);
+  });
+
+  it("remembers a violation after the claim has recovered", async () => {
+    expect(await barAfter(counter("invariant I: x > 0"), "Up")).toBe("bad: ✗ The first state breaks I.");
+    expect(await barAfter(counter("invariant I: 2 div x > 0"), "Up")).toMatch(/^bad: ✗ An error leaves I/);
+    expect(await barAfter(counter("property P: always x != 1"), "Up", "Up")).toMatch(/^bad: ✗ You broke P/);
+  });
+
+  it("is not green about a claim that only a check decides", async () => {
+    const spec = counter("invariant I: x < 9\nalways possible Back: x == 0");
+    expect(await barAfter(spec, "Up")).toBe("plain: I holds so far. Back needs a check.");
+  });
+});
+
+describe("the switches of a move", () => {
+  async function switchesAfter(spec: SpecInput, moves: readonly string[], start?: string) {
+    const turn = await turnAfter(await play(spec, moves, start));
+    return turn.moves.flatMap(
+      ({ switched }) => switched?.settings.map((each) => `${each.listener} ${each.value}`).join() ?? [],
+    );
+  }
+
+  it("has one for each receiver of a message, or each owner of a cell", async () => {
+    const four = await switchesAfter(example("byzantine", "paper"), [], "traitor == Romanos");
+    expect(four).toHaveLength(8);
+    expect(four).toContain("John attack,Michael retreat,Zoe attack");
+    const seven = await switchesAfter(example("seven_generals", "one_round"), [], "traitors == {0, 6}");
+    expect(seven).toHaveLength(32);
+    expect(seven).toContain("1 attack,2 retreat,3 attack,4 attack,5 retreat");
+  });
+
+  it("has none for choices that depend on each other", async () => {
+    const spec = specOf(`spec Both
+var told: 1..2 -> 0..2 = [_: 0]
+action Tell { pick v in 1..2 { told[1] := v  told[2] := v } }`);
+    expect(await switchesAfter(spec, [])).toEqual([]);
+  });
+});

@@ -1,0 +1,113 @@
+import { cached } from "../../../src/base/cached.js";
+import { present } from "../../../src/base/present.js";
+import { unlessThrown } from "../../../src/base/unless-thrown.js";
+import { starvedBy } from "../../../src/check/temporal/confirm-lasso.js";
+import type { Datum } from "../../../src/engine/datum.js";
+import type { Engine } from "../../../src/engine/engine.js";
+import type { Formula } from "../../../src/engine/ltl.js";
+import { type Property, TooManyCases } from "../../../src/engine/temporal.js";
+import { FaultAt, type Truth } from "../../../src/engine/transition-system.js";
+import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../../src/liveness/lasso.js";
+import type { PredicateTable } from "../../../src/liveness/product.js";
+
+/* Checks a property on the behaviours of a game, by the definitions that confirm a counterexample of a search. */
+
+/** `since`: the index of the state from which the behaviour repeats. It is undefined for a bad prefix. */
+export type PropertyStanding =
+  | { readonly kind: "broken"; readonly since: number | undefined }
+  /** The behaviour violates the property, but fairness rules it out. */
+  | { readonly kind: "unfair"; readonly since: number; readonly owed: readonly string[] }
+  | { readonly kind: "holds"; readonly since: number }
+  /** The game has neither stopped nor returned to an earlier state. */
+  | { readonly kind: "open" }
+  | { readonly kind: "unchecked" };
+
+/** The states of a game. Equal ones have the same number. */
+export class GamePath<S> {
+  readonly #engine: Engine<S>;
+  readonly #states: readonly S[];
+  /** For each state, the index of the first one that equals it. */
+  readonly #numbers: readonly number[];
+  /** The indices of the states that differ from the one before. A lasso has no stuttering step before its end. */
+  readonly #changes: readonly number[];
+
+  constructor(engine: Engine<S>, values: readonly (readonly Datum[])[]) {
+    const firsts = new Map<string, number>();
+    const numbers = values.map((each, at) => cached(firsts, JSON.stringify(each), () => at));
+    this.#engine = engine;
+    this.#states = values.map((each) => engine.stateOf(each));
+    this.#numbers = numbers;
+    this.#changes = [...numbers.keys()].filter((at) => numbers[at] !== numbers[at - 1]);
+  }
+
+  /** @param isStopped true if the last state lasts for ever */
+  check(claim: number, isStopped: boolean): PropertyStanding {
+    const { system, model } = this.#engine;
+    const semantics = this.#engine.temporal();
+    const isInside = (state: S): boolean => model.constraints.every((_, at) => system.constraint(at, state) === true);
+    const property = unlessThrown([TooManyCases], () => semantics.property(claim));
+    const obstacle = semantics.doubt ?? semantics.ofWalks?.obstacleTo(claim);
+    if (property === undefined || obstacle !== undefined || !this.#states.every(isInside)) return { kind: "unchecked" };
+    const { formulas, conjuncts, assumptions } = property;
+    const table = this.#tableOf(property);
+    const truthOn = (lasso: Lasso, formula: Formula): Kleene =>
+      present(truthsAlong(lasso, formula, formulas, table)[0]);
+    const truthsOn = (lasso: Lasso) =>
+      conjuncts.map(({ formula }) => truthOn(lasso, formulas.withStutterValue(formula, true)));
+    const assumed = assumptions?.conjuncts ?? [];
+    // Under assumed formulas, a bad prefix may have no fair continuation.
+    if (assumed.length === 0 && truthsOn(this.#prefix()).includes(FALSE)) return { kind: "broken", since: undefined };
+    const standings = this.#lassos(isStopped).map((lasso): PropertyStanding => {
+      const since = present(this.#changes[lasso.start]);
+      const truths = truthsOn(lasso);
+      if (truths.every((truth) => truth === TRUE)) return { kind: "holds", since };
+      const owed = [
+        ...this.#starvedBy(lasso),
+        ...assumed
+          .filter(({ formula }) => truthOn(lasso, formula) !== TRUE)
+          .map(({ name, span }) => name ?? model.source.slice(span)),
+      ];
+      if (!truths.includes(FALSE) || semantics.fairnessFault !== undefined) return { kind: "unchecked" };
+      return owed.length > 0 ? { kind: "unfair", since, owed } : { kind: "broken", since };
+    });
+    const first = (kind: string) => standings.find((each) => each.kind === kind);
+    return first("broken") ?? first("unfair") ?? first("unchecked") ?? first("holds") ?? { kind: "open" };
+  }
+
+  #prefix(): Lasso {
+    const states = this.#changes.map((at) => present(this.#numbers[at]));
+    return { states, steps: [...states.keys()].slice(0, -1), start: states.length };
+  }
+
+  /** Returns a lasso for each earlier visit of the last state, the longest loop first. */
+  #lassos(isStopped: boolean): readonly Lasso[] {
+    const { states, steps } = this.#prefix();
+    const stop = { states, steps: [...steps, -1], start: steps.length };
+    if (isStopped) return [stop];
+    const starts = steps.filter((at) => states[at] === states.at(-1));
+    const loops = starts.map((start) => ({ states: states.slice(0, -1), steps, start }));
+    return this.#numbers.at(-1) === this.#numbers.at(-2) ? [...loops, stop] : loops;
+  }
+
+  #starvedBy({ states, start }: Lasso): readonly string[] {
+    const loop = states.slice(start).map((at) => present(this.#states[at]));
+    const semantics = this.#engine.temporal();
+    if (semantics.assumed !== undefined) return [];
+    const work = starvedBy(loop, this.#engine.system, semantics);
+    let next = work.next();
+    while (!next.done) next = work.next();
+    const isMessage = (each: object): boolean => semantics.fairness.loss?.messages.some((one) => one === each) ?? false;
+    return next.value.map((each) => (isMessage(each) ? `the delivery of ${each.name}` : each.name));
+  }
+
+  #tableOf(property: Property<S>): PredicateTable {
+    const truths = new Map<string, Truth>();
+    const evaluate = (atom: number, from: number, to?: number): boolean => {
+      const [before, after] = [present(this.#states[from]), to === undefined ? undefined : this.#states[to]];
+      const truth = cached(truths, `${atom} ${from} ${to}`, () => property.truth(atom, before, after));
+      if (typeof truth !== "boolean") throw new FaultAt(truth, from, to);
+      return truth;
+    };
+    return { ofState: (atom, state) => evaluate(atom, state), ofStep: (atom, _, from, to) => evaluate(atom, from, to) };
+  }
+}
