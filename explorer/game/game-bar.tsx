@@ -108,7 +108,8 @@ function useStanding(session: Session, { spec }: Shown, walk: Walk): Known {
   const reply = useReply(() => session.workers.stepper.call("standingOf", { spec, walk, last }), [spec, walk, last]);
   const latest = useRef(BLANK);
   if (reply !== undefined) latest.current = reply.value ?? { ...BLANK, text: `No claim was checked: ${reply.error}` };
-  if (session.verdict.value !== "hidden" || typeof last === "object") return latest.current;
+  if (session.verdict.value !== "hidden") return latest.current;
+  if (typeof last === "object") return { ...BLANK, text: `✗ This move fails: ${last.fault?.message}.`, tone: "bad" };
   return { ...BLANK, text: "The claims are hidden." };
 }
 

@@ -458,6 +458,8 @@ export const rows: Readonly<Record<string, Row>> = {
   "explorer/worker": {
     folders: [
       ...check,
+      "check/temporal",
+      "liveness",
       "typed/values",
       "steps/syntax",
       "steps/service",

@@ -93,7 +93,9 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
 
   it("breaks the availability of CAP", async () => {
     const page = await opened.open("#examples/cap.steps?model=waits&scene", { viewport });
+    await expectWords(page).toContain("Available is violated");
     await button(page, "Try to break it").click();
+    await expectWords(page).toMatch(/^State 0/);
     await expectText(page, ".goal").toContain("A write is eventually answered.");
     await button(page, "Steps of Constantinople").click();
     await button(page, "begins to write").click();
@@ -107,7 +109,9 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
 
   it("takes a move with a false assertion, and takes it back", async () => {
     const page = await opened.open(linkTo(CALL.replace("got[n] := true", "assert m == n")), { viewport });
+    await expectWords(page).toContain("assert");
     await button(page, "Try to break it").click();
+    await expectWords(page).toMatch(/^State 0/);
     await button(page, "Steps of 1").click();
     await page.locator(".choices button").click();
     await button(page, /^Deliver/).click();
