@@ -41,8 +41,11 @@ Deaf == seen["b"] = 0 \\/ seen["c"] = 0
 
 function linkToModule(name: string, text: string): string {
   const files = { [`${name}.cfg`]: "INIT Init NEXT Next INVARIANT Deaf" };
-  const snapshot = { spec: { file: `${name}.tla`, text, model: `${name}.cfg`, files }, tab: "Scene" };
-  return `#1.${deflateRawSync(JSON.stringify(snapshot)).toString("base64url")}`;
+  return linkToScene({ file: `${name}.tla`, text, model: `${name}.cfg`, files });
+}
+
+function linkToScene(spec: object): string {
+  return `#1.${deflateRawSync(JSON.stringify({ spec, tab: "Scene" })).toString("base64url")}`;
 }
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();
@@ -108,8 +111,9 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
   });
 
   it("takes a move with a false assertion, and takes it back", async () => {
-    const page = await opened.open(linkTo(CALL.replace("got[n] := true", "assert m == n")), { viewport });
-    await expectWords(page).toContain("assert");
+    const text = CALL.replace("got[n] := true", "assert m == n");
+    const page = await opened.open(linkToScene({ file: "call.steps", text }), { viewport });
+    await expectWords(page).toMatch(/^State [1-9]/);
     await button(page, "Try to break it").click();
     await expectWords(page).toMatch(/^State 0/);
     await button(page, "Steps of 1").click();
