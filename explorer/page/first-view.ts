@@ -65,6 +65,11 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
     const isOpen = report !== undefined && report.errors === undefined && report.status === "incomplete";
     isAtAdvice.value = isOpen && shown.value?.walk.steps.length === 0;
   });
+  effect(() => {
+    // A failure without a step has no diagram.
+    const isEmpty = shown.value?.outcome?.status === "fails" && shown.value.walk.steps.length === 0;
+    if (isEmpty && isCalm.value && activeTab.value === "Space-time") showSource();
+  });
   run.subscribe((latest) => {
     if (latest.kind !== "done") return;
     const { report } = latest;

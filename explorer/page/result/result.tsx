@@ -7,7 +7,7 @@ import { changedFiles, isProposed } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckProgress, CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
-import { activeTab, hasDetails, hasScene, isNarrow } from "../layout.js";
+import { activeTab, hasDetails, hasScene, isCalm, isNarrow } from "../layout.js";
 import { labOf } from "../session/lab.js";
 import type { Session } from "../session/session.js";
 import { CorrectLink, ProofLink } from "../site-links.jsx";
@@ -128,6 +128,7 @@ function Done({ session, spec, report }: DoneProps) {
   const hasSeveral = outcomes.slice(1).some(({ weakness }) => weakness);
   const isBrief = status === "fails" && !hasDetails.value && !hasSeveral && outcomes[0]?.trace !== undefined;
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
+  const maxOpenNotes = isCalm.value ? 0 : MAX_OPEN_NOTES;
   const offers = listOffers(report, labOf(spec) !== undefined);
   return (
     <>
@@ -200,13 +201,13 @@ function Done({ session, spec, report }: DoneProps) {
           </p>
         )}
         {findings.length > 0 && (
-          <details class="notes" open={report.hasUnquotedDoubt && report.hasGap && findings.length <= MAX_OPEN_NOTES}>
+          <details class="notes" open={report.hasUnquotedDoubt && report.hasGap && findings.length <= maxOpenNotes}>
             <summary>{pluralize(findings.length, "finding")}</summary>
             <SpecErrors session={session} errors={findings} class="places" />
           </details>
         )}
         {report.notes.length > 0 && (
-          <details class="notes" open={report.notes.length <= MAX_OPEN_NOTES}>
+          <details class="notes" open={report.notes.length <= maxOpenNotes}>
             <summary>{pluralize(report.notes.length, "note")}</summary>
             <SpecErrors session={session} errors={report.notes} class="places" />
           </details>

@@ -31,7 +31,7 @@ describe.skipIf(chromium === undefined)("the first view of a link", () => {
     lectures.map(({ target }) => target).filter((target) => /^examples\/(?!.*proof)/.test(target)),
   );
 
-  it.each([...targets, "examples/02-ferry.steps?graph"])(
+  it.each([...targets, "examples/02-ferry.steps?graph", "examples/06-boat.steps"])(
     "has few controls, few words and large text: %s",
     async (target) => {
       const { controls, texts } = await measureView(await opened.open(`#${target}`, PROJECTOR));
@@ -82,12 +82,13 @@ describe.skipIf(chromium === undefined)("the first view of a link", () => {
     await expectEditor(page).toBe(true);
   });
 
-  it("is calm for a block of the manual, unless that has errors", async () => {
+  it("is calm for a block of the manual, unless that has errors or no step to draw", async () => {
     const page = await opened.open(linkOfBlock(FAILING));
     await expectVerdict(page).toContain("Low");
     await expectTab(page).toBe("Space-time");
     await expectEditor(page).toBe(false);
     await expectEditor(await opened.open(linkOfBlock(FAILING.replace("x == 0", "y == 0")))).toBe(true);
+    await expectEditor(await opened.open(linkOfBlock(FAILING.replace("x == 0", "x == 1")))).toBe(true);
   });
 
   it("is the view that the link names, and the spec of a lab", async () => {
