@@ -130,7 +130,7 @@ function readsSteps(names: readonly string[], model: Model): boolean {
   ].some((expr) => hasPart(expr, model.definitions, ({ kind }) => kind === "enabled" || kind === "taken"));
 }
 
-/** Returns the constant `k` if only `(… + x) mod k` and its own assignments read the variable that a statement raises. */
+/** Returns the constant `k` if only `(… + x) mod k` and its own assignments read the raised variable. */
 function modulusOf(raise: Span, model: Model): string | undefined {
   const assignments = allStatements(model).filter((each) => each.kind === "assign");
   const raises = assignments.filter(({ span }) => span.start === raise.start && span.end === raise.end);

@@ -133,7 +133,7 @@ function isSafety({ kind }: CheckResult["claims"][number]): boolean {
   return kind !== "property" && kind !== "always possible" && kind !== "refines";
 }
 
-/** A run of the edited spec is one of the spec too. But a guard disables a step, and a remainder may make it stutter. */
+/** A run of the edited spec is one of the spec. But a guard disables a step, and a remainder may make it stutter. */
 function mayFailByEdit({ status, claims }: CheckResult, counting: Counting): boolean {
   const failed = claims.filter((claim) => claim.status === "fails");
   return status === "fails" && (!failed.every(isSafety) || counting.readsSteps(failed.map(({ name }) => name)));
