@@ -1,18 +1,16 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import type { Box } from "../../src/pictures/geometry.js";
+import type { Point } from "../../src/pictures/geometry.js";
 import { MAX_LABELLED } from "../../src/pictures/graph-dots.js";
+import { type GraphLayout, sizeOf } from "../../src/pictures/graph-svg.js";
 import { pluralize } from "../../src/report/phrases.js";
 import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import type { DrawnGraph } from "../worker/graph.js";
-import { briefState, briefStep } from "./far-text.js";
 import { useRoom } from "./space-time-fit.js";
 
 /* Limits of the initial zoom. Dots and small graphs are shown whole, and other labels stay readable. */
 const MIN_ZOOM = { labels: 0.9, whole: 0.2 };
 const MAX_ZOOM = 1.4;
-/* Below this zoom, a box has a brief text in larger letters. */
-const MIN_READABLE = 0.5;
 /* As in the layout. */
 const PADDING = 8;
 const FONT = 12;
@@ -27,21 +25,30 @@ export interface PictureProps {
 }
 
 export function Picture({ graph, path, position, go }: PictureProps) {
-  const { nodes, edges, layout, states, hasLabels } = graph;
+  const { nodes, edges, states, hasLabels } = graph;
   const frame = useRef<HTMLDivElement>(null);
   const zoom = useSignal(1);
+  const brief = useSignal<GraphLayout | undefined>(undefined);
+  const layout = graph.briefs.find((each) => each === brief.value) ?? graph.layout;
+  const isFar = layout !== graph.layout;
   const changeZoom = (factor: number) => () => {
-    zoom.value = Math.min(2, Math.max(0.1, zoom.value * factor));
+    if (isFar && factor > 1) [brief.value, zoom.value] = [undefined, 1];
+    else zoom.value = Math.min(2, Math.max(0.1, zoom.value * factor));
   };
   const zoomToFit = (least: number): void => {
     const { offsetWidth = 0, offsetHeight = 0 } = frame.current ?? {};
-    const fitting = Math.min((offsetWidth - PADDING) / layout.width, (offsetHeight - PADDING) / layout.height);
-    zoom.value = Math.min(MAX_ZOOM, Math.max(least, fitting));
+    const zoomOf = ({ width, height }: GraphLayout): number =>
+      Math.min((offsetWidth - PADDING) / width, (offsetHeight - PADDING) / height);
+    const isReadable = Math.max(least, zoomOf(graph.layout)) >= MIN_ZOOM.labels;
+    brief.value = isReadable ? undefined : graph.briefs.toSorted((one, other) => zoomOf(other) - zoomOf(one))[0];
+    zoom.value = Math.min(MAX_ZOOM, Math.max(least, zoomOf(brief.value ?? graph.layout)));
   };
   const isSmall = !hasLabels || states <= MAX_LABELLED;
-  const isFar = hasLabels && zoom.value < MIN_READABLE;
   const room = useRoom(frame, true);
-  useLayoutEffect(() => zoomToFit(isSmall ? MIN_ZOOM.whole : MIN_ZOOM.labels), [layout, room?.height]);
+  useLayoutEffect(
+    () => zoomToFit(isSmall ? MIN_ZOOM.whole : MIN_ZOOM.labels),
+    [graph, room?.height, frame.current?.offsetWidth],
+  );
   const node = path[position];
   useEffect(() => {
     if (node !== undefined) bringIntoView(frame.current, `[data-node="${node}"]`);
@@ -89,7 +96,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
               <path d="M0 0L8 4L0 8z" />
             </marker>
           </defs>
-          {edges.map(({ from, to, steps, sentences = steps }, at) => {
+          {edges.map(({ from, to, steps }, at) => {
             const { x, y, path, lines } = layout.edges[at] ?? { x: 0, y: 0, path: "", lines: [] };
             const isBack = (layout.nodes[to]?.y ?? 0) <= (layout.nodes[from]?.y ?? 0);
             const kind = taken.has(`${from} ${to}`) ? "taken" : isBack && from !== node ? "back" : "";
@@ -97,24 +104,14 @@ export function Picture({ graph, path, position, go }: PictureProps) {
               <g key={`${from} ${to}`} class={`edge ${kind}`}>
                 <title>{steps.join("\n")}</title>
                 <path d={path} marker-end="url(#step-end)" />
-                {isFar ? (
-                  <Fitted
-                    lines={briefStep(sentences)}
-                    x={x}
-                    y={y}
-                    width={0.61 * FONT * columnsOf(lines)}
-                    height={3 * LINE}
-                  />
-                ) : (
-                  <Lines lines={lines} x={x} y={y - (lines.length * LINE) / 2} />
-                )}
+                <Label lines={lines} x={x} y={y} />
               </g>
             );
           })}
           {nodes.map((_, at) => (
             <Node
               key={at}
-              graph={graph}
+              graph={{ ...graph, layout }}
               node={at}
               visit={before.lastIndexOf(at)}
               isCurrent={at === node}
@@ -179,16 +176,8 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
       <title>{labels[node]?.join("\n")}</title>
       {data.isEnd && <rect x={x - 3} y={y - 3} width={width + 6} height={height + 6} rx={radius + 3} />}
       <rect x={x} y={y} width={width} height={height} rx={radius} />
-      {isFar ? (
-        <Fitted
-          lines={briefState(lines)}
-          x={x + width / 2}
-          y={y + height / 2}
-          width={width - PADDING}
-          height={height}
-        />
-      ) : hasLabels ? (
-        <Lines lines={lines} x={x + PADDING} y={y + PADDING} />
+      {hasLabels ? (
+        <Lines lines={lines} x={x + (isFar ? width / 2 : PADDING)} y={y + (height - lines.length * LINE) / 2} />
       ) : (
         <text x={x + width / 2} y={y + height / 2}>
           {marks.bad ? "✗" : marks.visited && visit}
@@ -199,25 +188,13 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
   );
 }
 
-function columnsOf(lines: readonly string[]): number {
-  return Math.max(1, ...lines.map(({ length }) => length));
-}
-
-/** Lines around a centre, as large as their room allows. */
-function Fitted({ lines, x, y, width, height }: Box & { readonly lines: readonly string[] }) {
-  const size = Math.min(2 * FONT, width / (0.61 * columnsOf(lines)), height / lines.length);
+/** The text of an edge, on a ground that hides its line. */
+function Label({ lines, x, y }: Point & { readonly lines: readonly string[] }) {
+  const { width, height } = sizeOf(lines, 0);
   return (
     <>
-      {lines.map((line, at) => (
-        <text
-          key={`${at} ${line}`}
-          x={x}
-          y={y + (at - (lines.length - 1) / 2) * size}
-          style={{ fontSize: `${size}px` }}
-        >
-          {line}
-        </text>
-      ))}
+      <rect x={x - width / 2} y={y - height / 2} width={width} height={height} />
+      <Lines lines={lines} x={x} y={y - height / 2} />
     </>
   );
 }

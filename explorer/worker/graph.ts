@@ -14,6 +14,7 @@ import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
 import { engineOf } from "../../src/explore/engine-of.js";
 import { type FiniteGraph, finiteGraphOf } from "../../src/explore/finite-graph.js";
 import { stateGraph } from "../../src/explore/state-graph.js";
+import { layoutBriefly } from "../../src/pictures/graph-brief.js";
 import { layoutDots, MAX_LABELLED } from "../../src/pictures/graph-dots.js";
 import { formatNodeLines } from "../../src/pictures/graph-text.js";
 import type { SpecInput, Walk } from "../types.js";
@@ -31,6 +32,8 @@ export interface Projection {
 
 export interface DrawnGraph extends Pick<StateGraph, "nodes" | "edges" | "states"> {
   readonly layout: GraphLayout;
+  /** Smaller layouts with brief texts. Dots and large graphs have none. */
+  readonly briefs: readonly GraphLayout[];
   /** The text of each node. */
   readonly labels: readonly (readonly string[])[];
   /** False if nodes are drawn as dots, and edges without text. */
@@ -58,6 +61,8 @@ interface DrawRequest extends GraphRequest {
 /* A larger graph is unreadable. */
 const MAX_NODES = 300;
 const MAX_EDGES = 800;
+/** A larger graph fits no screen, even with brief texts. */
+const MAX_BRIEF = 50;
 
 /** A walk has real numbers, so it may never reach a renumbered node. */
 const MAX_WALKED_STATES = 20_000;
@@ -89,7 +94,8 @@ export async function drawGraph(
   const hasLabels = withLabels ?? (by.length > 0 || nodes.length <= MAX_LABELLED);
   const label = (node: GraphNode) => linesOf(node, graph, model);
   const layout = hasLabels ? layoutGraph(graph, dagre, label) : layoutDots(graph, dagre);
-  return { kind: "done", graph: { nodes, edges, states, layout, labels: nodes.map(label), hasLabels }, note };
+  const briefs = hasLabels && nodes.length <= MAX_BRIEF ? layoutBriefly(graph, dagre, label) : [];
+  return { kind: "done", graph: { nodes, edges, states, layout, briefs, labels: nodes.map(label), hasLabels }, note };
 }
 
 /** Returns the nodes of the latest graph that these states belong to. */

@@ -58,17 +58,35 @@ export interface GraphLayout {
 /** Places the nodes and edges. `lines` returns the text of a node. */
 export function layoutGraph(
   graph: StateGraph,
-  { graphlib, layout }: LayoutEngine,
+  engine: LayoutEngine,
   lines: (node: GraphNode) => readonly string[] = (node) => formatNodeLines(node, graph),
 ): GraphLayout {
+  const spacing = { nodesep: 30, ranksep: 40, marginx: 12, marginy: 12 };
+  return layoutInForm(graph, engine, { lines, edgeLines: linesOf, padding: PADDING, spacing });
+}
+
+export interface GraphForm {
+  readonly lines: (node: GraphNode) => readonly string[];
+  readonly edgeLines: (edge: GraphEdge) => readonly string[];
+  /** Around the text of a node. */
+  readonly padding: number;
+  /** The options of the layout engine. */
+  readonly spacing: object;
+}
+
+export function layoutInForm(
+  graph: StateGraph,
+  { graphlib, layout }: LayoutEngine,
+  { lines, edgeLines, padding, spacing }: GraphForm,
+): GraphLayout {
   const plan = new graphlib.Graph({ multigraph: true });
-  plan.setGraph({ nodesep: 30, ranksep: 40, marginx: 12, marginy: 12 });
+  plan.setGraph({ ...spacing });
   plan.setDefaultEdgeLabel(() => ({}));
   const labels = graph.nodes.map(lines);
-  for (const [at, label] of labels.entries()) plan.setNode(`n${at}`, sizeOf(label, PADDING));
+  for (const [at, label] of labels.entries()) plan.setNode(`n${at}`, sizeOf(label, padding));
   for (const [at, edge] of graph.edges.entries()) {
     const [upper, lower] = endsOf(edge);
-    plan.setEdge(upper, lower, { ...sizeOf(linesOf(edge), 2), labelpos: "c" }, `${at}`);
+    plan.setEdge(upper, lower, { ...sizeOf(edgeLines(edge), 2), labelpos: "c" }, `${at}`);
   }
   layout(plan);
   const { width = 0, height = 0 } = plan.graph();
@@ -82,7 +100,7 @@ export function layoutGraph(
     edges: graph.edges.map((edge, at) => {
       const { points, x, y } = plan.edge(...endsOf(edge), `${at}`);
       const path = pathOf(edge.from < edge.to ? points : points.toReversed());
-      return { x, y, path, lines: linesOf(edge) };
+      return { x, y, path, lines: edgeLines(edge) };
     }),
   };
 }
@@ -131,7 +149,7 @@ export function graphSvg(graph: StateGraph, engine: LayoutEngine): string {
   ].join("\n");
 }
 
-function sizeOf(lines: readonly string[], padding: number): { readonly width: number; readonly height: number } {
+export function sizeOf(lines: readonly string[], padding: number): { readonly width: number; readonly height: number } {
   const columns = Math.max(1, ...lines.map(widthOf));
   return { width: columns * COLUMN + 2 * padding, height: lines.length * LINE + 2 * padding };
 }

@@ -1,4 +1,20 @@
-/* The texts of a state graph from afar: fewer characters, so that their letters can be larger. */
+import type { StateGraph } from "../explore/state-graph.js";
+import { sanitize } from "../report/printable-text.js";
+import { type GraphForm, type GraphLayout, type LayoutEngine, layoutInForm } from "./graph-svg.js";
+
+/* A state graph from afar: fewer characters and less space, so that the letters can be larger. */
+
+/** Returns a layout that runs downwards, and one that runs to the right. `lines` returns the whole text of a node. */
+export function layoutBriefly(graph: StateGraph, engine: LayoutEngine, lines: GraphForm["lines"]): GraphLayout[] {
+  return ["TB", "LR"].map((rankdir) =>
+    layoutInForm(graph, engine, {
+      lines: (node) => briefState(lines(node)),
+      edgeLines: ({ steps, sentences = steps }) => briefStep(sentences.map((each) => sanitize(each))),
+      padding: 3,
+      spacing: { rankdir, nodesep: 12, edgesep: 8, ranksep: 20, marginx: 12, marginy: 6 },
+    }),
+  );
+}
 
 /** `a, b = 0` or `P(1), P(2) at read` */
 const LINE = /^(.*?) (=|at) (.*)$/;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { briefState, briefStep } from "../../diagrams/far-text.js";
+import { briefState, briefStep } from "../../src/pictures/graph-brief.js";
 
 it("keeps the states of a graph distinct from afar", () => {
   const seen = "Add(1).seen, Add(2).seen = 0";
