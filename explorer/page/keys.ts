@@ -5,6 +5,7 @@ import { isVisible, togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session, Shown } from "./session/session.js";
 import { takeRandomStep, togglePlay } from "./trace/playback.js";
+import { roundEnds } from "./trace/rounds.js";
 import { MENU, openDialog } from "./widgets/dialog.jsx";
 
 /** The title of the dialog that lists the keys. */
@@ -22,6 +23,16 @@ const digits = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 export const keys: readonly Key[] = [
   { keys: ["ArrowLeft"], help: "go back one step", run: goTo(({ position }) => position - 1) },
   { keys: ["ArrowRight"], help: "go forward one step", run: goTo(({ position }) => position + 1) },
+  {
+    keys: [","],
+    help: "go back one round",
+    run: goTo(({ walk, position }) => roundEnds(walk).findLast((end) => end < position) ?? 0),
+  },
+  {
+    keys: ["."],
+    help: "go forward one round: one action, at most once by each participant",
+    run: goTo(({ walk, position }) => roundEnds(walk).find((end) => end > position) ?? position + 1),
+  },
   { keys: ["Home"], help: "go to the first state", run: goTo(() => 0) },
   { keys: ["End"], help: "go to the last state", run: goTo(({ walk }) => walk.steps.length) },
   {

@@ -6,28 +6,34 @@ import type { SpaceTimeDiagram } from "../../report/messages/space-time-diagram.
 import { findWitnesses } from "../../report/messages/witnesses.js";
 import { isSameDatum } from "../../report/plain-data.js";
 
-/** More participants have no scene. */
-const MAX_CULPRITS = 8;
+/** Enough for all pairs of the participants of a scene. */
+const MAX_CASES = 64;
 
-/** If an invariant is false for one participant, returns all for which it is false in the last state. */
+/** Returns all participants for which an invariant is false in the last state, alone or together with others. */
 export function findCulprits(trace: Trace, model: Outline, diagram: SpaceTimeDiagram, violated?: string): string[] {
   const claim = model.claims.findIndex((each) => each.name === violated && isStateInvariant(each));
   const last = trace.states.at(-1);
   if (claim < 0 || last === undefined) return [];
   const engine = engineOf(model);
-  const found = new Map<string, NamedValue>();
-  const isFound = (bound: NamedValue): boolean => [...found.values()].some((each) => isSameDatum(each, bound));
-  while (found.size < MAX_CULPRITS) {
+  const found = new Set<string>();
+  const cases: (readonly NamedValue[])[] = [];
+  let scope: readonly NamedValue[] = [];
+  // A quantifier passes only its own names, after the enclosing ones have passed theirs.
+  const isKnown = (own: readonly NamedValue[]): boolean => {
+    const depth = own.length === 0 ? 0 : scope.findIndex(({ name }) => name === own[0]?.name);
+    scope = [...(depth < 0 ? scope : scope.slice(0, depth)), ...own];
+    return cases.some((known) => known.every((bound) => scope.some((each) => isSameDatum(each, bound))));
+  };
+  while (cases.length < MAX_CASES) {
     // The check stopped at the first witness, so a later case can have an error.
-    const why = attempt(() => engine.explain(claim, engine.stateOf(last.values), (bindings) => bindings.some(isFound)));
-    if (why?.value !== false) break;
+    const why = attempt(() => engine.explain(claim, engine.stateOf(last.values), isKnown));
+    if (why?.value !== false || isKnown(why.bindings)) break;
     const witnesses = why.bindings.flatMap((bound) =>
       findWitnesses(trace, diagram, { ...why, bindings: [bound] }, model.source.text).map((name) => ({ name, bound })),
     );
-    const [first] = witnesses;
-    if (first === undefined || found.has(first.name)) break;
-    if (witnesses.some(({ name }) => name !== first.name)) break;
-    found.set(first.name, first.bound);
+    if (witnesses.length === 0) break;
+    cases.push(witnesses.map(({ bound }) => bound));
+    for (const { name } of witnesses) found.add(name);
   }
-  return [...found.keys()];
+  return [...found];
 }

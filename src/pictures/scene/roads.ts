@@ -64,6 +64,9 @@ const MAX_PAST = 12;
 /** On more crowded roads than this, a waiting message has only its first words. */
 const MAX_WORDY = 6;
 
+/** The further space between two messages. The game draws a ring around each. */
+const APART = 7;
+
 /** The size of the gap in a cut road. */
 const GAP = { width: 74, height: 30 };
 
@@ -168,11 +171,13 @@ export function placeLetters(ground: Ground, frame: number) {
         const isPast = letter.phase === "past";
         const isLost = letter.kind === "lost" && (isPast || letter.phase === "ending");
         const font = fontOf(Math.min(size, isPast ? 17 : size, Math.max(14, ground.style.size)));
-        const text = clamp(`${isLost ? "lost: " : isPast ? "✓ " : ""}${letter.label}`, font, width, lines);
+        const isDelivered = isPast || (letter.kind === "message" && letter.phase === "ending" && count > 0);
+        const text = clamp(`${isLost ? "lost: " : isDelivered ? "✓ " : ""}${letter.label}`, font, width, lines);
         const wish = {
           share: queue.length > 2 ? 1 : SHARES[letter.phase],
           ahead: own.at(-1)?.box,
           isShy: isPast && !isLost,
+          gap: isPast || count === 0 ? 0 : APART,
         };
         const box = findSpot(ground, roads, way, text, [...gaps, ...taken, ...own], wish);
         if (box === undefined) return false;
@@ -231,6 +236,8 @@ interface Wish {
   readonly ahead: Box | undefined;
   /** True if it must leave the other roads free. */
   readonly isShy: boolean;
+  /** Its further distance from the other messages. */
+  readonly gap: number;
 }
 
 /** Returns the best free box that touches a road. */
@@ -240,11 +247,11 @@ function findSpot(
   way: number,
   text: Size,
   placed: readonly { readonly box: Box }[],
-  { share: ideal, ahead, isShy }: Wish,
+  { share: ideal, ahead, isShy, gap }: Wish,
 ): Box | undefined {
   const [road = [], width, height] = [roads[way], text.width + 10, text.height + 4];
   const heads = roads.map((each) => ({ ...pointAt(each.toReversed(), 5), width: 12, height: 12 }));
-  const obstacles = [...cards, ...heads, ...placed.map(({ box }) => box)].map((box) => grow(box, 3));
+  const obstacles = [...cards, ...heads, ...placed.map(({ box }) => grow(box, gap))].map((box) => grow(box, 3));
   const [length, goal] = [lengthOf(road), pointAt(road, Infinity)];
   const centres = { ...area, width: area.width - width, height: area.height - height };
   let best: { readonly box: Box; readonly cost: number } | undefined;

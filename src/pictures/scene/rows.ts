@@ -77,10 +77,15 @@ export function rowsOf({ states, variables: declared }: Trace, cast: Cast, drawn
     all.every(
       ({ owner, values, texts: [text = ""] }) => owner && hasForm(values[0], "said") && text.length <= MAX_ROLE,
     );
-  const rows = [...shows.filter((all) => !isRole(all)), ...variables].flatMap(finish);
+  const finishAll = (groups: readonly (readonly Draft[])[]) => groups.flatMap((all) => finish(all, cast));
+  const rows = finishAll([...shows.filter((all) => !isRole(all)), ...variables]);
   // A row that is sometimes blank leaves its gap at the bottom.
   const hasGap = ({ texts, strip }: Row): number => Number(strip === undefined && texts.includes(""));
-  return { rows: rows.sort((one, other) => hasGap(one) - hasGap(other)), roles: shows.filter(isRole).flatMap(finish) };
+  return { rows: rows.sort((one, other) => hasGap(one) - hasGap(other)), roles: finishAll(shows.filter(isRole)) };
+}
+
+export function isBlank({ texts, strip }: Row, state: number): boolean {
+  return !(strip === undefined ? texts[state] : strip.cells[state]?.some(Boolean));
 }
 
 /** True if the text has this word or name, and not just a longer one. */
@@ -102,12 +107,16 @@ function isSaidBy(lines: readonly Draft[], variable: readonly Pick<Row, "owner" 
   return rhythmOf(variable) !== "" && unsaid.size <= 1 && pairs.every(isSaid);
 }
 
-/** Gives the rows of one name the same keys, and drops those that are always blank. */
-function finish(all: readonly Draft[]): Row[] {
+/** Gives the rows of one name the same keys. Drops the rows that are always blank, and such keys that name no actor. */
+function finish(all: readonly Draft[], { actorOf }: Cast): Row[] {
   const tables = all.map(({ values }) => values.map(cellsOf));
   const used = tables.flat().flatMap((cells) => [...(cells ?? [])].flatMap(([key, text]) => (text ? key : [])));
   const known = [...new Set(tables.flat().flatMap((cells) => [...(cells?.keys() ?? [])]))];
-  const keys = known.filter((key) => used.includes(key)).sort((one, other) => Number(one) - Number(other) || 0);
+  const isActor = (key: string): boolean =>
+    actorOf(all[0]?.name ?? "", /^\d+$/.test(key) ? Number(key) : { variant: key }) !== undefined;
+  const keys = known
+    .filter((key) => used.includes(key) || isActor(key))
+    .sort((one, other) => Number(one) - Number(other) || 0);
   const isStrip = keys.length <= MAX_CELLS && !tables.flat().includes(undefined);
   const starts = [...groupBy(all, ({ texts }) => texts[0] ?? "")];
   const [usual] = starts.find(([, { length }]) => length > 1 && 2 * length > all.length) ?? [];

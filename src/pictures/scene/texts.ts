@@ -7,6 +7,8 @@ export interface Style {
   readonly size: number;
   /** True if the cells of a strip have only initials. */
   readonly isBrief: boolean;
+  /** True if its keys have only initials too. */
+  readonly hasBriefKeys?: boolean;
   /** True if the optional rows are left out. */
   readonly isLean: boolean;
 }
@@ -35,6 +37,13 @@ export function textAt({ texts, isWords }: Row, state: number, previous: number,
   return wrap([isShown && widthOf(change, fontOf(size)) <= room ? change : text], fontOf(size), room);
 }
 
-export function briefly(text: string, { isBrief }: Style): string {
+/** Returns the texts above the cells of a strip. They stay whole if two have the same initial. */
+export function keysOf({ strip }: Row, { hasBriefKeys = false }: Style): readonly string[] {
+  const keys = strip?.keys ?? [];
+  const initials = keys.map((key) => briefly(key, { isBrief: hasBriefKeys }));
+  return new Set(initials).size === keys.length ? initials : keys;
+}
+
+export function briefly(text: string, { isBrief }: Pick<Style, "isBrief">): string {
   return isBrief && /^\p{L}{3,}$/u.test(text) ? ([...text][0] ?? "").toUpperCase() : text;
 }

@@ -174,7 +174,7 @@ class Explainer {
   #explainWithPremise(term: Term, premise: Expr, conclusion: Expr): true {
     if (!this.skipsPremises) {
       const taken = [...this.bindings, ...this.#reserved];
-      const trial = new Explainer(this.evaluator, taken, true);
+      const trial = new Explainer(this.evaluator, taken, true, this.isPassed);
       trial.#depth = this.#depth;
       trial.explain(part(term, conclusion));
       this.#reserved.push(...trial.bindings.slice(taken.length));

@@ -132,7 +132,7 @@ class PredicateExplainer {
   /** If both bind a name, the conclusion gets it. */
   #explainWithPremise(premise: Expr, conclusion: Expr): void {
     if (!this.skipsPremises) {
-      const trial = new PredicateExplainer(this.frame, true);
+      const trial = new PredicateExplainer(this.frame, true, this.isPassed);
       trial.#reserved.push(...this.#bound, ...this.#reserved);
       trial.explain(conclusion, false);
       this.#reserved.push(...trial.#bound);
