@@ -56,6 +56,24 @@ describe("the standing of a game", () => {
     );
   });
 
+  it("goes on where only a crash is enabled", async () => {
+    const spec = specOf(`spec K  var up: bool = true  done when true  property Stable: eventually always up
+fair process S { boot: up := true  serve: when false  on crash { up := false  goto boot } }`);
+    expect(await barAfter(spec, "boot")).toMatch(/^plain: Stable is undecided/);
+    expect(await barAfter(spec, "boot", "crash", "boot")).toMatch(/^bad: .*Stable: moves 2 to 3 repeat/);
+  });
+
+  it("is not won by a stop before a fair step with an error", async () => {
+    const spec = specOf(`spec E  var x: 0..5 = 0  action Up { when x < 2  x += 1 }
+fair action Boom { when x == 0  x := 9 div x }  property L: eventually x == 2`);
+    expect(await barAfter(spec, "stop")).toMatch(/^plain: A step has an error here/);
+  });
+
+  it("names a constraint that the game has left", async () => {
+    const spec = specOf("spec C  var x: int = 0  action Up { x += 1 }  constraint B: x < 2  invariant I: x < 3");
+    expect(await barAfter(spec, "Up", "Up", "Up")).toBe("bad: ✗ You broke I with move 3, beyond the constraint B.");
+  });
+
   it("checks a loop with its fairness", async () => {
     const [won, unfair] = [/^bad: .*Seen: moves 1 to 2 repeat/, /^plain: No win.*demands Look/];
     expect(await barAfter(lamp(""), "Flip", "Flip")).toMatch(won);

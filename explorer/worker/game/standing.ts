@@ -66,19 +66,24 @@ function checkGame(stepper: Stepper, walk: Walk, last?: LastMove): Pick<Standing
   if (violation !== undefined) return { text: `✗ ${violation}.`, tone: "bad" };
 
   const states = [walk.start, ...walk.steps.flatMap(({ state }) => state ?? [])];
-  const ending = stepper.ending(present(states.at(-1)));
-  const isStopped = ending === "done" || last === "stop";
+  const now = present(states.at(-1));
+  // A run may end where a process can still crash.
+  const isOver = stepper.ending(now) === "done" && stepper.steps(now).length === 0;
+  const isStopped = isOver || last === "stop";
   const values = states.map((state) => state.values);
   const properties = checkProperties(model, values, isStopped);
   const namesWith = (kind: Checked["kind"]) => namesOf(properties.filter((each) => each.kind === kind));
   const describe = (since: number): string => {
-    if (isStopped)
-      return ending === "done" ? "nothing more can happen, so this state lasts for ever" : "you stop for ever";
+    if (isStopped) return isOver ? "nothing more can happen, so this state lasts for ever" : "you stop for ever";
     const count = walk.steps.length - since;
     return `${count === 1 ? `move ${since + 1} repeats` : `moves ${since + 1} to ${walk.steps.length} repeat`} for ever`;
   };
   const broken = properties.find((each) => each.kind === "broken");
   if (broken !== undefined) {
+    const loop = broken.since === undefined ? [] : states.slice(isStopped ? -1 : broken.since);
+    // Fairness may demand that step.
+    if (loop.some((state) => stepper.steps(state).some(({ fault }) => fault)))
+      return { text: "A step has an error here, so this decides no property. Take that step.", tone: "" };
     const reason = broken.since === undefined ? "" : `: ${describe(broken.since)}`;
     return { text: `✗ You broke ${broken.name}${reason}.`, tone: "bad" };
   }
@@ -111,6 +116,7 @@ function findViolation(stepper: Stepper, { start, steps }: Walk, last?: LastMove
   const { system, invariants, stepInvariants, stateOf } = engineOf(model);
   const states = [start, ...steps.flatMap(({ state }) => state ?? [])];
   const path = states.map(({ values }) => stateOf(values));
+  let beyond = "";
   for (const [at, state] of path.entries()) {
     const truths = new Map<number, Truth>(invariants.map((claim, index) => [claim, system.invariant(index, state)]));
     for (const [index, claim] of at === 0 ? [] : stepInvariants.entries())
@@ -118,7 +124,9 @@ function findViolation(stepper: Stepper, { start, steps }: Walk, last?: LastMove
     const listWith = (isWanted: (truth: Truth | undefined) => boolean): string =>
       joinWords(namesOf(model.claims.filter((_, claim) => isWanted(truths.get(claim)))));
     const [broken, failing] = [listWith((truth) => truth === false), listWith((truth) => typeof truth === "object")];
-    if (broken) return at === 0 ? `The first state breaks ${broken}` : `You broke ${broken} with move ${at}`;
+    if (broken) return at === 0 ? `The first state breaks ${broken}` : `You broke ${broken} with move ${at}${beyond}`;
+    const left = model.constraints.find((_, index) => system.constraint(index, state) === false);
+    if (left !== undefined) beyond ||= `, beyond the constraint ${left.name}`;
     if (failing) return `An error leaves ${failing} without a value in state ${at}`;
     // Only a crash leads out of a deadlock.
     const ending = steps[at]?.step.isCrash || at === steps.length ? stepper.ending(present(states[at])) : undefined;

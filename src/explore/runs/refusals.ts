@@ -22,7 +22,8 @@ export function describeRefusal<S>(line: StepLine<S>, state: S, engine: Engine<S
   const process = formatProcess({ name: first.name, arguments: first.ways[0]?.arguments ?? [] });
   const brief = waits.map((wait) => withFactsOnly(wait, engine.model));
   const isWholeProcess = first.kind === "label" && written === process;
-  return `${written} ${isWholeProcess ? "cannot go on" : "is not enabled"}: it ${describeWaits(brief)}`;
+  const reason = describeWaits(brief).replace(/^needs /, "it needs ");
+  return `${written} ${isWholeProcess ? "cannot go on" : "is not enabled"}: ${reason}`;
 }
 
 /** Returns one wait for each condition. Those that only arguments make false come last. */
