@@ -104,7 +104,7 @@ function Diagram({ story, position, go, hidesFuture, ofCall, fit }: SpaceTimePro
   const reveal = (row: number) => list.current?.children[row]?.scrollIntoView({ block: "nearest" });
   useEffect(() => {
     if (currentRow >= 0) reveal(isAtEnd ? lastDrawn : currentRow);
-    if (currentRow >= 0 && isAtEnd && story.stays) showStepsBefore(list.current?.children[lastDrawn]);
+    if (currentRow >= 0 && isAtEnd) showStepsBefore(list.current?.children[lastDrawn]);
   }, [currentRow, layout]);
   const point = (row: number | undefined) => () => {
     pointed.value = row === undefined ? undefined : first + row;
@@ -179,12 +179,12 @@ function Diagram({ story, position, go, hidesFuture, ofCall, fit }: SpaceTimePro
   );
 }
 
-/** If the waiting steps of the last row would fill the frame, leaves only its lowest third to that row. */
+/** If the waiting steps of the last row would nearly fill the frame, leaves only its lowest third to that row. */
 function showStepsBefore(last: Element | undefined): void {
   const frame = last?.closest(".space-time");
   if (!last || !frame) return;
   const [row, room] = [last.getBoundingClientRect(), frame.getBoundingClientRect()];
-  if (row.height > room.height) frame.scrollTop += row.top - (room.bottom - room.height / 3);
+  if (row.height > 0.75 * room.height) frame.scrollTop += row.top - (room.bottom - room.height / 3);
 }
 
 /** Returns the parts that only the layout changes. Preact skips them while it stays the same. */
