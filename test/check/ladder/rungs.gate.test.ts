@@ -269,7 +269,8 @@ describe("the ladder", () => {
       action Send(p, q in Node) { clock[p] += 1  send (clock[p], p) to inbox[q] }
       action Hear(p in Node) { receive (t, _) from inbox[p]  clock[p] := max(clock[p], t) + 1 }`;
     const stop = new AbortController();
-    const result = await checkThenWalk(modelOf(text), { signal: stop.signal, onRung: () => stop.abort() });
+    const onRung = ({ rung }: Bounded) => rung && stop.abort();
+    const result = await checkThenWalk(modelOf(text), { signal: stop.signal, onRung });
     expect([result.status, result.cut?.kind, result.bounded?.isAlone]).toEqual([
       "incomplete",
       "interrupted",
