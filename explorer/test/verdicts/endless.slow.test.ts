@@ -62,7 +62,9 @@ describe.skipIf(chromium === undefined)("an endless spec in the page", () => {
   });
 
   it("shows a failing random run after Cancel", async () => {
-    const page = await check(`${COUNTERS}\ninvariant Small: count[1] * count[2] < 900`);
+    // A search that is proved to be endless would end by itself.
+    const finite = COUNTERS.replace(/(count\[\w\]) \+= 1/, "$1 := ($1 + 1) mod (2000 * 2000)");
+    const page = await check(`${finite}\ninvariant Small: count[1] * count[2] < 900`);
     await expectText(page, ".verdict.running").toMatch(/A random run breaks Small\..*Cancel shows the run\./);
     await page.getByRole("button", { name: "Cancel" }).click();
     await waitForOutcome(page);
