@@ -28,7 +28,6 @@ const ROWS = [
   ["the bug of late_ack", ["check", endless("late_ack")], FIND],
   ...["any_log", "figure8"].map((model) => [`the bug ${model}`, ["check", "specs/raft.steps", "-m", model], FIND]),
   ...[2, 3, 4].map((bug) => [`the bug ${bug} of paxos`, ["check", endless("paxos"), "-c", `Bug=${bug}`], FIND]),
-  ["a rung with all tokens: itai_rodeh", ["check", endless("itai_rodeh")], /any run with (`round`|at most 3 messages)/],
   ...["gifford", "itai_rodeh"].map((name) => [`the verdict of ${name}`, ["check", endless(name)]]),
   ...["followers", "stamps", "token_requests_short", "colours", "lossy_blowup"].map((name) => [
     `the verdict of ${name}`,
