@@ -20,6 +20,9 @@ import { COSTS, LONG, OPEN, SHORT, WANING, WEIGHTS, weightOfEngine, workOf } fro
 /** The first search is visibly ending if its queue has fallen to this share of a peak of at least so many states. */
 const ENDING = { share: 0.8, peak: 1000 };
 
+/** A search with a smaller share of its states in the queue gets deep by itself, and may reach a counter's wrap. */
+const WIDE = 1 / 50;
+
 /** The tasks that store states give way once the process has used this share of its memory. */
 const SHARE_OF_MEMORY = 1 / 2;
 
@@ -162,8 +165,10 @@ export class Agenda {
     if (hasFailure && !this.options.continue) return isShortened ? "failed" : "shortening";
     if (this.#total < SHORT) return "short";
     if (isDeciding) return "deciding";
-    const isEnding = this.#peak >= ENDING.peak && present(this.#first).counts.unexplored < ENDING.share * this.#peak;
-    if (isEndless || (keepsGrowing && !isEnding)) return finding < WANING ? "growing" : "waning";
+    const { states, unexplored } = present(this.#first).counts;
+    const isEnding = this.#peak >= ENDING.peak && unexplored < ENDING.share * this.#peak;
+    const isWide = unexplored >= WIDE * states;
+    if (isEndless || (keepsGrowing && isWide && !isEnding)) return finding < WANING ? "growing" : "waning";
     if (this.#isOpen && !isEnding && this.#total >= OPEN.after && finding < OPEN.budget) return "open";
     return this.#reach >= longAt ? "long" : "short";
   }

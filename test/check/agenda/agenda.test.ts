@@ -73,6 +73,7 @@ describe("a task", () => {
     ["one with four workers", { facts: { isEndless: true }, options: { workers: 4 } }, 0.5],
     ["one beside a variant that is ending", { facts: { isEndless: true, isDeciding: true } }, 0.5],
     ["one that grows, but is visibly ending", { facts: { keepsGrowing: true }, queue: (at) => 1e10 / at }, 0.018],
+    ["one that grows, but is narrow", { facts: { keepsGrowing: true }, queue: (at) => at / 100 }, 0.018],
     ["one that has a violation", { facts: { isEndless: true, hasFailure: true } }, 1 / 4],
     ["one that has shortened its trace", { facts: { isEndless: true, hasFailure: true, isShortened: true } }, 0],
     ["the same with `continue`", { facts: { isEndless: true, hasFailure: true }, options: { continue: true } }, 2],
