@@ -46,6 +46,7 @@ install_programs() {
   need debian git git
   need debian redis-server redis-server valkey-server
   need debian procps pgrep
+  need debian python3 python3
   need_browser
   if [ "$1" = full ]; then
     need debian z3 z3

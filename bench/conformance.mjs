@@ -2,8 +2,9 @@
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { build } from "rolldown";
 import { measured } from "./processes.mjs";
 import { grouped } from "./table.mjs";
 
@@ -19,6 +20,9 @@ const testing = `import { testProgram } from "everystep/testing";
   const start = () => ({ count: [0, 0, 0] });
   const actions = { Up: ({ count }, { i }) => count[i - 1]++, Reset: ({ count }, { i }) => (count[i - 1] = 0) };
   console.log((await testProgram("bench/models/dials.steps", { start, actions, observe: (all) => all })).report);`;
+const QUEUE = "examples/job_queue/job_queue.steps";
+/** A driver in a child process may take this many times as long as in `testProgram`. */
+const MAX_SLOWDOWN = 3;
 const folder = mkdtempSync(join(tmpdir(), "everystep-bench-"));
 
 /** A program that follows the ledger. Each line has the action, its arguments and all variables. */
@@ -51,12 +55,39 @@ function writeLog(path) {
   }
 }
 
-/** `expected` finds in the output the number of steps or lines, which has to be `count`. */
+/** Measures the driver of the job queue in `testProgram`, and in a child process. */
+async function compareDrivers() {
+  const file = join(folder, "driver.mjs");
+  await build({ input: join(root, "examples/job_queue/driver.ts"), platform: "node", output: { file } });
+  const loading = `import { driver } from ${JSON.stringify(pathToFileURL(file))};`;
+  const inside = `${loading} import { testProgram } from "everystep/testing";
+    console.log((await testProgram("${QUEUE}", driver("none"))).report);`;
+  const serving = `${loading} import { createInterface } from "node:readline";
+    const { start, actions, observe } = driver("none");
+    let system;
+    createInterface({ input: process.stdin }).on("line", (line) => {
+      const { id, action, args, choices = {} } = JSON.parse(line);
+      if (action === undefined) system = start();
+      else actions[action](system, args, choices);
+      const follows = ["accepted", "j", "attempt"].filter((name) => name in choices);
+      process.stdout.write(JSON.stringify({ id, state: observe(system), follows }) + "\\n");
+    });`;
+  const evaluating = (script) => ["--input-type=module", "-e", script];
+  const outside = [command, "conform", QUEUE, "--program", "--", process.execPath, ...evaluating(serving)];
+  const base = await row("test of the job queue", evaluating(inside), 31_353, /cover all ([\d,]+) steps/);
+  const slowdown = (await row("the same, with --program", outside, 31_353, /cover all ([\d,]+) steps/)) / base;
+  if (slowdown <= MAX_SLOWDOWN) return;
+  console.error(`--program takes ${slowdown.toFixed(1)} times as long as testProgram, more than ${MAX_SLOWDOWN}`);
+  process.exitCode = 1;
+}
+
+/** Returns the seconds. `expected` finds in the output the number of steps or lines, which has to be `count`. */
 async function row(what, args, count, expected) {
   const { stdout, stderr, seconds, processor, memory } = await measured(process.execPath, args, { cwd: root });
   if (expected.exec(stdout)?.[1] !== grouped(count)) throw new Error(`${what}: ${stdout}${stderr}`);
   const cells = [grouped(count), seconds.toFixed(1), processor?.toFixed(1), grouped(count / seconds)];
   console.log(`| ${what} | ${cells.join(" | ")} | ${memory === undefined ? "" : grouped(memory / 1e6)} |`);
+  return seconds;
 }
 
 try {
@@ -79,6 +110,7 @@ try {
     await row(`the same, written as ITF, ${language}`, args, 156_681, /cover all ([\d,]+) steps/);
   }
   await row("test of three dials", ["--input-type=module", "-e", testing], 23_808, /cover all ([\d,]+) steps/);
+  await compareDrivers();
   const log = join(folder, "ledger.jsonl");
   writeLog(log);
   for (const [language, spec] of Object.entries({ ".steps": "ledger.steps", "TLA+": "Ledger.tla" }))

@@ -13,6 +13,8 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const printed = {
   check: () => documentSchema("src/report/formats/json.ts", "CheckDocument"),
   diagnostics: () => documentSchema("src/report/diagnostics.ts", "DiagnosticsDocument"),
+  program: () => documentSchema("src/conformance/check-program.ts", "ProgramResult"),
+  protocol: () => JSON.stringify(schemasOf("src/conformance/protocol.ts", ["Message"])[0]),
   validators,
 };
 process.stdout.write(printed[process.argv[2]]());

@@ -67,7 +67,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, readonly [() => 
     graph: [graph, "draw the states and the steps between them"],
   },
   "Test code:": {
-    conform: [conform, "check the log of a program against a spec"],
+    conform: [conform, "test a program, or its log, against a spec"],
     paths: [paths, "write paths that cover every step"],
     types: [types, "write the TypeScript types of a test driver"],
   },

@@ -1,34 +1,66 @@
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { anySpecCommand, formatOption, run, specCommand } from "./command-parts.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
-import { collect, collectNames, parseCount } from "./option-values.js";
+import { collect, collectNames, parseCount, parseDuration } from "./option-values.js";
+
+const LOG_OPTIONS = ["unlogged", "unloggedAction", "stuttering", "ignore"];
+
+const PROTOCOL = `
+The program reads requests from standard input, and answers each with one flushed line (docs/testing.md):
+  {"id":1,"start":{"holder":null,"queue":[]}}              {"id":1,"state":{"holder":null}}
+  {"id":2,"action":"Acquire","args":{"c":1},"choices":{}}  {"id":2,"state":{"holder":1}}
+`;
 
 export function conform(): Command {
   const examples = formatExamples(
     "everystep conform examples/lock.steps examples/lock.jsonl",
     "everystep conform examples/lock.steps examples/lock.jsonl --unlogged 2",
+    "everystep conform examples/lock.steps --program -- python3 examples/drivers/lock.py",
   );
   const statuses = formatStatuses({
-    0: "some behaviour matches the whole log",
-    1: "no behaviour does",
-    3: "undecided: too many states are possible",
+    0: "the spec allows the whole log, or all that the program did",
+    1: "it does not, or the program crashed or hung in a step",
+    3: "undecided: too many states are possible, or the program shows too little",
   });
-  const command = anySpecCommand("conform", "Check whether the log of a program is a behaviour of the spec.");
+  const command = anySpecCommand("conform", "Check that a program, or its log, follows the spec.");
   return command
-    .argument("<log>", "JSON lines or ITF; - for standard input")
+    .usage("[options] <file> <log>\n       everystep conform [options] <file> --program -- <command...>")
+    .argument("[log...]", "JSON lines or ITF; - for standard input. With --program, the command")
+    .addOption(new Option("--program", "start the command after --, and test it in every step").conflicts(LOG_OPTIONS))
+    .option("--replay <call>", "let the program take only this step; can be repeated", collect)
+    .option("--timeout <duration>", "wait this long for each answer of the program (default: 5s)", parseDuration)
     .option("--unlogged <n>", "allow n unlogged steps before each line (default: 0)", parseUnlogged)
     .option("--unlogged-action <name>", "let only this action be unlogged; can be repeated", collectNames)
     .option("--stuttering", "let a line without an action repeat the state")
     .option("--ignore <name>", "skip this member, argument or variable; can be repeated", collect)
-    .option("--max-states <n>", "give up if more states are possible (default: 100000)", parseCount)
+    .option("--max-states <n>", "limit a log's possible states (default: 100000), or the tested ones", parseCount)
     .addOption(formatOption(["text", "json"]))
-    .addHelpText("after", examples + statuses)
-    .action((file: string, log: string, flags) => {
+    .addHelpText("after", examples + PROTOCOL + statuses)
+    .action((file: string, words: string[], flags) => {
+      if (flags.program) {
+        const options = { ...flags, command: words, typed: typedBefore(words, command) };
+        return run(async () => (await import("./conformance.js")).runProgram)(file, options);
+      }
+      const [log] = words;
+      const idle = ["replay", "timeout"].find((name) => flags[name] !== undefined);
+      if (idle !== undefined) command.error(`error: option '--${idle}' needs '--program'`);
+      if (log === undefined) command.error("error: missing required argument 'log'");
+      if (words.length > 1)
+        command.error("error: too many arguments for 'conform'. It takes one log, or '--program -- COMMAND'.");
       if (flags.unloggedAction !== undefined && flags.unlogged === undefined)
         command.error("error: option '--unlogged-action' needs '--unlogged'");
       const options = { ...flags, log, unloggedActions: flags.unloggedAction };
       return run(async () => (await import("./conformance.js")).runConform)(file, options);
     });
+}
+
+/** Returns the user's command up to the `--` before the words of the program. */
+function typedBefore(words: readonly string[], command: Command): string[] {
+  const args = process.argv.slice(2);
+  const end = args.length - words.length - 1;
+  if (!words[0] || args[end] !== "--")
+    command.error("error: option '--program' needs '-- COMMAND' at the end, and takes no log");
+  return [...(process.env.npm_command === "exec" ? ["npx"] : []), "everystep", ...args.slice(0, end)];
 }
 
 function parseUnlogged(text: string): number {

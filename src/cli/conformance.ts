@@ -1,6 +1,7 @@
 import { createReadStream } from "node:fs";
 import { requireWholeSteps } from "../base/whole-steps.js";
-import { checkLog } from "../conformance/check-log.js";
+import { checkLog, type LogResult } from "../conformance/check-log.js";
+import { checkProgram, type ProgramOptions, type ProgramResult } from "../conformance/check-program.js";
 import { formatDriverTypes, writeTypes } from "../conformance/driver-types.js";
 import { type PathOptions, writePaths } from "../conformance/itf-paths.js";
 import type { MatchOptions } from "../conformance/log-matcher.js";
@@ -28,12 +29,23 @@ async function load(path: string, options: SpecOptions, format = "text"): Promis
   return compilation;
 }
 
+export async function runProgram(
+  path: string,
+  command: SpecOptions & ProgramOptions & Pick<ConformCommand, "format">,
+): Promise<ExitStatus> {
+  const { model } = await load(path, command, command.format);
+  return model === undefined ? status.wrong : conclude(await checkProgram(model, command), command.format);
+}
+
 export async function runConform(path: string, command: ConformCommand): Promise<ExitStatus> {
   const { log, ignore, format } = command;
   const { model } = await load(path, command, format);
   if (model === undefined) return status.wrong;
   const name = log === "-" ? "standard input" : log;
-  const result = await checkLog(model, { name, chunks: chunksOf(log), ignore }, command);
+  return conclude(await checkLog(model, { name, chunks: chunksOf(log), ignore }, command), format);
+}
+
+function conclude(result: LogResult | ProgramResult, format: ConformCommand["format"]): ExitStatus {
   writeOut(format === "json" ? `${JSON.stringify(result, undefined, 2)}\n` : result.report);
   return { matches: status.holds, fails: status.fails, undecided: status.incomplete }[result.status];
 }

@@ -70,7 +70,8 @@ function adviseOnMemory(args: readonly string[], error: unknown): string {
 
 /** True if the last `--format` is `json`. The rest of the command line may be invalid, so it cannot be parsed. */
 function isJsonRequested(args: readonly string[]): boolean {
-  const formats = args.join("\0").matchAll(/(?:^|\0)(?:-f\0?|--format[=\0])([^\0]*)/g);
+  const own = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
+  const formats = own.join("\0").matchAll(/(?:^|\0)(?:-f\0?|--format[=\0])([^\0]*)/g);
   return [...formats].at(-1)?.[1] === "json";
 }
 

@@ -5,7 +5,7 @@ import { type CallError, callError } from "../node/errors.js";
 import { groupDigits, joinWords } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 
-/* Errors in logs, and models that cannot test a program: E079x. */
+/* Errors in logs and tested programs, and models that cannot test a program: E079x. */
 
 const MAX_LISTED = 12;
 
@@ -60,6 +60,44 @@ export function brokenModel(name: string, problem: string): CallError {
 export function randomModel(name: string, operator: string): CallError {
   const message = `${sanitize(name)} draws random values with ${quote(operator)}, so no program can follow it`;
   return callError("E0794", message, "choose the value with `\\E` instead");
+}
+
+/** The observed values leave too much open for a verdict. */
+export class Undetermined extends TypeError {
+  constructor(
+    readonly problem: string,
+    hint: string,
+    options?: ErrorOptions,
+  ) {
+    super(`${problem}; ${hint}`, options);
+  }
+}
+
+export function notStarted(file: string, code: string | undefined): CallError {
+  const reason = { ENOENT: "there is no such program", EACCES: "it is not executable" }[code ?? ""] ?? code;
+  const hint = "no shell reads the command: write each argument as its own word, and `./` before a local program";
+  return callError("E0796", `${quote(file)} cannot be started: ${reason}`, hint);
+}
+
+/**
+ * @param ending undefined if the program was running at the time limit
+ * @param hasAnsweredLater true if the answer came after the end of the input
+ */
+export function silentProgram(ending: string | undefined, hasAnsweredLater: boolean, milliseconds: number): CallError {
+  if (ending !== undefined)
+    return callError("E0796", `the program ${ending} before its first answer`, "it has to read and answer in a loop");
+  const late = hasAnsweredLater ? ", but only after its input was closed" : "";
+  const hint =
+    "read one line at a time, and flush the output after each answer; a slow start needs a longer `--timeout`";
+  return callError("E0796", `the program did not answer within ${groupDigits(milliseconds)} ms${late}`, hint);
+}
+
+export function brokenProtocol(problem: string, hint: string): CallError {
+  return callError("E0797", problem, hint);
+}
+
+export function badReplay(problem: string): CallError {
+  return callError("E0798", problem, "copy the command from the report of a failure");
 }
 
 export function foreignFile(path: string): CallError {

@@ -25,20 +25,15 @@ export class ConformanceError extends Error {
 
   /** @internal */
   constructor(run: Run, isRepeatable: boolean | undefined) {
-    const { graph, observer } = run.subject;
-    const failure = present(run.failure);
-    const observed = failure.kind === "mismatch" ? failure.observed : [];
-    const outcomes = nearestFirst(failure.offered, ({ to }) => to.state, observed, observer);
-    const trace = graph.traceOf(run.witness(outcomes[0]?.from));
+    const { observer } = run.subject;
+    const { failure, observed, outcomes, trace } = analyse(run);
     const replay = replayOf(run);
     const calls = replay.map((each) => JSON.stringify(each)).join(", ");
-    const blocks = graph.format(() => [
-      [headingOf(run)],
-      traceLinesOf(run, trace, outcomes[0]),
-      reasonOf(run, failure, outcomes),
+    const blocks = [
+      ...formatFailure(run),
       isRepeatable === false ? [FLAKY] : [],
       [`To repeat only this path, pass the option { replay: [${calls}] }`],
-    ]);
+    ];
     super(joinBlocks(blocks).trimEnd(), failure.kind === "error" ? { cause: failure.error } : {});
     this.name = "ConformanceError";
     this.kind = failure.kind;
@@ -58,6 +53,24 @@ export class ConformanceError extends Error {
 }
 
 const FLAKY = "The same calls passed when they were repeated. The program may be random, or `start` may reuse a state.";
+
+function analyse(run: Run) {
+  const { graph, observer } = run.subject;
+  const failure = present(run.failure);
+  const observed = failure.kind === "mismatch" ? failure.observed : [];
+  const outcomes = nearestFirst(failure.offered, ({ to }) => to.state, observed, observer);
+  return { failure, observed, outcomes, trace: graph.traceOf(run.witness(outcomes[0]?.from)) };
+}
+
+/** Returns three blocks of lines: the heading, the trace and the reason. */
+export function formatFailure(run: Run, reason?: string[]): string[][] {
+  const { failure, outcomes, trace } = analyse(run);
+  return run.subject.graph.format(() => [
+    [headingOf(run)],
+    traceLinesOf(run, trace, outcomes[0]),
+    reason ?? reasonOf(run, failure, outcomes),
+  ]);
+}
 
 function headingOf({ made, subject }: Run): string {
   const steps = made.length - 1;

@@ -1,8 +1,7 @@
-import { ConformanceError } from "./failure.js";
 import type { Edge } from "./graph.js";
 import type { Plan, Reply } from "./planner.js";
 import { Run, type Subject } from "./run.js";
-import { shrink } from "./shrink.js";
+import { type Shortest, shrink } from "./shrink.js";
 import { computeWithin, now, settle, Timeout, watchingAsync } from "./time-limit.js";
 
 /*
@@ -21,8 +20,17 @@ const HURRY = { share: 0.1, milliseconds: 50 };
 /** Thrown if a shared time limit has stopped the test's own code, or if the test has observed too early. */
 export class Stalled {}
 
-/** @throws ConformanceError, or `Stalled` if `mayHurry` is true */
-export async function follow(subject: Subject, plan: Plan, mayHurry: boolean, onPath: () => void): Promise<void> {
+/**
+ * Returns the shortened run that has failed, if there is one.
+ *
+ * @throws Stalled if `mayHurry` is true
+ */
+export async function follow(
+  subject: Subject,
+  plan: Plan,
+  mayHurry: boolean,
+  onPath: () => void,
+): Promise<Shortest | undefined> {
   const begin = now();
   let careful = mayHurry ? CAREFUL_CALLS : Infinity;
   for (let next = plan.next(); !next.done; onPath()) {
@@ -43,9 +51,9 @@ export async function follow(subject: Subject, plan: Plan, mayHurry: boolean, on
     }
     if (run.failure === undefined) continue;
     const limit = subject.timeout === Infinity ? 0 : subject.timeout;
-    const shortest = await shrink(run, now() + Math.max(SHRINK_MS, 2.5 * limit, now() - begin));
-    throw new ConformanceError(shortest.run, shortest.isRepeatable);
+    return shrink(run, now() + Math.max(SHRINK_MS, 2.5 * limit, now() - begin));
   }
+  return undefined;
 }
 
 interface Path {

@@ -89,7 +89,7 @@ function without(members: Members, ignore: readonly string[] = []): Members {
   return Object.fromEntries(Object.entries(members).filter(([name]) => !ignore.some((each) => isPartOf(name, each))));
 }
 
-function isTooDeep(value: unknown, depth = 0): boolean {
+export function isTooDeep(value: unknown, depth = 0): boolean {
   if (typeof value !== "object" || value === null) return false;
   return depth > limits.nesting.value || Object.values(value).some((part) => isTooDeep(part, depth + 1));
 }

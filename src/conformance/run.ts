@@ -4,7 +4,7 @@ import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { actionOf, type Driver } from "./driver.js";
-import { hintFor, quote } from "./errors.js";
+import { hintFor, quote, Undetermined } from "./errors.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { type Observable, type Observed, Observer } from "./observer.js";
 import { isObject, type Members, toJson, toMembers, toPlain } from "./plain-values.js";
@@ -15,6 +15,8 @@ import { awaitWithin, settle, Timeout, within } from "./time-limit.js";
 export class Subject {
   readonly observer: Observer;
   hasObserved = false;
+  /** The edge of the last call. Its choices can be looked up here without counting as read. */
+  current: Edge | undefined;
   /** The names of the calls that were made, and of those that were refused. */
   readonly called = new Set<string>();
   readonly refused = new Set<string>();
@@ -151,6 +153,7 @@ export class Run {
     const { driver } = this.subject;
     const { edge, choices, during } = call;
     this.#running = call;
+    this.subject.current = edge;
     if (during === "start") return driver.start(choices);
     const action = present(actionOf(driver, edge.call.name));
     return action.call(driver.actions, this.#system?.value, toMembers(edge.call.args), choices);
@@ -188,7 +191,7 @@ export class Run {
     const undecided = (cause: unknown): TypeError => {
       const names = [...read].map(quote).join(", ");
       const problem = `${edge.call.text} has failed after it read ${names}, which the observed values do not determine`;
-      return new TypeError(`${problem}; observe more variables`, { cause });
+      return new Undetermined(problem, "observe more variables", { cause });
     };
     if (isLost && thrown !== undefined) throw undecided(thrown.error);
     const offered = isLost ? this.#states.flatMap((node) => graph.outcomes(node, edge.call)) : outcomes.flat();

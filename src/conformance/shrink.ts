@@ -9,8 +9,13 @@ import { now } from "./time-limit.js";
  * (Zeller and Hildebrandt, 2002). A call that is no longer enabled is left out.
  */
 
+export interface Shortest {
+  readonly run: Run;
+  readonly isRepeatable: boolean | undefined;
+}
+
 /** Returns the shortest run that fails in the same way, and whether any has. `deadline` is a time of `now`. */
-export async function shrink(failed: Run, deadline: number): Promise<{ run: Run; isRepeatable: boolean | undefined }> {
+export async function shrink(failed: Run, deadline: number): Promise<Shortest> {
   const { kind } = present(failed.failure);
   const reserve = kind === "timeout" ? failed.subject.timeout : 0;
   const tried = new Set<string>();

@@ -9,7 +9,7 @@ import { CallError } from "../node/errors.js";
 import { pluralize } from "../report/phrases.js";
 import { type Coverage, coverageOf, type UncoveredStep } from "./coverage.js";
 import { chooserOf, type Driver, refuseInvalidDriver } from "./driver.js";
-import { listSome, quote } from "./errors.js";
+import { listSome, quote, Undetermined } from "./errors.js";
 import { ConformanceError } from "./failure.js";
 import { follow, Stalled } from "./follow.js";
 import { Graph, type GraphOptions } from "./graph.js";
@@ -110,7 +110,8 @@ async function runTest(
   const tour = new Tour(graph);
   if (replay === undefined) {
     const plan = tour.plan(options, () => isPast(1));
-    await follow(subject, plan, mayHurry, progressOf(tour, begin));
+    const failed = await follow(subject, plan, mayHurry, progressOf(tour, begin));
+    if (failed !== undefined) throw new ConformanceError(failed.run, failed.isRepeatable);
     return refuseVacuous(subject, tour);
   }
   const run = await repeat(subject, tour, replay);
@@ -144,7 +145,7 @@ function withHint<T>(compute: () => T): T {
 }
 
 /** A test that passes without its calls would look like one that has found nothing. */
-function refuseVacuous({ hasObserved, called, refused, undetermined }: Subject, tour: Tour): Coverage {
+export function refuseVacuous({ hasObserved, called, refused, undetermined }: Subject, tour: Tour): Coverage {
   if (!hasObserved) throw new TypeError("the driver's `observe` never returned a variable");
   const variables = listSome([...undetermined].map(quote)) || "the state";
   const coverage = coverageOf(tour, variables);
@@ -152,5 +153,5 @@ function refuseVacuous({ hasObserved, called, refused, undetermined }: Subject, 
   if (never.length === 0 && (coverage.covered > 0 || coverage.reasons.ambiguous === 0)) return coverage;
   const problem = never.length > 0 ? `the test could never call ${listSome(never.map(quote))}` : "no step is covered";
   const hint = "observe more, or read the variables in `start`, or the choices in the actions";
-  throw new TypeError(`${problem}, because the observed values do not determine ${variables}; ${hint}`);
+  throw new Undetermined(`${problem}, because the observed values do not determine ${variables}`, hint);
 }

@@ -1,9 +1,13 @@
+import { fileURLToPath } from "node:url";
 import { checkLog, type LogResult } from "../../src/conformance/check-log.js";
+import { checkProgram, type ProgramOptions } from "../../src/conformance/check-program.js";
 import { ConformanceError } from "../../src/conformance/index.js";
 import type { MatchOptions } from "../../src/conformance/log-matcher.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { CallError } from "../../src/node/errors.js";
+import { formatDiagnostic } from "../../src/report/diagnostics.js";
+import { plain } from "../../src/report/style.js";
 
 export type LogOptions = MatchOptions & { readonly ignore?: readonly string[] };
 
@@ -48,4 +52,18 @@ export function drawing(seed: number): (count: number) => number {
     state = (state * 48271) % 2147483647;
     return (state >> 4) % count;
   };
+}
+
+export const LOCK_PROGRAM = fileURLToPath(new URL("lock-program.mjs", import.meta.url));
+
+/** Returns the status and the report of a test of a program, or the text of its error. */
+export async function reportOn(model: Outline, args: string[], options: Partial<ProgramOptions> = {}): Promise<string> {
+  try {
+    const command = [process.execPath, ...args];
+    const { status, report } = await checkProgram(model, { command, typed: [], timeout: 600, ...options });
+    return `${status}\n${report}`;
+  } catch (error) {
+    if (error instanceof CallError) return formatDiagnostic(error.diagnostic, undefined, plain);
+    throw error;
+  }
 }

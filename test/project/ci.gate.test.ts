@@ -125,7 +125,7 @@ it("`.ci/run full` skips only the files that have passed as they are, and the ga
 
 describe("before it installs the project, CI", () => {
   const tools = run("bash", ["-c", "type -P bash dirname mktemp rm grep sed sort awk cat ln mkdir"]).stdout;
-  const basics = ["node", "git", "openssl", "pgrep", "script"];
+  const basics = ["node", "git", "openssl", "pgrep", "python3", "script"];
 
   /** Runs CI with stubs as its only programs. That of npm fails, which ends the run. */
   function start(scope: string, present: readonly string[], scripts: Record<string, string> = {}, browser = "") {
@@ -148,7 +148,7 @@ describe("before it installs the project, CI", () => {
   it.each([
     ["full", [...basics, "z3", "redis-server", "weed", "chromium"]],
     ["full", [...basics, "z3", "valkey-server", "weed", "google-chrome", "apt-get", "micromamba"]],
-    ["", ["node", "git", "pgrep", "redis-server", "chromium-headless-shell"]],
+    ["", ["node", "git", "pgrep", "python3", "redis-server", "chromium-headless-shell"]],
   ])("needs no installer for `.ci/run %s` with %j", (scope, present) => {
     expect(start(scope, present)).toMatchObject({ missing: [], called: ["npm"] });
   });

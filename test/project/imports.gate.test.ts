@@ -188,6 +188,15 @@ describe("by any chain of imports", () => {
     expect(chainsTo(/^src\/(?!base\/|doubts\/[\w-]+\/words)/, "src/doubts/words.ts", loaded)).toEqual([]);
   });
 
+  it("only the command `conform` can start a tested program", () => {
+    const sources = files.filter((path) => /^(src|explorer|editors)\//.test(path));
+    const importersOf = (target: string) => sources.filter((file) => loaded(file).includes(target));
+    expect(importersOf("src/conformance/child.ts")).toEqual(["src/conformance/program-driver.ts"]);
+    expect(importersOf("src/conformance/program-driver.ts")).toEqual(["src/conformance/check-program.ts"]);
+    expect(importersOf("src/conformance/check-program.ts")).toEqual(["src/cli/conformance.ts"]);
+    expect(importersOf("src/cli/conformance.ts")).toEqual(["src/cli/conformance-commands.ts"]);
+  });
+
   it("a whole check does load the compiler", () => {
     const chain = "src/check/check-once.ts → src/languages.ts → src/steps/language.ts → src/typed/compiler/compile.ts";
     expect(chainsTo(compiler, "src/check/check-once.ts", loaded)).toContain(chain);

@@ -11,11 +11,14 @@ import { temporaryFolder } from "../support/files.js";
 import { violations } from "../support/schema.js";
 import { SHORT_RUN_FLAGS } from "../support/short-runs.js";
 
-it.each(["check", "diagnostics"])("docs/%s.schema.json agrees with the types: `npm run schema` writes it", (name) => {
-  const { stdout, stderr } = run(process.execPath, [...SHORT_RUN_FLAGS, "scripts/schema.mjs", name]);
-  expect(stderr).toBe("");
-  expect(JSON.parse(readFileSync(join(root, `docs/${name}.schema.json`), "utf8"))).toEqual(JSON.parse(stdout));
-});
+it.each(["check", "diagnostics", "program", "protocol"])(
+  "docs/%s.schema.json agrees with the types: `npm run schema` writes it",
+  (name) => {
+    const { stdout, stderr } = run(process.execPath, [...SHORT_RUN_FLAGS, "scripts/schema.mjs", name]);
+    expect(stderr).toBe("");
+    expect(JSON.parse(readFileSync(join(root, `docs/${name}.schema.json`), "utf8"))).toEqual(JSON.parse(stdout));
+  },
+);
 
 const folder = join(root, "specs/broken");
 

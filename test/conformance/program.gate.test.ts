@@ -1,0 +1,59 @@
+import { describe, expect, it } from "vitest";
+import { textOf } from "../support/models.js";
+import { violations } from "../support/schema.js";
+import { modelOf } from "../support/spec.js";
+import { LOCK_PROGRAM, moduleOf, reportOn } from "./support.js";
+
+const lock = modelOf(textOf("examples/lock.steps"));
+
+it("refuses a program that does not start or answer, and a replay that is no path", async () => {
+  expect(await reportOn(lock, [], { command: ["no such program"] })).toMatch(/^error E0796: .*no such program\nhint/);
+  expect(await reportOn(lock, [], { command: [`${LOCK_PROGRAM}/x`] })).toMatch(/^error E0796: .*cannot be started/);
+  expect(await reportOn(lock, ["-e", "throw 'oh'"])).toMatch(/^error E0796: .*status 1 before.*standard error: oh/s);
+  expect(await reportOn(lock, [LOCK_PROGRAM], { replay: ["Release"] })).toMatch(/^error E0798: .*not enabled/);
+});
+
+it("is undecided if `maxStates` leaves out states", async () => {
+  expect(await reportOn(lock, [LOCK_PROGRAM], { maxStates: 2 })).toMatch(/^undecided/);
+});
+
+/** `answer`: an expression over the request `r`. */
+const answering = (answer: string): string[] => [
+  "-e",
+  `require("readline").createInterface(process.stdin).on("line", (line) => {
+    const r = JSON.parse(line);
+    console.log(JSON.stringify({ id: r.id, ...(${answer}) }));
+  })`,
+];
+
+describe.each([
+  [".steps", modelOf("spec M  var x: 0..2 = 0  def isSet = x > 0  action Roll { pick n in 1..2 { x := n } }")],
+  ["TLA+", moduleOf("VARIABLE x\nisSet == x > 0\nInit == x = 0\nRoll == \\E n \\in 1..2 : x' = n\nNext == Roll")],
+])("choices in %s", (_, model) => {
+  const x = "(r.start ? 0 : r.choices.n)";
+
+  it.each([
+    [`{ state: { x: ${x} }, follows: ["n"] }`, /^matches\n.*in every step/],
+    ["{ state: { x: r.start ? 0 : 1 } }", /^matches\n.*did not take all.*chose other outcomes/s],
+    ['{ state: { x: r.start ? 0 : 1 }, follows: ["n"] }', /^fails\n.*--replay 'Roll with n = 2'/s],
+    [`${x} === 2 ? process.exit(1) : { state: { x: ${x} } }`, /^fails\n.*last request.*--replay 'Roll with n = 2'/s],
+    ["{ state: { isSet: !r.start } }", /^undecided\n/],
+  ])("%s", async (answer, report) => {
+    expect(await reportOn(model, answering(answer))).toMatch(report);
+  });
+});
+
+it("writes requests without spaces, in a fixed order, and as the schema says", async () => {
+  const model = modelOf(`spec M
+    var f: 1..2 -> bool = [_: false]
+    var s: set of 1..2 = {2}
+    action start(z in 1..1, a in {true}) { let r = {y: z, b: a}  either lost { s := {} } or kept { skip } }`);
+  const report = await reportOn(model, answering("(console.error(line), { state: { s: [2] }, follows: ['either'] })"));
+  const requests = report.match(/(?<=^ {2})\{"id".*/gm) ?? [];
+  expect(requests).toEqual([
+    '{"id":1,"start":{"f":{"#map":[[1,false],[2,false]]},"s":[2]}}',
+    '{"id":2,"action":"start","args":{"z":1,"a":true},"choices":{"r":{"y":1,"b":true},"either":["lost"]}}',
+  ]);
+  const lines = [...requests, '{"id":1,"state":{"x":1},"follows":["m"]}', '{"id":1,"error":"no"}'];
+  expect(lines.flatMap((line) => violations("protocol", JSON.parse(line)))).toEqual([]);
+});
