@@ -104,6 +104,15 @@ False == Odd(x) # 25`;
     ]);
   });
 
+  it("keeps the verdict of its search if a step cannot be encoded", async () => {
+    const input = moduleOf(String.raw`Init == x = [rows |-> {}, moves |-> 0]
+Longer(batch) == {<<1>>} \cup {row \o <<2>> : row \in batch}
+Next == x.moves < 2 /\ \E batch \in SUBSET x.rows : x' = [rows |-> Longer(batch), moves |-> x.moves + 1]
+Inv == \A row \in x.rows : Len(row) <= x.moves`);
+    await expect(proveTla(input, solver, { ...limits, isInductionOnly: true })).rejects.toThrow();
+    expect(rowsOf(await proveTla(input, solver, limits))).toEqual(["proved by a complete search of 4 states"]);
+  });
+
   it("says that a choice has too many cases", async () => {
     const input = moduleOf("Init == x = 1\nNext == x' = CHOOSE n \\in 1..600 : n >= x\nInv == x # 600");
     expect(rowsOf(await proveTla(input, solver, limits, 0, 3))[0]).toMatch(/^undecided: .*too many cases/);
