@@ -8,6 +8,9 @@ import { Problem } from "./problem.js";
 /** A trial takes about a tenth of a second at most. It says nothing about the rest of a larger formula. */
 const MAX_WORK = 30_000;
 
+/** The characters of a translation that a trial compiles. */
+const MAX_TRANSLATION = 20_000;
+
 export interface EncodingTrial {
   /** The invariants that `prove` does not refuse at once. */
   readonly claims: readonly string[];
@@ -30,7 +33,12 @@ export function tryEncoding(checked: Model, claims: readonly string[]): Encoding
 }
 
 /** A claim is taken if all its parts are. */
-export function tryTranslation(translation: Translation | undefined): EncodingTrial {
+export function tryTranslation(
+  translation: Translation | "stopped" | undefined,
+  claims: readonly string[],
+): EncodingTrial {
+  if (translation === "stopped" || (translation?.text.length ?? 0) > MAX_TRANSLATION)
+    return { claims, isStopped: true };
   const parts = translation?.claims ?? [];
   const ids = parts.map(({ id }) => id);
   const trial = translation ? tryProblem(new Problem({ text: translation.text }), ids) : REFUSED;

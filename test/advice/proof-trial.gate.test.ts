@@ -28,6 +28,12 @@ it.each([
   expect(tryProver?.(["Dated"])).toEqual({ claims, isStopped: false });
 });
 
+it("the trial of a long translation is stopped, and leaves all claims", async () => {
+  const choice = Array.from({ length: 1500 }, (_, at) => `(clock = ${at} /\\ Write)`).join(" \\/ ");
+  const { tryProver } = await commandFlagsOf(batches(choice), {});
+  expect(tryProver?.(["Dated"])).toEqual({ claims: ["Dated"], isStopped: true });
+});
+
 it.each([true, false])("the advice admits a refusal only if the trial was stopped: %s", async (isStopped) => {
   const model = modelOf("spec S  var n: int = 0  action Up { n += 1 }  invariant I: n * n >= 0");
   const result = await check(model, { maxStates: 100 });
