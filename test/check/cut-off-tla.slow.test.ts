@@ -1,4 +1,5 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
+import { meter } from "../../src/base/meter.js";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
@@ -82,17 +83,39 @@ describe("runs after a cut-off of TLA+", () => {
     expect([result.status, result.walks, listGrowing(result)]).toEqual(["incomplete", undefined, "n"]);
   });
 
-  it("end although each step costs a multiple of the last, and leave a result in case one never ends", async () => {
+  /** Returns a result, and the units of evaluation after its search. The clock makes a jump at each look. */
+  async function walkMetered(model: Outline, maxStates: number, jump = 0) {
+    let [searched, now] = [0, performance.now()];
+    const clock = vi.spyOn(performance, "now").mockImplementation(() => (now += searched > 0 ? jump : 0));
+    const onProvisional = (_: CheckResult, seconds = Infinity) => {
+      expect(seconds).toBe(Infinity);
+      searched ||= meter.spent;
+    };
+    const result = await checkThenWalk(model, { maxStates, onProvisional }).finally(() => clock.mockRestore());
+    return { result, units: meter.spent - searched };
+  }
+
+  it.each([
+    ["each step costs a multiple of the last", "F(n)"],
+    ["one step never ends", "F(99 * (n \\div 400))"],
+  ])("end by counted work although %s", async (_, value) => {
     const model = tlaModel(`VARIABLES n, t
 RECURSIVE F(_)
 F(k) == IF k < 2 THEN 1 ELSE (F(k - 1) + F(k - 2)) % 7
 Init == n = 0 /\\ t = 0
-Next == n' = n + 1 /\\ t' = F(n)`);
-    const limited: CheckResult[] = [];
-    const onProvisional = (known: CheckResult, seconds = Infinity) => seconds < Infinity && limited.push(known);
-    const result = await checkThenWalk(model, { maxStates: 15, onProvisional });
+Next == n' = n + 1 /\\ t' = ${value}`);
+    const { result, units } = await walkMetered(model, 15);
     expect([result.status, listGrowing(result)]).toEqual(["incomplete", "n"]);
-    expect(limited.map(({ counts }) => counts)).toEqual([result.counts]);
+    expect(units).toBeLessThan(4_000_000);
+  });
+
+  it("are the same under any load, and if the search was lowered", async () => {
+    const walksOf = async (jump: number) => (await walkMetered(tlaModel(deep()), 300_000, jump)).result.walks;
+    const quick = await walksOf(0);
+    expect(quick?.runs).toBeGreaterThan(10);
+    expect(await walksOf(10)).toEqual(quick);
+    vi.stubEnv("EVERYSTEP_FORCE", "lowering");
+    expect(await walksOf(0).finally(() => vi.unstubAllEnvs())).toEqual(quick);
   });
 });
 

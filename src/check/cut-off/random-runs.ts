@@ -16,7 +16,7 @@ import { MAX_LOOK_MS } from "../temporal/check-temporal.js";
 import { refutable } from "../temporal/early-refutation.js";
 import { undecidedResult } from "../undecided-result.js";
 import { type Walked, withSurvey } from "./survey.js";
-import { GRACE_SECONDS, MIN_GUARD_SECONDS, type Walkers, walk, walkAll, withNewFailures } from "./walks.js";
+import { GRACE_SECONDS, type Walkers, walk, walkAll, withNewFailures } from "./walks.js";
 
 /*
  * A breadth-first search sees only the shallow states. So random runs take turns with it, and follow it if it is cut
@@ -205,7 +205,7 @@ async function withGrowthSurveyed(result: CheckResult, model: Outline, options: 
   if (!isWide && !hasRemark(result, "variable grows")) return result;
   if (result.status === "fails" || result.cut?.kind === "memory") return result;
   options.onProvisional?.(result);
-  const seconds = result.cut?.kind === "max-states" ? MIN_GUARD_SECONDS : GRACE_SECONDS;
+  const seconds = result.cut?.kind === "max-states" ? undefined : GRACE_SECONDS;
   const { engine, onProvisional } = options;
   const own = { claims: [], engine, seconds, onProvisional, known: result, isSurvey: true };
   return withSurvey(result, (await walk(model, result, own)).survey);

@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { meter } from "../../base/meter.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import { type Draw, PLAIN_DRAW, withDraw } from "../../engine/draws.js";
 import type { Engine } from "../../engine/engine.js";
@@ -46,10 +47,11 @@ export class Moves<S> {
   readonly #enabled = new Map<string, readonly Move<S>[]>();
   readonly #elements = new Map<number, readonly Message[]>();
   #readsSets = false;
-  #nodes = 0;
+  #nodes: number;
 
   constructor(engine: Engine<S>) {
     this.#engine = engine;
+    this.#nodes = engine.code === undefined ? meter.spent : 0;
     // For `engine.system`, states with the same `VIEW` are equal, but they may have other branches.
     this.#identity = engine.calls();
     this.#states = new VisitedSet(this.#identity);
@@ -57,7 +59,7 @@ export class Moves<S> {
 
   /** Adds the work of a costly evaluation since the last pause, and lets other work of the thread run. */
   *pause(): TimeSliced<void> {
-    const countNodes = (): number => this.#engine.code?.evaluatedNodes() ?? 0;
+    const countNodes = (): number => this.#engine.code?.evaluatedNodes() ?? meter.spent;
     this.work += BLOCK.work * Math.floor((countNodes() - this.#nodes) / BLOCK.nodes);
     yield undefined;
     this.#nodes = countNodes();

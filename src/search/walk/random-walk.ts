@@ -1,3 +1,4 @@
+import { meter } from "../../base/meter.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws, keyAt, MAX_LISTED } from "../../engine/draws.js";
 import { CalmRun } from "./calm-run.js";
@@ -39,8 +40,8 @@ export interface WalkSettings {
   readonly length: number;
   /** A walk also ends after this much `Walk.work`, beyond that of the initial states. */
   readonly maxWalkWork?: number | undefined;
-  /** For states that gain elements with each step: after `from` steps, step n counts `n / depth` times. */
-  readonly growth?: { readonly from: number; readonly depth: number } | undefined;
+  /** This many units of base/meter.ts count as one of `Walk.work`. They depend on the caches of a walker. */
+  readonly unitsPerWork?: number | undefined;
   /** True to weight the branches in some walks. Otherwise all walks are uniform. */
   readonly isMixed?: boolean | undefined;
   /** The share of the walks that are calm runs. Compiled code has to be made for them: see `walkCode`. */
@@ -85,7 +86,11 @@ export class Walk implements Cursor, Branches, Stuttering {
   readonly rewind: (() => void) | undefined;
   readonly #length: number;
   #maxWork: number;
-  readonly #growth: WalkSettings["growth"];
+  readonly #unitsPerWork: number;
+  /** `meter.spent` when its units were last counted. */
+  #metered = 0;
+  /** The units that `work` still lacks. */
+  #units = 0;
   readonly #seed: number;
   readonly #uniform: Policy;
   readonly #policy: Policy<Branches & Stuttering>;
@@ -101,7 +106,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     this.start = start;
     this.#length = Math.max(0, length);
     this.#maxWork = maxWalkWork;
-    this.#growth = settings.growth;
+    this.#unitsPerWork = settings.unitsPerWork ?? Infinity;
     const random = new Random(seed, start);
     this.#uniform = uniform(random);
     const policy = isMixed && !picksActionFirst ? mixed(random, keyAt(seed, start)) : this.#uniform;
@@ -119,9 +124,20 @@ export class Walk implements Cursor, Branches, Stuttering {
   /** Tries to draw this many numbers. Returns how many tries are left. */
   advance(draws: number): number {
     this.#tries = 0;
+    this.#metered = meter.spent;
     if (this.draws === 0) takeSteps(this, this.#uniform, Math.min(1, draws));
     takeSteps(this, this.#policy, draws - this.#tries);
+    this.#countUnits();
     return draws - this.#tries;
+  }
+
+  /** Counts whole numbers only, so that the sum does not depend on how the walk is cut into calls of `advance`. */
+  #countUnits(): void {
+    this.#units += meter.spent - this.#metered;
+    this.#metered = meter.spent;
+    const work = Math.floor(this.#units / this.#unitsPerWork);
+    this.work += work;
+    this.#units %= this.#unitsPerWork;
   }
 
   expand(): number {
@@ -160,8 +176,8 @@ export class Walk implements Cursor, Branches, Stuttering {
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
     const branches = (this.draws > 0 && this.#calm?.expand()) || expandUntilCertain(walker);
-    const weight = this.#growth && this.draws > this.#growth.from ? Math.ceil(this.draws / this.#growth.depth) : 1;
-    this.work += weight * (1 + branches) + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
+    this.#countUnits();
+    this.work += 1 + branches + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
     if (this.draws === 0) this.#maxWork += this.work;
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();

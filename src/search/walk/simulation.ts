@@ -124,7 +124,7 @@ export class Simulation {
 
   /** Starts the threads and a round of ranges when it is time. Returns undefined while this worker is alone. */
   #assignRanges(): WalksAhead | undefined {
-    const { helpers, seed, length, maxWalkWork, growth, isMixed, calmShare, prefersChange, picksActionFirst, runs } =
+    const { helpers, seed, length, maxWalkWork, isMixed, calmShare, prefersChange, picksActionFirst, runs } =
       this.#settings;
     const position = this.#position;
     if (this.#ahead !== undefined && (this.#ahead.isBusy || position < this.#ahead.end)) return this.#ahead;
@@ -134,7 +134,6 @@ export class Simulation {
       seed,
       length,
       maxWalkWork,
-      growth,
       isMixed,
       calmShare,
       prefersChange,
