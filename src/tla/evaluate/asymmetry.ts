@@ -65,22 +65,27 @@ export function watchedNative(
   };
 }
 
+/** True if the text of a constant term alone gives its value. Otherwise an image of the state has another one there. */
+export function isClosed({ expr, scope }: Term, { analysis }: Runtime): boolean {
+  const free = [...analysis.of(expr).free.keys()];
+  return scope.module === scope.module.root && free.every(({ kind }) => kind !== "parameter");
+}
+
 /** Like `folded`. Each use repeats the events, unless no permutation changes the term or its value. */
-export function watchedConstant({ expr, scope }: Term, code: Code, run: Runtime, watch: AsymmetryWatch): Code {
+export function watchedConstant(term: Term, code: Code, run: Runtime, watch: AsymmetryWatch): Code {
   let known = UNSET;
   let hasEvent = false;
   return () => {
     if (known === UNSET) {
       const { events: before, cause } = watch;
       known = code();
-      const free = [...run.analysis.of(expr).free.keys()];
-      const isClosed = scope.module === scope.module.root && free.every(({ kind }) => kind !== "parameter");
-      const isHarmless = watch.events === before || (isClosed && isStorable(run.heap, known) && !watch.isMoved(known));
+      const isHarmless =
+        watch.events === before || (isClosed(term, run) && isStorable(run.heap, known) && !watch.isMoved(known));
       hasEvent = !isHarmless;
       watch.events = before;
       watch.cause = cause;
     }
-    if (hasEvent) countEvent(watch, expr.span);
+    if (hasEvent) countEvent(watch, term.expr.span);
     return known;
   };
 }

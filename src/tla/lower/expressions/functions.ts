@@ -1,7 +1,8 @@
 import { curried, fieldsOf, formulaOf } from "../../evaluate/functions.js";
 import { is, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { symmetricTable } from "../../evaluate/symmetry/tables.js";
 import { isRecursiveCall, resolve } from "../../evaluate/unfold.js";
-import { elementsOf, fromString, tupleDomain, type Value } from "../../values/index.js";
+import { elementsOf, fromString, tupleDomain, UNSET, type Value } from "../../values/index.js";
 import { ALWAYS, type Guarded, not } from "../terms/index.js";
 import { storable } from "../values/access.js";
 import { casesOf, oneOf } from "../values/cases.js";
@@ -76,6 +77,8 @@ function applied(term: Term, keys: readonly Symbolic[], frame: Frame): Symbolic 
   const { run, context } = frame;
   const formula = formulaOf(term, context);
   if (formula === undefined || run.hasFailed) return keys.reduce((f, key) => apply(run, f, key), frame.value(term));
+  const whole = symmetricTable(formula, context);
+  if (whole !== UNSET) return keys.reduce((f, key) => apply(run, f, key), run.constant(whole) as Symbolic);
   const [first, ...others] = keys as [Symbolic, ...Symbolic[]];
   const isRecursive = isRecursiveCall(resolve(term, context), context.run);
   const at = (key: Symbolic): Symbolic => {
