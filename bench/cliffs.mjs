@@ -11,6 +11,9 @@ const models = [
   { name: "Counted", module: "Counted", states: 65_536 },
   { name: "Uncounted", module: "Counted", states: 65_536 },
   { name: "Seats", module: "Seats", states: 1, isOnlyOurs: true },
+  { name: "Witness", module: "Witness", states: 262_144 },
+  { name: "Mirrors", module: "Mirrors", states: 19_695 },
+  { name: "MirrorsPlain", module: "Mirrors", states: 19_695 },
   { name: "Tiny", module: "Tiny", states: 1 },
 ];
 

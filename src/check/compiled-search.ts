@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
 import type { CompiledModel } from "../engine/abi/abi.js";
-import type { Counters, Engine } from "../engine/engine.js";
+import type { Counters, Engine, NumberedStates } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import type { RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../engine/temporal.js";
 import { Projection } from "../search/graph/projection.js";
@@ -37,6 +37,8 @@ export interface CompiledSearchOptions extends PackedOptions, EventOptions {
   readonly symmetryNote?: SymmetryNote | undefined;
   /** `LoweredModel.shapes` if the model is lowered. `advance` then throws what `LoweredGuard` does. */
   readonly shapes?: string | undefined;
+  /** See `CompiledModel`. It needs `retainStates`. */
+  readonly dropsWrites?: boolean | undefined;
 }
 
 /** Adapts a compiled search to `SearchResult`. Packed states are never unpacked. */
@@ -47,6 +49,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   readonly #notes: Partial<SearchHead>;
   /** The positions of `pauseAt` and `yieldAt`. */
   readonly #limits = { pause: Number.POSITIVE_INFINITY, yield: Number.POSITIVE_INFINITY };
+  readonly #dropsWrites: boolean;
   #turns = 0;
   #graph: CompiledGraph<S> | undefined;
 
@@ -57,6 +60,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     this.#notes = { ...symmetryNote, ...(shapes !== undefined && { shapes }) };
     this.#engine = engine;
     this.#compiledModel = compiledModel;
+    this.#dropsWrites = options.dropsWrites === true;
     const from = options.from && new VerifiedCheckpoint(options.from, this.#names);
     if (from !== undefined && isOfOtherSpec(from.head, engine, compiledModel))
       throw from.foreign("its spec has another text or other constants, or this release has corrected its meaning");
@@ -199,6 +203,23 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   /** Groups all states by the values of expressions. `onChange` receives each kind of step between two groups. */
   groupStates(parts: readonly ViewPart[], onChange: (change: ViewChange) => boolean): Projection {
     return new Projection(present(this.#search.retained), present(this.#compiledModel.view?.(parts)), onChange);
+  }
+
+  numberedStates(): NumberedStates | undefined {
+    if (!this.#dropsWrites || this.counters.end !== "exhausted") return undefined;
+    const { states, excluded, values } = present(this.#search.retained);
+    const row = new Uint8Array(1);
+    return {
+      length: states.length,
+      // Archived states have no values in the heap.
+      values: (number) =>
+        values?.archived ? this.#engine.values(this.state(number)) : present(this.#search.valuesOf(number)),
+      isInside: (number) => {
+        excluded?.read(number, row);
+        return row[0] === 0;
+      },
+      arrival: (number) => this.arrival(number),
+    };
   }
 
   path(number: number): PathState<S>[] {

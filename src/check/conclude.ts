@@ -78,8 +78,9 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     ...(notLowered !== undefined && { notLowered }),
   });
   const states = searchResult.insideStates?.bind(searchResult);
+  const numbered = searchResult.numberedStates?.();
   const concluded = grantAcceptance(
-    engine.conclude?.(result, { states, stop }, check.plan.reduction.isBroken) ?? result,
+    engine.conclude?.(result, { states, numbered, stop }, check.plan.reduction.isBroken) ?? result,
   );
   const original = model.reduction?.original ?? model;
   const mayOmit = concluded.status !== "fails" && !options.isVariant;

@@ -95,8 +95,19 @@ export interface Engine<S> {
 export interface EndedSearch<S> {
   /** Returns the states found inside the constraints. Undefined if the search has kept them in another form. */
   readonly states: (() => readonly S[]) | undefined;
+  /** Defined for a complete search by code that `dropsWrites`. */
+  readonly numbered?: NumberedStates | undefined;
   /** True ends any further work. */
   stop(): boolean;
+}
+
+/** All states of a search, in the order in which one worker finds them. */
+export interface NumberedStates {
+  readonly length: number;
+  values(number: number): readonly Datum[];
+  isInside(number: number): boolean;
+  /** Returns the step that has found the state. `from` is undefined for an initial one. */
+  arrival(number: number): { readonly from: number | undefined; readonly branch: number };
 }
 
 /** A branch out of a state. It ends either in a successor or in an error. */

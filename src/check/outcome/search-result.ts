@@ -1,4 +1,4 @@
-import type { Counters, Symmetry } from "../../engine/engine.js";
+import type { Counters, NumberedStates, Symmetry } from "../../engine/engine.js";
 import type { Permutation, Permutations } from "../../engine/permutations.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import type { FairChoices, FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
@@ -105,6 +105,8 @@ export interface SearchResult<S> {
   sample(isByNumber?: boolean): readonly (() => S)[];
   /** Returns the states inside the constraints. Only for the reference interpreter. */
   insideStates?(): readonly S[];
+  /** See `EndedSearch.numbered`. */
+  numberedStates?(): NumberedStates | undefined;
   /** Returns a shortest path to the state. */
   path(number: number): readonly PathState<S>[];
 }

@@ -69,6 +69,8 @@ export class Effects {
   /** The first warning at each offset. */
   readonly warnings = new Map<number, Warning>();
   readonly onDraw = (offset: number): void => this.#machine.randomCalls.onDraw(offset);
+  /** Precedes each write of a register. */
+  onWrite: ((key: Value, value: Value) => void) | undefined;
   onPrint: ((text: string) => void) | undefined;
   onSlowdown: (slowdown: Slowdown) => void = () => {};
   /** The constant definitions whose effects have taken place. */
@@ -139,7 +141,7 @@ export class Effects {
   }
 
   /** Evaluates as a part of that search: see `EngineEffects.run`. */
-  unmuted<T>(counters: SearchCounters, evaluate: () => T, refuse: () => never): T {
+  unmuted<T>(counters: SearchCounters, evaluate: () => T, refuse?: () => never): T {
     const muted = this.#counters;
     this.#counters = counters;
     this.#refuse = refuse;
@@ -286,6 +288,7 @@ export class Effects {
   #set(key: Value, value: Value): void {
     this.#machine.evaluator.wideSets.effects += 1;
     const name = this.#nameOf("TLCSet", key);
+    if (name === undefined) this.onWrite?.(key, value);
     if (name === undefined && this.#isLive) this.#written.add(key);
     if (name === undefined) (this.#isLive ? this.#registers : this.#passing).set(key, value);
     else if (name !== "exit") throw new ValueError("key", `\`TLCSet(${JSON.stringify(name)}, …)\` is not supported`);

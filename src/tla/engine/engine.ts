@@ -21,11 +21,15 @@ import { findRejection, remarkOnUnmatched } from "./logs/rejection.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
+import { restoreLastWrites } from "./registers/last-writes.js";
 import { refusalAt } from "./run-time-effects.js";
 import { load, type State } from "./state.js";
 import { symmetryFindings, symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
 import { remarkOnView } from "./views/exact-view.js";
+
+/** A check that is stopped between its search and its postconditions. */
+const UNCONCLUDED = { status: "incomplete", exact: false, cut: { kind: "interrupted" } } as const;
 
 /** Makes the reference engine. */
 export function engineOf(
@@ -87,7 +91,10 @@ export function engineOf(
     conclude: (result, search, isSymmetryBroken) => {
       const findings = listRemarks("finding", result).map((each) => steps.processes.reword(each));
       const faults = result.faults.map((each) => steps.processes.explainLocals(each));
-      return conclude(model, { ...replaceRemarks("finding", result, findings), faults }, search, isSymmetryBroken);
+      const worded = { ...replaceRemarks("finding", result, findings), faults };
+      const mustRestore = search?.numbered !== undefined && result.exact && result.status !== "fails";
+      const isStopped = mustRestore && !restoreLastWrites(machine, engine, search.numbered, search.stop);
+      return conclude(model, isStopped ? { ...worded, ...UNCONCLUDED } : worded, search, isSymmetryBroken);
     },
     identity: () => fingerprintOf(machine),
   };

@@ -69,7 +69,9 @@ export class Identifier {
     const orbits = isReduced || machine.options.symmetry === "trusted" ? Orbits.of(machine) : undefined;
     this.#machine = machine;
     this.#actionConstraints = machine.actionConstraints();
-    this.#exclusionOf = hasVolatileConstraints(machine) ? compileExclusion(machine) : undefined;
+    // Behind a gate, their only effects are writes that are dropped.
+    const isVolatile = machine.evaluator.gate === undefined && hasVolatileConstraints(machine);
+    this.#exclusionOf = isVolatile ? compileExclusion(machine) : undefined;
     this.#keyOf = hasKeys(machine.spec, machine.options) ? this.#compileKey(orbits) : undefined;
     this.#saved = new Int32Array(machine.now.length);
     this.isNeeded = this.#actionConstraints.length > 0 || this.#exclusionOf !== undefined || this.#keyOf !== undefined;

@@ -8,6 +8,7 @@ import { lateAccess, takeFirstStep } from "./data.js";
 import { CONSTANT_KEYS } from "./effects.js";
 import { effectsInSearch, isPrint, unrepeatableCall, volatileCall } from "./findings.js";
 import { Machine } from "./machine.js";
+import { droppedWritesOf } from "./registers/last-writes.js";
 
 /* Decides whether compiled code can run until it reaches an effect: see packed/effect-gate.ts. */
 
@@ -18,6 +19,8 @@ export interface EffectPlan {
   readonly isOnlyPrinting: boolean;
   /** True if reading data is an effect, because not all of it was read before the search. */
   readonly hasLateAccess: boolean;
+  /** True if `TLCSet` is no effect: see engine/registers/last-writes.ts. */
+  readonly dropsWrites?: boolean;
 }
 
 /**
@@ -35,6 +38,8 @@ export function planEffects(machine: Machine, mode: EffectMode | undefined): Eff
   const decisive = volatileCall(machine);
   // The values of a `TLCCache` depend on the order of evaluation.
   const hasCache = callsOf(machine).some(({ target }) => /(^|!)TLCCache$/.test(target.name));
+  if (mode === "ordered" && !hasCache && droppedWritesOf(machine) !== undefined)
+    return { mode, isOnlyPrinting: false, hasLateAccess, dropsWrites: true };
   if (mode === undefined || decisive !== undefined || hasCache) return refusalAt(machine, decisive?.span.start);
   const plan = { mode, isOnlyPrinting: unrepeatable === undefined && !hasLateAccess, hasLateAccess };
   return (mode === "silent" && firstEffect(machine, plan)) || plan;
@@ -75,7 +80,7 @@ export function refusalAt(machine: Machine, offset: number | undefined): Refused
 /** True if a call that reaches outside the spec changes nothing, and has the same result in every thread. */
 export function isPure({ module, name, args: [key] }: ExprNode<"native">, plan: EffectPlan, isInConstant = false) {
   if (name === "TLCGet") return key?.kind === "string" && CONSTANT_KEYS.includes(key.value);
-  if (name === UNREAD_WRITE) return true;
+  if (name === UNREAD_WRITE || (name === "TLCSet" && plan.dropsWrites)) return true;
   if (name.startsWith("Random")) return isInConstant;
   return nativeOf(module, name)?.hasEffect !== true && !plan.hasLateAccess;
 }

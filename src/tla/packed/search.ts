@@ -51,6 +51,7 @@ export function compileSearch(packed: PackedSpec, parts: SearchedParts): Compile
   return {
     isHosted: true,
     hasEffects: packed.effectPlan !== undefined,
+    dropsWrites: packed.effectPlan?.dropsWrites,
     words: layout.words,
     keyWords64: layout.isKeyed ? 1 : undefined,
     transitions: parts.transitions,

@@ -1,19 +1,15 @@
-import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
-import type { Definition, Expr, ExprNode, Name, Named, Spec } from "../core.js";
-import { aroundSearch, bodyOf, nativeNameOf, reachedFrom, searchedIn, UNREAD_WRITE } from "../evaluate/index.js";
+import type { Definition, Expr, Name, Named, Spec } from "../core.js";
+import { type Call, callsIn, type Key, keyFinder } from "../engine/registers/keys.js";
+import { aroundSearch, bodyOf, reachedFrom, searchedIn, UNREAD_WRITE } from "../evaluate/index.js";
 
 /*
  * Finds the registers that only their own counting reads. A `TLCSet` of one becomes an operator that evaluates its
  * value, for the errors in it, and stores nothing: see docs/internals/tla-evaluation.md.
  */
 
-type Call = ExprNode<"call">;
-type Key = number | string;
-
 /** The largest literal of a count. No search of the interpreter is long enough to overflow such a sum. */
 const MAX_STEP = 16;
-const MAX_KEYS = 1000;
 
 /** Changes the tree of a spec that has just been loaded. */
 export function dropUnreadWrites(spec: Spec): void {
@@ -69,10 +65,6 @@ export function dropUnreadWrites(spec: Spec): void {
   }
 }
 
-function callsIn(exprs: Iterable<Expr | undefined>, ...natives: readonly string[]): Call[] {
-  return [...exprs].filter((expr): expr is Call => expr !== undefined && natives.includes(nativeNameOf(expr) ?? ""));
-}
-
 function isCallOf(expr: Expr | undefined, name: Name | undefined): boolean {
   return expr?.kind === "call" && expr.target === name && expr.args.length === 0;
 }
@@ -90,36 +82,4 @@ function ownReadsOf(value: Expr | undefined, write: Call): readonly Call[] | und
   const [first, second] = (parts ?? []).map((part) => ownReadsOf(part, write));
   const isDoubled = sum !== undefined && first?.length && second?.length;
   return first && second && !isDoubled ? [...first, ...second] : undefined;
-}
-
-/** Returns a function that lists all values of a key. That returns undefined if they are not written in the spec. */
-function keyFinder(all: ReadonlySet<Expr>): (key: Expr | undefined) => readonly Key[] | undefined {
-  /** The arguments of each parameter, and the elements of each name of a `\A`. Undefined stands for any value. */
-  const meanings = new Map<Name, (Expr | undefined)[]>();
-  const add = (name: Name, ...exprs: (Expr | undefined)[]) => cached(meanings, name, () => []).push(...exprs);
-  for (const expr of all) {
-    if (expr.kind === "instance")
-      for (const { declaration } of expr.instance.substitutions) add(declaration, undefined);
-    if (expr.kind === "forall")
-      for (const { names, isTuple, set } of expr.binders) if (!isTuple) add(names[0] as Name, ...elementsOf(set));
-    if (expr.kind !== "call" || expr.target.kind === "parameter") continue;
-    const definition = expr.target.kind === "definition" ? expr.target : expr.target.definition;
-    for (const [at, parameter] of definition?.parameters.entries() ?? []) add(parameter, expr.args[at]);
-  }
-  return (key) => {
-    const found = new Set<Key>();
-    const exprs = new Set([key]);
-    for (const expr of exprs) {
-      if (expr?.kind === "integer" || expr?.kind === "string") found.add(expr.value);
-      else if (expr?.kind !== "call" || expr.args.length > 0) return undefined;
-      else for (const each of meanings.get(expr.target) ?? [bodyOf(expr)]) exprs.add(each);
-    }
-    return [...found].some((each) => typeof each === "number" && each < 0) ? undefined : [...found];
-  };
-}
-
-function elementsOf(set: Expr | undefined): readonly (Expr | undefined)[] {
-  const [low, high] = callsIn([set], "..")[0]?.args ?? [];
-  if (low?.kind !== "integer" || high?.kind !== "integer" || high.value - low.value > MAX_KEYS) return [undefined];
-  return Array.from({ length: high.value - low.value + 1 }, (_, at) => ({ ...low, value: low.value + at }));
 }

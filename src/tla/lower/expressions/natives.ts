@@ -28,7 +28,7 @@ export function native(term: TermOf<"native">, frame: Frame): Symbolic {
     run.fail(not(frame.truth(part(term, present(args[0])))));
     return boolean(run, ALWAYS);
   }
-  if (name === UNREAD_WRITE)
+  if (name === UNREAD_WRITE || (name === "TLCSet" && frame.context.run.gate?.dropsWrites))
     return storable(run, frame.value(part(term, present(args[1])))) === NOTHING ? run.failed() : boolean(run, ALWAYS);
   const found = nativeOf(module, name);
   if (found?.hasEffect) return run.failed();
