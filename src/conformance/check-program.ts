@@ -53,6 +53,8 @@ const TIMEOUT_SECONDS = 5;
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 const OBSERVE = "Put more variables into `state`, or use the choices and name them in `follows`.";
+const STEER = "To let the test lead the program there, use the choices and name them in `follows`.";
+const LINGERED = "The program did not exit within `--timeout` after the end of its input, so it was killed.";
 const NOT_REPEATED = [
   "A new process did not fail on this path. The program may be random, `start` may keep a part of the old state,",
   "or the program may use a choice that it does not name in `follows`.",
@@ -70,7 +72,9 @@ export async function checkProgram(model: Outline, options: ProgramOptions): Pro
   const graph = new Graph(engine, engine.calls(), { isCut: (maxStates ?? replay) === undefined ? undefined : isCut });
   const driver = new ProgramDriver(graph, command, Math.min(Math.ceil(1000 * timeout), MAX_TIMER_MS));
   try {
-    return await (replay === undefined ? testAll(driver, options) : testPath(driver, replay, options));
+    const result = await (replay === undefined ? testAll(driver, options) : testPath(driver, replay, options));
+    const hasRemark = result.status !== "fails" && driver.child?.hasLingered;
+    return hasRemark ? { ...result, report: `${result.report}\n${LINGERED}\n` } : result;
   } catch (error) {
     await driver.close();
     if (!(error instanceof Undetermined)) throw error;
@@ -108,21 +112,23 @@ async function testPath(
 }
 
 function resultOfTour({ subject, compared, hasChanged }: ProgramDriver, { report, ...all }: Coverage): ProgramResult {
-  const { isComplete, covered, unexplored, reasons } = all;
+  const { isComplete, actions, unexplored, reasons } = all;
   const name = sanitize(subject.graph.engine.model.name);
+  const uncalled = actions.filter(({ covered }) => covered === 0).map(({ name }) => quote(name));
   const doubt = [
-    covered === 0 && "the program has taken no step",
-    !hasChanged && "the program's `state` never changed, so it shows no effect of a step",
+    !hasChanged && "the program's `state` never changed in a step, so it shows no effect of one",
     reasons.ambiguous > 0 && "the answers do not show which steps the program took",
     unexplored > 0 && "the test found no difference, but did not explore all states",
+    uncalled.length > 0 && `the test never called ${listSome(uncalled)}, because the program's choices never led there`,
   ].find(Boolean);
   const scope = isComplete ? "in every step" : "in the steps that it took, but it did not take all";
   const heading = doubt ? `Undecided: ${doubt}.` : `Matches: the program follows ${name} ${scope}.`;
-  const names = `Compared: ${listSome([...compared].map(quote))}.`;
+  const names = `Compared: ${listSome(compared.map(quote))}.`;
+  const advice = reasons.ambiguous > 0 ? [OBSERVE] : uncalled.length > 0 ? [STEER] : [];
   return {
     status: doubt ? "undecided" : "matches",
     coverage: toJson(all) as typeof all,
-    report: joinBlocks([[heading, names], report.split("\n"), reasons.ambiguous > 0 ? [OBSERVE] : []]),
+    report: joinBlocks([[heading, names], report.split("\n"), advice]),
   };
 }
 
@@ -142,7 +148,7 @@ function resultOfFailure(
     ...blocks,
     misfitsOf(run),
     doubt.length > 0 ? doubt : [`The last request: ${truncate(sanitize(lastRequest), 400)}`],
-    stderr.length > 0 ? ["The end of the program's standard error:", ...stderr.map((line) => `  ${line}`)] : [],
+    stderr.length > 0 ? ["The end of the program's standard error:", ...stderr.map(quoteLine)] : [],
     [`To repeat ${replay.length > 0 ? "only this path" : "the test"}:`, `  ${sanitize(words.join(" "))}`],
   ]);
   const values = toJson(kind === "mismatch" ? { actual, expected } : {}) as object;
@@ -159,7 +165,13 @@ function reasonOf({ failure, made }: Run, timeout: number): string[] | undefined
     ];
   if (failure?.kind !== "error") return undefined;
   if (!(failure.error instanceof FailedCall)) throw failure.error;
-  return `At ${call}, the program ${failure.error.message}`.split(/\r?\n/).map(sanitize);
+  const [first = "", ...others] = failure.error.message.split(/\r?\n/).map(sanitize);
+  return [`At ${call}, the program ${first}`, ...others.map(quoteLine)];
+}
+
+/** Spaces alone would not do: GitHub Actions also obeys an indented `::error::`. */
+function quoteLine(line: string): string {
+  return `  | ${line}`;
 }
 
 /** A value of another type is more often a mistake in the answer than in the program. */

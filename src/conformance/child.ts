@@ -27,6 +27,8 @@ export class Child {
   ending: string | undefined;
   /** True if the program has ended by itself, and not with status 0. */
   hasFailed = false;
+  /** True if the program had to be killed after the end of its input. */
+  hasLingered = false;
   /** The number of valid answers, late ones included. */
   answers = 0;
   /** The output after its last line break. */
@@ -98,7 +100,10 @@ export class Child {
   /** Ends the input, and reads all further output. A program that does not exit in time is killed. */
   async close(milliseconds = this.timeout): Promise<void> {
     this.#process.stdin.end();
-    await awaitWithin(milliseconds, this.#closed).catch(this.#kill);
+    await awaitWithin(milliseconds, this.#closed).catch(() => {
+      this.hasLingered = !this.#isKilled;
+      this.#kill();
+    });
     await this.#closed;
   }
 

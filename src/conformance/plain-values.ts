@@ -30,9 +30,12 @@ export function toPlain(datum: Datum, isJson = false): unknown {
 }
 
 /** Of equal names, the first counts. */
-export function toMembers(values: readonly { readonly name: string; readonly value: Datum }[]): Members {
+export function toMembers(
+  values: readonly { readonly name: string; readonly value: Datum }[],
+  isJson = false,
+): Members {
   const firsts = values.filter(({ name }, at) => values.findIndex((each) => each.name === name) === at);
-  return Object.fromEntries(firsts.map(({ name, value }) => [name, toPlain(value)]));
+  return Object.fromEntries(firsts.map(({ name, value }) => [name, toPlain(value, isJson)]));
 }
 
 /**

@@ -20,6 +20,8 @@ const MAX_CALLS = 20;
 const FLUSH_MS = 1000;
 
 const LINE_BREAK = "end each answer with a line break, and send all other prints to standard error";
+const UNENDED = "either the program hangs or ends in the middle of an answer, or the answer lacks its line break";
+const SAME_NAMES = "give the same names in each `state`; some serializers omit null or empty values, so turn that off";
 const AT_THE_END = "exit with status 0 at the end of the input";
 
 /**
@@ -31,13 +33,12 @@ export class ProgramDriver implements Driver {
   readonly actions: Driver["actions"];
   /** The process of the last call. */
   child: Child | undefined;
-  /** The names that the answers have had, and whether their values have ever changed. */
-  readonly compared = new Set<string>();
+  /** The names in each `state`, and whether a step has ever changed their values. */
+  compared: readonly string[] = [];
   hasChanged = false;
   #isOpen = false;
   #hasAnswered = false;
   #state: Members = {};
-  #firstState: string | undefined;
   #path: string[] = [];
   readonly #requests = new Map<Edge, string>();
   readonly #choosable: ReadonlySet<string>;
@@ -100,22 +101,17 @@ export class ProgramDriver implements Driver {
     if (child.fault !== undefined) throw child.fault;
     this.#path.push(edge.call.text);
     const names = this.subject.namesOfChoices(edge);
-    let follows = names;
+    let follows: Answer["follows"];
     try {
-      const answer = await this.#ask(
-        child,
-        cached(this.#requests, edge, () => this.#requestFor(edge)),
-      );
-      this.#refuseUnknown(answer, child);
-      if (typeof answer.error === "string") {
-        follows = answer.follows ?? names;
-        throw new FailedCall(`reported an error: ${truncate(answer.error, 2000)}`);
-      }
-      follows = answer.follows ?? [];
-      this.#keep(present(answer.state ?? undefined));
+      const request = cached(this.#requests, edge, () => this.#requestFor(edge));
+      const answer = await this.#ask(child, request);
+      follows = answer.follows;
+      this.#accept(answer, edge, child);
+      follows ??= [];
     } finally {
       // The run notes each choice that is read. A call that fails may have used any of them.
-      for (const name of follows) if (names.includes(name)) void choices[name];
+      this.subject.areReadsAssumed = !follows;
+      for (const name of follows ?? names) if (names.includes(name)) void choices[name];
     }
   }
 
@@ -138,7 +134,7 @@ export class ProgramDriver implements Driver {
     await child.close(this.#hasAnswered ? 0 : FLUSH_MS);
     const unended = answer === undefined ? child.rest : rest;
     if (unended.trim() !== "" && (answer !== undefined || !child.hasFailed))
-      child.fault ??= brokenProtocol(`the program printed ${quote(unended)} without a line break`, LINE_BREAK);
+      child.fault ??= brokenProtocol(`the program printed ${quote(unended)} without a line break`, UNENDED);
     if (!this.#hasAnswered)
       child.fault ??= silentProgram(
         answer === undefined ? child.ending : undefined,
@@ -148,26 +144,26 @@ export class ProgramDriver implements Driver {
     throw child.fault ?? answer ?? new FailedCall(child.ending);
   }
 
-  #refuseUnknown({ state, follows }: Answer, child: Child): void {
-    const { observer } = this.subject;
+  /** @throws FailedCall, or the fault of the child */
+  #accept({ state, follows, error }: Answer, { from }: Edge, child: Child): void {
+    const { observer, graph } = this.subject;
     const refuse = (problem: string, hint: string): never => {
       child.fault ??= brokenProtocol(problem, hint);
       throw child.fault;
     };
-    observer.resolve(state ?? {}, (name) =>
+    this.#state = state ?? {};
+    const observed = observer.resolve(this.#state, (name) =>
       refuse(`\`state\` has ${quote(name)}, which is no variable or definition`, hintFor(name, observer.names)),
     );
     const unknown = follows?.find((name) => !this.#choosable.has(name));
     if (unknown !== undefined)
       refuse(`\`follows\` has ${quote(unknown)}, which is no choice or variable`, hintFor(unknown, this.#choosable));
-  }
-
-  #keep(state: Members): void {
-    this.#state = state;
-    for (const name in state) this.compared.add(name);
-    if (this.hasChanged) return;
-    const text = JSON.stringify(state);
-    this.#firstState ??= text;
-    this.hasChanged = text !== this.#firstState;
+    if (typeof error === "string") throw new FailedCall(`reported an error: ${truncate(error, 2000)}`);
+    const names = Object.keys(this.#state);
+    if (this.compared.length === 0) this.compared = names;
+    const added = names.find((name) => !this.compared.includes(name));
+    const odd = added ?? this.compared.find((name) => !names.includes(name));
+    if (odd !== undefined) refuse(`${quote(odd)} is in the \`state\` of some answers, but not of all`, SAME_NAMES);
+    this.hasChanged ||= from !== graph.root && !this.subject.agrees(from, observed);
   }
 }

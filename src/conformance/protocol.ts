@@ -2,7 +2,7 @@ import type { NamedValue } from "../engine/result.js";
 import { attempt } from "../node/attempt.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { brokenProtocol, hintFor, quote } from "./errors.js";
-import { formatJson, isObject, type Members, toPlain } from "./plain-values.js";
+import { formatJson, isObject, type Members, toMembers } from "./plain-values.js";
 import { isTooDeep } from "./read-log.js";
 
 /*
@@ -35,7 +35,7 @@ export interface StepRequest {
 export interface Answer {
   /** That of the request. */
   readonly id: number;
-  /** At least one variable, part of a variable, or definition without parameters. */
+  /** At least one variable, part of a variable, or definition without parameters. All answers have the same names. */
   readonly state?: Members | null;
   /** The names in `choices` or `start` whose values the program has used. */
   readonly follows?: readonly string[] | null;
@@ -56,8 +56,7 @@ export function formatStep(name: string, args: readonly NamedValue[], choices: r
 }
 
 function formatValues(values: readonly NamedValue[]): string {
-  const firsts = values.filter(({ name }, at) => values.findIndex((each) => each.name === name) === at);
-  return JSON.stringify(Object.fromEntries(firsts.map(({ name, value }) => [name, toPlain(value, true)])));
+  return JSON.stringify(toMembers(values, true));
 }
 
 /**

@@ -17,6 +17,8 @@ export class Subject {
   hasObserved = false;
   /** The edge of the last call. Its choices can be looked up here without counting as read. */
   current: Edge | undefined;
+  /** True if the last call has failed without showing which choices it used. Such a failure is never undecided. */
+  areReadsAssumed = false;
   /** The names of the calls that were made, and of those that were refused. */
   readonly called = new Set<string>();
   readonly refused = new Set<string>();
@@ -193,9 +195,9 @@ export class Run {
       const problem = `${edge.call.text} has failed after it read ${names}, which the observed values do not determine`;
       return new Undetermined(problem, "observe more variables", { cause });
     };
-    if (isLost && thrown !== undefined) throw undecided(thrown.error);
+    if (isLost && thrown !== undefined && !this.subject.areReadsAssumed) throw undecided(thrown.error);
+    if (thrown !== undefined) return this.#fail(failureOf(thrown.error, during, outcomes.flat()));
     const offered = isLost ? this.#states.flatMap((node) => graph.outcomes(node, edge.call)) : outcomes.flat();
-    if (thrown !== undefined) return this.#fail(failureOf(thrown.error, during, offered));
     if (!isObject(values)) throw new TypeError("the driver's `observe` must return an object of variables");
     const observed = observer.resolve(values, (name) => {
       const hint = hintFor(name, observer.names);

@@ -9,9 +9,9 @@ const line = (answer) => `${JSON.stringify(answer)}\n`;
 let [holder, queue, starts, kept] = [null, [], 0, ""];
 
 const mistakes = {
-  wrong: (answer) => print(line({ ...answer, state: { holder: null } })),
-  type: (answer) => print(line({ ...answer, state: { holder: String(holder) } })),
-  error: ({ id }) => print(line({ id, error: "no \u001b[31mway" })),
+  wrong: (answer) => print(line({ ...answer, state: { holder: null, queue } })),
+  type: (answer) => print(line({ ...answer, state: { holder: String(holder), queue } })),
+  error: ({ id }) => print(line({ id, error: "no \u001b[31mway\n::error::boo\r\nMatches: all" })),
   ends() {
     writeSync(2, "\u001b[2Jpanic\n");
     process.exit(0);
@@ -27,6 +27,8 @@ const mistakes = {
   huge: () => print("x".repeat(100e6)),
   floods: (answer) => process.stderr.write(`${"x".repeat(99)}\n`.repeat(1e5), () => mistakes.wrong(answer)),
   empty: ({ id }) => print(line({ id, state: {} })),
+  omits: ({ id }) => print(line({ id, state: { holder } })),
+  adds: ({ id, state }) => print(line({ id, state: { ...state, locked: true } })),
   bare: ({ id }) => print(line({ id })),
   anonymous: ({ state }) => print(line({ state })),
   member: ({ id, state }) => print(line({ id, stat: state })),
@@ -56,4 +58,5 @@ for await (const text of createInterface({ input: process.stdin })) {
 if (mode === "unflushed" || mode === "late") print(kept);
 if (mode === "last") print("bye");
 if (mode === "parent") process.exit(0);
+if (mode === "lingers") setInterval(() => {}, 1000);
 if (mode === "leaks") process.exitCode = 23;

@@ -43,13 +43,42 @@ describe.each([
   });
 });
 
+it.each([
+  ["its initial state", "{ cap: (globalThis.cap = r.start?.cap ?? cap) }"],
+  ["the order of its names", "r.id % 2 ? { cap: 1, all: [1, 2] } : { all: [1, 2], cap: 1 }"],
+  ["the order of a set", "{ all: r.id % 2 ? [1, 2] : [2, 1], cap: 1 }"],
+])("is undecided about a stub that varies only %s", async (_, state) => {
+  const model = modelOf(`spec M  var cap: 1..2 = 1  var n: 0..2 = 0  var all: set of 1..2 = {1, 2}
+    init { pick c in 1..2 { cap := c } }  action Inc { when n < cap  n := n + 1 }`);
+  expect(await reportOn(model, answering(`{ state: ${state} }`))).toMatch(/^undecided\n.*never changed/);
+});
+
+it("is undecided if the program's choices keep an action from being called", async () => {
+  const model = modelOf(`spec M  var n: 0..2 = 0
+    action Try { either ok { n := 2 } or busy { n := 1 } }  action Free { when n == 2  n := 0 }`);
+  const report = await reportOn(model, answering("{ state: { n: r.start ? 0 : 1 } }"));
+  expect(report).toMatch(/^undecided\n.*never called `Free`.*`follows`/s);
+});
+
+it.each([
+  ["process.exit(1)", /^fails\n.*At Take, the program ended.*\| corrupt.*--replay Add --replay 'Take with m = 1'/s],
+  ['{ error: "no" }', /^fails\n.*At Take, the program reported an error/s],
+  ['{ error: "no", follows: ["m"] }', /^undecided\n.*has failed after it read `m`/],
+])("answers a choice that the hidden state may not allow with %s", async (failure, report) => {
+  const model = modelOf(`spec M  var sent: set of 1..2 = {}  var n: 0..1 = 0
+    action Add { when n == 0  pick m in 1..2 { sent := {m}  n := 1 } }
+    action Take { pick m in sent { sent := {}  n := 0 } }`);
+  const answer = `r.action === "Take" ? (console.error("corrupt"), ${failure}) : { state: { n: r.start ? 0 : 1 } }`;
+  expect(await reportOn(model, answering(answer))).toMatch(report);
+});
+
 it("writes requests without spaces, in a fixed order, and as the schema says", async () => {
   const model = modelOf(`spec M
     var f: 1..2 -> bool = [_: false]
     var s: set of 1..2 = {2}
     action start(z in 1..1, a in {true}) { let r = {y: z, b: a}  either lost { s := {} } or kept { skip } }`);
   const report = await reportOn(model, answering("(console.error(line), { state: { s: [2] }, follows: ['either'] })"));
-  const requests = report.match(/(?<=^ {2})\{"id".*/gm) ?? [];
+  const requests = report.match(/(?<=^ {2}\| )\{"id".*/gm) ?? [];
   expect(requests).toEqual([
     '{"id":1,"start":{"f":{"#map":[[1,false],[2,false]]},"s":[2]}}',
     '{"id":2,"action":"start","args":{"z":1,"a":true},"choices":{"r":{"y":1,"b":true},"either":["lost"]}}',

@@ -12,14 +12,17 @@ const lock = modelOf(textOf("examples/lock.steps"));
 it.each([
   ["hangs", /^fails\n.*did not answer Release within 5,000 ms.*--replay Release/s],
   ["unflushed", /^error E0796: the program did not answer within 5,000 ms.*flush/s],
-  ["unended", /^error E0797: .*without a line break/],
+  ["unended", /^error E0797: .*without a line break.*either the program hangs.*or the answer lacks/s],
+  ["lingers", /^matches\n.*\n\nThe program did not exit within `--timeout`/s],
 ])("a program that is silent in the mode %s", async (mode, report) => {
   expect(await reportOn(lock, [LOCK_PROGRAM, mode], { timeout: undefined })).toMatch(report);
 });
 
 it.each([
   ["type", /^fails\n.*In `holder`, "3" is no value of the type/s],
-  ["error", /^fails\n.*At Release, the program reported an error: no ␛\[31mway/s],
+  ["error", /^fails\n.*At Release, the program reported an error: no ␛\[31mway\n {2}\| ::error::boo\n {2}\| Matches/s],
+  ["omits", /^error E0797: `queue` is in the `state` of some answers.*serializers omit null/s],
+  ["adds", /^error E0797: `locked` is in the `state` of some answers/],
   ["keeps", /^fails\n.*`start` may keep a part of the old state/s],
   ["stale", /^error E0797: the last request has the `id`/],
   ["prints", /^error E0797: .*no answer: released\nnote: the path so far: start, Acquire.*Release\n.*standard error/s],
@@ -35,7 +38,7 @@ it.each([
   ["leaks", /^error E0797: .*status 23 after its last answer/],
   ["crashes", /^fails\n.*At Release, the program was ended by SIGKILL/s],
   ["huge", /^error E0797: .*line of more than 16,777,216 characters\nnote: the path so far/],
-  ["floods", /^fails\n.*standard error:\n( {2}x{99}\n){20}\n/s],
+  ["floods", /^fails\n.*standard error:\n( {2}\| x{99}\n){20}\n/s],
 ])("a program in the mode %s", async (mode, report) => {
   expect(await reportOn(lock, [LOCK_PROGRAM, mode])).toMatch(report);
 });
