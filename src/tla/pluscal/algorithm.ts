@@ -66,12 +66,20 @@ function likelyFlags(written: string): readonly PlusCalOptions[] {
   return [...fair, ...[{}, ...fair].map((flags) => ({ ...flags, noDoneDisjunct: true }))];
 }
 
+/** A check loads its module again for each variant, and most of that time would go to the translations. */
+let latest: { readonly key: string; readonly chosen: Chosen } | undefined;
+
 /** Returns undefined if the file has no algorithm. */
 export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Chosen | undefined {
-  const markers = findMarkers(placed.text);
+  const { text, start, copyStart } = placed;
+  const markers = findMarkers(text);
   if (markers === undefined) return undefined;
+  const key = [start, copyStart, choice, text].join();
+  if (latest?.key === key) return latest.chosen;
   const chosen = chooseIn({ ...placed, ...markers }, choice);
-  return { ...chosen, diagnostics: [...chosen.diagnostics, ...ignoredAlgorithm(placed.text, placed.start, markers)] };
+  const diagnostics = [...chosen.diagnostics, ...ignoredAlgorithm(text, start, markers)];
+  latest = { key, chosen: { ...chosen, diagnostics } };
+  return latest.chosen;
 }
 
 /** True if a check takes the fairness of a translation for that of a flag, without a record. */

@@ -28,13 +28,15 @@ export interface Place {
   readonly pc: Node | undefined;
 }
 
+/** The labels of each file of a spec, by its offset. A check makes several engines, and each would parse the files. */
+const labelsByFile = new WeakMap<object, Map<number, readonly Label[]>>();
+
 export class Processes {
   /** One for each of `Machine.instances`; undefined for an action that translates no label. */
   readonly places: readonly (Place | undefined)[];
   readonly #machine: Machine;
   readonly #routines: readonly Routine[];
-  /** The labels of each file, by its offset. */
-  readonly #labels = new Map<number, readonly Label[]>();
+  readonly #labels: Map<number, readonly Label[]>;
   /** The first place of each process, in the order of the text. */
   readonly #starts = new Map<string, Place>();
   /** The offsets of the statements that have others inside. */
@@ -42,6 +44,7 @@ export class Processes {
 
   constructor(machine: Machine) {
     this.#machine = machine;
+    this.#labels = cached(labelsByFile, machine.spec.source, () => new Map());
     const found = machine.instances.map((action) => this.#placeOf(action));
     const own = found.flatMap((place) => (place && place.label.routine.kind !== "procedure" ? [place] : []));
     for (const place of own.sort((one, other) => one.label.span.start - other.label.span.start))
