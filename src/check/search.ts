@@ -48,6 +48,8 @@ export interface SearchOptions extends BreadthOptions {
   readonly from?: Checkpoint | undefined;
   /** See `CompileModelOptions`. */
   readonly isUnmemoised?: boolean | undefined;
+  /** See `CompileModelOptions`. */
+  readonly dropsWrites?: boolean | undefined;
   /** True if the code for the state graph is not compiled on trial before the search. */
   readonly skipsTrial?: boolean | undefined;
 }

@@ -181,6 +181,8 @@ export interface EngineEffects {
    * @param refuse called before a read of a count that lags behind in a batch, or a write that must not be repeated
    */
   run<T>(counters: SearchCounters, evaluate: () => T, refuse: () => never): T;
+  /** True if all effects are writes that compiled code can leave out: see `CompiledModel.dropsWrites`. */
+  mayDropWrites?(): boolean;
   /** Describes the effect at an offset of the source, or else the first one. */
   refusalAt(offset: number | undefined): Refused;
 }

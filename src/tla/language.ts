@@ -48,8 +48,8 @@ export const tlaWith = (doubts: readonly Doubt<TlaModel>[], factory: EvaluatorFa
       unrepeatableCall(machine) === undefined ? new OrderedSystem(machine, engine, isUnmemoised) : system;
     return { ...engine, recordingSystem, orderedSystem };
   },
-  compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised, effects: mode } = {}) => {
-    const effectPlan = planEffects(model.machine, mode);
+  compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised, dropsWrites, effects: mode } = {}) => {
+    const effectPlan = planEffects(model.machine, mode, dropsWrites);
     if (effectPlan !== undefined && "construct" in effectPlan)
       throw new Unsupported(effectPlan.construct, effectPlan.span);
     provideEvaluator("tla", factory);

@@ -64,10 +64,11 @@ export function reducedCheck<S>(
       branches.set(step, branch);
       return step;
     };
-    const conclude: Engine<S>["conclude"] = (found, _, isSymmetryBroken) => {
+    const conclude: Engine<S>["conclude"] = (found, search, isSymmetryBroken) => {
       const replayed = model.reduction?.original;
       const real = replayed ? new RealTraces(make(replayed, claims), branches).resultOf(found) : found;
-      return { ...(engine.conclude?.(real, undefined, isSymmetryBroken) ?? real), reduction: used };
+      const ofOriginal = replayed ? undefined : search;
+      return { ...(engine.conclude?.(real, ofOriginal, isSymmetryBroken) ?? real), reduction: used };
     };
     return { ...engine, describeStep, conclude };
   };

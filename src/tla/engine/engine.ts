@@ -21,7 +21,7 @@ import { findRejection, remarkOnUnmatched } from "./logs/rejection.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
-import { restoreLastWrites } from "./registers/last-writes.js";
+import { droppedWritesOf, restoreLastWrites } from "./registers/last-writes.js";
 import { refusalAt } from "./run-time-effects.js";
 import { load, type State } from "./state.js";
 import { symmetryFindings, symmetryOf } from "./symmetry.js";
@@ -107,6 +107,7 @@ function effectsOf(searching: Machine, describing = searching): EngineEffects {
       for (const { effects } of [searching, describing]) effects.mute();
     },
     run: (counters, evaluate, refuse) => searching.effects.unmuted(counters, evaluate, refuse),
+    mayDropWrites: () => droppedWritesOf(searching) !== undefined,
     refusalAt: (offset) => refusalAt(searching, offset),
   };
 }

@@ -25,9 +25,13 @@ export interface EffectPlan {
 
 /**
  * Returns undefined if the search can reach no effect. Refuses one whose mere presence changes the search, or for
- * which the caller has no `mode`.
+ * which the caller has no `mode`. Writes are dropped only in place of a refusal, or on request.
  */
-export function planEffects(machine: Machine, mode: EffectMode | undefined): EffectPlan | Refused | undefined {
+export function planEffects(
+  machine: Machine,
+  mode: EffectMode | undefined,
+  dropsWrites = false,
+): EffectPlan | Refused | undefined {
   const { spec, options } = machine;
   if (options.isNewestFirst) return { construct: "a depth-first search", span: undefined };
   const [possible] = spec.possible;
@@ -38,7 +42,8 @@ export function planEffects(machine: Machine, mode: EffectMode | undefined): Eff
   const decisive = volatileCall(machine);
   // The values of a `TLCCache` depend on the order of evaluation.
   const hasCache = callsOf(machine).some(({ target }) => /(^|!)TLCCache$/.test(target.name));
-  if (mode === "ordered" && !hasCache && droppedWritesOf(machine) !== undefined)
+  const isWorthDropping = dropsWrites || decisive !== undefined;
+  if (mode === "ordered" && isWorthDropping && !hasCache && droppedWritesOf(machine) !== undefined)
     return { mode, isOnlyPrinting: false, hasLateAccess, dropsWrites: true };
   if (mode === undefined || decisive !== undefined || hasCache) return refusalAt(machine, decisive?.span.start);
   const plan = { mode, isOnlyPrinting: unrepeatable === undefined && !hasLateAccess, hasLateAccess };

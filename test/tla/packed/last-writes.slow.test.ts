@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
+import { languageOf } from "../../../src/languages.js";
 import { Random } from "../../../src/search/walk/random-walk.js";
 
 afterEach(() => void vi.unstubAllEnvs());
@@ -55,6 +56,12 @@ const CASES: readonly [string, Parts, string][] = [
   ["two literals", { invariant: "IF y = 5 THEN TLCSet(1, 5) ELSE TLCSet(1, 0)" }, "<<5, -1, -1>>"],
   ["each new state", { invariant: "TLCSet(1, <<x, y>>)" }, "<<<<5, 5>>, -1, -1>>"],
   ["each generated state", { constraint: "TLCSet(1, <<x, y>>)" }, "<<<<5, 0>>, -1, -1>>"],
+  ["an early state", { invariant: "x + y = 2 => TLCSet(1, <<x, y>>)" }, "<<<<0, 2>>, -1, -1>>"],
+  [
+    "a property of initial states",
+    { before: "Q == TLCSet(1, x)", config: "PROPERTY Q", invariant: "TLCSet(2, y)" },
+    "<<1, 5, -1>>",
+  ],
   ["a guard before a false one", { guard: "TLCSet(1, <<x, y>>)" }, "<<<<5, 5>>, -1, -1>>"],
   ["a step", { step: "y < 2 => TLCSet(1, <<x, x', y>>)" }, "<<<<4, 0, 1>>, -1, -1>>"],
   ["`Init`", { init: "TLCSet(3, x)" }, "<<-1, -1, 1>>"],
@@ -75,6 +82,17 @@ const CASES: readonly [string, Parts, string][] = [
 
 test.each(CASES)("a register that only the postcondition reads has its last value: %s", async (_, parts, value) => {
   expect(await registersOf(parts)).toBe(value);
+});
+
+test.each<Place>(["invariant", "constraint"])("`reduce` keeps the write in the %s", async (place) => {
+  expect(await registersOf({ [place]: "x + y = 7 => TLCSet(1, 1)" }, { reduce: true })).toBe("<<1, -1, -1>>");
+});
+
+test("a search keeps no states for a write that it may never reach", () => {
+  const config = { name: "M.cfg", text: "INIT Init NEXT Next INVARIANT I POSTCONDITION Post" };
+  const model = present(compileTla(textOf({ invariant: "x = 9 => TLCSet(1, x)" }), { name: "M.tla", config }).model);
+  const compile = (dropsWrites: boolean) => languageOf(model).compile(model, [0], { effects: "ordered", dropsWrites });
+  expect([compile(false).dropsWrites, compile(true).dropsWrites]).toEqual([undefined, true]);
 });
 
 test.each<[string, Parts, CheckOptions]>([

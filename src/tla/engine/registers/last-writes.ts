@@ -23,8 +23,11 @@ import { type Key, keyFinder } from "./keys.js";
 
 interface DroppedWrites {
   readonly keys: readonly Key[];
-  /** True if any write is as good as the last: each register gets one literal, from predicates of single states. */
-  readonly areFlags: boolean;
+  /**
+   * True if the last state whose predicates write a register gives its value. An invariant runs once for each state.
+   * A constraint runs again for each step to it, so each register must then get one literal.
+   */
+  readonly areByState: boolean;
 }
 
 /** Thrown at the first write of a register that is still open. */
@@ -50,7 +53,7 @@ function findDroppedWrites(machine: Machine): DroppedWrites | undefined {
   if (writes.length === 0 || calls("TLCGet", [spec.alias]) || calls("TLCGetOrDefault", [spec.alias])) return undefined;
   const keysOf = keyFinder(new Set(expressionsOf(spec)));
   const literals = new Map<Key, unknown>();
-  let areFlags = !calls("TLCSet", [spec.specification, spec.init, spec.next, ...spec.actionConstraints]);
+  let areFlags = true;
   for (const write of writes) {
     const [key, value] = write.args;
     const keys = nativeNameOf(write) === "TLCSet" ? keysOf(key) : undefined;
@@ -60,7 +63,9 @@ function findDroppedWrites(machine: Machine): DroppedWrites | undefined {
     for (const each of keys) areFlags &&= literal !== undefined && cached(literals, each, () => literal) === literal;
     for (const each of keys) literals.set(each, literal);
   }
-  return { keys: [...literals.keys()], areFlags: areFlags && !calls("TLCSet", spec.properties) };
+  const ofSteps = [spec.specification, spec.init, spec.next, ...spec.actionConstraints, ...spec.properties];
+  const areByState = !calls("TLCSet", areFlags ? ofSteps : [...ofSteps, ...spec.constraints]);
+  return { keys: [...literals.keys()], areByState };
 }
 
 /**
@@ -75,7 +80,7 @@ export function restoreLastWrites(
   stop: () => boolean,
 ) {
   const { heap, effects } = machine;
-  const { keys, areFlags } = present(droppedWritesOf(machine));
+  const { keys, areByState } = present(droppedWritesOf(machine));
   const open = new Set(keys.map((key) => fromDatum(heap, typeof key === "number" ? key : { string: key })));
   const restored = new Map<Value, Value>();
   const stateAt = (number: number): State => ({
@@ -96,7 +101,7 @@ export function restoreLastWrites(
   const hasWrite = writeFinder(machine, engine, open);
   for (let number = states.length - 1; number >= 0 && open.size > 0; number--) {
     if (number % STATES_BETWEEN_STOPS === 0 && stop()) return false;
-    if (areFlags) {
+    if (areByState) {
       if (hasWrite((system) => checkState(system, stateAt(number), true))) settle(states.arrival(number).from);
     } else if (states.isInside(number) && hasWrite((system) => expand(system, number))) settle(number);
   }
@@ -111,10 +116,11 @@ type System = Engine<State>["system"];
 function writeFinder({ spec, heap, options }: Machine, engine: Engine<State>, open: ReadonlySet<Value>) {
   const machine = new Machine(spec, heap, { ...options, memoises: true });
   machine.evaluator.gate = { before: () => {} };
+  // This evaluates `Init` and the properties of initial states.
+  const system = new TlaSystem(machine, engine.invariants, engine.stepInvariants);
   machine.effects.onWrite = (key) => {
     if (open.has(key)) throw WRITE;
   };
-  const system = new TlaSystem(machine, engine.invariants, engine.stepInvariants);
   return (evaluate: (system: System) => void): boolean => {
     try {
       evaluate(system);
