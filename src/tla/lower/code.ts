@@ -1,8 +1,14 @@
 import { present } from "../../base/present.js";
+import type { EmitTarget, StateStorage } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
+import type { FunctionContext } from "../../typed/compiler/context/function-context.js";
+import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
 import { type Layout, layoutOf } from "../../typed/compiler/layout/state-layout.js";
+import { type Branch, endBranch, onCopy } from "../../typed/compiler/steps/branches.js";
+import { writeStatements } from "../../typed/compiler/steps/statements.js";
 import type { Action, Claim, Expr, Model } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
+import type { Callee } from "../../wasm/function-builder.js";
 import { armsAround } from "../engine/actions.js";
 import type { Machine } from "../engine/machine.js";
 import { armOf } from "../engine/vacuity/probes.js";
@@ -11,21 +17,18 @@ import type { Term } from "../evaluate/index.js";
 import type { Table } from "./actions/loops.js";
 import { blockOf } from "./actions/statements.js";
 import type { UnrolledSpec } from "./actions/unrolled.js";
+import { contextOf } from "./expand.js";
+import { encodeStates, storageOfValues, writeInitial } from "./initial.js";
 import type { LoweredProbe } from "./probes.js";
 import type { Cell, Place } from "./shapes/places.js";
 import { ALWAYS, ifElse, literal, NEVER, type Node, typeOf, Writer } from "./terms/index.js";
 import type { Attempt } from "./values/run.js";
 
 /** A spec as a typed program. Its variables are the cells, and its actions are `Machine.instances`. */
-export interface LoweredCode {
+export interface TypedSpec {
   readonly machine: Machine;
-  readonly cells: readonly Cell[];
-  /** By variable. */
-  readonly places: readonly Place[];
   readonly program: Program;
   readonly layout: Layout;
-  /** The number of expressions in each action. */
-  readonly sizes: readonly number[];
   readonly probes: readonly LoweredProbe[];
   /** True if a step that changes no cell can neither violate a claim nor meet a probe. */
   readonly maySkipStuttering: boolean;
@@ -33,20 +36,53 @@ export interface LoweredCode {
   predicate(terms: readonly Term[]): Expr;
 }
 
+/** What unrolled and interned code have in common. */
+export interface LoweredCode extends TypedSpec {
+  /** The number of expressions in each action. */
+  readonly sizes: readonly number[];
+  /** False if the predicates do not show what they read. */
+  readonly hasFootprints: boolean;
+  contextOf(target: EmitTarget): ModuleContext;
+  /** Writes the branches of one of `Machine.instances`. The expanded state is in the first frame. */
+  writeInstance(instance: number, f: FunctionContext, branch: Branch): void;
+  /** `initial()` emits the initial states. */
+  writeInitial(context: ModuleContext, representative: Callee | undefined): Callee;
+  storage(): StateStorage;
+}
+
+export interface UnrolledCode extends LoweredCode {
+  readonly cells: readonly Cell[];
+  /** By variable. */
+  readonly places: readonly Place[];
+}
+
+/** The parts of a typed program that depend on the kind of code. */
+export interface CodeParts {
+  readonly machine: Machine;
+  readonly cells: readonly Cell[];
+  readonly writer: Writer;
+  readonly tables: readonly Table[];
+  /** By instance. */
+  readonly bodies: readonly Action["body"][];
+  /** With `isChanging`, the step changes a cell. */
+  predicate(terms: readonly Term[], isChanging?: boolean): Expr;
+  /** See `UnrolledSpec`. */
+  holdsOnStuttering(terms: readonly Term[]): boolean;
+  isKeptBy(constraint: number): Expr;
+}
+
 /** Lowered code does not tell its failures apart. */
 const span = { start: 0, end: 0 };
 const UNNAMED = { name: "", doc: undefined, span };
 
-/**
- * @param claims indices into `Machine.claims`. Those about initial states must hold.
- * @param met see `SavedShapes.met`
- */
+/** @param initial the values of all initial states in a row */
 export function lowerCode(
   spec: UnrolledSpec,
   claims: readonly number[],
   maxNodes: number,
-  met: readonly number[] = [],
-): LoweredCode {
+  met: readonly number[],
+  initial: Int32Array,
+): UnrolledCode {
   const { machine, cells, places } = spec;
   const writer = new Writer(span, maxNodes);
   const predicate = (terms: readonly Term[], isChanging = false): Expr => {
@@ -56,15 +92,41 @@ export function lowerCode(
   };
   const tables: Table[] = [];
   const sizes: number[] = [];
-  const actions = machine.instances.map((instance): Action => {
+  const bodies = machine.instances.map((instance) => {
     const before = writer.size;
     const body = blockOf(spec.action(instance.term, armsAround(instance, machine.evaluator)), writer, tables);
     sizes.push(writer.size - before);
-    return { ...UNNAMED, says: undefined, fairness: "none", parameters: [], body };
+    return body;
   });
+  const holdsOnStuttering = (terms: readonly Term[]): boolean => spec.holdsOnStuttering(terms);
+  const isKeptBy = (constraint: number): Expr => writer.expression(spec.isKeptBy(constraint));
+  const parts = { machine, cells, writer, tables, bodies, predicate, holdsOnStuttering, isKeptBy };
+  const typed = { ...typedSpecOf(parts, claims, met), cells, places };
+  const table = encodeStates(typed, initial);
+  return {
+    ...typed,
+    sizes,
+    hasFootprints: true,
+    contextOf: (target) => contextOf(typed, target),
+    writeInstance: (instance, f, branch) =>
+      onCopy(f, () => writeStatements(present(bodies[instance]), f, branch, endBranch)),
+    writeInitial: (context, representative) => writeInitial(table, context, representative),
+    storage: () => storageOfValues(typed),
+  };
+}
+
+/**
+ * @param claims indices into `Machine.claims`. Those about initial states must hold.
+ * @param met see `SavedShapes.met`
+ */
+export function typedSpecOf(parts: CodeParts, claims: readonly number[], met: readonly number[]): TypedSpec {
+  const { machine, cells, writer, tables, predicate } = parts;
+  const actions = parts.bodies.map(
+    (body): Action => ({ ...UNNAMED, says: undefined, fairness: "none", parameters: [], body }),
+  );
   const premises = machine.requirements.premises.filter(({ claim }) => claims.includes(claim));
   const isOfStep = (claim: number): boolean => machine.claims[claim]?.part === "step";
-  const maySkipStuttering = spec.holdsOnStuttering([
+  const maySkipStuttering = parts.holdsOnStuttering([
     ...claims.filter(isOfStep).flatMap((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term)),
     ...premises.filter((premise) => premise.isOfStep).flatMap(({ probe }) => probe),
   ]);
@@ -75,7 +137,7 @@ export function lowerCode(
   };
   const constraints = [
     ...machine.spec.constraints.map(({ expr }) => predicate([machine.evaluator.term(expr)])),
-    ...machine.spec.actionConstraints.map((_, at) => writer.expression(spec.isKeptBy(at))),
+    ...machine.spec.actionConstraints.map((_, at) => parts.isKeptBy(at)),
   ];
   const probesUnder = (outer: Premise | undefined): readonly LoweredProbe[] =>
     premises
@@ -109,17 +171,7 @@ export function lowerCode(
     },
   };
   const program = { model, constants: tables.map(({ value }) => value), members: [], labels: [] };
-  return {
-    machine,
-    cells,
-    places,
-    program,
-    layout: layoutOf(program),
-    sizes,
-    probes,
-    maySkipStuttering,
-    predicate,
-  };
+  return { machine, program, layout: layoutOf(program), probes, maySkipStuttering, predicate };
 }
 
 /** The evaluator computes the constants of lowered code, which cannot repeat their warnings. */

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import type { CompiledModel, EmitTarget, EmittedFunctions, StateStorage } from "../../engine/abi/abi.js";
+import type { CompiledModel, EmitTarget, EmittedFunctions } from "../../engine/abi/abi.js";
 import { allocateEvaluation } from "../../typed/compiler/compile.js";
 import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
 import {
@@ -9,21 +9,15 @@ import {
   writeCheckStep,
   writeMayTerminate,
 } from "../../typed/compiler/invariants.js";
-import { storageOf, unpack } from "../../typed/compiler/layout/decode-states.js";
 import { defineDiffers } from "../../typed/compiler/steps/branches.js";
 import { predicateMask } from "../../typed/compiler/steps/footprint-masks.js";
 import type { Callee } from "../../wasm/function-builder.js";
-import { toDatum } from "../values/index.js";
 import type { LoweredCode } from "./code.js";
-import { contextOf, writeExpand } from "./expand.js";
-import { encodeStates, writeInitial } from "./initial.js";
+import { writeExpand } from "./expand.js";
 import { predicatesOf, withStateProbes, withStepProbes } from "./probes.js";
-import { decode } from "./shapes/places.js";
 import { statePredicatesOf } from "./temporal/graph.js";
 
 export interface CompileLoweredOptions {
-  /** The values of all initial states in a row. */
-  readonly initial: Int32Array;
   readonly isProfiled: boolean;
   /** Writes `representative(frame)`, which replaces an unpacked state by the representative of its orbit. */
   readonly representative?: ((context: ModuleContext) => Callee) | undefined;
@@ -31,9 +25,8 @@ export interface CompileLoweredOptions {
 
 /** The result has no sleep sets and no cache of steps: these need one transition for each action of the program. */
 export function compileLowered(lowered: LoweredCode, options: CompileLoweredOptions): CompiledModel {
-  const { machine, layout, program } = lowered;
+  const { machine, layout, program, storage } = lowered;
   const claims = claimIndicesOf(lowered);
-  const table = encodeStates(lowered, options.initial);
   return {
     words: layout.packed,
     transitions: machine.transitions.length,
@@ -43,9 +36,9 @@ export function compileLowered(lowered: LoweredCode, options: CompileLoweredOpti
     stepInvariants: claims.stepInvariants.length,
     sites: 0,
     isProfiled: options.isProfiled,
-    storage: () => storageOfValues(lowered),
+    storage,
     statePredicates: statePredicatesOf(lowered),
-    write: (target) => writeSearch(lowered, target, table, options),
+    write: (target) => writeSearch(lowered, target, options),
   };
 }
 
@@ -54,30 +47,8 @@ function claimIndicesOf({ program }: LoweredCode): ClaimIndices {
   return { invariants: ofKind("invariant"), reachables: [], stepInvariants: ofKind("step invariant"), refinements: [] };
 }
 
-/** It mirrors `encodeStates`. The general decoder would take 6 % of the time of Viaduck, for the guard. */
-function storageOfValues({ machine: { heap }, cells, places, program, layout }: LoweredCode): StateStorage {
-  const storage = storageOf(program, layout);
-  return {
-    ...storage,
-    values: (state, nodes) => {
-      const words = unpack(state, storage.layout, nodes);
-      const numbers = cells.map(({ slot, low, high }) => {
-        const { bit } = present(layout.slots[slot]);
-        const mask = -1 >>> Math.clz32(high - low);
-        return low + ((present(words[bit >> 5]) >>> (bit & 31)) & mask);
-      });
-      return places.map((place) => toDatum(heap, decode(heap, place, numbers)));
-    },
-  };
-}
-
-function writeSearch(
-  lowered: LoweredCode,
-  target: EmitTarget,
-  table: Uint32Array,
-  options: CompileLoweredOptions,
-): EmittedFunctions {
-  const context = contextOf(lowered, target);
+function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileLoweredOptions): EmittedFunctions {
+  const context = lowered.contextOf(target);
   const { model } = context;
   const claims = claimIndicesOf(lowered);
   const evaluation = allocateEvaluation(context, claims);
@@ -96,11 +67,13 @@ function writeSearch(
   const ofStates = [...model.claims.filter(({ kind }) => kind === "invariant"), ...model.constraints];
   const predicates = ofStates.map(({ predicate }) => present(predicate));
   return {
-    initial: writeInitial(table, context, representative),
+    initial: lowered.writeInitial(context, representative),
     expand: writeExpand(lowered, context, { beforeEmit, arms: arms.address }),
     arms,
     checkState: withStateProbes(writeCheckState(claims, evaluation), stateProbes, evaluation, arms.address),
-    checkedBits: predicateMask([...predicates, ...predicatesOf(stateProbes)], context),
+    checkedBits: lowered.hasFootprints
+      ? predicateMask([...predicates, ...predicatesOf(stateProbes)], context)
+      : undefined,
     mayTerminate: writeMayTerminate(evaluation),
     tried: context.storeWords(Uint32Array.from(lowered.machine.transitions, () => 1)),
     ...evaluation.counting,

@@ -2,12 +2,11 @@ import { present } from "../../base/present.js";
 import type { EmitTarget } from "../../engine/abi/abi.js";
 import { FunctionContext } from "../../typed/compiler/context/function-context.js";
 import { ModuleContext } from "../../typed/compiler/context/module-context.js";
-import { endBranch, onCopy, writeAlternative } from "../../typed/compiler/steps/branches.js";
+import { writeAlternative } from "../../typed/compiler/steps/branches.js";
 import { evaluateEnabled } from "../../typed/compiler/steps/enabled.js";
 import { unpackSource } from "../../typed/compiler/steps/pack-states.js";
-import { writeStatements } from "../../typed/compiler/steps/statements.js";
 import type { Callee } from "../../wasm/function-builder.js";
-import type { LoweredCode } from "./code.js";
+import type { LoweredCode, TypedSpec } from "./code.js";
 
 export interface ExpandHooks {
   /** See `Branch.arms`. */
@@ -19,7 +18,7 @@ export interface ExpandHooks {
 /** Most instances end at their first guard, which costs less than a call. Large functions are slow to compile. */
 const NODES_PER_FUNCTION = 400;
 
-export function contextOf({ program, layout }: LoweredCode, target: EmitTarget): ModuleContext {
+export function contextOf({ program, layout }: TypedSpec, target: EmitTarget): ModuleContext {
   return new ModuleContext(program, layout, target, evaluateEnabled);
 }
 
@@ -57,7 +56,7 @@ function groupsOf(sizes: readonly number[], most: number): readonly (readonly nu
 /** The function returns 1 if the search wants to stop. */
 function writeInstances(
   instances: readonly number[],
-  { machine }: LoweredCode,
+  { machine, writeInstance }: LoweredCode,
   context: ModuleContext,
   { beforeEmit, arms }: ExpandHooks,
 ): Callee {
@@ -66,12 +65,11 @@ function writeInstances(
   f.frame = f.frames.at(0);
   for (const instance of instances) {
     const { transition } = present(machine.instances[instance]);
-    const { body } = present(context.model.actions[instance]);
     context.profiling?.countTried(f.code, transition);
     writeAlternative(
       f,
       { transition, running: undefined, arms, checkStep: beforeEmit?.(transition, instance) },
-      (branch) => onCopy(f, () => writeStatements(body, f, branch, endBranch)),
+      (branch) => writeInstance(instance, f, branch),
     );
   }
   f.code.i32(0);

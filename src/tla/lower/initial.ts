@@ -1,17 +1,21 @@
 import { present } from "../../base/present.js";
+import type { StateStorage } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { FunctionContext } from "../../typed/compiler/context/function-context.js";
 import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
+import { storageOf, unpack } from "../../typed/compiler/layout/decode-states.js";
 import { pushPacked } from "../../typed/compiler/steps/pack-states.js";
 import type { Callee } from "../../wasm/function-builder.js";
-import type { Value } from "../values/index.js";
-import type { LoweredCode } from "./code.js";
-import { encode, type Place } from "./shapes/places.js";
+import { toDatum, type Value } from "../values/index.js";
+import type { TypedSpec } from "./code.js";
+import { type Cell, decode, encode, type Place } from "./shapes/places.js";
 
 /* The initial predicate is not lowered. The evaluator lists its states, and compiled code reads them from a table. */
 
+type Placed = TypedSpec & { readonly cells: readonly Cell[]; readonly places: readonly Place[] };
+
 /** Returns the words of unpacked states in a row. `values` has their variables in a row. */
-export function encodeStates(lowered: LoweredCode, values: Int32Array): Uint32Array {
+export function encodeStates(lowered: Placed, values: Int32Array): Uint32Array {
   const { places, layout } = lowered;
   const { words } = layout;
   const table = new Uint32Array((values.length / places.length) * words);
@@ -31,9 +35,26 @@ export function encodeStates(lowered: LoweredCode, values: Int32Array): Uint32Ar
   return table;
 }
 
+/** It mirrors `encodeStates`. The general decoder would take 6 % of the time of Viaduck, for the guard. */
+export function storageOfValues({ machine: { heap }, cells, places, program, layout }: Placed): StateStorage {
+  const storage = storageOf(program, layout);
+  return {
+    ...storage,
+    values: (state, nodes) => {
+      const words = unpack(state, storage.layout, nodes);
+      const numbers = cells.map(({ slot, low, high }) => {
+        const { bit } = present(layout.slots[slot]);
+        const mask = -1 >>> Math.clz32(high - low);
+        return low + ((present(words[bit >> 5]) >>> (bit & 31)) & mask);
+      });
+      return places.map((place) => toDatum(heap, decode(heap, place, numbers)));
+    },
+  };
+}
+
 const MAX_IMAGES = 1 << 12;
 
-function imageOf({ machine, layout }: LoweredCode, place: Place, value: Value): readonly number[] {
+function imageOf({ machine, layout }: Placed, place: Place, value: Value): readonly number[] {
   const image = new Array<number>(layout.words).fill(0);
   const fits = encode(machine.heap, place, value, ({ slot, low }, number) => {
     if (slot < 0) return;
@@ -44,8 +65,17 @@ function imageOf({ machine, layout }: LoweredCode, place: Place, value: Value): 
   return image;
 }
 
-/** `initial()` emits the states of a table. */
-export function writeInitial(table: Uint32Array, context: ModuleContext, representative: Callee | undefined): Callee {
+/**
+ * `initial()` emits the states of a table.
+ *
+ * @param prepare turns a row in the first frame into a state
+ */
+export function writeInitial(
+  table: Uint32Array,
+  context: ModuleContext,
+  representative: Callee | undefined,
+  prepare?: Callee,
+): Callee {
   const { words } = context.layout;
   const defined = context.function([], []);
   const { code } = defined;
@@ -58,6 +88,7 @@ export function writeInitial(table: Uint32Array, context: ModuleContext, represe
       .elementAddress(4 * words, start)
       .set(row);
     f.copyState(row, f.frame);
+    if (prepare !== undefined) code.call(prepare);
     if (representative !== undefined) code.i32(f.frame).call(representative);
     pushPacked(f, true);
     code.i32(-1).call(context.host.emit);

@@ -125,6 +125,8 @@ export function writeTruth(
   { context, frame, next, counting }: PredicateContext,
   names: ExprPart["names"] = [],
 ): DefinedFunction {
+  const own = context.ownTruth?.(predicate, frame, next);
+  if (own !== undefined) return own;
   const defined = context.function([], ["i32"]);
   const { code } = defined;
   const f = new FunctionContext(context, code, counting);

@@ -41,7 +41,8 @@ export class Keys {
 
   #ofBinding(binding: Binding): number {
     if (binding.kind === "value") return this.#idOf(`=${binding.value}`);
-    if (binding.kind === "cell") return this.ofValue((binding.cell as SymbolicCell).symbolic);
+    if (binding.kind === "cell")
+      return binding.cell instanceof SymbolicCell ? this.ofValue(binding.cell.symbolic) : this.#idOf(binding.cell);
     const { expr, scope } = binding.term;
     if (expr.kind === "call" && expr.target.kind === "parameter" && expr.args.length === 0)
       return this.#ofBinding(scope.get(expr.target));

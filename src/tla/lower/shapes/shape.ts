@@ -32,6 +32,11 @@ export interface SavedShapes {
   readonly met?: readonly number[];
 }
 
+/** The same for interned code, which has no shapes. */
+export interface SavedInterning extends Pick<SavedShapes, "met"> {
+  readonly isInterned: true;
+}
+
 export function mapShape<A, B>(shape: Shape<A>, convert: (value: A) => B): Shape<B> {
   const { low, high, atoms, entries, isSequence, elements } = shape;
   const convertEntry = (entry: ShapeEntry<A>): ShapeEntry<B> => ({

@@ -4,7 +4,7 @@ import type { ModuleContext } from "../../../typed/compiler/context/module-conte
 import type { Callee } from "../../../wasm/function-builder.js";
 import { Orbits } from "../../engine/orbits.js";
 import type { Heap } from "../../values/index.js";
-import type { LoweredCode } from "../code.js";
+import type { UnrolledCode } from "../code.js";
 import type { Place } from "../shapes/places.js";
 import { mayMove, StateAt } from "./cells.js";
 import { PlaceHashes } from "./hashes.js";
@@ -30,7 +30,7 @@ export function representativeOf({
   machine,
   layout,
   places: all,
-}: Pick<LoweredCode, "machine" | "layout" | "places">): (context: ModuleContext) => Callee {
+}: Pick<UnrolledCode, "machine" | "layout" | "places">): (context: ModuleContext) => Callee {
   const orbits = present(Orbits.of(machine));
   const span = machine.spec.symmetry?.span;
   if (orbits.group.length * 32 * layout.words > MAX_TABLE)

@@ -14,7 +14,7 @@ import { writeStateTruth } from "../../../typed/compiler/predicates.js";
 import type { Callee } from "../../../wasm/function-builder.js";
 import { type TlaAtom, unusedIfOpen } from "../../temporal/atoms.js";
 import type { LoweredCode } from "../code.js";
-import { contextOf, writeExpand } from "../expand.js";
+import { writeExpand } from "../expand.js";
 import { LoweredAtoms } from "./atoms.js";
 import { BranchList } from "./branch-list.js";
 
@@ -45,7 +45,7 @@ function writeGraph(
   target: EmitTarget,
 ): EmittedStatePredicates {
   const emit = target.module.function({ parameters: ["i32", "i32"], results: ["i32"] });
-  const context = contextOf(lowered, { ...target, host: { ...target.host, emit } });
+  const context = lowered.contextOf({ ...target, host: { ...target.host, emit } });
   const list = new BranchList(context, atoms.ofSteps.length);
   list.writeAdd(emit.code);
   const label = writeLabel(atoms, list, context);

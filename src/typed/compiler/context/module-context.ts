@@ -91,6 +91,8 @@ export class ModuleContext {
   #calleeError: number | undefined;
   /** Undefined if no code uses `orbitChangeFlags`. */
   moved: number | undefined;
+  /** Replaces `writeTruth` for predicates that stand for code of another language. */
+  ownTruth: ((predicate: Expr, frame: number, next: number | undefined) => DefinedFunction | undefined) | undefined;
   #freshBindings = 0;
   #queue: (() => void)[] | undefined;
   #savedFrames: { readonly top: number; readonly limit: number } | undefined;

@@ -1,0 +1,60 @@
+import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
+import type { Work } from "../../engine/time-slices.js";
+import { isLongByTime } from "./budget.js";
+import { type MoveOptions, MovingSearch, type Run } from "./move.js";
+
+/*
+ * Unrolled code is the fastest, so it is tried first. If that attempt fails, the first search moves to interned code.
+ * To any later attempt, these two are one first search.
+ */
+
+export interface LoweringSearch<R> extends Work {
+  readonly leader: R;
+  /** See `MovingSearch`. */
+  readonly isLeaderWaiting: boolean;
+  readonly notLowered: string | undefined;
+  readonly times: { readonly before: number; readonly lowering: number };
+}
+
+export function loweringSearch<S, R extends Run<S>>(
+  first: R,
+  given: Omit<MoveOptions<S, R>, "isForced">,
+): LoweringSearch<R> {
+  const isInterned = isForced("interning");
+  const options = { ...given, isInterned, isForced: isInterned || isForced("lowering") };
+  if (isInterned || options.from !== undefined || isSwitchedOff("interning")) return new MovingSearch(first, options);
+  const inner: MovingSearch<S, R> = new MovingSearch(first, {
+    ...given,
+    isInterned: true,
+    isForced: false,
+    mayTry: () => outer.hasFailed,
+  });
+  const both: Run<S> = {
+    get search() {
+      return inner.leader.search;
+    },
+    advance: (pieces) => inner.advance(pieces),
+    abandon: () => inner.abandon(),
+  };
+  const mayTry = (time: number): boolean => inner.notLowered !== undefined || isLongByTime(time);
+  const outer = new MovingSearch<S, Run<S>>(both, { ...options, mayTry });
+  const isUnrolled = (): boolean => outer.leader !== both;
+  return {
+    advance: (pieces) => outer.advance(pieces),
+    get leader() {
+      return isUnrolled() ? (outer.leader as R) : inner.leader;
+    },
+    get isLeaderWaiting() {
+      return outer.isLeaderWaiting || (!isUnrolled() && inner.isLeaderWaiting);
+    },
+    get notLowered() {
+      return outer.notLowered && inner.notLowered && (inner.hasFailed ? inner : outer).notLowered;
+    },
+    get times() {
+      return {
+        before: (isUnrolled() ? outer : inner).times.before,
+        lowering: outer.times.lowering + inner.times.lowering,
+      };
+    },
+  };
+}

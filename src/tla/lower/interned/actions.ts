@@ -1,0 +1,269 @@
+import { present } from "../../../base/present.js";
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { masksOf } from "../../../engine/arms.js";
+import type { Declaration, Expr } from "../../core.js";
+import { insideEnabled } from "../../evaluate/actions.js";
+import type { Arms } from "../../evaluate/arms.js";
+import { targetOf } from "../../evaluate/assignments.js";
+import { hasAssertingChoice } from "../../evaluate/choices.js";
+import { solvedBy } from "../../evaluate/enabled/solved-variables.js";
+import { variablesOfSubscript } from "../../evaluate/enabled/subscripts.js";
+import { formulaOf } from "../../evaluate/functions.js";
+import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { componentsOf } from "../../evaluate/logic.js";
+import { isBranchingFormula } from "../../evaluate/membership/hidden-errors.js";
+import { isCountedOnce, isRecursiveCall, placeOf, primed, unfold } from "../../evaluate/unfold.js";
+import { eachCase } from "./binders.js";
+import { unchanged } from "./expressions.js";
+import { Frame } from "./frame.js";
+import { type MemoryCell, withCells } from "./procedures.js";
+import { built, fail, halt, itemOf, push, STOPPED, sizeOf, someItem, TUPLE_MARK } from "./runtime/nodes.js";
+import { equal } from "./runtime/sets.js";
+import {
+  all,
+  allNamed,
+  any,
+  bitAnd,
+  bitOr,
+  differs,
+  drop,
+  either,
+  inTurn,
+  later,
+  less,
+  load,
+  named,
+  not,
+  plus,
+  register,
+  store,
+  type Word,
+  when,
+} from "./runtime/words.js";
+import { elementsOf } from "./sets.js";
+
+/*
+ * Compiles an action to a search for the values of its variables. Each case follows the one of evaluate/actions.ts or
+ * evaluate/assignments.ts: it runs the rest once for each solution, and then undoes its assignments.
+ */
+
+/** Counts the steps that are found. */
+export const successors = register();
+
+export interface Goal {
+  readonly frame: Frame;
+  readonly countsWitnesses: boolean;
+  /** True in an `ENABLED`. */
+  readonly isTest?: boolean;
+  /** Defined if a solution is a step. `address` is that of `Counters.arms`, if they are counted. */
+  readonly arms?: { readonly numbers: Arms; readonly address: number | undefined } | undefined;
+  /** The variables that can have a value by now. */
+  readonly assigned: ReadonlySet<Declaration>;
+}
+
+/** `ENABLED term` */
+export function enabled(term: Term, { unit, now, context }: Frame): Word {
+  const { instance, mixture } = solvedBy(term, context.run, context.now);
+  if (instance !== undefined || mixture !== undefined)
+    throw new Unsupported("`ENABLED` for the variables of an instance", term.expr.span);
+  const { size } = context.run.indices;
+  const next = unit.procedures.cell(size).address;
+  const frame = new Frame(unit, now, next, insideEnabled(context, undefined));
+  const goal = { frame, countsWitnesses: false, isTest: true, assigned: new Set<Declaration>() };
+  const stop = halt.set(bitOr(halt.value, STOPPED));
+  return inTurn(
+    ...Array.from({ length: size }, (_, at) => store(next + 4 * at, 0)),
+    action(term, goal, stop),
+    bitAnd(halt.value, STOPPED),
+    halt.set(bitAnd(halt.value, ~STOPPED)),
+  );
+}
+
+/** @param rest is written once */
+export function action(term: Term, goal: Goal, rest: Word): Word {
+  const { frame, countsWitnesses } = goal;
+  const { run } = frame.context;
+  return frame.unit.compile(term, () => {
+    const isGuard = !isAction(term, goal) && (countsWitnesses || !goal.arms?.numbers.hasIfStatement(term.expr));
+    if (!isGuard || (countsWitnesses && !isCountedOnce(term, run))) return byForm(term, goal, rest, isGuard);
+    if (goal.isTest || !(run.spec.isEager || hasAssertingChoice(term, run))) return when(frame.truth(term), rest);
+    // All branches run, since a later one can fail.
+    const { address } = frame.unit.procedures.cell();
+    const branches = byForm(term, { frame, countsWitnesses: false, assigned: goal.assigned }, store(address, 1), true);
+    return inTurn(store(address, 0), branches, when(load(address), rest));
+  });
+}
+
+function isAction(term: Term, { frame }: Goal): boolean {
+  return frame.context.run.analysis.facts(term).level >= Level.action;
+}
+
+function after(term: Term, goal: Goal): Goal {
+  if (!isAction(term, goal)) return goal;
+  const assigned = new Set(goal.assigned);
+  goal.frame.context.run.analysis.addFree(term, assigned);
+  return { ...goal, assigned };
+}
+
+/** Takes the arms once the code finds a successor. */
+export function marking(arms: readonly number[], address: number | undefined, code: Word): Word {
+  if (address === undefined || arms.length === 0) return code;
+  const takes = Array.from(masksOf(arms), ([word, mask]) => {
+    const at = address + 4 * word;
+    return store(at, bitOr(load(at), mask));
+  });
+  return named(successors.value, (before) => inTurn(code, when(differs(successors.value, before), ...takes)));
+}
+
+/** True if all variables have values in the next state. */
+export function isSolved({ next, context }: Frame): Word {
+  return all(Array.from(context.run.indices.values(), (at) => load(present(next) + 4 * at)).reverse());
+}
+
+function byForm(term: Term, goal: Goal, given: Word, isGuard: boolean): Word {
+  const { expr, scope } = term;
+  const { frame } = goal;
+  const { context, unit } = frame;
+  const arms = isGuard ? undefined : goal.arms;
+  const maybeSolved = BRANCHING.has(expr.kind) && goal.assigned.size === context.run.indices.size;
+  const rest = maybeSolved || FORKS.has(expr.kind) ? unit.procedures.shared(given) : given;
+  const holds = (each: Expr): Word => frame.truth(part(term, each));
+  const of = (each: Expr, next = rest): Word => action(part(term, each), goal, next);
+  const arm = (each: Expr, index: number): Word =>
+    marking(arms?.numbers.at(expr, index) ?? [], arms?.address, of(each));
+  const asGuard = (): Word => when(holds(expr), rest);
+  // Once all variables have values, a formula is only a test, and yields at most one solution.
+  const branching = (branches: Word): Word => {
+    if (!maybeSolved) return branches;
+    const inside = arms?.numbers.inside(term, context.run) ?? [];
+    return either(isSolved(frame), marking(inside, arms?.address, asGuard()), branches);
+  };
+  switch (expr.kind) {
+    case "and":
+      return conjunction(term, expr.items, goal, rest);
+    case "or":
+      return branching(each(expr.items.map(arm)));
+    case "exists":
+      return branching(
+        eachCase(expr.binders, term, frame, (inner) => action({ expr: expr.body, scope: inner }, goal, rest)),
+      );
+    case "forall":
+      return branching(later(() => forall({ expr, scope }, after(term, goal), rest)));
+    case "if":
+      return either(holds(expr.condition), arm(expr.then, 0), arm(expr.else, 1));
+    case "case":
+      return expr.arms.reduceRight(
+        (otherwise, { guard, value }, index) => either(holds(guard), arm(value, index), otherwise),
+        expr.other === undefined ? fail : arm(expr.other, expr.arms.length),
+      );
+    case "box":
+      return branching(each([of(expr.action), keep(part(term, expr.subscript), frame, rest)]));
+    case "angle":
+      return of(expr.action, change(part(term, expr.subscript), goal, rest));
+    case "unary":
+      return expr.operator === "unchanged" ? keep(part(term, expr.operand), frame, rest) : asGuard();
+    case "binary": {
+      if (expr.operator !== "implies") return assignment({ expr, scope }, frame, rest) ?? asGuard();
+      const shared = unit.procedures.shared(rest);
+      return either(holds(expr.left), of(expr.right, shared), shared);
+    }
+    case "apply": {
+      const f = part(term, expr.function);
+      if ((isGuard && !isBranchingFormula(f, context)) || formulaOf(f, context) === undefined) return asGuard();
+      throw new Unsupported("a function whose values are actions", expr.span);
+    }
+    default: {
+      if (isRecursiveCall(term, context.run)) {
+        if (isGuard && !hasAssertingChoice(term, context.run) && !context.run.spec.isEager) return asGuard();
+        throw new Unsupported("a recursive action", expr.span);
+      }
+      const inner = placeOf(term, context) ? undefined : unfold(term, context.run)?.term;
+      return inner === undefined ? asGuard() : action(inner, goal, rest);
+    }
+  }
+}
+
+const BRANCHING: ReadonlySet<string> = new Set(["or", "exists", "forall", "box"]);
+const FORKS: ReadonlySet<string> = new Set(["or", "if", "case", "box"]);
+
+function conjunction(term: Term, [first, ...others]: readonly Expr[], goal: Goal, rest: Word): Word {
+  if (first === undefined) return rest;
+  const item = part(term, first);
+  return action(
+    item,
+    goal,
+    later(() => conjunction(term, others, after(item, goal), rest)),
+  );
+}
+
+function each(branches: readonly Word[]): Word {
+  return inTurn(...branches.map((branch) => when(not(halt.value), branch)));
+}
+
+/** A conjunction whose length is known only at run time. A tuple has the values of the names in all cases. */
+function forall(term: TermOf<"forall">, goal: Goal, rest: Word): Word {
+  const { binders, body } = term.expr;
+  const { frame } = goal;
+  const { procedures } = frame.unit;
+  const names = binders.flatMap((binder) => binder.names);
+  const valuesIn = (scope: Term["scope"]): Word[] =>
+    names.map((target) => frame.value({ expr: { kind: "call", target, args: [], span: target.span }, scope }));
+  const cases = built(TUPLE_MARK, () =>
+    eachCase(binders, term, frame, (scope) => inTurn(...valuesIn(scope).map((v) => push(v)))),
+  );
+  const key = `all ${procedures.cell().address}`;
+  // The body is entered again from its own rest.
+  const proceed = (...given: readonly Word[]): Word =>
+    later(() => drop(procedures.call(key, given, (cells) => ({ body: inTurn(from(cells), 0), inputs: [] }))));
+  const from = (parameters: readonly MemoryCell[]): Word => {
+    const [list, position] = parameters.map(({ address }) => load(address)) as [Word, Word];
+    const cells = names.map(() => procedures.cell());
+    const stores = cells.map(({ address }, at) => store(address, itemOf(list, plus(position, at))));
+    const inner = { expr: body, scope: withCells(term.scope, names, cells) };
+    const others = proceed(list, plus(position, names.length));
+    return either(less(position, sizeOf(list)), inTurn(...stores, action(inner, goal, others)), rest);
+  };
+  return proceed(cases, 0);
+}
+
+function targetIn(term: Term, { context }: Frame, inner = context): number | undefined {
+  return targetOf(term, inner, { state: present(context.next), level: Level.action, countsWitnesses: false });
+}
+
+function assignment(term: TermOf<"binary">, frame: Frame, rest: Word): Word | undefined {
+  const { operator, left, right, span } = term.expr;
+  const mayAssign = operator === "equal" || operator === "in" || operator === "subsetEq";
+  const index = mayAssign ? targetIn(part(term, left), frame) : undefined;
+  if (index === undefined) return undefined;
+  if (operator === "equal") return assigning(index, frame.value(part(term, right)), frame, rest);
+  const set = part(term, operator === "in" ? right : { kind: "unary", operator: "subsets", operand: right, span });
+  const [address, shared] = [present(frame.next) + 4 * index, frame.unit.procedures.shared(rest)];
+  const choices = named(elementsOf(set, frame), (values) =>
+    inTurn(drop(someItem(values, (value) => inTurn(store(address, value), shared, halt.value))), store(address, 0)),
+  );
+  return either(load(address), when(frame.truth(term), shared), choices);
+}
+
+function assigning(index: number, value: Word, frame: Frame, rest: Word): Word {
+  const address = present(frame.next) + 4 * index;
+  return allNamed([value, load(address)], (wanted, old) =>
+    when(any([not(old), equal(old, wanted)]), store(address, wanted), rest, store(address, old)),
+  );
+}
+
+/** `UNCHANGED term` */
+function keep(term: Term, frame: Frame, rest: Word): Word {
+  const inner = primed(frame.context);
+  return componentsOf(term, frame.context).reduceRight((next, component) => {
+    const index = inner && targetIn(component, frame, inner);
+    if (index === undefined) return when(unchanged(component, frame), next);
+    return assigning(index, frame.value(component), frame, next);
+  }, rest);
+}
+
+/** The subscript of `<<A>>_v`. Only the evaluator reports a variable without a value. */
+function change(term: Term, { frame, isTest }: Goal, rest: Word): Word {
+  const variables = isTest ? variablesOfSubscript(term, frame.context) : [];
+  const areAssigned = all(variables.map(({ index }) => load(present(frame.next) + 4 * index)));
+  return inTurn(when(not(areAssigned), fail), when(not(unchanged(term, frame)), rest));
+}

@@ -1,0 +1,89 @@
+import { present } from "../../../base/present.js";
+import type { Local } from "../../../wasm/function-builder.js";
+import type { Binder } from "../../core.js";
+import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
+import type { Frame } from "./frame.js";
+import { withCells } from "./procedures.js";
+import { asTuple, fail, failed, halt, itemOf, sizeOf, someItem } from "./runtime/nodes.js";
+import {
+  all,
+  allNamed,
+  any,
+  assign,
+  choice,
+  drop,
+  inTurn,
+  later,
+  named,
+  not,
+  same,
+  store,
+  type Word,
+  when,
+} from "./runtime/words.js";
+import { elementsOf } from "./sets.js";
+import { isMoved } from "./symmetry.js";
+
+/* Loops over the values of binders. As in TLC, the first binder varies fastest. */
+
+type Body = (scope: Scope) => Word;
+
+function split(tuple: Word, size: number, body: (parts: readonly Word[]) => Word): Word {
+  return named(asTuple(tuple), (whole) =>
+    body(Array.from({ length: size }, (_, at) => choice(same(sizeOf(whole), size), itemOf(whole, at), failed))),
+  );
+}
+
+export function bind(scope: Scope, { names, isTuple }: Binder, value: Word, frame: Frame, body: Body): Word {
+  const withValues = (values: readonly Word[]): Word => {
+    const cells = names.map(() => frame.unit.procedures.cell());
+    const stores = cells.map(({ address }, at) => store(address, present(values[at])));
+    return inTurn(...stores, body(withCells(scope, names, cells)));
+  };
+  return later(() => (isTuple ? split(value, names.length, withValues) : withValues([value])));
+}
+
+/** The key of a function with several binders is a tuple. */
+export function bindKey({ expr: { binders }, scope }: TermOf<"function">, key: Local, frame: Frame, body: Body): Word {
+  const bindAll = (values: readonly Word[]): Word =>
+    binders.reduceRight<Body>(
+      (inner, binder, at) => (outer) => bind(outer, binder, present(values[at]), frame, inner),
+      body,
+    )(scope);
+  return binders.length === 1 ? bindAll([key]) : split(key, binders.length, bindAll);
+}
+
+export function rangeOf({ set }: Binder, term: Term, frame: Frame): Word {
+  return set === undefined ? failed : elementsOf(part(term, set), frame);
+}
+
+/** True if a case of the binders passes a test. It stops there. */
+export function someCase(binders: readonly Binder[], term: Term, frame: Frame, test: Body): Word {
+  const ranges = binders.map((binder) => rangeOf(binder, term, frame));
+  return allNamed(ranges, (...sets) =>
+    binders.reduce<Body>(
+      (inner, binder, at) => (scope) => someItem(present(sets[at]), (item) => bind(scope, binder, item, frame, inner)),
+      test,
+    )(term.scope),
+  );
+}
+
+/** Runs a statement for each case, until the evaluation halts. */
+export function eachCase(binders: readonly Binder[], term: Term, frame: Frame, body: Body): Word {
+  return drop(someCase(binders, term, frame, (scope) => inTurn(body(scope), halt.value)));
+}
+
+/** Under `SYMMETRY`, it fails if there are several candidates, and a permutation changes one of them. */
+export function choose(term: TermOf<"choose">, frame: Frame): Word {
+  const { binder, body } = term.expr;
+  const fits = (item: Local): Word =>
+    bind(term.scope, binder, item, frame, (scope) => frame.truth({ expr: body, scope }));
+  return allNamed([rangeOf(binder, term, frame), 0], (set, found) => {
+    const take = (item: Local): Word => {
+      if (frame.context.run.watch === undefined) return inTurn(assign(found, item), 1);
+      const isAmbiguous = all([found, any([isMoved(found), isMoved(item)])]);
+      return inTurn(when(isAmbiguous, fail), when(not(found), assign(found, item)), 0);
+    };
+    return inTurn(drop(someItem(set, (item) => all([fits(item), take(item)]))), choice(found, found, failed));
+  });
+}

@@ -1,0 +1,200 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import { FAULT, type StateStorage } from "../../../engine/abi/abi.js";
+import type { Nodes } from "../../../engine/abi/stored-layout.js";
+import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
+import { storageOf, unpack } from "../../../typed/compiler/layout/decode-states.js";
+import { packChunks } from "../../../typed/compiler/layout/state-layout.js";
+import { type Branch, endBranch, stopIf } from "../../../typed/compiler/steps/branches.js";
+import type { Expr } from "../../../typed/ir/ir.js";
+import type { Callee } from "../../../wasm/function-builder.js";
+import { armsAround } from "../../engine/actions.js";
+import type { Machine } from "../../engine/machine.js";
+import type { Orbits } from "../../engine/orbits.js";
+import type { Term } from "../../evaluate/index.js";
+import { toDatum } from "../../values/index.js";
+import { type LoweredCode, type TypedSpec, typedSpecOf } from "../code.js";
+import { contextOf } from "../expand.js";
+import { Keys } from "../expressions/keys.js";
+import { writeInitial } from "../initial.js";
+import { ALWAYS, Writer } from "../terms/index.js";
+import { action, enabled, isSolved, marking, successors } from "./actions.js";
+import { decode, resolved } from "./constants.js";
+import { Frame, type Translation, Unit } from "./frame.js";
+import { depth } from "./procedures.js";
+import { FAILED, fail, halt, STOPPED, smallInteger, top } from "./runtime/nodes.js";
+import {
+  all,
+  bitAnd,
+  call,
+  choice,
+  declare,
+  differs,
+  inTurn,
+  load,
+  named,
+  not,
+  plus,
+  store,
+  type Word,
+  when,
+  write,
+} from "./runtime/words.js";
+import { provideGroup } from "./symmetry.js";
+
+/*
+ * Lowers a spec to code over interned values (docs/internals/lowering.md). A state has a word for each variable, and
+ * with an `ACTION_CONSTRAINT` one for `Identity.dropped`. The typed program has only these words: its predicates stand
+ * for terms, which are compiled when a module is written.
+ */
+
+export interface InternedSpec {
+  readonly machine: Machine;
+  /** The values of all initial states in a row. */
+  readonly initial: Int32Array;
+  readonly orbits: Orbits | undefined;
+  /** Throws to end the work, also after a warning or an event in a constant. */
+  poll(): void;
+}
+
+const span = { start: 0, end: 0 };
+/** Counts as the size of an action, whose code is a function of its own. */
+const CALL_SIZE = 10;
+
+/** See `typedSpecOf`. */
+export function internedCode(spec: InternedSpec, claims: readonly number[], met: readonly number[]): LoweredCode {
+  const { machine, initial, orbits, poll } = spec;
+  const { evaluator, instances } = machine;
+  const variables = machine.spec.variables.length;
+  const length = variables + Math.min(1, machine.spec.actionConstraints.length);
+  const writer = new Writer(span);
+  const truths = new Map<Expr, (frame: Frame) => Word>();
+  const standingFor = (truth: (frame: Frame) => Word): Expr => {
+    const expr = writer.expression(ALWAYS);
+    truths.set(expr, truth);
+    return expr;
+  };
+  const parts = {
+    machine,
+    writer,
+    cells: Array.from({ length }, (_, slot) => ({ slot, low: 0, high: 2 ** 32 - 1 })),
+    tables: [],
+    bodies: instances.map(() => []),
+    predicate: (terms: readonly Term[]) => standingFor((frame) => all(terms.map((term) => frame.truth(term)))),
+    holdsOnStuttering: () => false,
+    isKeptBy: (at: number) => standingFor(({ now }) => differs(load(now + 4 * variables), smallInteger(at + 1))),
+  };
+  const typed = typedSpecOf(parts, claims, met);
+  const context = evaluator.plainContext();
+  const translation: Translation = {
+    context,
+    keys: new Keys(context.run.analysis),
+    constants: new Map(),
+    poll,
+    enabled,
+  };
+  const units = new WeakMap<ModuleContext, Unit>();
+  const unitOf = (module: ModuleContext): Unit => present(units.get(module));
+  /** The search calls these functions. A full heap may have ended the last one anywhere. */
+  const entry = (module: ModuleContext, results: 0 | 1, body: Word) => {
+    const { defined, define } = declare(module, 0, results);
+    define(() => inTurn(halt.set(0), unitOf(module).constants.loading, body));
+    poll();
+    return defined;
+  };
+  return {
+    ...typed,
+    sizes: instances.map(() => CALL_SIZE),
+    hasFootprints: false,
+    contextOf(target) {
+      const module = contextOf(typed, target);
+      units.set(module, new Unit(translation, module));
+      if (orbits !== undefined) provideGroup(module, orbits, context.run.heap, variables);
+      module.ownTruth = (predicate, now, next) => {
+        const truth = truths.get(predicate)?.(new Frame(unitOf(module), now, next));
+        const result = (holds: Word): Word => inTurn(choice(halt.value, FAULT, holds), halt.set(0));
+        return truth === undefined ? undefined : entry(module, 1, named(truth, result));
+      };
+      return module;
+    },
+    writeInstance(at, f, branch) {
+      const { context: module, code } = f;
+      const instance = present(instances[at]);
+      const frame = new Frame(unitOf(module), module.frames.at(0), module.frames.at(1));
+      const arms = { numbers: evaluator.arms, address: branch.arms };
+      const goal = { frame, countsWitnesses: context.run.countsWitnesses, arms, assigned: new Set<never>() };
+      const steps = action(instance.term, goal, call(writeEnd(machine, frame, branch)));
+      const body = inTurn(top.set(0), depth.set(0), marking(armsAround(instance, evaluator), branch.arms, steps));
+      code.call(entry(module, 0, body));
+      write(f, bitAnd(halt.value, STOPPED));
+      stopIf(f);
+      write(f, bitAnd(halt.value, FAILED));
+      f.failIf(span);
+    },
+    writeInitial(module, representative) {
+      const words = unitOf(module).constants.describe(initial);
+      const table = new Uint32Array((initial.length / variables) * length).fill(1);
+      for (const [at, word] of words.entries()) table[Math.floor(at / variables) * length + (at % variables)] = word;
+      const addresses = Array.from({ length: variables }, (_, at) => module.frames.at(0) + 4 * at);
+      const prepare = entry(module, 0, inTurn(...addresses.map((address) => store(address, resolved(load(address))))));
+      return writeInitial(table, module, representative, prepare);
+    },
+    storage: () => storageOfWords(typed),
+  };
+}
+
+/** Writes the function that ends a branch, whose successor is in `frame.next`. */
+function writeEnd({ spec, evaluator }: Machine, frame: Frame, branch: Branch): Callee {
+  const { module } = frame.unit;
+  const next = present(frame.next);
+  const key = `${branch.transition} ${branch.checkStep?.index}`;
+  const emit = module.define(`emit ${key}`, [], ["i32"], (f) => {
+    // A representative replaces the state in its frame.
+    f.frame = module.frames.at(2);
+    f.copyState(next, f.frame);
+    f.code.block("none", (end) => endBranch(f, { ...branch, arms: undefined, next: end }));
+    f.code.i32(0);
+  });
+  const complete = module.define("complete", [], [], (f) => {
+    const dropped = spec.actionConstraints.reduceRight<Word>(
+      (later, { expr }, at) => choice(frame.truth(evaluator.term(expr)), later, smallInteger(at + 1)),
+      smallInteger(0),
+    );
+    write(f, when(not(isSolved(frame)), fail));
+    if (spec.actionConstraints.length > 0) write(f, store(next + 4 * spec.variables.length, dropped));
+  });
+  return module.define(`end ${key}`, [], [], (f) => {
+    const found = inTurn(successors.set(plus(successors.value, 1)), when(call(emit), halt.set(STOPPED)));
+    write(f, inTurn(call(complete), when(not(halt.value), found)));
+  });
+}
+
+function storageOfWords({ machine: { heap, spec }, program, layout }: TypedSpec): StateStorage {
+  const storage = storageOf(program, layout);
+  const tokens = [...heap.ranks.keys()];
+  return {
+    ...storage,
+    values: (state, nodes) => {
+      const words = unpack(state, storage.layout, nodes);
+      return spec.variables.map((_, at) => toDatum(heap, decode(heap, tokens, nodes, present(words[at]))));
+    },
+    recoder: (stored, oldNodes, newNodes) => {
+      const move = mover(oldNodes, newNodes);
+      return (from, to) =>
+        packChunks(unpack(from, stored, oldNodes).slice(0, layout.words).map(move), layout, newNodes, to);
+    },
+  };
+}
+
+const MAX_MOVED = 1 << 20;
+
+/** Returns a function that copies a value to another heap. */
+function mover(oldNodes: Nodes, newNodes: Nodes): (word: number) => number {
+  const moved = new Map<number, number>();
+  const move = (word: number): number => {
+    if (word & 3) return word;
+    if (moved.size >= MAX_MOVED) moved.clear();
+    return cached(moved, word, () => 4 * newNodes.intern(oldNodes.words(word >>> 2).map(move)));
+  };
+  return move;
+}

@@ -1,0 +1,153 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import type { Nodes } from "../../../engine/abi/stored-layout.js";
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
+import type { Local } from "../../../wasm/function-builder.js";
+import {
+  domainOf,
+  elementsOf,
+  fromBoolean,
+  fromString,
+  functionOf,
+  type Heap,
+  isStorable,
+  modelValue,
+  sortedSetOf,
+  tupleLength,
+  tupleOf,
+  type Value,
+  valuesOf,
+} from "../../values/index.js";
+import * as Tag from "../../values/nodes.js";
+import {
+  atomOf,
+  built,
+  FALSE,
+  finish,
+  isNode,
+  nothing,
+  push,
+  SET_MARK,
+  TAG_SHIFT,
+  TRUE,
+  TUPLE_MARK,
+  top,
+} from "./runtime/nodes.js";
+import {
+  assign,
+  call,
+  choice,
+  count,
+  declare,
+  inTurn,
+  lessUnsigned,
+  load,
+  named,
+  not,
+  plus,
+  register,
+  repeatWhile,
+  routine,
+  SKIP,
+  shiftLeft,
+  store,
+  type Word,
+  when,
+} from "./runtime/words.js";
+
+/*
+ * Converts between the values of the evaluator and those of interned code. A module describes each constant node by a
+ * record: a cell for the node, its length, and its words. There, the address of another record stands for its node.
+ */
+
+const isLoaded = register();
+
+export function resolved(word: Word): Word {
+  return named(word, (each) => choice(isNode(each), load(each), each));
+}
+
+const loadRecords = routine((record: Local, end: Local) => {
+  const wordAt = (at: Word): Word => plus(record, shiftLeft(at, 2));
+  const pushWords = count(0, load(record, 4), (at) => push(resolved(load(wordAt(at), 8))));
+  return repeatWhile(
+    lessUnsigned(record, end),
+    named(top.value, (base) => inTurn(pushWords, store(record, finish(base)))),
+    assign(record, wordAt(plus(load(record, 4), 2))),
+  );
+}, 0);
+
+export class Constants {
+  readonly #records = new Map<Value, number>();
+  readonly #loader: ReturnType<typeof declare>;
+
+  constructor(
+    private readonly heap: Heap,
+    private readonly context: ModuleContext,
+  ) {
+    this.#loader = declare(context, 0, 0);
+    this.#loader.define(() => nothing.set(built(TUPLE_MARK, () => SKIP)));
+  }
+
+  /** Interns the constants, at the first call. Until then, a checkpoint may replace the heap. */
+  get loading(): Word {
+    return when(not(isLoaded.value), call(this.#loader.defined), isLoaded.set(1));
+  }
+
+  of(value: Value): Word {
+    const word = present(this.describe([value])[0]);
+    return word & 3 ? word : load(word);
+  }
+
+  /** Returns the words from which `resolved` gets these values. */
+  describe(values: Iterable<Value>): Uint32Array {
+    const { heap, context } = this;
+    const start = context.end;
+    const words: number[] = [];
+    const wordOf = (value: Value): number => {
+      if (!isStorable(heap, value)) throw new Unsupported("an infinite set or function as a value", undefined);
+      const tag = heap.header(value) & Tag.TAG;
+      if (tag < Tag.FUNCTION) return scalarOf(heap, value);
+      return cached(this.#records, value, () => {
+        const isTuple = tupleLength(heap, value) >= 0;
+        const mark = tag === Tag.SET ? SET_MARK : isTuple ? TUPLE_MARK : wordOf(domainOf(heap, value));
+        const items = (tag === Tag.SET ? elementsOf(heap, value) : valuesOf(heap, value)).map(wordOf);
+        const address = start + 4 * words.length;
+        words.push(0, items.length + 1, mark);
+        for (const item of items) words.push(item);
+        return address;
+      });
+    };
+    const described = Uint32Array.from(values, wordOf);
+    if (words.length > 0) {
+      context.storeWords(Uint32Array.from(words));
+      this.#loader.define(() => loadRecords(start, start + 4 * words.length));
+    }
+    return described;
+  }
+}
+
+export function scalarOf(heap: Heap, value: Value): number {
+  if (value & 1) return value;
+  if (value <= Tag.TRUE) return value === Tag.TRUE ? TRUE : FALSE;
+  const header = heap.header(value);
+  if (header === Tag.INTEGER) throw new Unsupported("a number of more than 31 bits", undefined);
+  if (header >>> Tag.TYPE_SHIFT !== 0) throw new Unsupported("a model value with a type, like `P_1`", undefined);
+  const rank = heap.word(Tag.nodeAt(value) + Tag.BODY);
+  if (rank === Tag.UNRANKED) throw new Unsupported("a computed string", undefined);
+  return atomOf(header & Tag.TAG, rank);
+}
+
+/** @param tokens the keys of `Heap.ranks` */
+export function decode(heap: Heap, tokens: readonly string[], nodes: Nodes, word: number): Value {
+  if (word & 1) return word | 0;
+  if (word === FALSE || word === TRUE) return fromBoolean(word === TRUE);
+  if (word & 2) {
+    const text = present(tokens[(word & ((1 << TAG_SHIFT) - 1)) >>> 2]);
+    return word >>> TAG_SHIFT === Tag.MODEL ? modelValue(heap, text) : fromString(heap, text);
+  }
+  const [mark = 0, ...items] = nodes.words(word >>> 2);
+  const values = items.map((item) => decode(heap, tokens, nodes, item));
+  if (mark === SET_MARK) return sortedSetOf(heap, values);
+  return mark === TUPLE_MARK ? tupleOf(heap, values) : functionOf(heap, decode(heap, tokens, nodes, mark), values);
+}

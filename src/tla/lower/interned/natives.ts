@@ -1,0 +1,54 @@
+import { present } from "../../../base/present.js";
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import type { Local } from "../../../wasm/function-builder.js";
+import { isSymmetricNative } from "../../evaluate/asymmetry.js";
+import { is, part, type TermOf } from "../../evaluate/index.js";
+import { nativeOf, UNREAD_WRITE } from "../../library/index.js";
+import type { Frame } from "./frame.js";
+import { FOLDS, OPERATIONS, type Operator } from "./library.js";
+import { withCells } from "./procedures.js";
+import { fail, failed, numberOf, TRUE } from "./runtime/nodes.js";
+import { allNamed, any, drop, instruction, inTurn, named, not, store, type Word, when } from "./runtime/words.js";
+import { builtFromForm } from "./sets.js";
+import { hasModelValues } from "./symmetry.js";
+
+const COMPARISONS = { "<": "i32.lt_s", "<=": "i32.le_s", ">": "i32.gt_s", ">=": "i32.ge_s" } as const;
+
+/** Takes a term that `isComparison`. */
+export function comparison(term: TermOf<"native">, frame: Frame): Word {
+  const { name, args } = term.expr;
+  const numbers = args.map((each) => numberOf(frame.value(part(term, each))));
+  return instruction(COMPARISONS[name as keyof typeof COMPARISONS])(...numbers);
+}
+
+function operatorOf({ expr: { parameters, body }, scope }: TermOf<"lambda">, frame: Frame): Operator {
+  return (...values) =>
+    allNamed(values, (...given) => {
+      const cells = parameters.map(() => frame.unit.procedures.cell());
+      const stores = cells.map(({ address }, at) => store(address, present(given[at])));
+      return inTurn(...stores, frame.value({ expr: body, scope: withCells(scope, parameters, cells) }));
+    });
+}
+
+export function native(term: TermOf<"native">, frame: Frame): Word {
+  const { module, name, span } = term.expr;
+  const { gate, watch } = frame.context.run;
+  const args = term.expr.args.map((each) => part(term, each));
+  const key = `${module}!${name}`;
+  if (key === "TLC!Assert") return inTurn(when(not(frame.truth(present(args[0]))), fail), TRUE);
+  if (name === UNREAD_WRITE || (name === "TLCSet" && gate?.dropsWrites))
+    return inTurn(drop(frame.value(present(args[1]))), TRUE);
+  if (nativeOf(module, name)?.hasEffect) return failed;
+  if (name === "..") return builtFromForm(term, frame);
+  const [operation, fold] = [OPERATIONS[key], FOLDS[key]];
+  if (operation === undefined && fold === undefined) throw new Unsupported(`\`${name}\``, span);
+  const operators = args.flatMap((each) => (is(each, "lambda") ? [operatorOf(each, frame)] : []));
+  const values = args.flatMap((each) => (is(each, "lambda") ? [] : [frame.value(each)]));
+  return allNamed(values, (...given) => {
+    const result = operation?.(...given) ?? present(fold)(operators as [Operator, Operator, Operator], ...given);
+    if (watch === undefined || isSymmetricNative(module, name)) return result;
+    // The evaluator would count an event.
+    const isSuspect = (found: Local): Word => any([...given, found].map((value) => hasModelValues(value)));
+    return named(result, (found) => inTurn(when(isSuspect(found), fail), found));
+  });
+}

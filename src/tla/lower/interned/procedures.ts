@@ -1,0 +1,127 @@
+import { present } from "../../../base/present.js";
+import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
+import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
+import type { Callee, Local } from "../../../wasm/function-builder.js";
+import type { Parameter } from "../../core.js";
+import { Cell } from "../../evaluate/context.js";
+import type { Scope } from "../../evaluate/index.js";
+import { remembered } from "./runtime/caches.js";
+import { fail, failed, halt, push, slot, top } from "./runtime/nodes.js";
+import {
+  call,
+  count,
+  declare,
+  exit,
+  inTurn,
+  less,
+  load,
+  minus,
+  named,
+  plus,
+  register,
+  shiftLeft,
+  store,
+  type Word,
+  when,
+} from "./runtime/words.js";
+
+/*
+ * A bound name has a cell in memory, so any piece of code can become a function of its own. Only recursion binds a name
+ * that is in use. Each cycle of calls has a procedure that is called while it is being written. The others of the cycle
+ * are written meanwhile, so it saves all cells that were added in that time.
+ */
+
+const MAX_CELLS = 1 << 14;
+/** Far below the limits of the evaluator, and of the stack. */
+const MAX_RECURSION = 400;
+
+export const depth = register();
+
+export class MemoryCell extends Cell {
+  constructor(readonly address: number) {
+    super();
+  }
+}
+
+export function withCells(scope: Scope, names: readonly Parameter[], cells: readonly Cell[]): Scope {
+  return scope.with(names.map((name, at) => [name, { kind: "cell", cell: present(cells[at]) }]));
+}
+
+/** The function that `Procedures.call` writes. */
+export interface Definition {
+  readonly body: Word;
+  /** All that it reads besides its parameters, and the binary logarithm of the results to keep. */
+  readonly inputs: readonly Word[];
+  readonly bits?: number | undefined;
+}
+
+export class Procedures {
+  readonly #start: number;
+  #cells = 0;
+  readonly #known = new Map<string, { readonly callee: Callee; isOpen: boolean; isRecursive: boolean }>();
+
+  constructor(private readonly context: ModuleContext) {
+    this.#start = context.allocate(4 * MAX_CELLS);
+  }
+
+  /** Returns the first of some new cells. */
+  cell(number = 1): MemoryCell {
+    this.#cells += number;
+    if (this.#cells > MAX_CELLS) throw new Unsupported(TOO_LARGE, undefined);
+    return new MemoryCell(this.#start + 4 * (this.#cells - number));
+  }
+
+  /** Calls the procedure with a key. At the first call, `define` gets the cells of its parameters. */
+  call(key: string, operands: readonly Word[], define: (cells: readonly MemoryCell[]) => Definition): Word {
+    const known = this.#known.get(key);
+    if (known !== undefined) {
+      known.isRecursive ||= known.isOpen;
+      return call(known.callee, ...operands);
+    }
+    const outer = declare(this.context, operands.length, 1);
+    const inner = declare(this.context, operands.length, 1);
+    const procedure = { callee: outer.defined, isOpen: true, isRecursive: false };
+    this.#known.set(key, procedure);
+    const first = this.#cells;
+    const cells = operands.map(() => this.cell());
+    const { body, inputs, bits } = define(cells);
+    inner.define((...given) => inTurn(...cells.map(({ address }, at) => store(address, present(given[at]))), body));
+    procedure.isOpen = false;
+    outer.define((...given) => {
+      const plain = call(inner.defined, ...given);
+      const run = procedure.isRecursive ? saving(this.#start + 4 * first, this.#cells - first, plain) : plain;
+      return bits === undefined ? run : remembered([...given, ...inputs], bits, run);
+    });
+    return call(outer.defined, ...operands);
+  }
+
+  /** Returns a call of a statement that is written once, however often it is used. */
+  shared(statement: Word): Word {
+    let callee: Callee | undefined;
+    return ({ code }) => {
+      if (callee === undefined) {
+        const { defined, define } = declare(this.context, 0, 0);
+        callee = defined;
+        define(() => statement);
+      }
+      code.call(callee);
+    };
+  }
+}
+
+function saving(address: number, cells: number, value: Word): Word {
+  const cellAt = (at: Local): Word => plus(address, shiftLeft(at, 2));
+  const restore = (base: Local): Word => count(0, cells, (at) => store(cellAt(at), slot(plus(base, at))));
+  return named(top.value, (base) =>
+    inTurn(
+      when(less(MAX_RECURSION, depth.value), fail),
+      count(0, cells, (at) => push(load(cellAt(at)))),
+      when(halt.value, top.set(base), exit(failed)),
+      depth.set(plus(depth.value, 1)),
+      value,
+      depth.set(minus(depth.value, 1)),
+      restore(base),
+      top.set(base),
+    ),
+  );
+}

@@ -1,0 +1,41 @@
+import { isSwitchedOff } from "../../../../base/shortcuts.js";
+import { halt } from "./nodes.js";
+import {
+  all,
+  bitXor,
+  choice,
+  inTurn,
+  later,
+  load,
+  named,
+  not,
+  plus,
+  same,
+  shiftRight,
+  store,
+  times,
+  type Word,
+  when,
+} from "./words.js";
+
+/**
+ * Looks a result up in a direct-mapped table of its own, or computes it. No node is ever freed, so an entry stays true.
+ *
+ * @param inputs cheap words that determine the result. It is computed anew if it is 0.
+ * @param bits the binary logarithm of the entries
+ */
+export function remembered(inputs: readonly Word[], bits: number, compute: Word): Word {
+  if (isSwitchedOff("interned-results")) return compute;
+  const bytes = 4 * (inputs.length + 1);
+  const hash = inputs.reduce((sum, input) => times(bitXor(sum, input), 0x9e37_79b1), 0);
+  const offset = bits === 0 ? 0 : times(shiftRight(hash, 32 - bits), bytes);
+  return later((context) =>
+    named(plus(offset, context.allocate(bytes << bits)), (entry) => {
+      const isKnown = all([...inputs.map((input, at) => same(input, load(entry, 4 + 4 * at))), load(entry)]);
+      const keep = (result: Word): Word =>
+        inTurn(store(entry, result), ...inputs.map((input, at) => store(entry, input, 4 + 4 * at)));
+      const renewed = named(compute, (result) => inTurn(when(not(halt.value), keep(result)), result));
+      return choice(isKnown, load(entry), renewed);
+    }),
+  );
+}

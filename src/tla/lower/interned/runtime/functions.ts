@@ -1,0 +1,135 @@
+import type { Local } from "../../../../wasm/function-builder.js";
+import { remembered } from "./caches.js";
+import {
+  built,
+  eachItem,
+  fail,
+  failed,
+  halt,
+  isFunction,
+  itemOf,
+  markOf,
+  push,
+  pushItems,
+  SET_MARK,
+  setSlot,
+  sizeOf,
+  smallInteger,
+  TUPLE_MARK,
+} from "./nodes.js";
+import { domainOf, MAX_BUILT_BITS, union } from "./sets.js";
+import {
+  all,
+  allNamed,
+  any,
+  assign,
+  bitAnd,
+  choice,
+  count,
+  exit,
+  instruction,
+  inTurn,
+  less,
+  lessUnsigned,
+  minus,
+  named,
+  not,
+  plus,
+  routine,
+  same,
+  shiftRight,
+  times,
+  type Word,
+  when,
+} from "./words.js";
+
+/* Functions, tuples and records. They follow values/functions.ts. */
+
+/** Returns the mark of the functions on a set. */
+export const markFor = routine((keys: Local) =>
+  named(sizeOf(keys), (size) => {
+    const isRange = all([
+      same(itemOf(keys, 0), smallInteger(1)),
+      same(itemOf(keys, minus(size, 1)), smallInteger(size)),
+    ]);
+    return choice(any([not(size), isRange]), TUPLE_MARK, keys);
+  }),
+);
+
+export function tupleOf(items: readonly Word[], mark: Word = TUPLE_MARK): Word {
+  return built(mark, () => inTurn(...items.map((item) => push(item))));
+}
+
+/** Runs `found` with the index of a key in a function, and goes on if there is none. */
+function findKey(f: Local, key: Local, found: (index: Local) => Word): Word {
+  const inTuple = named(minus(shiftRight(key, 1), 1), (at) =>
+    when(all([bitAnd(key, 1), lessUnsigned(at, sizeOf(f))]), found(at)),
+  );
+  return named(markOf(f), (keys) =>
+    inTurn(
+      when(same(keys, TUPLE_MARK), inTuple),
+      when(
+        not(bitAnd(keys, 1)),
+        eachItem(keys, (each, at) => when(same(each, key), found(at))),
+      ),
+    ),
+  );
+}
+
+/** Returns the index of a key in a function, or -1. */
+export const indexOfKey = routine((f: Local, key: Local) => inTurn(findKey(f, key, exit), -1));
+
+/** `f[key]` */
+export const apply = routine((f: Local, key: Local) =>
+  inTurn(
+    when(
+      isFunction(f),
+      findKey(f, key, (at) => exit(itemOf(f, at))),
+    ),
+    failed,
+  ),
+);
+
+export const replaceAt = routine((f: Local, at: Local, item: Local) => {
+  const copy = (start: Local): Word =>
+    inTurn(pushItems(f, 0, sizeOf(f)), when(not(halt.value), setSlot(plus(start, at), item)));
+  return choice(same(itemOf(f, at), item), f, built(markOf(f), copy));
+});
+
+/** Joins two functions. `join` gets their values at a key, or 0 for none. */
+export function zip(f: Local, g: Local, join: (one: Local, other: Local) => Word): Word {
+  return allNamed([domainOf(f), domainOf(g), 0, 0], (left, right, inLeft, inRight) => {
+    const next = (whole: Local, keys: Local, at: Local, key: Local): Word =>
+      choice(
+        all([less(at, sizeOf(keys)), same(itemOf(keys, at), key)]),
+        inTurn(itemOf(whole, at), assign(at, plus(at, 1))),
+        0,
+      );
+    const valueAt = (key: Local): Word => allNamed([next(f, left, inLeft, key), next(g, right, inRight, key)], join);
+    return named(union(left, right), (keys) => built(markFor(keys), () => eachItem(keys, (key) => push(valueAt(key)))));
+  });
+}
+
+/** Returns the functions on a set of keys. A tuple has the set of values for each key. The last varies fastest. */
+export const functionsOf = routine((keys: Local, ranges: Local) =>
+  named(1, (total) => {
+    const multiply = (range: Local): Word =>
+      inTurn(
+        assign(total, times(total, sizeOf(range))),
+        when(any([lessUnsigned(1 << (MAX_BUILT_BITS - 2), sizeOf(range)), less(1 << MAX_BUILT_BITS, total)]), fail),
+        when(halt.value, exit(failed)),
+      );
+    const [quotient, remainder] = [instruction("i32.div_u"), instruction("i32.rem_u")];
+    const numbered = (number: Local): Word =>
+      named(total, (period) => {
+        const pushValue = (range: Local): Word =>
+          inTurn(
+            assign(period, quotient(period, sizeOf(range))),
+            push(itemOf(range, remainder(quotient(number, period), sizeOf(range)))),
+          );
+        return built(markFor(keys), () => eachItem(ranges, pushValue));
+      });
+    const whole = built(SET_MARK, () => count(0, total, (number) => push(numbered(number))));
+    return inTurn(eachItem(ranges, multiply), remembered([keys, ranges], 8, whole));
+  }),
+);

@@ -1,0 +1,165 @@
+import { NODE_HEADER, WORD_COUNT } from "../../../../engine/abi/heap-layout.js";
+import { defineIntern } from "../../../../typed/compiler/values/intern.js";
+import type { Local } from "../../../../wasm/function-builder.js";
+import * as Tag from "../../../values/nodes.js";
+import {
+  all,
+  atMost,
+  bitAnd,
+  bitOr,
+  call,
+  choice,
+  count,
+  differs,
+  exit,
+  instruction,
+  inTurn,
+  later,
+  less,
+  load,
+  minus,
+  named,
+  not,
+  onceInModule,
+  plus,
+  register,
+  routine,
+  same,
+  shiftLeft,
+  shiftRight,
+  some,
+  store,
+  type Word,
+  when,
+} from "./words.js";
+
+/*
+ * VALUES AS WORDS
+ *
+ *   …1    an integer of 31 bits
+ *   …10   an atom: its tag in the highest four bits, then its rank among the tokens of the spec
+ *   …00   the address of a node in the heap of compiled code. 0 is no value.
+ *
+ * The first word of a node is its mark. The sorted elements of a set follow, or the values of a function. The mark of a
+ * function is its domain, unless that is `1..n`. So equal values are equal words. Checkpoints hold this form.
+ */
+
+export const SET_MARK = 1;
+export const TUPLE_MARK = 3;
+export const TAG_SHIFT = 28;
+
+export function atomOf(tag: number, rank: number): number {
+  return (tag << TAG_SHIFT) | (rank << 2) | 2;
+}
+
+export const FALSE = atomOf(Tag.BOOLEAN, 0);
+export const TRUE = atomOf(Tag.BOOLEAN, 1);
+
+/**
+ * Not 0 once the evaluation in progress need not go on. It still returns, so an operator that fails yields some value
+ * of its kind. No such value is kept or emitted.
+ */
+export const halt = register();
+export const FAILED = 1;
+export const STOPPED = 2;
+export const fail = halt.set(bitOr(halt.value, FAILED));
+/** The empty tuple. It has no items, so it can stand in for any node. */
+export const nothing = register();
+export const failed = inTurn(fail, nothing.value);
+
+export const markOf = (node: Word): Word => load(node, NODE_HEADER);
+export const sizeOf = (node: Word): Word => minus(load(node, WORD_COUNT), 1);
+export const itemOf = (node: Word, at: Word): Word => load(plus(node, shiftLeft(at, 2)), NODE_HEADER + 4);
+export const isNode = (value: Word): Word => not(bitAnd(value, 3));
+export const isSet = (value: Local): Word => all([isNode(value), same(markOf(value), SET_MARK)]);
+export const isTuple = (value: Local): Word => all([isNode(value), same(markOf(value), TUPLE_MARK)]);
+export const isFunction = (value: Local): Word => all([isNode(value), differs(markOf(value), SET_MARK)]);
+
+function checked(test: (value: Local) => Word): (value: Word) => Word {
+  return routine((value: Local) => choice(test(value), value, failed));
+}
+
+export const asSet = checked(isSet);
+export const asTuple = checked(isTuple);
+export const asFunction = checked(isFunction);
+
+export const tagOf = routine((value: Local) => {
+  const ofNode = choice(same(markOf(value), SET_MARK), Tag.SET, Tag.FUNCTION);
+  return choice(bitAnd(value, 1), Tag.INTEGER, choice(bitAnd(value, 2), shiftRight(value, TAG_SHIFT), ofNode));
+});
+
+const halved = (word: Word): Word => instruction("i32.shr_s")(word, 1);
+
+/** For a number that is known to fit. */
+export const smallInteger = (number: Word): Word => bitOr(shiftLeft(number, 1), 1);
+
+export function integer(number: Word): Word {
+  return named(number, (n) => inTurn(when(differs(halved(shiftLeft(n, 1)), n), fail), smallInteger(n)));
+}
+
+export function numberOf(value: Word): Word {
+  return named(value, (v) => inTurn(when(not(bitAnd(v, 1)), fail), halved(v)));
+}
+
+export const boolean = (truth: Word): Word => choice(truth, TRUE, FALSE);
+
+export function truthOf(value: Word): Word {
+  return named(value, (v) => inTurn(when(differs(bitOr(v, TRUE ^ FALSE), TRUE), fail), same(v, TRUE)));
+}
+
+export function eachItem(node: Local, body: (item: Local, at: Local) => Word): Word {
+  return count(0, sizeOf(node), (at) => named(itemOf(node, at), (item) => body(item, at)));
+}
+
+export function someItem(node: Local, test: (item: Local, at: Local) => Word): Word {
+  return some(0, sizeOf(node), (at) => named(itemOf(node, at), (item) => test(item, at)));
+}
+
+/* Nodes are built on a stack of words. While the items of one are evaluated, others are built and finished above it. */
+
+const STACK_WORDS = 1 << 18;
+const stackOf = onceInModule((context) => context.allocate(4 * STACK_WORDS + 4));
+export const top = register();
+
+export const slotAddress = (at: Word): Word => later((context) => plus(shiftLeft(at, 2), stackOf(context)));
+export const slot = (at: Word): Word => load(slotAddress(at));
+export const setSlot = (at: Word, word: Word): Word => store(slotAddress(at), word);
+
+export const push = routine(
+  (word: Local) =>
+    inTurn(when(same(top.value, STACK_WORDS), fail, exit()), setSlot(top.value, word), top.set(plus(top.value, 1))),
+  0,
+);
+
+/** Pushes the items of a node from an index up to, but without, another. */
+export const pushItems = routine(
+  (node: Local, from: Local, to: Local) =>
+    named(minus(top.value, from), (shift) =>
+      inTurn(
+        when(atMost(to, from), exit()),
+        when(less(STACK_WORDS, plus(shift, to)), fail, exit()),
+        count(from, to, (at) => setSlot(plus(shift, at), itemOf(node, at))),
+        top.set(plus(shift, to)),
+      ),
+    ),
+  0,
+);
+
+/** Pops the words from an index on, and returns their node. */
+export const finish = routine((base: Local) =>
+  named(minus(top.value, base), (length) =>
+    inTurn(
+      top.set(base),
+      when(halt.value, exit(nothing.value)),
+      later((context) => shiftLeft(call(defineIntern(context), slotAddress(base), length), 2)),
+    ),
+  ),
+);
+
+/** Returns the node of the items that `fill` pushes. It gets the index of the first one. */
+export function built(mark: Word, fill: (start: Local) => Word): Word {
+  return inTurn(
+    push(mark),
+    named(top.value, (start) => inTurn(fill(start), finish(minus(start, 1)))),
+  );
+}

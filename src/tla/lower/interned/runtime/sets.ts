@@ -1,0 +1,228 @@
+import { NODE_HEADER } from "../../../../engine/abi/heap-layout.js";
+import type { Local } from "../../../../wasm/function-builder.js";
+import * as Tag from "../../../values/nodes.js";
+import { MAX_SCANNED } from "../../../values/sets.js";
+import { remembered } from "./caches.js";
+import {
+  built,
+  fail,
+  failed,
+  halt,
+  isNode,
+  itemOf,
+  markOf,
+  push,
+  pushItems,
+  SET_MARK,
+  setSlot,
+  sizeOf,
+  slot,
+  slotAddress,
+  smallInteger,
+  someItem,
+  TAG_SHIFT,
+  TUPLE_MARK,
+  tagOf,
+  top,
+} from "./nodes.js";
+import {
+  all,
+  allNamed,
+  assign,
+  atMost,
+  bitAnd,
+  bitXor,
+  choice,
+  count,
+  differs,
+  drop,
+  either,
+  exit,
+  instruction,
+  inTurn,
+  less,
+  load,
+  minus,
+  named,
+  not,
+  plus,
+  register,
+  repeatWhile,
+  routine,
+  same,
+  shiftLeft,
+  shiftRight,
+  type Word,
+  when,
+} from "./words.js";
+
+/*
+ * The order of values, and explicit sets. Each routine compares the same pairs as its namesake in values/order.ts or
+ * values/sets.ts, so it fails where that refuses a comparison.
+ */
+
+/** The most elements of a set that is built from a description. */
+export const MAX_BUILT_BITS = 16;
+
+const hasClash = register();
+
+export const interval = routine((low: Local, high: Local) => {
+  const numbers = built(SET_MARK, () => count(low, plus(high, 1), (number) => push(smallInteger(number))));
+  return choice(less(minus(high, low), 1 << MAX_BUILT_BITS), remembered([low, high], 8, numbers), failed);
+});
+
+/** Takes a function. */
+export function domainOf(f: Local): Word {
+  return choice(same(markOf(f), TUPLE_MARK), interval(1, sizeOf(f)), markOf(f));
+}
+
+/** Compares different values. The order is total. */
+export const order: (a: Word, b: Word) => Word = routine((a: Local, b: Local) =>
+  inTurn(
+    when(bitAnd(bitAnd(a, b), 1), exit(choice(less(a, b), -1, 1))),
+    allNamed([tagOf(a), tagOf(b)], (one, other) => {
+      const isClash = all([differs(one, Tag.MODEL), differs(other, Tag.MODEL)]);
+      return when(differs(one, other), when(isClash, hasClash.set(1)), exit(minus(one, other)));
+    }),
+    when(not(isNode(a)), exit(minus(a, b))),
+    when(differs(sizeOf(a), sizeOf(b)), exit(minus(sizeOf(a), sizeOf(b)))),
+    when(differs(markOf(a), markOf(b)), exit(order(domainOf(a), domainOf(b)))),
+    named(0, (at) =>
+      inTurn(
+        repeatWhile(same(itemOf(a, at), itemOf(b, at)), assign(at, plus(at, 1))),
+        order(itemOf(a, at), itemOf(b, at)),
+        when(hasClash.value, excuseRecords(a, b, at)),
+      ),
+    ),
+  ),
+);
+
+const excuseRecords = routine((a: Local, b: Local, clashing: Local) => {
+  const excuse = (at: Local): Word =>
+    inTurn(hasClash.set(0), drop(order(itemOf(a, at), itemOf(b, at))), when(not(hasClash.value), exit()));
+  return when(
+    all([isNode(markOf(a)), same(tagOf(itemOf(markOf(a), 0)), Tag.STRING)]),
+    count(plus(clashing, 1), sizeOf(a), (at) => when(differs(itemOf(a, at), itemOf(b, at)), excuse(at))),
+  );
+}, 0);
+
+const compareStrictly = routine((a: Local, b: Local) =>
+  choice(same(a, b), 0, inTurn(hasClash.set(0), order(a, b), when(hasClash.value, fail))),
+);
+
+/** `a = b`. Two integers, and two atoms of one kind, need no call. */
+export function equal(one: Word, other: Word): Word {
+  return allNamed([one, other], (a, b) => {
+    const areAlikeAtoms = all([bitAnd(a, 2), not(bitAnd(bitXor(a, b), (-1 << TAG_SHIFT) | 3))]);
+    const mayClash = all([not(areAlikeAtoms), not(bitAnd(bitAnd(a, b), 1))]);
+    return choice(same(a, b), 1, inTurn(when(mayClash, drop(compareStrictly(a, b))), 0));
+  });
+}
+
+/** Searches the sorted words at an address, between two indices. Returns the index of the item, or ~ that of its place. */
+const search = routine((address: Local, low: Local, high: Local, item: Local) =>
+  inTurn(
+    repeatWhile(
+      less(low, high),
+      named(shiftRight(plus(low, high), 1), (middle) =>
+        named(compareStrictly(item, load(plus(address, shiftLeft(middle, 2)))), (side) =>
+          inTurn(
+            when(not(side), exit(middle)),
+            either(less(side, 0), assign(high, middle), assign(low, plus(middle, 1))),
+          ),
+        ),
+      ),
+    ),
+    bitXor(low, -1),
+  ),
+);
+
+function searchIn(set: Local, from: Word, item: Local): Word {
+  return search(plus(set, NODE_HEADER + 4), from, sizeOf(set), item);
+}
+
+export const has = routine((set: Local, item: Local) =>
+  inTurn(
+    when(less(MAX_SCANNED, sizeOf(set)), exit(atMost(0, searchIn(set, 0, item)))),
+    when(
+      someItem(set, (element) => same(element, item)),
+      exit(1),
+    ),
+    choice(sizeOf(set), equal(item, itemOf(set, minus(sizeOf(set), 1))), 0),
+  ),
+);
+
+/** Sorts the words on the stack from an index on, and drops repetitions. */
+const sortSlots = routine(
+  (start: Local) =>
+    named(start, (end) => {
+      const insert = (item: Local, place: Word): Word =>
+        named(end, (at) =>
+          inTurn(
+            repeatWhile(less(place, at), setSlot(at, slot(minus(at, 1))), assign(at, minus(at, 1))),
+            setSlot(at, item),
+            assign(end, plus(end, 1)),
+          ),
+        );
+      const insertEarlier = (item: Local): Word =>
+        named(search(slotAddress(0), start, minus(end, 1), item), (found) =>
+          when(less(found, 0), insert(item, bitXor(found, -1))),
+        );
+      const add = (item: Local): Word =>
+        named(choice(same(end, start), 1, compareStrictly(item, slot(minus(end, 1)))), (side) =>
+          either(less(0, side), insert(item, end), when(side, insertEarlier(item))),
+        );
+      const addAll = count(start, top.value, (at) => named(slot(at), add));
+      return when(not(halt.value), addAll, top.set(end));
+    }),
+  0,
+);
+
+/** Returns the set of the values that `fill` pushes. */
+export function setOf(fill: Word): Word {
+  return built(SET_MARK, (start) => inTurn(fill, sortSlots(start)));
+}
+
+const merge = routine((large: Local, small: Local) =>
+  named(0, (from) => {
+    const isNext = (item: Local): Word => all([less(from, sizeOf(large)), same(itemOf(large, from), item)]);
+    const add = (item: Local): Word =>
+      named(choice(isNext(item), from, searchIn(large, from, item)), (found) =>
+        named(choice(less(found, 0), bitXor(found, -1), found), (place) =>
+          inTurn(pushItems(large, from, place), push(item), assign(from, plus(place, atMost(0, found)))),
+        ),
+      );
+    const isIn = someItem(large, (element) => same(element, itemOf(small, 0)));
+    return inTurn(
+      when(not(sizeOf(small)), exit(large)),
+      when(all([same(sizeOf(small), 1), atMost(sizeOf(large), MAX_SCANNED), isIn]), exit(large)),
+      built(SET_MARK, () =>
+        inTurn(
+          count(0, sizeOf(small), (at) => named(itemOf(small, at), add)),
+          pushItems(large, from, sizeOf(large)),
+        ),
+      ),
+    );
+  }),
+);
+
+export const union = routine((a: Local, b: Local) => choice(less(sizeOf(a), sizeOf(b)), merge(b, a), merge(a, b)));
+
+/** `SUBSET set`. The highest bit of a mask stands for the first element, so falling masks give rising sets. */
+export const subsets = routine((set: Local) =>
+  named(sizeOf(set), (size) => {
+    const isChosen = (mask: Local, at: Local): Word => bitAnd(shiftRight(mask, minus(minus(size, 1), at)), 1);
+    const subset = (mask: Local): Word =>
+      built(SET_MARK, () => count(0, size, (at) => when(isChosen(mask, at), push(itemOf(set, at)))));
+    const ofSize = (wanted: Local): Word =>
+      named(shiftLeft(1, size), (mask) =>
+        repeatWhile(
+          mask,
+          assign(mask, minus(mask, 1)),
+          when(same(instruction("i32.popcnt")(mask), wanted), push(subset(mask))),
+        ),
+      );
+    const whole = built(SET_MARK, () => count(0, plus(size, 1), ofSize));
+    return choice(less(MAX_BUILT_BITS, size), failed, remembered([set], 10, whole));
+  }),
+);

@@ -1,0 +1,204 @@
+import { cached } from "../../../../base/cached.js";
+import type { ModuleContext } from "../../../../typed/compiler/context/module-context.js";
+import type { Callee, Code, Local } from "../../../../wasm/function-builder.js";
+import type { Plain } from "../../../../wasm/opcodes.js";
+
+/*
+ * Builds WebAssembly from expressions over 32-bit words. A statement is a `Word` that leaves no value. A truth is 0 or
+ * not 0. Only numbers, locals and loads are cheap to use twice.
+ */
+
+export interface Output {
+  readonly code: Code;
+  readonly context: ModuleContext;
+}
+
+export type Word = number | Local | ((output: Output) => void);
+
+export function write(output: Output, word: Word): void {
+  if (typeof word === "function") word(output);
+  else output.code.push(word);
+}
+
+/** Runs statements in order. The last one may be a value. */
+export function inTurn(...words: readonly Word[]): Word {
+  return (output) => {
+    for (const word of words) write(output, word);
+  };
+}
+
+export const SKIP = inTurn();
+
+/** Builds a word when it is written. */
+export function later(build: (context: ModuleContext) => Word): Word {
+  return (output) => write(output, build(output.context));
+}
+
+export function instruction(name: Plain): (...operands: readonly Word[]) => Word {
+  return (...operands) => inTurn(...operands, ({ code }) => code.op(name));
+}
+
+export const plus = instruction("i32.add");
+export const minus = instruction("i32.sub");
+export const times = instruction("i32.mul");
+export const bitAnd = instruction("i32.and");
+export const bitOr = instruction("i32.or");
+export const bitXor = instruction("i32.xor");
+export const shiftLeft = instruction("i32.shl");
+export const shiftRight = instruction("i32.shr_u");
+export const same = instruction("i32.eq");
+export const differs = instruction("i32.ne");
+export const less = instruction("i32.lt_s");
+export const atMost = instruction("i32.le_s");
+export const lessUnsigned = instruction("i32.lt_u");
+export const not = instruction("i32.eqz");
+export const exit = instruction("return");
+export const drop = instruction("drop");
+
+export function load(address: Word, offset = 0): Word {
+  return inTurn(address, ({ code }) => code.memory("i32.load", offset));
+}
+
+export function store(address: Word, word: Word, offset = 0): Word {
+  return inTurn(address, word, ({ code }) => code.memory("i32.store", offset));
+}
+
+export function assign(local: Local, word: Word): Word {
+  return inTurn(word, ({ code }) => code.set(local));
+}
+
+export function call(callee: Callee, ...operands: readonly Word[]): Word {
+  return inTurn(...operands, ({ code }) => code.call(callee));
+}
+
+export function when(truth: Word, ...body: readonly Word[]): Word {
+  return either(truth, inTurn(...body), undefined);
+}
+
+/** Runs one of two statements. */
+export function either(truth: Word, yes: Word, no: Word | undefined): Word {
+  return inTurn(truth, (output) =>
+    output.code.if("none", () => write(output, yes), no === undefined ? no : () => write(output, no)),
+  );
+}
+
+/** Evaluates one of two values. */
+export function choice(truth: Word, yes: Word, no: Word): Word {
+  return inTurn(truth, (output) =>
+    output.code.if(
+      "i32",
+      () => write(output, yes),
+      () => write(output, no),
+    ),
+  );
+}
+
+/** 1 if all truths hold. It stops at the first that does not. */
+export function all(truths: readonly Word[]): Word {
+  return (output) =>
+    output.code.block("i32", (end) => {
+      output.code.block("none", (isFalse) => {
+        for (const truth of truths)
+          write(
+            output,
+            inTurn(not(truth), ({ code }) => code.brIf(isFalse)),
+          );
+        output.code.i32(1).br(end);
+      });
+      output.code.i32(0);
+    });
+}
+
+export function any(truths: readonly Word[]): Word {
+  return not(all(truths.map((truth) => not(truth))));
+}
+
+/** Evaluates a word into a local. */
+export function named(word: Word, body: (local: Local) => Word): Word {
+  return (output) => {
+    write(output, word);
+    const local = output.code.local("i32");
+    output.code.set(local);
+    write(output, body(local));
+    output.code.release(local);
+  };
+}
+
+export function allNamed(words: readonly Word[], body: (...locals: Local[]) => Word): Word {
+  const [first, ...rest] = words;
+  if (first === undefined) return later(() => body());
+  return named(first, (local) => allNamed(rest, (...others) => body(local, ...others)));
+}
+
+export function repeatWhile(truth: Word, ...body: readonly Word[]): Word {
+  return (output) =>
+    output.code.loop("none", (again) =>
+      write(
+        output,
+        when(truth, ...body, ({ code }) => code.br(again)),
+      ),
+    );
+}
+
+/** Runs a statement for each number from `from` up to, but without, `to`. */
+export function count(from: Word, to: Word, body: (at: Local) => Word): Word {
+  return allNamed([from, to], (at, end) => repeatWhile(less(at, end), body(at), assign(at, plus(at, 1))));
+}
+
+/** True if one of those numbers passes a test. It stops there. */
+export function some(from: Word, to: Word, test: (at: Local) => Word): Word {
+  return (output) =>
+    output.code.block("i32", (end) => {
+      const found = inTurn(1, ({ code }) => code.br(end));
+      write(
+        output,
+        count(from, to, (at) => when(test(at), found)),
+      );
+      output.code.i32(0);
+    });
+}
+
+/** Returns a function that makes something once for each module. */
+export function onceInModule<T>(make: (context: ModuleContext) => T): (context: ModuleContext) => T {
+  const made = new WeakMap<ModuleContext, T>();
+  return (context) => cached(made, context, () => make(context));
+}
+
+export interface Register {
+  readonly value: Word;
+  set(word: Word): Word;
+}
+
+export function register(): Register {
+  const globalOf = onceInModule(({ module }) => module.global("i32"));
+  return {
+    value: ({ code, context }) => code.getGlobal(globalOf(context)),
+    set: (word) => inTurn(word, ({ code, context }) => code.setGlobal(globalOf(context))),
+  };
+}
+
+/** Adds an empty function of words. */
+export function declare(context: ModuleContext, parameters: number, results: 0 | 1) {
+  const words = (length: number) => Array.from({ length }, () => "i32" as const);
+  const defined = context.function(words(parameters), words(results));
+  const { code } = defined;
+  return {
+    defined,
+    define: (body: (...locals: Local[]) => Word) => write({ code, context }, body(...code.parameters)),
+  };
+}
+
+/** A function of the runtime, which a module gets at its first call. It may call itself. */
+export function routine<Operands extends Local[]>(body: (...operands: Operands) => Word, results: 0 | 1 = 1) {
+  const known = new WeakMap<ModuleContext, Callee>();
+  const calleeOf = (context: ModuleContext): Callee => {
+    const callee = known.get(context);
+    if (callee !== undefined) return callee;
+    const { defined, define } = declare(context, body.length, results);
+    known.set(context, defined);
+    define(body as (...locals: Local[]) => Word);
+    return defined;
+  };
+  return (...operands: { [At in keyof Operands]: Word }): Word =>
+    later((context) => call(calleeOf(context), ...operands));
+}
