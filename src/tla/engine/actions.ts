@@ -52,6 +52,8 @@ export interface ActionInstance extends NamedAction {
   readonly origin: Pick<BranchOrigin, "actor" | "alternative">;
   /** Defined if it shares its code with other instances. */
   readonly use: TemplateUse | undefined;
+  /** Like `use`, however few the instances are. */
+  readonly general: TemplateUse | undefined;
 }
 
 /** A template, with those of its disjuncts. All cases of an `\E` have the same. */
@@ -124,7 +126,12 @@ export function splitNext(
     }));
     const actor = cached(actors, action.member, () => actors.size);
     const alternative = (action.choices ?? []).reduce((sum, index) => sum + index, 0);
-    return changed(action, { transition, origin: { actor, alternative }, use: isShared ? use : undefined });
+    return changed(action, {
+      transition,
+      origin: { actor, alternative },
+      use: isShared ? use : undefined,
+      general: use,
+    });
   });
   return { transitions, instances };
 }

@@ -8,7 +8,7 @@ import { packChunks } from "../../../typed/compiler/layout/state-layout.js";
 import { type Branch, endBranch, stopIf } from "../../../typed/compiler/steps/branches.js";
 import type { Expr } from "../../../typed/ir/ir.js";
 import type { Callee } from "../../../wasm/function-builder.js";
-import { armsAround } from "../../engine/actions.js";
+import { type ActionInstance, armsAround } from "../../engine/actions.js";
 import type { Machine } from "../../engine/machine.js";
 import type { Orbits } from "../../engine/orbits.js";
 import type { Term } from "../../evaluate/index.js";
@@ -18,7 +18,7 @@ import { contextOf } from "../expand.js";
 import { Keys } from "../expressions/keys.js";
 import { writeInitial } from "../initial.js";
 import { ALWAYS, Writer } from "../terms/index.js";
-import { action, enabled, isSolved, marking, successors } from "./actions.js";
+import { action, enabled, type Goal, isSolved, marking, successors } from "./actions.js";
 import { decode, resolved } from "./constants.js";
 import { Frame, type Translation, Unit } from "./frame.js";
 import { depth } from "./procedures.js";
@@ -30,6 +30,7 @@ import {
   choice,
   declare,
   differs,
+  drop,
   inTurn,
   load,
   named,
@@ -123,7 +124,8 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
       const frame = new Frame(unitOf(module), module.frames.at(0), module.frames.at(1));
       const arms = { numbers: evaluator.arms, address: branch.arms };
       const goal = { frame, countsWitnesses: context.run.countsWitnesses, arms, assigned: new Set<never>() };
-      const steps = action(instance.term, goal, call(writeEnd(machine, frame, branch)));
+      const end = writeEnd(machine, frame, branch);
+      const steps = stepsOf(instance, goal, end);
       const body = inTurn(top.set(0), depth.set(0), marking(armsAround(instance, evaluator), branch.arms, steps));
       code.call(entry(module, 0, body));
       write(f, bitAnd(halt.value, STOPPED));
@@ -141,6 +143,19 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     },
     storage: () => storageOfWords(typed),
   };
+}
+
+/** The instances of a template share its code. */
+function stepsOf({ term, general }: ActionInstance, goal: Goal, end: Callee): Word {
+  if (general === undefined) return action(term, goal, call(end));
+  const { procedures, constants, translation } = goal.frame.unit;
+  const { template, values } = general;
+  const stores = template.cells.map((cell, at) =>
+    store(procedures.addressOf(cell), constants.of(present(values[at]).value)),
+  );
+  const key = `action ${translation.keys.of(template.term)} ${end.index}`;
+  const define = () => ({ body: inTurn(action(template.term, goal, call(end)), 0), inputs: [] });
+  return inTurn(...stores, drop(procedures.call(key, [], define)));
 }
 
 /** Writes the function that ends a branch, whose successor is in `frame.next`. */

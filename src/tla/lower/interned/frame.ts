@@ -90,7 +90,7 @@ export class Frame {
     return this.unit.compile(term, () => {
       const { expr, scope } = term;
       const binding = expr.kind === "call" && expr.target.kind === "parameter" ? scope.get(expr.target) : undefined;
-      if (binding?.kind === "cell") return load((binding.cell as MemoryCell).address);
+      if (binding?.kind === "cell") return load(this.unit.procedures.addressOf(binding.cell));
       const place = placeOf(term, this.context);
       if (place !== undefined) return this.#variable(place.index);
       if (this.context.run.analysis.isFixed(term)) return this.constant(this.fixed(term));
@@ -176,7 +176,9 @@ export class Frame {
     cells.delete(ANY_CELL);
     const offsets = Array.from(variables, (variable) => 4 * present(indices.get(variable)));
     const ofStates = frames.flatMap((frame) => (frame === undefined ? [] : offsets.map((offset) => frame + offset)));
-    return [...Array.from(cells, (cell) => (cell as MemoryCell).address), ...ofStates].map((address) => load(address));
+    return [...Array.from(cells, (cell) => this.unit.procedures.addressOf(cell)), ...ofStates].map((address) =>
+      load(address),
+    );
   }
 }
 

@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
@@ -58,7 +59,8 @@ export interface Definition {
 export class Procedures {
   readonly #start: number;
   #cells = 0;
-  readonly #known = new Map<string, { readonly callee: Callee; isOpen: boolean; isRecursive: boolean }>();
+  readonly #others = new Map<Cell, number>();
+  readonly #known = new Map<string, { callee: Callee; isOpen: boolean; isRecursive: boolean }>();
 
   constructor(private readonly context: ModuleContext) {
     this.#start = context.allocate(4 * MAX_CELLS);
@@ -71,6 +73,11 @@ export class Procedures {
     return new MemoryCell(this.#start + 4 * (this.#cells - number));
   }
 
+  /** Returns the address of a bound name. Those of a `Template` are cells of the evaluator. */
+  addressOf(cell: Cell): number {
+    return cell instanceof MemoryCell ? cell.address : cached(this.#others, cell, () => this.cell().address);
+  }
+
   /** Calls the procedure with a key. At the first call, `define` gets the cells of its parameters. */
   call(key: string, operands: readonly Word[], define: (cells: readonly MemoryCell[]) => Definition): Word {
     const known = this.#known.get(key);
@@ -80,7 +87,7 @@ export class Procedures {
     }
     const outer = declare(this.context, operands.length, 1);
     const inner = declare(this.context, operands.length, 1);
-    const procedure = { callee: outer.defined, isOpen: true, isRecursive: false };
+    const procedure = { callee: outer.defined as Callee, isOpen: true, isRecursive: false };
     this.#known.set(key, procedure);
     const first = this.#cells;
     const cells = operands.map(() => this.cell());
@@ -92,7 +99,8 @@ export class Procedures {
       const run = procedure.isRecursive ? saving(this.#start + 4 * first, this.#cells - first, plain) : plain;
       return bits === undefined ? run : remembered([...given, ...inputs], bits, run);
     });
-    return call(outer.defined, ...operands);
+    if (bits === undefined && !procedure.isRecursive) procedure.callee = inner.defined;
+    return call(procedure.callee, ...operands);
   }
 
   /** Returns a call of a statement that is written once, however often it is used. */

@@ -31,6 +31,7 @@ import {
   assign,
   atMost,
   bitAnd,
+  bitOr,
   bitXor,
   choice,
   count,
@@ -110,12 +111,12 @@ const compareStrictly = routine((a: Local, b: Local) =>
   choice(same(a, b), 0, inTurn(hasClash.set(0), order(a, b), when(hasClash.value, fail))),
 );
 
-/** `a = b`. Two integers, and two atoms of one kind, need no call. */
+/** `a = b`. Most integers, and two atoms of one kind, need no call. */
 export function equal(one: Word, other: Word): Word {
   return allNamed([one, other], (a, b) => {
-    const areAlikeAtoms = all([bitAnd(a, 2), not(bitAnd(bitXor(a, b), (-1 << TAG_SHIFT) | 3))]);
-    const mayClash = all([not(areAlikeAtoms), not(bitAnd(bitAnd(a, b), 1))]);
-    return choice(same(a, b), 1, inTurn(when(mayClash, drop(compareStrictly(a, b))), 0));
+    const kindBits = bitXor((-1 << TAG_SHIFT) | 3, shiftLeft(bitAnd(a, 1), 1));
+    const mayClash = bitOr(bitAnd(bitXor(a, b), kindBits), isNode(a));
+    return inTurn(when(mayClash, drop(compareStrictly(a, b))), same(a, b));
   });
 }
 
