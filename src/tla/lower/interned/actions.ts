@@ -5,6 +5,7 @@ import type { Declaration, Expr } from "../../core.js";
 import { insideEnabled } from "../../evaluate/actions.js";
 import type { Arms } from "../../evaluate/arms.js";
 import { targetOf } from "../../evaluate/assignments.js";
+import { traverse } from "../../evaluate/children.js";
 import { hasAssertingChoice } from "../../evaluate/choices.js";
 import { solvedBy } from "../../evaluate/enabled/solved-variables.js";
 import { variablesOfSubscript } from "../../evaluate/enabled/subscripts.js";
@@ -99,9 +100,16 @@ function isAction(term: Term, { frame }: Goal): boolean {
 }
 
 function after(term: Term, goal: Goal): Goal {
-  if (!isAction(term, goal)) return goal;
+  const { run } = goal.frame.context;
   const assigned = new Set(goal.assigned);
-  goal.frame.context.run.analysis.addFree(term, assigned);
+  traverse(term, run, (each, mayEnter) => {
+    const { expr } = each;
+    if (!isAction(each, goal)) return false;
+    const isPrimed = expr.kind === "unary" && (expr.operator === "prime" || expr.operator === "unchanged");
+    const isWhole = isPrimed || !mayEnter || expr.kind === "box";
+    if (isWhole) run.analysis.addFree(each, assigned);
+    return !isWhole;
+  });
   return { ...goal, assigned };
 }
 
@@ -157,13 +165,13 @@ function byForm(term: Term, goal: Goal, given: Word, isGuard: boolean): Word {
         expr.other === undefined ? fail : arm(expr.other, expr.arms.length),
       );
     case "box":
-      return branching(each([of(expr.action), keep(part(term, expr.subscript), frame, rest)]));
+      return branching(each([of(expr.action), keep(part(term, expr.subscript), goal, rest)]));
     case "angle":
       return of(expr.action, change(part(term, expr.subscript), goal, rest));
     case "unary":
-      return expr.operator === "unchanged" ? keep(part(term, expr.operand), frame, rest) : asGuard();
+      return expr.operator === "unchanged" ? keep(part(term, expr.operand), goal, rest) : asGuard();
     case "binary": {
-      if (expr.operator !== "implies") return assignment({ expr, scope }, frame, rest) ?? asGuard();
+      if (expr.operator !== "implies") return assignment({ expr, scope }, goal, rest) ?? asGuard();
       const shared = unit.procedures.shared(rest);
       return either(holds(expr.left), of(expr.right, shared), shared);
     }
@@ -230,12 +238,13 @@ function targetIn(term: Term, { context }: Frame, inner = context): number | und
   return targetOf(term, inner, { state: present(context.next), level: Level.action, countsWitnesses: false });
 }
 
-function assignment(term: TermOf<"binary">, frame: Frame, rest: Word): Word | undefined {
+function assignment(term: TermOf<"binary">, goal: Goal, rest: Word): Word | undefined {
+  const { frame } = goal;
   const { operator, left, right, span } = term.expr;
   const mayAssign = operator === "equal" || operator === "in" || operator === "subsetEq";
   const index = mayAssign ? targetIn(part(term, left), frame) : undefined;
   if (index === undefined) return undefined;
-  if (operator === "equal") return assigning(index, frame.value(part(term, right)), frame, rest);
+  if (operator === "equal") return assigning(index, frame.value(part(term, right)), goal, rest);
   const set = part(term, operator === "in" ? right : { kind: "unary", operator: "subsets", operand: right, span });
   const [address, shared] = [present(frame.next) + 4 * index, frame.unit.procedures.shared(rest)];
   const choices = named(elementsOf(set, frame), (values) =>
@@ -244,21 +253,27 @@ function assignment(term: TermOf<"binary">, frame: Frame, rest: Word): Word | un
   return either(load(address), when(frame.truth(term), shared), choices);
 }
 
-function assigning(index: number, value: Word, frame: Frame, rest: Word): Word {
+function assigning(index: number, value: Word, { frame, assigned }: Goal, rest: Word): Word {
   const address = present(frame.next) + 4 * index;
+  if (!assigned.has(present(frame.context.run.spec.variables[index])))
+    return inTurn(store(address, value), rest, store(address, 0));
   return allNamed([value, load(address)], (wanted, old) =>
     when(any([not(old), equal(old, wanted)]), store(address, wanted), rest, store(address, old)),
   );
 }
 
 /** `UNCHANGED term` */
-function keep(term: Term, frame: Frame, rest: Word): Word {
+function keep(term: Term, goal: Goal, rest: Word): Word {
+  const { frame } = goal;
   const inner = primed(frame.context);
-  return componentsOf(term, frame.context).reduceRight((next, component) => {
+  const from = ([component, ...others]: readonly Term[], own: Goal): Word => {
+    if (component === undefined) return rest;
     const index = inner && targetIn(component, frame, inner);
-    if (index === undefined) return when(unchanged(component, frame), next);
-    return assigning(index, frame.value(component), frame, next);
-  }, rest);
+    if (index === undefined) return when(unchanged(component, frame), from(others, own));
+    const assigned = new Set(own.assigned).add(present(frame.context.run.spec.variables[index]));
+    return assigning(index, frame.value(component), own, from(others, { ...own, assigned }));
+  };
+  return from(componentsOf(term, frame.context), goal);
 }
 
 /** The subscript of `<<A>>_v`. Only the evaluator reports a variable without a value. */

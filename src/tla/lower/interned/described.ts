@@ -117,6 +117,7 @@ export function constantSet(set: Value | undefined, frame: Frame): Described {
   const test = (element: Local): Word =>
     frame.unit.procedures.call(`in ${set}`, [element], ([cell]) => {
       const body = boolean(named(load(cell?.address ?? 0), testOf(set, tag, frame)));
+      frame.unit.procedures.cost += 1;
       return { body, inputs: [], bits: MEMBER_BITS };
     });
   const isSimple = tag >= Tag.NATURALS && tag <= Tag.STRINGS;

@@ -16,7 +16,7 @@ import { bindKey, choose, someCase } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { comparison, native } from "./natives.js";
 import { withCells } from "./procedures.js";
-import { apply, indexOfKey, markFor, replaceAt, tupleOf } from "./runtime/functions.js";
+import { apply, fieldOf, indexOfKey, markFor, replaceAt, tupleOf } from "./runtime/functions.js";
 import { asFunction, built, eachItem, fail, failed, itemOf, push, truthOf } from "./runtime/nodes.js";
 import { equal } from "./runtime/sets.js";
 import {
@@ -175,7 +175,7 @@ function functionValue(term: TermOf<"function">, frame: Frame): Word {
 function application(term: TermOf<"apply">, frame: Frame): Word {
   const [f, key] = [part(term, term.expr.function), frame.value(part(term, term.expr.key))];
   const formula = formulaOf(f, frame.context);
-  if (formula === undefined) return apply(frame.value(f), key);
+  if (formula === undefined) return (term.expr.key.kind === "string" ? fieldOf : apply)(frame.value(f), key);
   const table = symmetricTable(formula, frame.context);
   if (table !== UNSET) return apply(frame.constant(table), key);
   return frame.procedure(

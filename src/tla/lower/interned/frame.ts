@@ -3,12 +3,13 @@ import { present } from "../../../base/present.js";
 import { TOO_LARGE, Unsupported, withSpan } from "../../../engine/abi/unsupported.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Declaration } from "../../core.js";
+import type { Declaration, Expr } from "../../core.js";
 import { lazy } from "../../evaluate/compile.js";
 import type { Cell, Context } from "../../evaluate/context.js";
 import { Level, type Term } from "../../evaluate/index.js";
 import { isLogical } from "../../evaluate/logic.js";
-import { COSTLY, LOOPS } from "../../evaluate/summary.js";
+import { BINARY } from "../../evaluate/sets.js";
+import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf, primed } from "../../evaluate/unfold.js";
 import { cardinality, force, isEnumerable, isExplicit, kindOf, type Value, ValueError } from "../../values/index.js";
 import type { Keys } from "../expressions/keys.js";
@@ -94,7 +95,10 @@ export class Frame {
       const place = placeOf(term, this.context);
       if (place !== undefined) return this.#variable(place.index);
       if (this.context.run.analysis.isFixed(term)) return this.constant(this.fixed(term));
-      const code = later(() => (isLogical(term) ? boolean(logical(term, this)) : computed(term, this)));
+      const code = later(() => {
+        if (isCostly(expr)) this.unit.procedures.cost += 1;
+        return isLogical(term) ? boolean(logical(term, this)) : computed(term, this);
+      });
       return LOOPS.has(expr.kind) ? this.#kept(term, code) : code;
     });
   }
@@ -125,13 +129,12 @@ export class Frame {
     const { translation, procedures } = this.unit;
     return later(() => {
       const general = termWith(operands.map(() => ANY_CELL));
-      const { level, size } = this.context.run.analysis.facts(general);
+      const { level } = this.context.run.analysis.facts(general);
       const frames = [this.now, this.next].slice(0, level === Level.constant ? 0 : level === Level.state ? 1 : 2);
       const key = `${translation.keys.of(general)} ${operands.length} ${frames} ${compile === undefined}`;
       return procedures.call(key, operands, (cells) => {
         const inputs = this.#inputsOf(general, frames);
-        const isKept = operands.length > 0 || size >= COSTLY;
-        const bits = !isKept ? undefined : inputs.length + operands.length > KEPT.inputs ? 0 : KEPT.bits;
+        const bits = inputs.length + operands.length > KEPT.inputs ? 0 : KEPT.bits;
         return { body: compile?.(cells) ?? this.value(termWith(cells)), inputs, bits };
       });
     });
@@ -180,6 +183,15 @@ export class Frame {
       load(address),
     );
   }
+}
+
+/** The nodes that at most select a value, or compute a number. */
+const QUICK: ReadonlySet<string> = new Set(["call", "let", "instance", "if", "case", "apply", "and", "or"]);
+
+function isCostly(expr: Expr): boolean {
+  if (expr.kind === "native") return expr.module !== "Naturals" && expr.name !== "Len";
+  if (expr.kind === "unary") return expr.operator === "unionAll" || expr.operator === "enabled";
+  return expr.kind === "binary" ? expr.operator in BINARY || expr.operator === "subsetEq" : !QUICK.has(expr.kind);
 }
 
 /** Stands for each parameter in the key of a procedure. */

@@ -57,10 +57,12 @@ export interface Definition {
 }
 
 export class Procedures {
+  /** Grows with each loop and each new node in the code. Without either, a result is cheaper to compute than to keep. */
+  cost = 0;
   readonly #start: number;
   #cells = 0;
   readonly #others = new Map<Cell, number>();
-  readonly #known = new Map<string, { callee: Callee; isOpen: boolean; isRecursive: boolean }>();
+  readonly #known = new Map<string, { callee: Callee; isOpen: boolean; isRecursive: boolean; cost: number }>();
 
   constructor(private readonly context: ModuleContext) {
     this.#start = context.allocate(4 * MAX_CELLS);
@@ -83,23 +85,26 @@ export class Procedures {
     const known = this.#known.get(key);
     if (known !== undefined) {
       known.isRecursive ||= known.isOpen;
+      this.cost += known.cost;
       return call(known.callee, ...operands);
     }
     const outer = declare(this.context, operands.length, 1);
     const inner = declare(this.context, operands.length, 1);
-    const procedure = { callee: outer.defined as Callee, isOpen: true, isRecursive: false };
+    const procedure = { callee: outer.defined as Callee, isOpen: true, isRecursive: false, cost: 1 };
     this.#known.set(key, procedure);
-    const first = this.#cells;
+    const [first, before] = [this.#cells, this.cost];
     const cells = operands.map(() => this.cell());
     const { body, inputs, bits } = define(cells);
     inner.define((...given) => inTurn(...cells.map(({ address }, at) => store(address, present(given[at]))), body));
     procedure.isOpen = false;
+    procedure.cost = Math.min(1, this.cost - before);
+    const isKept = bits !== undefined && procedure.cost > 0;
     outer.define((...given) => {
       const plain = call(inner.defined, ...given);
       const run = procedure.isRecursive ? saving(this.#start + 4 * first, this.#cells - first, plain) : plain;
-      return bits === undefined ? run : remembered([...given, ...inputs], bits, run);
+      return isKept ? remembered([...given, ...inputs], bits, run) : run;
     });
-    if (bits === undefined && !procedure.isRecursive) procedure.callee = inner.defined;
+    if (!isKept && !procedure.isRecursive) procedure.callee = inner.defined;
     return call(procedure.callee, ...operands);
   }
 

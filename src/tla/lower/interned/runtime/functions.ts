@@ -1,3 +1,4 @@
+import { NODE_HEADER } from "../../../../engine/abi/heap-layout.js";
 import type { Local } from "../../../../wasm/function-builder.js";
 import { remembered } from "./caches.js";
 import {
@@ -7,6 +8,7 @@ import {
   failed,
   halt,
   isFunction,
+  isNode,
   itemOf,
   markOf,
   push,
@@ -26,18 +28,23 @@ import {
   bitAnd,
   choice,
   count,
+  either,
   exit,
   instruction,
   inTurn,
+  later,
   less,
   lessUnsigned,
+  load,
   minus,
   named,
   not,
   plus,
   routine,
   same,
+  shiftLeft,
   shiftRight,
+  store,
   times,
   type Word,
   when,
@@ -65,15 +72,14 @@ function findKey(f: Local, key: Local, found: (index: Local) => Word): Word {
   const inTuple = named(minus(shiftRight(key, 1), 1), (at) =>
     when(all([bitAnd(key, 1), lessUnsigned(at, sizeOf(f))]), found(at)),
   );
-  return named(markOf(f), (keys) =>
+  // Numbers and model values are mostly consecutive.
+  const guess = (keys: Local): Word => shiftRight(minus(key, itemOf(keys, 0)), minus(2, bitAnd(key, 1)));
+  const inDomain = (keys: Local): Word =>
     inTurn(
-      when(same(keys, TUPLE_MARK), inTuple),
-      when(
-        not(bitAnd(keys, 1)),
-        eachItem(keys, (each, at) => when(same(each, key), found(at))),
-      ),
-    ),
-  );
+      named(guess(keys), (at) => when(all([lessUnsigned(at, sizeOf(f)), same(itemOf(keys, at), key)]), found(at))),
+      eachItem(keys, (each, at) => when(same(each, key), found(at))),
+    );
+  return named(markOf(f), (keys) => either(same(keys, TUPLE_MARK), inTuple, inDomain(keys)));
 }
 
 /** Returns the index of a key in a function, or -1. */
@@ -89,6 +95,23 @@ export const apply = routine((f: Local, key: Local) =>
     failed,
   ),
 );
+
+/** Like `apply`. It notes the domain at an address, and then the offset of the value. */
+const applyAndNote = routine((f: Local, key: Local, note: Local) => {
+  const keep = (at: Local): Word => inTurn(store(note, markOf(f)), store(note, shiftLeft(at, 2), 4));
+  const found = (at: Local): Word => inTurn(when(isNode(markOf(f)), keep(at)), exit(itemOf(f, at)));
+  return inTurn(when(isFunction(f), findKey(f, key, found)), failed);
+});
+
+/** `record.field`. At one place in the code, most records have the fields of the last one. */
+export function fieldOf(record: Word, name: Word): Word {
+  return later((context) => {
+    const note = context.allocate(8);
+    const isAlike = (f: Local): Word => all([isNode(f), same(markOf(f), load(note))]);
+    const noted = (f: Local): Word => load(plus(f, load(note, 4)), NODE_HEADER + 4);
+    return named(record, (f) => choice(isAlike(f), noted(f), applyAndNote(f, name, note)));
+  });
+}
 
 export const replaceAt = routine((f: Local, at: Local, item: Local) => {
   const copy = (start: Local): Word =>
