@@ -9,7 +9,7 @@ import { withParts } from "../../evaluate/membership/membership.js";
 import { isLazy } from "../../evaluate/sets.js";
 import { resolve } from "../../evaluate/unfold.js";
 import { armsOf } from "../../expressions.js";
-import { tupleDomain } from "../../values/index.js";
+import { kindOf, tupleDomain } from "../../values/index.js";
 import { bind, eachCase, rangeOf } from "./binders.js";
 import {
   constantSet,
@@ -27,6 +27,7 @@ import {
   asSet,
   built,
   eachItem,
+  fail,
   failed,
   numberOf,
   push,
@@ -78,7 +79,11 @@ function anyCase({ binders }: TermOf<"image">["expr"], { scope }: Term): Term["s
 function described(given: Term, frame: Frame): Use<Described> {
   const { run } = frame.context;
   const term = resolve(given, frame.context);
-  if (run.analysis.isFixed(term)) return (body) => body(constantSet(frame.fixed(term), frame));
+  if (run.analysis.isFixed(term)) {
+    const set = frame.fixed(term);
+    const isSet = set !== undefined && kindOf(run.heap, set) === "set";
+    return (body) => inTurn(when(isSet ? 0 : 1, fail), body(constantSet(isSet ? set : undefined, frame)));
+  }
   const { expr } = term;
   const of =
     (operands: readonly Expr[], make: (...sets: Described[]) => Described): Use<Described> =>
