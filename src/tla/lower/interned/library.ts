@@ -80,6 +80,11 @@ const modulo = routine((a: Local, b: Local) =>
   choice(less(0, b), remainder(plus(remainder(a, b), b), b), inTurn(fail, 0)),
 );
 
+/** `a \div b`. It fails unless b is positive. */
+function divided(a: Word, b: Word): Word {
+  return allNamed([a, b], (n, d) => choice(less(0, d), integer(quotient(minus(n, modulo(n, d)), d)), failed));
+}
+
 function whole(node: Local): Word {
   return pushItems(node, 0, sizeOf(node));
 }
@@ -130,7 +135,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   "Naturals!-": onNumbers((a, b) => integer(minus(a, b))),
   "Naturals!*": onNumbers((a, b) => integer(product(a, b))),
   "Naturals!%": onNumbers((a, b) => smallInteger(modulo(a, b))),
-  "Naturals!\\div": onNumbers((a, b) => choice(less(0, b), integer(quotient(minus(a, modulo(a, b)), b)), failed)),
+  "Naturals!\\div": onNumbers((a, b) => choice(less(b, 0), divided(minus(0, a), minus(0, b)), divided(a, b))),
   "Integers!-.": onNumbers((a) => integer(minus(0, a))),
   "FiniteSets!Cardinality": taking([asSet], (set) => smallInteger(sizeOf(set))),
   "FiniteSets!IsFiniteSet": taking([asSet], () => TRUE),
