@@ -189,6 +189,7 @@ function storageOfWords({ machine: { heap, spec }, program, layout }: TypedSpec)
   const tokens = [...heap.ranks.keys()];
   return {
     ...storage,
+    hasHiddenNodes: true,
     values: (state, nodes) => {
       const words = unpack(state, storage.layout, nodes);
       return spec.variables.map((_, at) => toDatum(heap, decode(heap, tokens, nodes, present(words[at]))));
