@@ -1,7 +1,7 @@
 import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
 import type { Work } from "../../engine/time-slices.js";
 import { isLongByTime } from "./budget.js";
-import { type MoveOptions, MovingSearch, type Run } from "./move.js";
+import { HAS_ERROR, type MoveOptions, MovingSearch, type Run } from "./move.js";
 
 /*
  * Unrolled code is the fastest, so it is tried first. If that attempt fails, the first search moves to interned code.
@@ -22,7 +22,8 @@ export function loweringSearch<S, R extends Run<S>>(
 ): LoweringSearch<R> {
   const isInterned = isForced("interning");
   const options = { ...given, isInterned, isForced: isInterned || isForced("lowering") };
-  if (isInterned || options.from !== undefined || isSwitchedOff("interning")) return new MovingSearch(first, options);
+  if (options.isForced || options.from !== undefined || isSwitchedOff("interning"))
+    return new MovingSearch(first, options);
   const inner: MovingSearch<S, R> = new MovingSearch(first, {
     ...given,
     isInterned: true,
@@ -48,7 +49,8 @@ export function loweringSearch<S, R extends Run<S>>(
       return outer.isLeaderWaiting || (!isUnrolled() && inner.isLeaderWaiting);
     },
     get notLowered() {
-      return outer.notLowered && inner.notLowered && (inner.hasFailed ? inner : outer).notLowered;
+      const hasTried = inner.hasFailed || inner.notLowered === HAS_ERROR;
+      return outer.notLowered && inner.notLowered && (hasTried ? inner : outer).notLowered;
     },
     get times() {
       return {
