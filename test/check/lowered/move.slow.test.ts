@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
@@ -46,7 +46,11 @@ const AMPLE = { searched: 1000, expansions: Infinity, unrolling: Infinity };
 const defaults = { ...loweringBudget };
 const lowering = present(tla.lowering);
 
+// These tests are about unrolled code. Those of interned code are in tiers.gate.test.ts.
+beforeEach(() => void vi.stubEnv("EVERYSTEP_OFF", "interning"));
+
 afterEach(() => {
+  vi.unstubAllEnvs();
   Object.assign(loweringBudget, defaults);
   vi.restoreAllMocks();
 });

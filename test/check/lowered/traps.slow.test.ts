@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../tla/packed/modules.js";
-import { checkForced } from "./both.js";
+import { CODES, checkForced } from "./both.js";
 
 /* Each module sets its trap 4,000 steps deep, beyond the sample from which shapes are inferred. */
 
@@ -60,10 +60,12 @@ test.each<[string, Trap, outcome: string, states: number, isLowered: boolean]>([
     Next == x < 5000 /\\ (${guard}) /\\ x' = x + 1 /\\ y' = ${next}
     Inv == ${invariant}`;
   const config = `INVARIANT Inv CHECK_DEADLOCK ${checksDeadlock ? "TRUE" : "FALSE"}`;
-  const { claims, faults, findings, counts, engine } = toReleasedCheck(
-    await checkForced(() => modelOf(body, config, { countsWitnesses: trap.countsWitnesses })),
-  );
-  const failed = claims.filter(({ status }) => status === "fails").map(({ name }) => name);
-  const found = [...failed, ...faults.map(({ fault }) => fault.kind), ...findings.map(({ kind }) => kind)];
-  expect([found.join(), counts.states, engine.isLowered === true]).toEqual([outcome, states, isLowered]);
+  for (const code of CODES) {
+    const { claims, faults, findings, counts, engine } = toReleasedCheck(
+      await checkForced(() => modelOf(body, config, { countsWitnesses: trap.countsWitnesses }), {}, code),
+    );
+    const failed = claims.filter(({ status }) => status === "fails").map(({ name }) => name);
+    const found = [...failed, ...faults.map(({ fault }) => fault.kind), ...findings.map(({ kind }) => kind)];
+    expect([found.join(), counts.states, engine.isLowered === true], code).toEqual([outcome, states, isLowered]);
+  }
 });

@@ -96,8 +96,10 @@ describe.each([true, false])("with a disk: %s", (hasDisk) => {
     ["an archive of TLA+", () => tla(300), "archive"],
     ["liveness of TLA+", () => tla(300, "PROPERTY Returns"), ""],
     ["lowered TLA+", () => tla(4200), "lowering"],
+    ["interned TLA+", () => tla(4200), "interning"],
   ])("threads that fill the memory are dismissed, and the result stays: %s", async (_, make, forced) => {
-    vi.stubEnv("EVERYSTEP_FORCE", forced).stubEnv("EVERYSTEP_OFF", forced === "lowering" ? "" : "lowering");
+    const isLowered = forced === "lowering" || forced === "interning";
+    vi.stubEnv("EVERYSTEP_FORCE", forced).stubEnv("EVERYSTEP_OFF", isLowered ? "" : "lowering");
     // The budget measures the memory at intervals.
     let time = 0;
     const clock = vi.spyOn(performance, "now").mockImplementation(() => (time += 2));
@@ -113,7 +115,7 @@ describe.each([true, false])("with a disk: %s", (hasDisk) => {
     const options: CheckOptions = { continue: true };
     const result = await check(make(), { ...options, workers: 2, threads, memory, resident, disk });
     expect(resident).toHaveReturnedWith(2 * memory);
-    expect(result.engine.isLowered === true).toBe(forced === "lowering");
+    expect(result.engine.isLowered === true).toBe(isLowered);
     expect(comparable(result)).toEqual(comparable(await check(make(), options)));
   });
 });

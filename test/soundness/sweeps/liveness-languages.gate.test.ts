@@ -14,5 +14,6 @@ test.each(["reference", "generated"] as const)("fairness and claims of TLA+, in 
   sweepTla({ name }),
 );
 
-test("fairness of TLA+, in lowered code", () =>
-  sweepTla({ name: "generated", isLowered: true }, { hasConstraint: true }));
+test.each(["lowering", "interning"])("fairness of TLA+, with forced %s", (code) =>
+  sweepTla({ name: "generated", isLowered: true }, { hasConstraint: true, code }),
+);

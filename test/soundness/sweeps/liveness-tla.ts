@@ -123,9 +123,9 @@ ${properties.join("\n")}
 /** With the constraint, each form of fairness has only one claim. */
 export async function sweepTla(
   engine: Pick<EngineUsed, "name" | "isLowered">,
-  { hasConstraint = false } = {},
+  { hasConstraint = false, code = "lowering" } = {},
 ): Promise<void> {
-  vi.stubEnv(engine.isLowered ? "EVERYSTEP_FORCE" : "EVERYSTEP_OFF", "lowering");
+  vi.stubEnv(engine.isLowered ? "EVERYSTEP_FORCE" : "EVERYSTEP_OFF", code);
   onTestFinished(() => void vi.unstubAllEnvs());
   const modes = hasConstraint
     ? constrained(drawModes(DECLARATIONS, CLAIMS.slice(0, DECLARATIONS.length)))

@@ -234,11 +234,11 @@ test.each(["reference", "generated"] as const)("the %s engine has the counts and
   expect(claims.map(({ status }) => status === "fails")).toEqual(isViolated);
 });
 
-test("lowered code has the branches and verdicts of the evaluator", () => {
+test.each([false, true])("lowered code has the branches and verdicts of the evaluator, interned: %s", (isInterned) => {
   const forms = [...BASIC, ...fill(CONTEXTS, list`x' = 2 \/ UNCHANGED <<y, x>>`)].filter(
     (form) => !/cdot|Times|\|->/.test(form),
   );
   const claims = fill(list`[][?]_vars`, BASIC);
-  const compared = compareLowered(GRID.modelOf(completed(forms), claims, claimsOf("PROPERTY", claims)));
+  const compared = compareLowered(GRID.modelOf(completed(forms), claims, claimsOf("PROPERTY", claims)), isInterned);
   expect(compared).toMatchObject({ states: 9, failures: { error: 0, warning: 0, result: 0 } });
 });

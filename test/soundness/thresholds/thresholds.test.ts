@@ -50,8 +50,10 @@ function shrunkModel(name: Name, options?: Parameters<typeof shrunk.modelOf>[1])
   return modelOf(shrunk, name, options);
 }
 
+const isLowering = (forced: string): boolean => forced === "lowering" || forced === "interning";
+
 function checkShrunk(name: Name, forced: string, options: CheckOptions, packed?: PackedOptions) {
-  vi.stubEnv("EVERYSTEP_FORCE", forced).stubEnv("EVERYSTEP_OFF", forced === "lowering" ? "" : "lowering");
+  vi.stubEnv("EVERYSTEP_FORCE", forced).stubEnv("EVERYSTEP_OFF", isLowering(forced) ? "" : "lowering");
   return shrunk.checkWithGraph(shrunkModel(name), { continue: true, ...options }, packed);
 }
 
@@ -59,7 +61,7 @@ async function expectSame(name: Name, forced: string, options: CheckOptions = {}
   const expected = await checkPlainly(name, options);
   const { result, graph } = await checkShrunk(name, forced, options, packed);
   // A check that notices a wrong shortcut starts again without it.
-  expect(result.engine).toEqual({ name: "generated", ...(forced === "lowering" && { isLowered: true }) });
+  expect(result.engine).toEqual({ name: "generated", ...(isLowering(forced) && { isLowered: true }) });
   expect(comparable(result)).toEqual(comparable(expected.result));
   expect(graph).toEqual(expected.graph);
 }
@@ -118,9 +120,10 @@ test("operators have the same values", () => {
 });
 
 // The guard of lowered code needs room for the branches that it samples.
-test.each<Name>(["mail", "wide", "orbits"])("with forced lowering: %s", (name) =>
-  expectSame(name, "lowering", {}, { sizes: { wave: 16, records: 512 } }),
-);
+test.each<Name>(["mail", "wide", "orbits"])("with forced lowering: %s", async (name) => {
+  for (const forced of ["lowering", "interning"])
+    await expectSame(name, forced, {}, { sizes: { wave: 16, records: 512 } });
+});
 
 test.each<[string, Name]>([
   ["scratch", "mail"],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
-import { checkForced } from "../../check/lowered/both.js";
+import { CODES, checkForced } from "../../check/lowered/both.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../packed/modules.js";
 import { compareLowered } from "../random/compare-lowered.js";
@@ -12,7 +12,8 @@ const START = "VARIABLES x, y Init == x = 0 /\\ y = {}";
 const GROW = "\\E n \\in 0..2 : x' = n /\\ y' = y \\cup {x}";
 
 /* A lowered search compares the branches of its first states with those of the evaluator, in order. */
-describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
+const MODES = CODES.flatMap((code) => [[code, false] as const, [code, true] as const]);
+describe.each(MODES)("%s with countsWitnesses: %s", (code, countsWitnesses) => {
   const actions = [
     ["two binders", "\\E a \\in y, b \\in y \\cup {1} : x' = a /\\ y' = {b}"],
     ["subsets", "y' \\subseteq y /\\ x' \\in y'"],
@@ -39,12 +40,12 @@ describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
   const modelWith = (action: string) => modelOf(`${START} Next == (${GROW}) \\/ (${action})`, "", { countsWitnesses });
 
   test.each(actions)("%s", (_, action) => {
-    const compared = compareLowered(modelWith(action) as TlaModel);
+    const compared = compareLowered(modelWith(action) as TlaModel, code === "interning");
     expect(compared).toMatchObject({ failures: { error: 0, result: 0 } });
   });
 
   test.each(actions)("%s, in a search", async (_, action) => {
-    const { engine, counts } = await checkForced(() => modelWith(action));
+    const { engine, counts } = await checkForced(() => modelWith(action), {}, code);
     expect(engine.isLowered).toBe(true);
     expect(counts.states).toBeGreaterThan(12);
   });
@@ -57,23 +58,27 @@ test.each([
 ])("%s", async (config, status) => {
   const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
     Grows == [][y \\subseteq y']_y Rises == [][Up]_x Starts == x = 0`;
-  expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
+  for (const code of CODES)
+    expect(await checkForced(() => modelOf(body, config), {}, code)).toMatchObject({
+      status,
+      engine: { isLowered: true },
+    });
 });
 
-test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", async () => {
+test.each(CODES)("%s leaves an ENABLED that omits a variable of its subscript to the evaluator", async (code) => {
   const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
-  const { engine, counts, findings } = toReleasedCheck(await checkForced(() => modelOf(body, "")));
+  const { engine, counts, findings } = toReleasedCheck(await checkForced(() => modelOf(body, ""), {}, code));
   expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
   expect(findings).toMatchObject([{ unassigned: ["y"] }]);
 });
 
-test("a value has one encoding, however it was made", async () => {
+test.each(CODES)("with %s, a value has one encoding, however it was made", async (code) => {
   const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
     Next == \\/ kind = "sequence" /\\ UNCHANGED kind /\\ Len(x) < 2 /\\ \\E n \\in 1..2 : x' = Append(x, n)
             \\/ kind = "sequence" /\\ UNCHANGED kind /\\ x # <<>> /\\ x' = Tail(x)
             \\/ kind' = "sequence" /\\ \\E n \\in 0..2 : x' = [i \\in 1..n |-> i]
             \\/ kind' = "other" /\\ (x' = {1} \\/ x' = 5 \\/ x' = [a |-> 1])`;
-  const { engine, counts } = await checkForced(() => modelOf(body, ""));
+  const { engine, counts } = await checkForced(() => modelOf(body, ""), {}, code);
   expect([engine.isLowered, counts.states]).toEqual([true, 10]);
 });
 

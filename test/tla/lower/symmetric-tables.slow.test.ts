@@ -23,6 +23,7 @@ async function checkWith(table: string, guard = String.raw`\A q \in T[p] : n[p] 
   };
   const expected = comparable(await run("lowering,symmetric-tables", ""));
   expect(comparable(await run("lowering", ""))).toEqual(expected);
+  expect(comparable(await run("", "interning"))).toEqual(expected);
   const result = await run("", "lowering");
   expect(comparable(result)).toEqual(expected);
   return { isLowered: result.engine.isLowered === true, isReduced: result.counts.states <= 20, result };

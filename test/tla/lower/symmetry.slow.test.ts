@@ -2,6 +2,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { CODES, type Code } from "../../check/lowered/both.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
@@ -16,21 +17,21 @@ const HEAD = `CONSTANTS a, b, c, u, v, none
   Perms == Permutations(P) \\cup Permutations(V)`;
 
 /** Returns the result with lowering, which must be that of the evaluator without its shortcuts. */
-async function checkLowered(body: string, config = "") {
+async function checkLowered(code: Code, body: string, config = "") {
   const reasons: (string | undefined)[] = [];
   const onProfile = ({ notLowered }: Profile) => void reasons.push(notLowered);
   const run = (off: string, force: string) => {
     vi.stubEnv("EVERYSTEP_OFF", off).stubEnv("EVERYSTEP_FORCE", force);
     return check(modelOf(`${HEAD}\n${body}`, `${CONFIG} ${config}`), { continue: true, onProfile });
   };
-  const result = await run("", "lowering");
+  const result = await run("", code);
   expect(comparable(result)).toEqual(
     comparable(await run("lowering,candidates,element-ranks,hash-differences,chosen-fields", "")),
   );
   return { ...result, notLowered: reasons[0] };
 }
 
-describe("the verification of a lowered SYMMETRY", () => {
+describe.each(CODES)("the verification of SYMMETRY with %s", (code) => {
   const counters = (definitions: string): string => `VARIABLE n
     Init == n = [p \\in P |-> 0]
     Inc(p) == n[p] < 3 /\\ n' = [n EXCEPT ![p] = @ + 1]
@@ -45,9 +46,11 @@ describe("the verification of a lowered SYMMETRY", () => {
     ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
     ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
     ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
-  ])("allows %s", async (_, definitions) => {
-    const { engine, counts } = await checkLowered(counters(definitions));
-    expect([engine.isLowered, counts.states]).toEqual([true, 20]);
+  ])("allows %s", async (name, definitions) => {
+    const { engine, counts } = await checkLowered(code, counters(definitions));
+    // Interned code lacks `chosen-fields`.
+    const isLowered = code === "lowering" || !name.startsWith("a field");
+    expect([engine.isLowered === true, counts.states]).toEqual([isLowered, 20]);
   });
 
   // These keep the symmetry, but only a comparison with the images of each state shows that.
@@ -60,8 +63,9 @@ describe("the verification of a lowered SYMMETRY", () => {
     ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
     ["the text of a value", 'Inv == ToString(n) # ""'],
   ])("leaves %s to the evaluator", async (_, definitions) => {
-    const { notLowered, counts } = await checkLowered(counters(definitions));
-    expect([notLowered, counts.states]).toEqual([expect.stringContaining("`SYMMETRY`"), 20]);
+    const { notLowered, counts } = await checkLowered(code, counters(definitions));
+    const reason = code === "lowering" ? "`SYMMETRY`" : "does not support";
+    expect([notLowered, counts.states]).toEqual([expect.stringContaining(reason), 20]);
   });
 
   // `Alone(p)` is false of all representatives for two of the three members.
@@ -84,7 +88,7 @@ describe("the verification of a lowered SYMMETRY", () => {
   ];
   for (const [name, definitions, config = ""] of BREAKING)
     test(`finds it broken by ${name}`, async () => {
-      const { findings } = toReleasedFields(await checkLowered(counters(`${ALONE} ${definitions}`), config));
+      const { findings } = toReleasedFields(await checkLowered(code, counters(`${ALONE} ${definitions}`), config));
       expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
     });
 });

@@ -35,12 +35,12 @@ export function modelOf(files: RandomModel, countsWitnesses = false): TlaModel {
 }
 
 /** Throws at the first difference. */
-export function compareLowered(model: TlaModel): Compared | Unsupported {
+export function compareLowered(model: TlaModel, isInterned = false): Compared | Unsupported {
   const claims = model.claims.flatMap(({ kind }, at) => (kind.endsWith("invariant") ? [at] : []));
   const { system } = tla.engine(model, claims);
   let compared: Compared | undefined;
   try {
-    const lowering = present(tla.lowering)(model, claims, { maxNodes: 20_000, isOver: () => false });
+    const lowering = present(tla.lowering)(model, claims, { maxNodes: 20_000, isInterned, isOver: () => false });
     for (let widenings = 0; ; widenings++) {
       const comparison = new Comparison(model, system, lowering.lower().compiled);
       compared = { states: comparison.run(), failures: comparison.failures, widenings };

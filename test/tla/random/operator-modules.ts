@@ -43,8 +43,9 @@ interface Scope {
   readonly mayWarn?: boolean;
 }
 
-export function randomOperatorModule(seed: number, flavour: Flavour): RandomModel {
-  return new Generator(seeded(Math.imul(seed + 1, 0x9e3779b1) >>> 0), flavour).texts();
+/** @param omitted matches the forms that the module does not use */
+export function randomOperatorModule(seed: number, flavour: Flavour, omitted?: RegExp): RandomModel {
+  return new Generator(seeded(Math.imul(seed + 1, 0x9e3779b1) >>> 0), flavour, omitted).texts();
 }
 
 const elementOf = (type: string): string => type.slice(type.indexOf(".") + 1);
@@ -59,15 +60,18 @@ function formsOf(table: Forms, type: string): readonly string[] {
 class Generator {
   readonly #random: Random;
   readonly #flavour: Flavour;
+  readonly #omitted: RegExp | undefined;
   readonly #variables: readonly Typed[];
   readonly #lines: string[] = [];
   readonly #config = ["INIT Init", "NEXT Next", "CHECK_DEADLOCK FALSE"];
   #names = 0;
 
-  constructor(random: Random, flavour: Flavour) {
+  constructor(random: Random, flavour: Flavour, omitted: RegExp | undefined) {
     this.#random = random;
     this.#flavour = flavour;
-    this.#config.push(`CONSTANTS Nil = Nil ${random(4) === 0 ? "p1 = P_1 p2 = P_2" : "p1 = p1 p2 = p2"}`);
+    this.#omitted = omitted;
+    const hasTypes = random(4) === 0 && !omitted?.test("P_1");
+    this.#config.push(`CONSTANTS Nil = Nil ${hasTypes ? "p1 = P_1 p2 = P_2" : "p1 = p1 p2 = p2"}`);
     const scalar = this.#of(...SCALARS);
     const inner = `${this.#of(...CONTAINERS)}.${scalar}`;
     const outer = `${this.#of(...CONTAINERS)}.${this.#of(inner, inner, scalar)}`;
@@ -96,7 +100,8 @@ class Generator {
   }
 
   #of<T>(...items: readonly T[]): T {
-    return oneOf(this.#random, items);
+    const allowed = items.filter((item) => typeof item !== "string" || !this.#omitted?.test(item));
+    return oneOf(this.#random, allowed.length > 0 ? allowed : items);
   }
 
   #pool(type: string, { isIllTyped }: Scope): readonly string[] {

@@ -1,10 +1,11 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { Actors } from "../../../src/tla/temporal/actors.js";
 import { Atoms } from "../../../src/tla/temporal/atoms.js";
+import { CODES, type Code } from "../../check/lowered/both.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf, statuses } from "../packed/modules.js";
 import { randomTemporalModel } from "./random-temporal.js";
@@ -18,9 +19,9 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-async function checkLowered(model: Outline) {
+async function checkLowered(model: Outline, code: Code) {
   let notLowered: string | undefined;
-  vi.stubEnv("EVERYSTEP_FORCE", "lowering");
+  vi.stubEnv("EVERYSTEP_FORCE", code);
   const result = await check(model, { onProfile: (profile) => ({ notLowered } = profile) });
   vi.unstubAllEnvs();
   expect(result.engine.isLowered ?? false).toBe(notLowered === undefined);
@@ -28,20 +29,11 @@ async function checkLowered(model: Outline) {
 }
 
 /** Expects the verdicts, lassos and findings of the reference engine. */
-async function compare(make: () => Outline) {
-  const { result, notLowered } = await checkLowered(make());
+async function compare(make: () => Outline, code: Code) {
+  const { result, notLowered } = await checkLowered(make(), code);
   expect(comparable(result)).toEqual(comparable(await check(make(), { engine: "reference" })));
   return { status: statuses(result).Prop, notLowered };
 }
-
-test.each(Array.from({ length: SEEDS }, (_, seed) => seed))("random module %i with fairness", async (seed) => {
-  const files = randomTemporalModel(seed);
-  const file = (name: string) => ({ name, text: present(files[name]) });
-  const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
-  const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
-  const { notLowered } = await compare(() => present(compileTla(file("M.tla").text, options).model));
-  expect(notLowered).toBeUndefined();
-});
 
 function ring(fairness: string, property: string): Outline {
   const body = `VARIABLES x, y
@@ -55,36 +47,48 @@ Prop == ${property}`;
   return modelOf(body, "", { config: { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Prop" } });
 }
 
-test.each([
-  ["\\A k \\in 0..39 : WF_vars(Move(k))", "[]<>(x = 39)", "holds"],
-  ["\\A k \\in 0..37 : WF_vars(Move(k))", "[]<>(x = 39)", "fails"],
-  ["WF_vars(Flip) /\\ SF_vars(Jump)", "<>(x = 39)", "holds"],
-  ["WF_vars(Flip) /\\ WF_vars(Jump)", "<>(x = 39)", "fails"],
-  ["WF_vars(Flip)", "[]<><<FlipOrJump>>_vars", "holds"],
-  ["WF_vars(FlipOrJump)", "<>(x = 39)", "fails"],
-  ["WF_x(FlipOrJump)", "<>(x = 39)", "holds"],
-  ["WF_x(x # 20 /\\ FlipOrJump)", "<>(x = 39)", "fails"],
-])("under %s, %s: %s", async (fairness, property, status) => {
-  expect(await compare(() => ring(fairness, property))).toEqual({ status, notLowered: undefined });
-});
+describe.each(CODES)("%s", (code) => {
+  test.each(Array.from({ length: SEEDS }, (_, seed) => seed))("random module %i with fairness", async (seed) => {
+    const files = randomTemporalModel(seed);
+    const file = (name: string) => ({ name, text: present(files[name]) });
+    const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
+    const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
+    const { notLowered } = await compare(() => present(compileTla(file("M.tla").text, options).model), code);
+    const isExcused = code === "interning" && notLowered?.includes("`ENABLED` for the variables of an instance");
+    if (!isExcused) expect(notLowered).toBeUndefined();
+  });
 
-test.each([
-  ["an error in a state", "[]<>(1 \\div (IF x = 30 THEN 0 ELSE 1) = 1)"],
-  ["an error on a step", "[]<><<1 \\div (IF x' = 30 THEN 0 ELSE 1) = 1>>_vars"],
-  ["a warning", "[]<>([<<0>> EXCEPT ![IF x = 30 THEN 2 ELSE 1] = 0] = <<0>>)"],
-])("%s goes back to the evaluator", async (_, property) => {
-  const { notLowered } = await compare(() => ring("WF_vars(Flip)", property));
-  expect(notLowered).toMatch(/does not support .* temporal formula/);
-});
+  test.each([
+    ["\\A k \\in 0..39 : WF_vars(Move(k))", "[]<>(x = 39)", "holds"],
+    ["\\A k \\in 0..37 : WF_vars(Move(k))", "[]<>(x = 39)", "fails"],
+    ["WF_vars(Flip) /\\ SF_vars(Jump)", "<>(x = 39)", "holds"],
+    ["WF_vars(Flip) /\\ WF_vars(Jump)", "<>(x = 39)", "fails"],
+    ["WF_vars(Flip)", "[]<><<FlipOrJump>>_vars", "holds"],
+    ["WF_vars(FlipOrJump)", "<>(x = 39)", "fails"],
+    ["WF_x(FlipOrJump)", "<>(x = 39)", "holds"],
+    ["WF_x(x # 20 /\\ FlipOrJump)", "<>(x = 39)", "fails"],
+  ])("under %s, %s: %s", async (fairness, property, status) => {
+    expect(await compare(() => ring(fairness, property), code)).toEqual({ status, notLowered: undefined });
+  });
 
-test("the sample finds a wrong atom of states", async () => {
-  vi.spyOn(Atoms.prototype, "code").mockReturnValue(() => true);
-  const { notLowered } = await checkLowered(ring("TRUE", "<>(x = 0)"));
-  expect(notLowered).toContain("disagree about a temporal formula");
-});
+  test.each([
+    ["an error in a state", "[]<>(1 \\div (IF x = 30 THEN 0 ELSE 1) = 1)"],
+    ["an error on a step", "[]<><<1 \\div (IF x' = 30 THEN 0 ELSE 1) = 1>>_vars"],
+    ["a warning", "[]<>([<<0>> EXCEPT ![IF x = 30 THEN 2 ELSE 1] = 0] = <<0>>)"],
+  ])("%s goes back to the evaluator", async (_, property) => {
+    const { notLowered } = await compare(() => ring("WF_vars(Flip)", property), code);
+    expect(notLowered).toMatch(/does not support .* temporal formula/);
+  });
 
-test("the sample finds a wrong actor", async () => {
-  vi.spyOn(Actors.prototype, "ofStep").mockReturnValueOnce(1);
-  const { notLowered } = await checkLowered(ring("TRUE", "<>(x = 0)"));
-  expect(notLowered).toContain("disagree about a temporal formula");
+  test("the sample finds a wrong atom of states", async () => {
+    vi.spyOn(Atoms.prototype, "code").mockReturnValue(() => true);
+    const { notLowered } = await checkLowered(ring("TRUE", "<>(x = 0)"), code);
+    expect(notLowered).toContain("disagree about a temporal formula");
+  });
+
+  test("the sample finds a wrong actor", async () => {
+    vi.spyOn(Actors.prototype, "ofStep").mockReturnValueOnce(1);
+    const { notLowered } = await checkLowered(ring("TRUE", "<>(x = 0)"), code);
+    expect(notLowered).toContain("disagree about a temporal formula");
+  });
 });

@@ -1,0 +1,154 @@
+import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import { loweringBudget } from "../../../src/check/lowered/budget.js";
+import { Pace } from "../../../src/check/lowered/pace.js";
+import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { tla } from "../../../src/languages/tla/language.js";
+import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import { PackedSearch } from "../../../src/search/packed/search.js";
+import { restored, type Saved } from "../../support/checkpoints.js";
+import { useCountingClock } from "../../support/clock.js";
+import { ReadyThreads } from "../../support/threads.js";
+import { comparable, modelOf } from "../../tla/packed/modules.js";
+import { checkSwitched } from "./both.js";
+
+/* Interned searches with threads, checkpoints and little memory. */
+
+const defaults = { ...loweringBudget };
+const lowering = present(tla.lowering);
+
+afterEach(() => {
+  Object.assign(loweringBudget, defaults);
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+const BODY = String.raw`CONSTANT P VARIABLES sent, log, n
+  Perms == Permutations(P)
+  Init == sent = [p \in P |-> {}] /\ log = <<>> /\ n = 0
+  Send(p, kind) == /\ n > -7 /\ n' = n - 1
+                   /\ sent' = [sent EXCEPT ![p] = @ \cup {[kind |-> kind, at |-> n]}]
+                   /\ log' = IF kind = "put" THEN Append(log, n < -3) ELSE log
+  Next == \E p \in P, kind \in {"put", "get"} : Send(p, kind)
+  Short == Len(log) < 7
+  Calm == n' > -7 \/ Len(log') # 3`;
+const letters = (config = "") => modelOf(BODY, `CONSTANT P = {a, b, c} CHECK_DEADLOCK FALSE INVARIANT Short ${config}`);
+
+/** `own` has the threads of the lowered search. */
+function twoWorkers() {
+  const own = new ReadyThreads();
+  const threads = Object.assign(new ReadyThreads(), { fork: () => own });
+  onTestFinished(() => [own, threads].forEach((each) => void each.end()));
+  return { own, options: { workers: 2, threads } };
+}
+
+/** Returns a function that counts the recoders of interned code. Unrolling is refused. */
+function watchLowering() {
+  const onRecoder = vi.fn();
+  vi.spyOn(tla, "lowering").mockImplementation((model, claims, options) => {
+    if (!options.isInterned && options.shapes === undefined) throw new Unsupported("this test", undefined);
+    const real = lowering(model, claims, options);
+    const lowered = real.lower();
+    const storage = present(lowered.compiled.storage?.());
+    onRecoder.mockImplementation(storage.recoder);
+    Object.assign(lowered.compiled, { storage: () => ({ ...storage, recoder: onRecoder }) });
+    return Object.assign(real, { lower: () => lowered });
+  });
+  return onRecoder;
+}
+
+/** Interrupts an interned search. */
+async function save(config: string, options: CheckOptions): Promise<Saved> {
+  const controller = new AbortController();
+  let saved: Saved | undefined;
+  const keep = ({ head, pieces }: Snapshot): void => {
+    saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
+  };
+  let work = 0;
+  const spy = vi.spyOn(Pace.prototype, "add").mockImplementation((more) => {
+    work += more;
+    if (work > 20_000) controller.abort();
+  });
+  const stopping = { signal: controller.signal, keeper: { due: () => false, keep } };
+  const { cut } = await checkSwitched("FORCE", letters(config), { ...options, ...stopping }, "interning");
+  spy.mockRestore();
+  expect([cut?.kind, JSON.parse(present(saved?.head.shapes)).isInterned]).toEqual(["interrupted", true]);
+  return present(saved);
+}
+
+describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search: %s", (config) => {
+  const CONTINUE = { continue: true };
+  let expected: unknown;
+
+  async function expectResult(options: CheckOptions): Promise<void> {
+    const onRestart = vi.fn();
+    const result = await check(letters(config), { ...CONTINUE, ...options, onRestart });
+    expected ??= comparable(await checkSwitched("OFF", letters(config), CONTINUE));
+    expect([result.status, result.engine.isLowered, onRestart.mock.calls]).toEqual(["fails", true, []]);
+    expect(comparable(result)).toEqual(expected);
+  }
+
+  test("has threads of its own after a move", async () => {
+    Object.assign(loweringBudget, { work: 1000, wait: Infinity, time: Infinity, trial: 0 });
+    let first: Pace | undefined;
+    vi.spyOn(Pace.prototype, "cost", "get").mockImplementation(function (this: Pace) {
+      first ??= this;
+      return this === first ? 100 : 1;
+    });
+    watchLowering();
+    const { own, options } = twoWorkers();
+    await expectResult(options);
+    expect(own.started).toBe(1);
+  });
+
+  test.each([
+    [1, 1],
+    [1, 2],
+    [2, 1],
+    [2, 2],
+  ])("is saved with %i workers, and resumed with %i", async (before, after) => {
+    const optionsFor = (workers: number) => (workers === 1 ? {} : twoWorkers().options);
+    const saved = await save(config, { ...CONTINUE, ...optionsFor(before) });
+    await expectResult({ ...optionsFor(after), from: restored(saved) });
+  });
+
+  test("is resumed by other code, with other addresses of values", async () => {
+    vi.stubEnv("EVERYSTEP_OFF", "interned-results");
+    const saved = await save(config, CONTINUE);
+    vi.unstubAllEnvs();
+    const onRecoder = watchLowering();
+    // Without `arms`, the saved heap is not loaded as it is.
+    const head = { ...saved.head, sum: undefined, search: { ...saved.head.search, arms: undefined } };
+    await expectResult({ from: restored({ head, bytes: saved.bytes.subarray(0, -8) }) });
+    expect(onRecoder).toHaveBeenCalled();
+  });
+});
+
+test("an interned search that fills the memory goes back to the evaluator", async () => {
+  Object.assign(loweringBudget, { work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
+  watchLowering();
+  // The budget measures the memory at intervals.
+  useCountingClock(5);
+  // The memory is full from the first piece of the second search until that is discarded.
+  let first: Pace | undefined;
+  let isFull = false;
+  vi.spyOn(Pace.prototype, "add").mockImplementation(function (this: Pace) {
+    first ??= this;
+    isFull ||= this !== first;
+  });
+  const { release } = PackedSearch.prototype;
+  vi.spyOn(PackedSearch.prototype, "release").mockImplementation(function (this: PackedSearch) {
+    isFull = false;
+    release.call(this);
+  });
+  const memory = 2 ** 30;
+  let reason: string | undefined;
+  const result = await check(letters("SYMMETRY Perms"), {
+    memory,
+    resident: () => (isFull ? 2 * memory : 0),
+    onProfile: ({ notLowered }) => (reason = notLowered),
+  });
+  expect(reason).toBe("its values have filled the memory");
+  expect(comparable(result)).toEqual(comparable(await checkSwitched("OFF", letters("SYMMETRY Perms"))));
+});
