@@ -130,17 +130,16 @@ test("an interned search that fills the memory goes back to the evaluator", asyn
   watchLowering();
   // The budget measures the memory at intervals.
   useCountingClock(5);
-  // The memory is full from the first piece of the second search until that is discarded.
-  let first: Pace | undefined;
+  // The memory is full while the second search runs.
+  let first: PackedSearch | undefined;
   let isFull = false;
-  vi.spyOn(Pace.prototype, "add").mockImplementation(function (this: Pace) {
+  const { advance } = PackedSearch.prototype;
+  vi.spyOn(PackedSearch.prototype, "advance").mockImplementation(function (this: PackedSearch, ...given) {
     first ??= this;
-    isFull ||= this !== first;
-  });
-  const { release } = PackedSearch.prototype;
-  vi.spyOn(PackedSearch.prototype, "release").mockImplementation(function (this: PackedSearch) {
+    isFull = this !== first;
+    const hasMore = advance.apply(this, given);
     isFull = false;
-    release.call(this);
+    return hasMore;
   });
   const memory = 2 ** 30;
   let reason: string | undefined;
