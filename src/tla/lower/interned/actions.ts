@@ -67,6 +67,7 @@ export function enabled(term: Term, { unit, now, context }: Frame): Word {
   const { instance, mixture } = solvedBy(term, context.run, context.now);
   if (instance !== undefined || mixture !== undefined)
     throw new Unsupported("`ENABLED` for the variables of an instance", term.expr.span);
+  if (context.isPrimed) throw new Unsupported("`ENABLED` under a prime", term.expr.span);
   const { size } = context.run.indices;
   const next = unit.procedures.cell(size).address;
   const frame = new Frame(unit, now, next, insideEnabled(context, undefined));

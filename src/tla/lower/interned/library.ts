@@ -46,6 +46,7 @@ import {
   repeatWhile,
   routine,
   same,
+  some,
   times,
   type Word,
   when,
@@ -74,6 +75,13 @@ const product = routine((a: Local, b: Local) => {
   const isExact = (result: Local): Word => any([not(b), same(b, -1), same(quotient(result, b), a)]);
   return named(times(a, b), (result) => inTurn(when(not(isExact(result)), fail), result));
 });
+
+const power = routine((base: Local, exponent: Local) =>
+  named(1, (result) => {
+    const isTooLarge = (): Word => inTurn(assign(result, product(result, base)), halt.value);
+    return inTurn(drop(some(0, exponent, isTooLarge)), integer(result));
+  }),
+);
 
 /** `a % b`. It fails unless b is positive. */
 const modulo = routine((a: Local, b: Local) =>
@@ -136,6 +144,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   "Naturals!*": onNumbers((a, b) => integer(product(a, b))),
   "Naturals!%": onNumbers((a, b) => smallInteger(modulo(a, b))),
   "Naturals!\\div": onNumbers((a, b) => choice(less(b, 0), divided(minus(0, a), minus(0, b)), divided(a, b))),
+  "Naturals!^": onNumbers((a, b) => choice(any([less(0, b), all([a, not(b)])]), power(a, b), failed)),
   "Integers!-.": onNumbers((a) => integer(minus(0, a))),
   "FiniteSets!Cardinality": taking([asSet], (set) => smallInteger(sizeOf(set))),
   "FiniteSets!IsFiniteSet": taking([asSet], () => TRUE),
