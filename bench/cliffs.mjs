@@ -14,6 +14,8 @@ const models = [
   { name: "Witness", module: "Witness", states: 262_144 },
   { name: "Mirrors", module: "Mirrors", states: 19_695 },
   { name: "MirrorsPlain", module: "Mirrors", states: 19_695 },
+  { name: "Batches", module: "Batches", maxStates: 129_796, states: 129_796 },
+  { name: "Journal", module: "Journal", maxStates: 189_893, states: 189_893 },
   { name: "Tiny", module: "Tiny", states: 1 },
 ];
 

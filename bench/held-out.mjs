@@ -52,13 +52,17 @@ const models = [
   },
 ];
 
-export const heldOut = {
-  models: models.map((model) => ({ ...model, name: `${model.name} held-out`, group: "held-out" })),
-  contenders: applications.contenders,
-  tables,
-};
+export const heldOut = measuredOnly("held-out", models);
 
-function tables(results) {
-  const ratios = results.map(({ outcomes }) => speedup(outcomes));
-  return [pairsTable(results), ...meanLine(ratios, `${models.length} held-out models`)];
+/** Returns a group of models with a geometric mean. */
+export function measuredOnly(group, sources) {
+  const tables = (results) => {
+    const ratios = results.map(({ outcomes }) => speedup(outcomes));
+    return [pairsTable(results), ...meanLine(ratios, `${sources.length} ${group} models`)];
+  };
+  return {
+    models: sources.map((model) => ({ ...model, name: `${model.name} ${group}`, group })),
+    contenders: applications.contenders,
+    tables,
+  };
 }

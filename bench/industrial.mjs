@@ -8,6 +8,7 @@ import { heldOut } from "./held-out.mjs";
 import { inFolderOf, limits, searches } from "./industrial-models.mjs";
 import { checkModule } from "./ours.mjs";
 import { inTurns, ratio } from "./rounds.mjs";
+import { setAside } from "./set-aside.mjs";
 import { simulations } from "./simulations.mjs";
 import { cellsOfRun, markdown, RUN_HEAD } from "./table.mjs";
 import { runOurTlc, runTlc } from "./tlc.mjs";
@@ -21,6 +22,7 @@ const groups = {
   search: { models: searches, contenders: searchRuns, tables: searchTables },
   application: applications,
   "held-out": heldOut,
+  "set-aside": setAside,
   heavy,
   cliff: cliffs,
   memory: { models: limits, contenders: limitRuns, tables: limitTables },
