@@ -64,8 +64,9 @@ test.each<[string, Trap, outcome: string, states: number, isLowered: boolean]>([
     const { claims, faults, findings, counts, engine } = toReleasedCheck(
       await checkForced(() => modelOf(body, config, { countsWitnesses: trap.countsWitnesses }), {}, code),
     );
+    const staysLowered = isLowered || (code === "interning" && trap.countsWitnesses === true);
     const failed = claims.filter(({ status }) => status === "fails").map(({ name }) => name);
     const found = [...failed, ...faults.map(({ fault }) => fault.kind), ...findings.map(({ kind }) => kind)];
-    expect([found.join(), counts.states, engine.isLowered === true], code).toEqual([outcome, states, isLowered]);
+    expect([found.join(), counts.states, engine.isLowered === true], code).toEqual([outcome, states, staysLowered]);
   }
 });

@@ -11,6 +11,7 @@ import { isLogical } from "../../evaluate/logic.js";
 import { BINARY } from "../../evaluate/sets.js";
 import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf, primed } from "../../evaluate/unfold.js";
+import { type Heap, OutOfCredit } from "../../values/heap.js";
 import { cardinality, force, isEnumerable, isExplicit, kindOf, type Value, ValueError } from "../../values/index.js";
 import type { Keys } from "../expressions/keys.js";
 import { Constants } from "./constants.js";
@@ -27,6 +28,8 @@ import { choice, later, load, named, type Word, write } from "./runtime/words.js
 
 /** The most terms of one module. */
 const MAX_TERMS = 200_000;
+/** The `Heap.effort` for one constant: a few seconds. */
+const MAX_EFFORT = 1 << 26;
 const POLL_INTERVAL = 1024;
 /** A smaller meaning of a name is written at each use. */
 const MIN_SHARED = 6;
@@ -143,7 +146,7 @@ export class Frame {
   /** Returns the value of a constant term, which may be lazy. Undefined if it has an error. */
   fixed(term: Term): Value | undefined {
     const { constants, keys } = this.unit.translation;
-    return cached(constants, keys.of(term), () => withoutError(lazy(term, this.context)));
+    return cached(constants, keys.of(term), () => withinEffort(this.context.run.heap, lazy(term, this.context)));
   }
 
   constant(value: Value | undefined): Word {
@@ -196,6 +199,20 @@ function isCostly(expr: Expr): boolean {
 
 /** Stands for each parameter in the key of a procedure. */
 const ANY_CELL: Cell = { value: 0 };
+
+/** The search may never reach a constant, so it need not have an end. */
+function withinEffort(heap: Heap, evaluate: () => Value): Value | undefined {
+  const { effort, maxEffort } = heap;
+  heap.maxEffort = Math.min(maxEffort, effort + MAX_EFFORT);
+  try {
+    return withoutError(evaluate);
+  } catch (error) {
+    if (!(error instanceof OutOfCredit) || heap.effort <= heap.maxEffort) throw error;
+    throw new Unsupported("a constant that takes so long", undefined);
+  } finally {
+    heap.maxEffort = maxEffort;
+  }
+}
 
 function withoutError<T>(evaluate: () => T): T | undefined {
   try {
