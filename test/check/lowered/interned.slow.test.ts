@@ -68,7 +68,7 @@ async function save(config: string, options: CheckOptions): Promise<Saved> {
   let work = 0;
   const spy = vi.spyOn(Pace.prototype, "add").mockImplementation((more) => {
     work += more;
-    if (work > 20_000) controller.abort();
+    if (work > (config === "" ? 20_000 : 3000)) controller.abort();
   });
   const stopping = { signal: controller.signal, keeper: { due: () => false, keep } };
   const { cut } = await checkSwitched("FORCE", letters(config), { ...options, ...stopping }, "interning");

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { allowanceOf, loweringBudget } from "../../../src/check/lowered/budget.js";
+import type { InternalOptions, PausedSearch } from "../../../src/check/options.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { TOO_EARLY, Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
@@ -100,7 +101,7 @@ describe("a search that is not unrolled", () => {
   });
 
   test("reports the obstacle to interned code", async () => {
-    expect((await move(letters("2 ^ n > 0"))).engine).toContain("does not support `^` (M.tla:6)");
+    expect((await move(letters('ToString(n) # ""'))).engine).toContain("does not support `ToString` (M.tla:6)");
   });
 
   test("is unrolled by a later attempt, once interned code has run for long", async () => {
@@ -151,6 +152,16 @@ describe("interned code", () => {
     vi.stubEnv("EVERYSTEP_FORCE", "archive");
     const moved = await move(letters(), `${OPEN} INVARIANT Mixed`, diskIfForced());
     expect(moved).toMatchObject({ status: "fails", engine: "interned" });
+  });
+
+  test("is not kept by a pause once it is discarded", async () => {
+    let kept: PausedSearch | undefined;
+    const keep = async (paused: PausedSearch): Promise<undefined> => {
+      if (paused.engine.isLowered) kept = paused;
+    };
+    const options: InternalOptions = { pauses: [keep], stepsPerTurn: 20 };
+    await check(modelOf(letters("n * 50000000 > 0"), OPEN), options);
+    expect(present(kept).result().engine.isLowered).toBeUndefined();
   });
 
   test("has the profile of unrolled code", async () => {

@@ -12,12 +12,14 @@ const LISTS = {
   few: "1, m, {}, {1}, <<>>, <<1>>",
   edges: "-1073741824, -1073741823, -65536, -32768, -7, -2, -1, 0, 1, 2, 7, 32768, 46341, 65536, 1073741823",
   bags: `<<>>, <<1>>, <<2, 1>>, <<0>>, <<-1>>, <<"a">>, 2 :> 3, m :> 1, m :> 2 @@ 1 :> 1, [a |-> 2], [a |-> 1, b |-> 1]`,
+  exponents: "-1, 0, 1, 2, 3, 11, 29, 30, 31, 32, 64",
   largeBags: "<<1>>, <<1073741823>>, <<1073741823, 1>>, <<1073741823, 1073741823, 1073741823>>",
   keys: String.raw`{}, {1}, {1, 2}, {1, 3}, {0, 1}, {1, m}, {"a"}, {"a", "b"}, 1..40, (1..40) \cup {m}, 20..60, {41}`,
 };
 type Cases = readonly (readonly [keyof typeof LISTS, keyof typeof LISTS, string])[];
 
 const NATIVES: Cases = [
+  ["numbers", "numbers", "x ^ y"],
   ["edges", "edges", String.raw`x % y; x \div (IF y = -1 THEN 0 ELSE y); x < y; x <= y; x > y; x >= y; 0 \in x..y`],
   [
     "bags",
@@ -56,6 +58,7 @@ const NATIVES: Cases = [
 const PARTIAL: Cases = [
   ["bags", "bags", "x (-) y"],
   ["edges", "edges", String.raw`x + y; x - y; x * y; x \div y; -x; (x * y) % 7; (x + y) - y`],
+  ["edges", "exponents", "x ^ y"],
   ["largeBags", "largeBags", "x (+) y; BagCardinality(x)"],
 ];
 

@@ -23,7 +23,7 @@ function flavourOf(seed: number) {
 }
 
 /** Interned code refuses a whole module for one of these. */
-const NOT_INTERNED = /P_1|\d{10}|ToString|IsABag|FoldBag|Select\w*InS|\^/;
+const NOT_INTERNED = /P_1|\d{10}|ToString|IsABag|FoldBag|Select\w*InS/;
 
 function filesOf(seed: number, code: Code): RandomModel {
   const flavour = flavourOf(seed);
