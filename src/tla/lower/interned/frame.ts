@@ -33,7 +33,7 @@ const MAX_EFFORT = 1 << 26;
 const POLL_INTERVAL = 1024;
 /** A smaller meaning of a name is written at each use. */
 const MIN_SHARED = 6;
-/** The binary logarithm of the kept results of a costly term, and the most inputs with which these are likely to recur. */
+/** The binary logarithm of the kept results of a costly term, and the most inputs that are likely to recur. */
 const KEPT = { bits: 9, inputs: 6 };
 
 /** What all modules of one lowering share. */

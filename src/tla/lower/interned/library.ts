@@ -33,6 +33,7 @@ import {
   any,
   assign,
   atMost,
+  bitAnd,
   choice,
   count,
   drop,
@@ -79,7 +80,9 @@ const product = routine((a: Local, b: Local) => {
 const power = routine((base: Local, exponent: Local) =>
   named(1, (result) => {
     const isTooLarge = (): Word => inTurn(assign(result, product(result, base)), halt.value);
-    return inTurn(drop(some(0, exponent, isTooLarge)), integer(result));
+    // Only the powers of -1, 0 and 1 fit beyond 32 factors, and those repeat.
+    const factors = choice(less(exponent, 32), exponent, plus(32, bitAnd(exponent, 1)));
+    return inTurn(drop(some(0, factors, isTooLarge)), integer(result));
   }),
 );
 

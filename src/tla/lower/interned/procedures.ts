@@ -57,7 +57,7 @@ export interface Definition {
 }
 
 export class Procedures {
-  /** Grows with each loop and each new node in the code. Without either, a result is cheaper to compute than to keep. */
+  /** Grows with each loop and each new node in the code. Without either, a result is not worth keeping. */
   cost = 0;
   readonly #start: number;
   #cells = 0;

@@ -120,7 +120,7 @@ export function equal(one: Word, other: Word): Word {
   });
 }
 
-/** Searches the sorted words at an address, between two indices. Returns the index of the item, or ~ that of its place. */
+/** Searches the sorted words at an address, between two indices. Returns the item's index, or ~ that of its place. */
 const search = routine((address: Local, low: Local, high: Local, item: Local) =>
   inTurn(
     repeatWhile(
