@@ -38,7 +38,7 @@ export function isStepsModel(model: Outline): model is Model {
   return model.language === undefined;
 }
 
-/** Loads the code of TLA+. Only the prover of TLA+ imports it too, so a check of a `.steps` file runs without it. */
+/** Loads the code of TLA+. Only the prover and search threads import it too, so a check of `.steps` lacks it. */
 export function loadTla(): Promise<typeof import("./languages/tla/index.js")> {
   return import("./languages/tla/index.js");
 }

@@ -417,6 +417,8 @@ export const rows: Readonly<Record<string, Row>> = {
       "prove/tla/translate",
       "index",
     ],
+    // For a search thread, whose bundle has neither a parser of `.steps` nor a compiler.
+    files: ["src/search/serve-thread.ts", "src/languages/tla/evaluator.ts"],
     packages: ["msgpackr", "z3-solver", "node:"],
   },
   /** `everystep/testing`: tests of programs, and their logs. */

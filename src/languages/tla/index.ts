@@ -28,7 +28,8 @@ export { parseConfig } from "../../tla/syntax/config.js";
 export { analyseModule } from "../../tla/tlc/analyse.js";
 /** Internal to `everystep mutate`. It can change in any release. */
 export { compileMutant } from "./compile-mutant.js";
-export { compileTla, createTlaEvaluator } from "./language.js";
+export { createTlaEvaluator } from "./evaluator.js";
+export { compileTla } from "./language.js";
 /** Internal to the command and the explorer. It can change in any release. */
 export { everyChoicesOf, proposeConfig, withSamples } from "./propose-config.js";
 

@@ -1,13 +1,9 @@
-import { SPEC_VARIANTS, TLA_DOUBTS } from "../../doubts/of-tla.js";
-import type { EvaluatorFactory } from "../../engine/abi/hosted.js";
+import { TLA_DOUBTS } from "../../doubts/of-tla.js";
 import { type CompileTlaOptions, compileWith, type TlaCompilation } from "../../tla/compile.js";
-import { evaluatorWith } from "../../tla/hosted.js";
 import { tlaWith } from "../../tla/language.js";
+import { createTlaEvaluator } from "./evaluator.js";
 
 /* Joins TLA+ and its doubts, as languages.ts does for `.steps`. */
-
-/** Builds the evaluator of an instance, in any thread. */
-export const createTlaEvaluator: EvaluatorFactory = (data, instance) => evaluatorWith(SPEC_VARIANTS, data, instance);
 
 export const tla = tlaWith(TLA_DOUBTS, createTlaEvaluator);
 

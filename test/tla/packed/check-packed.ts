@@ -5,7 +5,7 @@ import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { provideEvaluator } from "../../../src/engine/abi/hosted.js";
 import type { NodeStore } from "../../../src/engine/abi/node-store.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { createTlaEvaluator } from "../../../src/languages/tla/language.js";
+import { createTlaEvaluator } from "../../../src/languages/tla/evaluator.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import type { Saved } from "../../support/checkpoints.js";
