@@ -418,7 +418,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "index",
     ],
     // For a search thread, whose bundle has neither a parser of `.steps` nor a compiler.
-    files: ["src/search/serve-thread.ts", "src/languages/tla/evaluator.ts"],
+    files: ["src/search/serve-thread.js", "src/languages/tla/evaluator.js"],
     packages: ["msgpackr", "z3-solver", "node:"],
   },
   /** `everystep/testing`: tests of programs, and their logs. */
