@@ -1,7 +1,8 @@
 import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
 import type { Work } from "../../engine/time-slices.js";
-import { isLongByTime } from "./budget.js";
+import { isLongByTime, loweringBudget } from "./budget.js";
 import { HAS_ERROR, type MoveOptions, MovingSearch, type Run } from "./move.js";
+import type { Pace } from "./pace.js";
 
 /*
  * Unrolled code is the fastest, so it is tried first. If that attempt fails, the first search moves to interned code.
@@ -28,7 +29,7 @@ export function loweringSearch<S, R extends Run<S>>(
     ...given,
     isInterned: true,
     isForced: false,
-    mayTry: () => outer.hasFailed,
+    mayTry: ({ time, cost }) => outer.hasFailed && (cost >= loweringBudget.costly || isLongByTime(time)),
   });
   const both: Run<S> = {
     get search() {
@@ -37,7 +38,7 @@ export function loweringSearch<S, R extends Run<S>>(
     advance: (pieces) => inner.advance(pieces),
     abandon: () => inner.abandon(),
   };
-  const mayTry = (time: number): boolean => inner.notLowered !== undefined || isLongByTime(time);
+  const mayTry = ({ time }: Pace): boolean => inner.notLowered !== undefined || isLongByTime(time);
   const outer = new MovingSearch<S, Run<S>>(both, { ...options, mayTry });
   const isUnrolled = (): boolean => outer.leader !== both;
   return {

@@ -90,7 +90,7 @@ describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search
   }
 
   test("has threads of its own after a move", async () => {
-    Object.assign(loweringBudget, { work: 1000, wait: Infinity, time: Infinity, trial: 0 });
+    Object.assign(loweringBudget, { costly: 0, work: 1000, wait: Infinity, time: Infinity, trial: 0 });
     let first: Pace | undefined;
     vi.spyOn(Pace.prototype, "cost", "get").mockImplementation(function (this: Pace) {
       first ??= this;
@@ -126,7 +126,7 @@ describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search
 });
 
 test("an interned search that fills the memory goes back to the evaluator", async () => {
-  Object.assign(loweringBudget, { work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
+  Object.assign(loweringBudget, { costly: 0, work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
   watchLowering();
   // The budget measures the memory at intervals.
   useCountingClock(5);

@@ -45,7 +45,7 @@ function refuseUnrolling(isInterned: boolean): void {
 
 beforeEach(() => {
   // A search moves after a little work, whatever the clock says.
-  Object.assign(loweringBudget, { work: 20, wait: Infinity, time: Infinity, trial: Infinity });
+  Object.assign(loweringBudget, { costly: 0, work: 20, wait: Infinity, time: Infinity, trial: Infinity });
   written = [];
   onAttempt = refuseUnrolling;
   vi.spyOn(tla, "lowering").mockImplementation((model, claims, options) => {
