@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { isByEvents } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
 import { check } from "../../../src/index.js";
@@ -41,7 +42,10 @@ function withoutPlaces(value: unknown): unknown {
 }
 
 async function meaningOf({ model, models, diagnostics }: Compilation) {
-  const { counts, claims, findings } = await check(present(model), { maxStates: 300, engine: "reference" });
+  const bounds = model?.chosen?.bounds;
+  // The reference interpreter has no search by events.
+  const engine = typeof bounds === "object" && isByEvents(bounds) ? "generated" : "reference";
+  const { counts, claims, findings } = await check(present(model), { maxStates: 300, engine });
   return {
     models,
     warnings: diagnostics.map(({ code }) => code).sort(),
