@@ -1,6 +1,7 @@
+import { check as checkModel } from "./agenda/check.js";
 import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./base/option-warnings.js";
-import { type CheckOptions, check as checkModel } from "./check/check.js";
-import { type SimulateOptions, simulate as simulateModel } from "./check/simulate.js";
+import type { CheckOptions } from "./check/options.js";
+import { type SimulateOptions, simulate as simulateModel } from "./check/simulation/simulate.js";
 import type { Outline } from "./engine/outline.js";
 import {
   type ReleasedCheck,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { withRemarks } from "../../src/engine/remark.js";
 import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { ProofTable } from "../../src/prove/table/result.js";

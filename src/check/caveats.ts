@@ -7,10 +7,10 @@ import { checkClaims } from "./check-claims.js";
 import { isCutByCaller } from "./further/search-beside.js";
 import { SearchLog } from "./further/search-log.js";
 import { answerAll } from "./further/variant-search.js";
-import type { Check, InternalOptions } from "./options.js";
+import type { Check, CheckOptions, InternalOptions } from "./options.js";
 import { withSmallStack } from "./outcome/unfinished.js";
 import { type Clock, startClock } from "./progress.js";
-import { simulate } from "./simulate.js";
+import { simulate } from "./simulation/simulate.js";
 
 /** Returns the options of the first search of a check that has caveats. */
 export function optionsOfFirst(model: Outline, given: InternalOptions): InternalOptions {
@@ -27,6 +27,11 @@ export async function checkWithCaveats(
   const clock = startClock(given);
   const options = optionsOfFirst(model, given);
   return withCaveats(await checkFirst(options), model, options, clock, check);
+}
+
+/** Only the search and its caveats. */
+export function checkRealStates(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+  return checkWithCaveats(model, options, (first) => checkClaims(model, first));
 }
 
 /** Adds what variants of the model show about the claims of a result. That changes no status and no count. */

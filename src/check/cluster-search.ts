@@ -17,7 +17,7 @@ import type { Arrival, PathState } from "../search/path.js";
 import { withCaveats } from "./caveats.js";
 import { checkClaims } from "./check-claims.js";
 import { checkWith } from "./check-once.js";
-import { decideAfterDeadlock } from "./cut-off/after-deadlock.js";
+import { decideAfterDeadlock } from "./further/after-deadlock.js";
 import type { Check, CheckOptions, InternalOptions } from "./options.js";
 import { startClock } from "./progress.js";
 import { ReplayedEvents } from "./replayed-events.js";

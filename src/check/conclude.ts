@@ -6,7 +6,7 @@ import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED, VALUES_UNSPILLED } from "../search/
 import { listOmissions } from "./ask-doubts.js";
 import { buildResult } from "./build-result.js";
 import { examineFairness } from "./examine-fairness.js";
-import { growingVariables } from "./growth.js";
+import { growingVariables } from "./growth/growth.js";
 import { checkInductiveSteps } from "./induction.js";
 import { MemoryWatch } from "./memory-watch.js";
 import type { CheckOptions } from "./options.js";

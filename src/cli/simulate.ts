@@ -1,4 +1,4 @@
-import { simulate } from "../check/simulate.js";
+import { simulate } from "../check/simulation/simulate.js";
 import { languageOf } from "../languages.js";
 import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
 import { affordableWorkers, checkResources, type EngineName } from "../node/resource-limits.js";

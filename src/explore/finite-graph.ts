@@ -1,8 +1,8 @@
+import { isComplete } from "../agenda/renumbering/attempts.js";
+import { isPromising } from "../agenda/renumbering/schedule.js";
+import { listFilling, listRows, Trial } from "../agenda/renumbering/trial.js";
 import { joinCode } from "../base/diagnostic.js";
-import { checkClaims } from "../check/check.js";
-import { isComplete } from "../check/renumbering/attempts.js";
-import { isPromising } from "../check/renumbering/schedule.js";
-import { listFilling, listRows, Trial } from "../check/renumbering/trial.js";
+import { checkClaims } from "../check/check-claims.js";
 import type { StampVariant } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 

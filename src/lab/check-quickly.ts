@@ -1,5 +1,6 @@
 import { cached } from "../base/cached.js";
-import { type CheckOptions, checkClaims } from "../check/check.js";
+import { checkClaims } from "../check/check-claims.js";
+import type { CheckOptions } from "../check/options.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import type { Lab } from "./lab.js";

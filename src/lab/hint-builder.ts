@@ -1,5 +1,5 @@
 import { present } from "../base/present.js";
-import type { CheckOptions } from "../check/check.js";
+import type { CheckOptions } from "../check/options.js";
 import { grantHolds } from "../check/outcome/grant-holds.js";
 import { isOfForm, withoutRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace, TraceState, TraceStep, Wait } from "../engine/result.js";

@@ -1,5 +1,5 @@
 import { present } from "../base/present.js";
-import { checkClaims } from "../check/check.js";
+import { checkClaims } from "../check/check-claims.js";
 import { compareExpectations, type ExpectationOutcome } from "../check/expectations.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { ClaimResult, Trace } from "../engine/result.js";

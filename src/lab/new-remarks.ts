@@ -1,7 +1,8 @@
 /* Finds the remarks of a right answer that the solution does not have. They change no mark. */
 
 import { checkWithCaveats } from "../check/caveats.js";
-import { type CheckOptions, checkClaims } from "../check/check.js";
+import { checkClaims } from "../check/check-claims.js";
+import type { CheckOptions } from "../check/options.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import { listRemarks, type Remark } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";

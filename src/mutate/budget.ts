@@ -1,4 +1,5 @@
-import { type CheckOptions, checkClaims } from "../check/check.js";
+import { checkClaims } from "../check/check-claims.js";
+import type { CheckOptions } from "../check/options.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 

@@ -1,4 +1,4 @@
-import type { CheckOptions } from "../check/check.js";
+import type { CheckOptions } from "../check/options.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";

@@ -1,7 +1,7 @@
 import { CallError } from "../base/call-error.js";
 import { isError } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
-import { checkClaims } from "../check/check.js";
+import { checkClaims } from "../check/check-claims.js";
 import { MAX_TRANSITIONS } from "../lab/transitions.js";
 import { type CompileTlaOptions, loadTla, type TlaOriginal } from "../languages.js";
 import { baselineOf, checkMutant } from "./check-mutant.js";

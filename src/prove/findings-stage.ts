@@ -1,4 +1,4 @@
-import { checkRealStates } from "../check/check.js";
+import { checkRealStates } from "../check/caveats.js";
 import { listUnrefuted } from "../check/outcome/unfinished.js";
 import { STEPS_DOUBTS } from "../doubts/of-steps.js";
 import type { CheckResult, NamedValue } from "../engine/result.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { tryFiniteEdits } from "../../src/report/advice/finite-edits.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { modelOf } from "../support/spec.js";

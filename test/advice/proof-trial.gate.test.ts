@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { commandFlagsOf } from "../../src/node/file-check.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { type CheckOptions, check } from "../../src/check/check.js";
 import { listUnmet } from "../../src/check/expectations.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { type CompileTlaOptions, compileTla } from "../../src/languages/tla/index.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { type TrialOptions, tryFiniteEdits } from "../../src/report/advice/finite-edits.js";
 import { compile } from "../../src/steps/compile.js";
 import { countingOf } from "../../src/steps/counting-steps.js";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { compile } from "../../src/index.js";
 import { strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { NO_PLACE } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { remarkOn } from "../../src/engine/remark.js";

@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
-import { type CheckOptions, check, checkClaims } from "../../src/check/check.js";
+import { checkClaims } from "../../src/check/check-claims.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { formatClaimLines } from "../../src/report/claims.js";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { causeOf } from "../../src/base/cause.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { isUnrefutedInside } from "../../src/check/outcome/grant-holds.js";
 import { compileTla, statusOfRefusal } from "../../src/languages/tla/index.js";
 import { compile } from "../../src/steps/compile.js";

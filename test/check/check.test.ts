@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type CheckOptions, checkWith, type Progress } from "../../src/check/check.js";
+import { checkWith } from "../../src/check/check-once.js";
+import type { CheckOptions, Progress } from "../../src/check/options.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { useCountingClock } from "../support/clock.js";

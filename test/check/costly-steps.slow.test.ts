@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkWith } from "../../src/check/check.js";
+import { checkWith } from "../../src/check/check-once.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { check, createStepper, simulate } from "../../src/index.js";
 import { languageOf } from "../../src/languages.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { checkClaims } from "../../src/check/check.js";
+import { checkClaims } from "../../src/check/check-claims.js";
 import { listRemarks } from "../../src/engine/remark.js";
 import { fromReleased, toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import { type CheckOptions, type CheckResult, check, compile } from "../../src/index.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { crashVariant } from "../../src/doubts/crashes/variants.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";

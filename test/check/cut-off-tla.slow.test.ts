@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { meter } from "../../src/base/meter.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compileTla } from "../../src/languages/tla/index.js";

@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check, type InternalOptions, type Progress } from "../../src/check/check.js";
+import type { InternalOptions, Progress } from "../../src/check/options.js";
 import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";

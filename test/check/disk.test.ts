@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { checkWith, type Search } from "../../src/check/check.js";
+import { checkWith } from "../../src/check/check-once.js";
 import { CompiledSearch } from "../../src/check/compiled-search.js";
+import type { Search } from "../../src/check/search.js";
 import { compile } from "../../src/index.js";
 import { DiskError } from "../../src/search/storage/disk.js";
 import { interpret } from "../../src/steps/engine.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkWith } from "../../src/check/check.js";
+import { checkWith } from "../../src/check/check-once.js";
 import { compareExpectations } from "../../src/check/expectations.js";
 import type { Expectation } from "../../src/typed/ir/ir.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { type CheckOptions, checkWith } from "../../src/check/check.js";
+import { checkWith } from "../../src/check/check-once.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 

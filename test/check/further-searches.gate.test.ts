@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
-import { checkClaims, type InternalOptions } from "../../src/check/check.js";
-import type { Check } from "../../src/check/options.js";
+import { checkClaims } from "../../src/check/check-claims.js";
+import type { Check, InternalOptions } from "../../src/check/options.js";
 import { withoutNeedlessLabels } from "../../src/doubts/shared/needed-labels.js";
 import { findUndoneChanges } from "../../src/doubts/unseen-changes/undone-changes.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { checkClaims, type InternalOptions } from "../../src/check/check.js";
+import { checkClaims } from "../../src/check/check-claims.js";
+import type { InternalOptions } from "../../src/check/options.js";
 import { check } from "../../src/index.js";
 import { Module } from "../../src/wasm/module-builder.js";
 import { tooLarge } from "../../src/wasm/unsupported.js";

@@ -1,8 +1,9 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check, type InternalOptions } from "../../src/check/check.js";
+import type { InternalOptions } from "../../src/check/options.js";
 import { TemporalClaims } from "../../src/check/temporal/claims.js";
 import { type ReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";

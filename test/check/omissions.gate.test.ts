@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { listOmissions } from "../../src/check/ask-doubts.js";
-import { check } from "../../src/check/check.js";
-import { simulate } from "../../src/check/simulate.js";
+import { simulate } from "../../src/check/simulation/simulate.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { formatVerdict } from "../../src/report/simulation.js";

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import type { Choices } from "../../src/engine/result.js";
 import { formatStep } from "../../src/report/step.js";
 import { modelOf } from "../support/spec.js";

@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check, type InternalOptions } from "../../src/check/check.js";
+import type { InternalOptions } from "../../src/check/options.js";
 import { SearchRate } from "../../src/cli/progress.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";

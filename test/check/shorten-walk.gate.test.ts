@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { simulate } from "../../src/check/simulate.js";
+import { simulate } from "../../src/check/simulation/simulate.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { compile } from "../../src/steps/compile.js";
 import { checkThenWalk } from "../support/random-runs.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type SimulateOptions, simulateWith } from "../../src/check/simulate.js";
+import { type SimulateOptions, simulateWith } from "../../src/check/simulation/simulate.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 
 const simulate = (drawn: DrawnModel, options: SimulateOptions) =>

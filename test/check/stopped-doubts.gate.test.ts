@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
-import { check, checkClaims, type InternalOptions } from "../../src/check/check.js";
+import { checkClaims } from "../../src/check/check-claims.js";
+import type { InternalOptions } from "../../src/check/options.js";
 import { isUnfinished } from "../../src/check/outcome/unfinished.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { REMARKS } from "../../src/engine/remark.js";

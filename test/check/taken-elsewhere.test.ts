@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { withoutTakenElsewhere } from "../../src/check/further/taken-elsewhere.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { modelOf } from "../support/spec.js";

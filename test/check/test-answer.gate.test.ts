@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
+import { seekEndlessRun } from "../../src/agenda/ending/endless-run.js";
+import { prepareWalkers } from "../../src/agenda/runs/walks.js";
 import { present } from "../../src/base/present.js";
-import { check, type InternalOptions } from "../../src/check/check.js";
-import { seekEndlessRun } from "../../src/check/cut-off/endless-run.js";
-import { prepareWalkers } from "../../src/check/cut-off/walks.js";
-import { finish } from "../../src/check/simulate.js";
+import type { InternalOptions } from "../../src/check/options.js";
+import { finish } from "../../src/check/simulation/simulate.js";
 import { acceptsAnyTrace, compareModel } from "../../src/check/test-answer.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { withStoredChoice } from "../../src/cli/cluster/check.js";
 import { openStore } from "../../src/cli/cluster/open-store.js";
 import { modelOf, RUN_FILE, readRun } from "../../src/cli/cluster/run-files.js";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { Source } from "../../src/base/source.js";
-import { check } from "../../src/check/check.js";
 import { compareRuns } from "../../src/lab/exact.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf } from "../../src/lab/handout.js";

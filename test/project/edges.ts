@@ -34,6 +34,7 @@ const shared = [
   "search",
   "liveness",
   "check",
+  "agenda",
   "report",
   "explore",
   "pictures",
@@ -43,6 +44,7 @@ const shared = [
 /** The folders that a top folder never imports, whatever a row says. */
 export const borders: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(shared.map((folder) => [folder, ["typed", "steps", "tla"]])),
+  check: ["typed", "steps", "tla", "agenda"],
   typed: ["steps", "tla", "doubts", "languages"],
   steps: ["tla", "doubts", "languages"],
   tla: ["steps", "doubts", "languages"],
@@ -343,9 +345,13 @@ export const rows: Readonly<Record<string, Row>> = {
       "check/lowered",
     ],
   },
+  /** The searches beside the first one, and their scheduler. */
+  agenda: { folders: [...check, "languages", "engine/abi", "search", "check/temporal"] },
   report: { folders: [...check, "languages", "doubts/words"], packages: ["get-east-asian-width"] },
   /** The stepper and the state graph. */
-  explore: { folders: [...check, "languages", "engine/abi", "search", "search/runtime", "search/packed", "report"] },
+  explore: {
+    folders: [...check, "agenda", "languages", "engine/abi", "search", "search/runtime", "search/packed", "report"],
+  },
   pictures: { folders: [...outline, "report", "explore"] },
 
   /** Labs: their marks, handouts, grades and hints. */
@@ -380,6 +386,7 @@ export const rows: Readonly<Record<string, Row>> = {
       ...frontEnd,
       ...contract,
       ...check,
+      "agenda",
       "typed",
       "steps/service",
       "languages",
@@ -408,6 +415,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/packed",
       "check",
       "check/outcome",
+      "agenda",
       "report",
       "prove/problem",
       "prove/solver",
@@ -428,6 +436,7 @@ export const rows: Readonly<Record<string, Row>> = {
     folders: [
       ...frontEnd,
       ...check,
+      "agenda",
       "engine/abi",
       "steps/service",
       "tla/core",
@@ -461,6 +470,7 @@ export const rows: Readonly<Record<string, Row>> = {
     folders: [
       ...check,
       "check/temporal",
+      "agenda",
       "liveness",
       "typed/values",
       "steps/syntax",

@@ -27,9 +27,12 @@ describe("imports", () => {
     expect(edges.flatMap((edge) => forbidden(edge) ?? [])).toEqual([]);
   });
 
-  it("lead from no file of check/ to the list of its layers", () => {
-    const isImporter = (path: string): boolean => importedFiles(path, read(path)).includes("src/check/check.ts");
-    expect(source.filter((path) => path.startsWith("src/check/") && isImporter(path))).toEqual([]);
+  it("lead from agenda/ to check/, and by no chain back", () => {
+    const imports = (path: string) => (path.includes("/generated/") ? [] : importedFiles(path, read(path)));
+    const reached = new Set(source.filter((path) => path.startsWith("src/check/")));
+    for (const path of reached) for (const next of imports(path)) reached.add(next);
+    expect(imports("src/agenda/check.ts")).toContain("src/check/check-claims.ts");
+    expect([...reached].filter((path) => path.startsWith("src/agenda/"))).toEqual([]);
   });
 
   it("lead into the folder of a doubt only from that folder and from the lists, so that each can be deleted", () => {
@@ -87,7 +90,7 @@ describe("imports", () => {
     ["src/cli/main.ts", "../../test/support/graph.js"],
     ["src/elsewhere/new.ts", "../base/source.js"],
     ["src/new.ts", "./base/source.js"],
-    ["explorer/page/app.tsx", "../../src/check/check.js"],
+    ["explorer/page/app.tsx", "../../src/agenda/check.js"],
     ["explorer/table/grid.tsx", "../../src/languages.js"],
     ["explorer/worker/check.ts", "../page/app.jsx"],
     ["explorer/worker/check.ts", "../../src/languages/tla/index.js"],
@@ -98,7 +101,8 @@ describe("imports", () => {
   });
 
   it.each([
-    ["src/check/check.ts", "../steps/language.js", "check", "steps"],
+    ["src/agenda/check.ts", "../steps/language.js", "agenda", "steps"],
+    ["src/check/caveats.ts", "../agenda/work.js", "check", "agenda"],
     ["src/pictures/text.ts", "../typed/values/value.js", "pictures", "typed/values"],
     ["src/conformance/run.ts", "../tla/core.js", "conformance", "tla/core"],
     ["src/typed/ir/ir.ts", "../../steps/syntax/ast.js", "typed/ir", "steps/syntax"],

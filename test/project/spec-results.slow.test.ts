@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { shownCountsOf } from "../../src/report/remarks/renumbering.js";
 import { projectFiles } from "../support/files.js";
 import { compileSpec, textOf, WITH_DEEP_BUGS } from "../support/models.js";

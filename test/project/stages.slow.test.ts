@@ -55,7 +55,7 @@ describe("the build", () => {
   });
 
   test("replaces a deleted output", () => {
-    edit("dist/check/check.js", () => undefined);
+    edit("dist/agenda/check.js", () => undefined);
     expect(outdated()).toBe("library");
   });
 

@@ -1,5 +1,5 @@
+import { check } from "../../src/agenda/check.js";
 import { Source } from "../../src/base/source.js";
-import { check } from "../../src/check/check.js";
 import { Induction } from "../../src/prove/check/induction.js";
 import { Obligations } from "../../src/prove/check/obligations.js";
 import { encode } from "../../src/prove/encode/encode.js";

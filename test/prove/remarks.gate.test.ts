@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { withRemarks } from "../../src/engine/remark.js";
 import { partialSearchOf, smallSearchOf, withFindings } from "../../src/prove/finite/small-search.js";
 import { Problem } from "../../src/prove/problem.js";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { Checker } from "../../src/prove/check/checker.js";
 import { sizesOf } from "../../src/prove/check/every.js";
 import { Deadline } from "../../src/prove/deadline.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { compile } from "../../src/index.js";
 import { formatBlocked, formatBlockedLines } from "../../src/report/blocked-steps.js";
 import { formatJson } from "../../src/report/formats/json.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { modelOf } from "../support/spec.js";
 import { modelOf as moduleOf } from "../tla/packed/modules.js";

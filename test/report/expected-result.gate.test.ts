@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { compile, type Model } from "../../src/index.js";
 import { findSurprises, formatSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { plain } from "../../src/report/style.js";

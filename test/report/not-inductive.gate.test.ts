@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline, formatVerdictLines } from "../../src/report/verdict.js";
 import { compile } from "../../src/steps/compile.js";

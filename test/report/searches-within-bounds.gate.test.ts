@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import type { Bounds } from "../../src/base/bounds.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { listUnmet, withUntakenByEvents } from "../../src/check/expectations.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
 import { parseBounds } from "../../src/cli/option-values.js";

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { type CheckOptions, check } from "../../src/check/check.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import * as supervised from "../../src/cli/supervisor/supervised-check.js";
 import * as terminal from "../../src/cli/terminal.js";
 import { runTest, type TestCommand } from "../../src/cli/test.js";

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type CheckOptions, check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compile, Source } from "../../src/index.js";
 import { formatItf } from "../../src/report/formats/itf.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { findUnrelated } from "../../src/doubts/unrelated-names/doubt.js";
 import { isIndependent, stepsOf } from "../../src/typed/compiler/steps/independence.js";
 import { modelOf } from "../support/spec.js";

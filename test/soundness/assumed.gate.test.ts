@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { type CheckOptions, check, type InternalOptions } from "../../src/check/check.js";
+import type { CheckOptions, InternalOptions } from "../../src/check/options.js";
 import { remarksOnAssumed } from "../../src/engine/assumed.js";
 import { fromReleased, toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";

@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { type CheckOptions, checkWith } from "../../src/check/check.js";
+import { checkWith } from "../../src/check/check-once.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
 import { SavedNodes } from "../../src/search/packed/interned-nodes.js";
 import { type CompileOptions, compile } from "../../src/steps/compile.js";

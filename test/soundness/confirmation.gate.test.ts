@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { check, type InternalOptions } from "../../src/check/check.js";
-import { simulate } from "../../src/check/simulate.js";
+import { check } from "../../src/agenda/check.js";
+import type { InternalOptions } from "../../src/check/options.js";
+import { simulate } from "../../src/check/simulation/simulate.js";
 import { MappedFairness } from "../../src/check/temporal/mapped-fairness.js";
 import { FALSE as FALSE_ATOM } from "../../src/engine/abi/abi.js";
 import type { Outline } from "../../src/engine/outline.js";

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { requireShortcuts } from "../support/shortcuts.js";
 

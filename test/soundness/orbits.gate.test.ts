@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import { BreadthFirst } from "../../src/search/breadth-first.js";
 import { interpret } from "../../src/steps/engine.js";
 import { haveSameRepresentatives, orbitOf } from "../support/orbits.js";

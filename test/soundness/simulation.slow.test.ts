@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type SimulateOptions, simulate } from "../../src/check/simulate.js";
+import { type SimulateOptions, simulate } from "../../src/check/simulation/simulate.js";
 import { formatSimulation, hasNoInitialState } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
 import { CompiledWalker } from "../../src/search/walk/compiled-walker.js";

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../src/check/check.js";
-import { simulate } from "../../src/check/simulate.js";
+import { check } from "../../src/agenda/check.js";
+import { simulate } from "../../src/check/simulation/simulate.js";
 import { languageOf } from "../../src/languages.js";
 import { Product } from "../../src/liveness/product.js";
 import { Memo } from "../../src/tla/memo/index.js";

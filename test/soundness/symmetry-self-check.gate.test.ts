@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkWith } from "../../src/check/check.js";
+import { checkWith } from "../../src/check/check-once.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { interpret } from "../../src/steps/engine.js";

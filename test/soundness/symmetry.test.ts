@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import { compile } from "../../src/steps/compile.js";
 import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";

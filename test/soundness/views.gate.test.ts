@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { checkLocally, expectSameOnCluster } from "../support/same-on-cluster.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
 import type { CompileOptions } from "../../src/steps/compile.js";
 import { readerFor, textOf } from "../support/models.js";
 import { checkByReference } from "../support/reference-check.js";

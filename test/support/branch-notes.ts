@@ -1,5 +1,6 @@
 import { expect } from "vitest";
-import { type CheckOptions, check } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";

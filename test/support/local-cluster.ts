@@ -1,6 +1,6 @@
-import type { CheckOptions } from "../../src/check/check.js";
 import { type BeginRemote, checkOnCluster, workerExpander } from "../../src/check/cluster-search.js";
 import { monitoredModel } from "../../src/check/monitor/monitored.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import { reduceModel } from "../../src/check/reduce/reduce.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { crc32 } from "../../src/node/crc32.js";

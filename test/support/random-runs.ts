@@ -1,4 +1,5 @@
-import { check, type InternalOptions } from "../../src/check/check.js";
+import { check } from "../../src/agenda/check.js";
+import type { InternalOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { CheckResult } from "../../src/engine/result.js";
 

@@ -1,5 +1,6 @@
 import { expect } from "vitest";
-import { type CheckOptions, checkRealStates } from "../../src/check/check.js";
+import { checkRealStates } from "../../src/check/caveats.js";
+import type { CheckOptions } from "../../src/check/options.js";
 import { graphClaims, selectClaims } from "../../src/check/select-claims.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { causality } from "../../src/explore/causality/causality.js";
 import { executedText } from "../../src/explore/executed-text.js";

@@ -1,7 +1,7 @@
+import { endlessVariantOf } from "../../agenda/renumbering/trial.js";
 import { joinCode } from "../../base/diagnostic.js";
 import { Source } from "../../base/source.js";
 import { storedReader } from "../../base/sources/read-log.js";
-import { endlessVariantOf } from "../../check/renumbering/trial.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Model } from "../../index.js";

@@ -1,4 +1,4 @@
-import type { InternalOptions } from "../../check/check.js";
+import type { InternalOptions } from "../../check/options.js";
 import { startClock } from "../../check/progress.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";

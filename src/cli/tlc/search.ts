@@ -1,4 +1,4 @@
-import type { Progress } from "../../check/check.js";
+import type { Progress } from "../../check/options.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { defaultMemory } from "../../node/free-memory.js";

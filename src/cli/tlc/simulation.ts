@@ -1,4 +1,4 @@
-import { type SimulationProgress, simulate } from "../../check/simulate.js";
+import { type SimulationProgress, simulate } from "../../check/simulation/simulate.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { onSlowdown } from "../progress.js";

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
-import { checkClaims, type InternalOptions } from "../../check/check.js";
+import { checkClaims } from "../../check/check-claims.js";
+import type { InternalOptions } from "../../check/options.js";
 import { isGrowth } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, Trace } from "../../engine/result.js";

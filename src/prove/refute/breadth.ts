@@ -1,5 +1,5 @@
 import { present } from "../../base/present.js";
-import { checkClaims } from "../../check/check.js";
+import { checkClaims } from "../../check/check-claims.js";
 import type { InternalOptions } from "../../check/options.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";

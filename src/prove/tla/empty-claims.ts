@@ -1,5 +1,5 @@
 import { unlessThrown } from "../../base/unless-thrown.js";
-import { checkClaims } from "../../check/check.js";
+import { checkClaims } from "../../check/check-claims.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { fromDatum, show } from "../../tla/values/index.js";
 import { smallSearchOf } from "../finite/small-search.js";

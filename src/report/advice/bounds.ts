@@ -1,5 +1,5 @@
-import { extentOf, greatestCompared, isWithinGuard, listParts, startOf } from "../../check/cut-off/parts.js";
-import { gainsElements, labelOf } from "../../check/growth.js";
+import { gainsElements, labelOf } from "../../check/growth/growth.js";
+import { extentOf, greatestCompared, isWithinGuard, listParts, startOf } from "../../check/growth/parts.js";
 import type { CheckNote } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { languageOf } from "../../languages.js";

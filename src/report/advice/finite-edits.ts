@@ -8,7 +8,7 @@ import {
   listParts,
   startOf,
   valuesOfPart,
-} from "../../check/cut-off/parts.js";
+} from "../../check/growth/parts.js";
 import type { CheckOptions } from "../../check/options.js";
 import { startClock } from "../../check/progress.js";
 import type { CrashEdit } from "../../engine/crash-caveat.js";

@@ -1,5 +1,6 @@
 import { expect, vi } from "vitest";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { comparable } from "../../tla/packed/modules.js";
 

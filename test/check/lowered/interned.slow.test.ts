@@ -1,8 +1,9 @@
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";

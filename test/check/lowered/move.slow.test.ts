@@ -1,9 +1,10 @@
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
 import { LoweredFailure } from "../../../src/check/lowered/guard.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { TOO_DOUBTFUL, TOO_LARGE, Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { tla } from "../../../src/languages/tla/language.js";

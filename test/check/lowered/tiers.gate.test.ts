@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
 import { allowanceOf, loweringBudget } from "../../../src/check/lowered/budget.js";
-import type { InternalOptions, PausedSearch } from "../../../src/check/options.js";
+import type { CheckOptions, InternalOptions, PausedSearch } from "../../../src/check/options.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { TOO_EARLY, Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { check, type InternalOptions } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import type { InternalOptions } from "../../../src/check/options.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-refutation.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";

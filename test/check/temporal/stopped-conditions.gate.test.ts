@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { Actors } from "../../../src/typed/interpreter/temporal/fairness.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
-import { check, type InternalOptions } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
+import type { InternalOptions } from "../../../src/check/options.js";
 import { Deadline } from "../../../src/prove/deadline.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { LassoSearch } from "../../../src/prove/progress/search/lasso-search.js";

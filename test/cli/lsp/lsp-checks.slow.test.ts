@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { CodeActionRequest, CodeLensRequest, ExecuteCommandRequest } from "vscode-languageserver-protocol/node";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
 import { reportOf } from "../../../src/cli/lsp/report.js";
 import { replaceRemarks } from "../../../src/engine/remark.js";

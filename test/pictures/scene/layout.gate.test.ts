@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { compile } from "../../../src/index.js";
 import { type Box, overlaps } from "../../../src/pictures/geometry.js";
 import { placeLetters, wayOf } from "../../../src/pictures/scene/roads.js";

@@ -1,5 +1,5 @@
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compile } from "../../../src/index.js";
 import { sceneOf } from "../../../src/pictures/scene/scene.js";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { causality } from "../../../src/explore/causality/causality.js";
 import { compile } from "../../../src/index.js";
 import { layOut } from "../../../src/pictures/space-time/layout.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { draftOf } from "../../../src/prove/progress/draft.js";
 import { explainFlaw } from "../../../src/prove/progress/explain.js";

@@ -1,4 +1,5 @@
-import { type CheckOptions, checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { Checker } from "../../../src/prove/check/checker.js";
 import { sizesOf } from "../../../src/prove/check/every.js";
 import { Problem } from "../../../src/prove/problem.js";

@@ -1,5 +1,5 @@
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { notationOf } from "../../../src/engine/notation.js";
 import { ProofRefused } from "../../../src/prove/problem.js";
 import type { ProofResult } from "../../../src/prove/result.js";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import type { Datum } from "../../../src/engine/datum.js";
 import type { Trace } from "../../../src/engine/result.js";
 import { omittedStates } from "../../../src/prove/concrete/omitted-states.js";

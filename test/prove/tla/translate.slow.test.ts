@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { Guard } from "../../../src/prove/tla/guard/guard.js";
 import { translate } from "../../../src/prove/tla/translate/translate.js";

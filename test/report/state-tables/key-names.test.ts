@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { compile } from "../../../src/index.js";
 import { StateTables } from "../../../src/report/state-tables/state-tables.js";
 import { figureOf } from "../../../src/report/titled-traces.js";

@@ -1,5 +1,6 @@
-import { type CheckOptions, checkWith } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { languageOf } from "../../../src/languages.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";

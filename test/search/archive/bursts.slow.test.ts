@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { compile } from "../../../src/steps/compile.js";
 import { Shelf } from "../../support/shelf.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";

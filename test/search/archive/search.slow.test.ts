@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check, checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { type Disk, DiskError } from "../../../src/search/storage/disk.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { archiveKinds } from "../../../src/search/packed/worker/archive-errands.js";

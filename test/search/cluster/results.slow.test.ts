@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import type { CheckOptions } from "../../../src/check/check.js";
 import { WITHOUT_GRAPH } from "../../../src/check/cluster-search.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { FlatIndex } from "../../../src/search/archive/flat-index.js";

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { Shelf } from "../../support/shelf.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";

@@ -1,7 +1,9 @@
 import { describe, expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check, checkWith, type Progress } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import type { CheckOptions, Progress } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";

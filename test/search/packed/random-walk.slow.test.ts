@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type SimulateOptions, simulate } from "../../../src/check/simulate.js";
+import { type SimulateOptions, simulate } from "../../../src/check/simulation/simulate.js";
 import type { Model } from "../../../src/steps/model.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { type CheckOptions, checkWith } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { monitoredModel } from "../../../src/check/monitor/monitored.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { Checkpoint, Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { interpret } from "../../../src/steps/engine.js";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkWith } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";
 import type { Branch } from "../../support/graph.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { useCountingClock } from "../../support/clock.js";
 import { modelOf } from "../../support/spec.js";
 

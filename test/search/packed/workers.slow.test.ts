@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, checkWith } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { monitoredModel } from "../../../src/check/monitor/monitored.js";
-import { simulate } from "../../../src/check/simulate.js";
+import type { CheckOptions } from "../../../src/check/options.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { Sizes } from "../../../src/search/packed/worker/memory-map.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";

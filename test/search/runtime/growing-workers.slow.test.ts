@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
 import { barrierCell } from "../../../src/search/runtime/barrier.js";
 import type { Threads } from "../../../src/search/runtime/team.js";

@@ -1,7 +1,8 @@
 import { closeSync, openSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { type CheckOptions, checkWith } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";

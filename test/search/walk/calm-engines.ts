@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { Outline } from "../../../src/engine/outline.js";
 
 /** Returns the result of calm runs, which both engines have to give. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { formatSimulation } from "../../../src/report/simulation.js";
 import { plain } from "../../../src/report/style.js";
 import { checkThenWalk } from "../../support/random-runs.js";

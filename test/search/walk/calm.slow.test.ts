@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { compile } from "../../../src/steps/compile.js";
-import { randomSpec } from "../../check/events/random-spec.js";
+import { randomSpec } from "../../agenda/events/random-spec.js";
 import { modelOf } from "../../support/spec.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { counting, simulateCalmly } from "./calm-engines.js";

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { modelOf } from "../../support/spec.js";
 import { modelOf as tlaModelOf } from "../../tla/packed/modules.js";

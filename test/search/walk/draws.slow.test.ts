@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { SimulationResult } from "../../../src/engine/simulation-result.js";
 import { formatBlocked } from "../../../src/report/blocked-steps.js";

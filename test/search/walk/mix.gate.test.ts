@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { modelOf } from "../../support/spec.js";
 

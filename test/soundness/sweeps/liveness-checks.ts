@@ -1,6 +1,8 @@
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, checkWith, type StartedSearch } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { chooseEngine } from "../../../src/check/choose-engine.js";
+import type { CheckOptions } from "../../../src/check/options.js";
+import type { StartedSearch } from "../../../src/check/search.js";
 import { assumedOn } from "../../../src/check/temporal/assumed-fairness.js";
 import type { Datum } from "../../../src/engine/datum.js";
 import type { Outline } from "../../../src/engine/outline.js";

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import type { Datum } from "../../../src/engine/datum.js";
 import type { EngineUsed } from "../../../src/engine/result.js";
 import { seeded } from "../../support/mutations.js";

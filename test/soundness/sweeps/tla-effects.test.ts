@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { Draws } from "../../../src/engine/draws.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import { RecordedSystem } from "../../../src/tla/temporal/recorded-system.js";

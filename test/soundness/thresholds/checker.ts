@@ -1,8 +1,10 @@
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, checkWith, type StartedSearch } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { chooseEngine, withSwitches } from "../../../src/check/choose-engine.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { GraphWithPredicates } from "../../../src/check/outcome/search-result.js";
 import { ReferenceSearch } from "../../../src/check/reference-search.js";
+import type { StartedSearch } from "../../../src/check/search.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { TemporalSemantics } from "../../../src/engine/temporal.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
@@ -15,7 +17,7 @@ import { compile } from "../../../src/steps/compile.js";
 
 /* All that these tests need of src/. It is loaded as it is, and through edited-checker.ts. */
 
-export { simulate } from "../../../src/check/simulate.js";
+export { simulate } from "../../../src/check/simulation/simulate.js";
 export { SpillFiles } from "../../../src/node/spill-files.js";
 export { stepLogSizes } from "../../../src/search/packed/step-log.js";
 export { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";

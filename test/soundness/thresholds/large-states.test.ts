@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { checkOnLocalCluster, modelOf } from "./checker.js";

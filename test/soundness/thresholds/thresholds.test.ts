@@ -1,7 +1,7 @@
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
-import type { CheckOptions } from "../../../src/check/check.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseAst } from "vite";
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { compareExpectations } from "../../../src/check/expectations.js";
 import { memory } from "../../../src/doubts/memory/doubt.js";
 import { listRemarks } from "../../../src/engine/remark.js";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { isError } from "../../../src/base/diagnostic.js";
 import { spanOf } from "../../../src/base/editor/positions.js";
 import { Source } from "../../../src/base/source.js";
-import { check } from "../../../src/check/check.js";
 import { applyEdits } from "../../../src/engine/crash-caveat.js";
 import { compile } from "../../../src/steps/compile.js";
 import { createLanguageService } from "../../../src/steps/service/service.js";

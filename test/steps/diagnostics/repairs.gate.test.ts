@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { type Diagnostic, isError } from "../../../src/base/diagnostic.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { compile } from "../../../src/steps/compile.js";
 import { followHints } from "./procedures/follow-hints.js";
 import { readCase, rowsOf, specOf } from "./procedures/prelude.js";

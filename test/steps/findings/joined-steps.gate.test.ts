@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { applyEdits } from "../../../src/engine/crash-caveat.js";
 import { type CompileOptions, check, compile } from "../../../src/index.js";
 

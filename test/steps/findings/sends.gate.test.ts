@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { check as checkModel } from "../../../src/check/check.js";
+import { check as checkModel } from "../../../src/agenda/check.js";
 import { check, compile, remarksOf, simulate } from "../../../src/index.js";
 import { plain } from "../../../src/report/style.js";
 import { formatCheck } from "../../../src/report/text.js";

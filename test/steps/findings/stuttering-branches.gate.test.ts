@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check, type InternalOptions, type Progress } from "../../../src/check/check.js";
+import type { InternalOptions, Progress } from "../../../src/check/options.js";
 import { ForcedBranches } from "../../../src/check/temporal/forced-branches.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { listRemarks } from "../../../src/engine/remark.js";

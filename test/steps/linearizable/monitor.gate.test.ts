@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import type { CheckOptions } from "../../../src/check/options.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult, Trace } from "../../../src/engine/result.js";
 import { Verdicts } from "../../../src/prove/verdicts.js";

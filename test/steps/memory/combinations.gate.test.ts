@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type CheckOptions, checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { modelOf } from "../../support/spec.js";
 
 describe.each(["reference", "generated"] as const)("split steps in the %s engine", (engine) => {

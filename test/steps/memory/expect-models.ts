@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { type CheckOptions, compareExpectations } from "../../../src/index.js";
 import { compileSpec, specsIn } from "../../support/models.js";
 

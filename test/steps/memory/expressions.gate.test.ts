@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { agree } from "../../support/compiled.js";
 import { modelOf } from "../../support/spec.js";
 

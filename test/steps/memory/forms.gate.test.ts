@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { isError } from "../../../src/base/diagnostic.js";
 import { Source } from "../../../src/base/source.js";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { testProgram } from "../../../src/conformance/test-program.js";
 import { compile } from "../../../src/steps/compile.js";
 import { compileQueries } from "../../../src/steps/compile-queries.js";

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { Source } from "../../../src/base/source.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { compile, createLanguageService, format } from "../../../src/index.js";
 import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { problemsIn } from "../../support/problems.js";

@@ -1,8 +1,11 @@
+import { check } from "../../../src/agenda/check.js";
 import { Source } from "../../../src/base/source.js";
 import { checkWithCaveats } from "../../../src/check/caveats.js";
-import { type CheckOptions, check, checkClaims, checkWith } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
-import { simulate } from "../../../src/check/simulate.js";
+import type { CheckOptions } from "../../../src/check/options.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";

@@ -75,7 +75,7 @@ const OF_RUNS = /^([Rr]un|Lost(Key|Message)$|lineWord$|afterBlank$|symmetricValu
 const WRITTEN_OUT =
   /^(PartOf|Include|ModelBase|Variants_barred|Tail_is|IsWord|undeclaredIs|VariantPattern|Pattern_fields)$/;
 
-/** test/check/ladder/ and test/check/temporal/fair-loss.slow.test.ts test these. */
+/** test/agenda/ladder/ and test/check/temporal/fair-loss.slow.test.ts test these. */
 const OF_CHECKS = /^(Expectation_bounded|RungBound|dimensionWord|ChannelOption_fair)$/;
 
 test("random specs use every rule of the grammar", () => {

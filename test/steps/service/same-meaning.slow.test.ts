@@ -1,10 +1,10 @@
 import { runInNewContext } from "node:vm";
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { applyFix } from "../../../src/base/editor/fixes.js";
 import { proposeFixes } from "../../../src/base/editor/propose-fixes.js";
 import { SAME_MEANING } from "../../../src/base/editor/same-meaning.js";
 import { Source } from "../../../src/base/source.js";
-import { check } from "../../../src/check/check.js";
 import { compile } from "../../../src/steps/compile.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
 import { format } from "../../../src/steps/syntax/print.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { variantOf } from "./random/compare.js";
 
 /* Each claim fails when x comes close to y. The variant starts with a wide gap, and has to find that too. */

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";
 import { OWNERS } from "../../../src/steps/stamps/owners/owners.js";

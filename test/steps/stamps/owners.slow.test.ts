@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check, checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { busyWaitVariant } from "../../../src/doubts/busy-waits/steps/busy-waits.js";
 import { COPY, CURSOR, calm, hasOwners, LINKS, NOTE, PAIRS, POST, routed, statusOf, variantOf } from "./links.js";
 

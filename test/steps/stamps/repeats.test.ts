@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkClaims } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";

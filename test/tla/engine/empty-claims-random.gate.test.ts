@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { moduleOf } from "../../support/branch-notes.js";

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { listRemarks } from "../../../src/engine/remark.js";
 import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { hasRemark } from "../../../src/engine/remark.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { remarkOnView } from "../../../src/tla/engine/views/exact-view.js";

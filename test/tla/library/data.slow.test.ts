@@ -11,9 +11,9 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { FollowedModule } from "../../../src/cli/explorer-spec.js";
 import { acceptColumns } from "../../../src/cli/figures.js";
 import { reportFailure } from "../../../src/cli/report-failure.js";

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { CODES, type Code } from "../../check/lowered/both.js";

@@ -1,7 +1,8 @@
 import { expect } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, checkWith } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { provideEvaluator } from "../../../src/engine/abi/hosted.js";
 import type { NodeStore } from "../../../src/engine/abi/node-store.js";
 import type { Outline } from "../../../src/engine/outline.js";

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check, type InternalOptions } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import type { InternalOptions } from "../../../src/check/options.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { checkForced } from "../../check/lowered/both.js";

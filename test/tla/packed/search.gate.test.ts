@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { walkCode } from "../../../src/search/walk/walk-code.js";

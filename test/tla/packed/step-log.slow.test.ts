@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { chooseEngine } from "../../../src/check/choose-engine.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-refutation.js";

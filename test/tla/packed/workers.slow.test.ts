@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { check } from "../../../src/agenda/check.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { BLOCK } from "../../../src/search/graph/batch-code.js";
 import { GraphWorkers } from "../../../src/search/graph/workers.js";

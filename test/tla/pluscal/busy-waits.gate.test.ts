@@ -1,6 +1,8 @@
 import { expect, it, onTestFinished, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check, checkClaims, type InternalOptions } from "../../../src/check/check.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
+import type { CheckOptions, InternalOptions } from "../../../src/check/options.js";
 import { busyWaitVariant } from "../../../src/doubts/busy-waits/tla/doubt.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compileTla } from "../../../src/languages/tla/index.js";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { checkBothVersions } from "../../../src/check/both-versions.js";
-import { check } from "../../../src/check/check.js";
 import { compileTla, type PlusCalOptions, rewriteModule } from "../../../src/languages/tla/index.js";
 
 const SINGLE = "variable n = 0; { while (n < 2) n := n + 1 }";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { randomAlgorithm } from "./random-algorithms.js";
 

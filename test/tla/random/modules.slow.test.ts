@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import type { RandomModel } from "../temporal/random-temporal.js";

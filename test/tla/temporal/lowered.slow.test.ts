@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { Actors } from "../../../src/tla/temporal/actors.js";

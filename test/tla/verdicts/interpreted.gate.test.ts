@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
 import { EFFECTS } from "./effect-cases.js";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { plain } from "../../../src/report/style.js";

@@ -1,7 +1,8 @@
 import { describe, expect, test, vi } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import type { CheckOptions } from "../../../src/check/options.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline, formatVerdictLines } from "../../../src/report/verdict.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
 import { agree } from "../../support/compiled.js";
 import { modelOf } from "../../support/spec.js";
 

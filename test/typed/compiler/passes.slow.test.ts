@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { checkWith } from "../../../src/check/check.js";
+import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { interpret } from "../../../src/steps/engine.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { limits } from "../../../src/base/limits.js";
-import { check } from "../../../src/check/check.js";
-import { simulate } from "../../../src/check/simulate.js";
+import { simulate } from "../../../src/check/simulation/simulate.js";
 import { byCompiled, byReference, difference, outcomeOf } from "../../steps/random/compare.js";
 import { agree, compiled } from "../../support/compiled.js";
 import { modelOf } from "../../support/spec.js";

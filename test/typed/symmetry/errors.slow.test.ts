@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { type CheckOptions, check } from "../../../src/check/check.js";
+import { check } from "../../../src/agenda/check.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-file.js";

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { type CheckOptions, check } from "../../../src/check/check.js";
 import { compareExpectations, unreducedOptions } from "../../../src/check/expectations.js";
+import type { CheckOptions } from "../../../src/check/options.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/steps/compile.js";

@@ -1,8 +1,8 @@
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
 import { workerExpander } from "../../../src/check/cluster-search.js";
 import { LOW_LABELLING_LIMIT, USUAL_LABELLING_LIMIT } from "../../../src/engine/permutations.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-file.js";

@@ -1,6 +1,7 @@
 /* Compares Everystep with the machine. No other file of this folder uses the source. */
 import { deepStrictEqual, ok } from "node:assert";
-import { type CheckOptions, checkClaims } from "../../../../src/check/check.js";
+import { checkClaims } from "../../../../src/check/check-claims.js";
+import type { CheckOptions } from "../../../../src/check/options.js";
 import { type Datum, partsOf } from "../../../../src/engine/datum.js";
 import type { TransitionSystem } from "../../../../src/engine/transition-system.js";
 import { compile } from "../../../../src/steps/compile.js";

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { cached } from "../../../../src/base/cached.js";
-import { checkClaims } from "../../../../src/check/check.js";
+import { checkClaims } from "../../../../src/check/check-claims.js";
 import type { StampVariant } from "../../../../src/engine/language.js";
 import type { Outline } from "../../../../src/engine/outline.js";
 import { steps } from "../../../../src/languages.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/present.js";
-import { checkClaims } from "../../../../src/check/check.js";
+import { checkClaims } from "../../../../src/check/check-claims.js";
 import { compareRandomWalks, compareWalk, variantOf } from "./compare.js";
 import { randomSpec } from "./generator.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { Agenda } from "../../../../src/check/agenda/agenda.js";
+import { Agenda } from "../../../../src/agenda/agenda.js";
 import { toReleasedCheck } from "../../../../src/engine/remarks/released-fields.js";
 import { describeAttempt, formatVariant } from "../../../../src/report/remarks/renumbering.js";
 import { checkUpTo, readSpec, statusesOf } from "./traps.js";

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { checkClaims } from "../../../../src/check/check.js";
+import { checkClaims } from "../../../../src/check/check-claims.js";
 import type { Outline } from "../../../../src/engine/outline.js";
 import { toReleasedFields } from "../../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../../src/engine/result.js";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkClaims } from "../../../../src/check/check.js";
+import { checkClaims } from "../../../../src/check/check-claims.js";
 import { compile } from "../../../../src/steps/compile.js";
 import { useSmallBatches } from "../../../support/small-batches.js";
 import { failuresOf, modelOf, search, variantOf } from "./compare.js";

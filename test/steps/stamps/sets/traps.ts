@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { check } from "../../../../src/check/check.js";
+import { check } from "../../../../src/agenda/check.js";
 import type { InternalOptions, Pause } from "../../../../src/check/options.js";
 import type { CheckResult } from "../../../../src/engine/result.js";
 import { modelOf } from "./compare.js";

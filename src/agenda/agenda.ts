@@ -1,0 +1,269 @@
+import { present } from "../base/present.js";
+import type { InternalOptions, Pause, PausedSearch } from "../check/options.js";
+import type { Profile } from "../check/outcome/profile.js";
+import { shortestFailureIn } from "../check/outcome/trace.js";
+import { type Clock, startClock } from "../check/progress.js";
+import type { Outline } from "../engine/outline.js";
+import { withRemarks } from "../engine/remark.js";
+import type { CheckResult } from "../engine/result.js";
+import { languageOf } from "../languages.js";
+import { yieldingToWalks } from "./runs/random-runs.js";
+import type { Facts, Phase, Row, Task, Turn } from "./task.js";
+import { Turns } from "./turns.js";
+import { COSTS, LONG, OPEN, SHORT, WANING, WEIGHTS, weightOfEngine, workOf } from "./work.js";
+
+/*
+ * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
+ * of that search, by its share. The tasks take turns until each has spent its credit, or waits for something.
+ */
+
+/** The first search is visibly ending if its queue has fallen to this share of a peak of at least so many states. */
+const ENDING = { share: 0.8, peak: 1000 };
+
+/** A search with a smaller share of its states in the queue gets deep by itself, and may reach a counter's wrap. */
+const WIDE = 1 / 50;
+
+/** The tasks that store states give way once the process has used this share of its memory. */
+const SHARE_OF_MEMORY = 1 / 2;
+
+/** `onKnown` is first called after these seconds. Then it follows each find, and each growth of the time. */
+const KNOWN = { seconds: 0.5, growth: 2 };
+
+interface Entry extends Row {
+  readonly task: Task;
+  readonly turns: Turns;
+  credit: number;
+  /** Defined while the task waits. */
+  isDue: (() => boolean) | undefined;
+}
+
+export class Agenda {
+  readonly clock: Clock;
+  /** What each search of the check inherits. */
+  readonly options: InternalOptions;
+  readonly facts: Facts;
+  readonly #closing = new AbortController();
+  /** True if the spec has channels, and a variable whose type sets no limit. */
+  readonly #isOpen: boolean;
+  #entries: readonly Entry[] = [];
+  #first: PausedSearch | undefined;
+  /** The work of the first search, that of the searches for bugs, and that of the others. */
+  readonly #work = { first: 0, finding: 0, proving: 0 };
+  #counted = { states: 0, steps: 0 };
+  #peak = 0;
+  #ending: CheckResult | undefined;
+  #known = { seconds: 0, found: 0 };
+  #profile: Profile | undefined;
+  readonly #seconds = new Map<string, number>();
+
+  constructor(
+    readonly model: Outline,
+    readonly given: InternalOptions,
+  ) {
+    const { onProvisional, onProfile } = given;
+    const language = languageOf(model);
+    this.#isOpen = language.hasChannels?.(model) === true && hasUnboundedType(model);
+    this.clock = startClock(given);
+    this.facts = {
+      keepsGrowing: false,
+      isEndless: false,
+      isDeciding: false,
+      hasFailure: false,
+      isShortened: false,
+      longAt: LONG.generated,
+    };
+    const keepProfile = (profile: Profile): void => {
+      this.#profile = profile;
+    };
+    this.options = {
+      ...given,
+      ...yieldingToWalks(model, given, this.clock),
+      onProvisional: onProvisional && ((result, seconds) => onProvisional(this.#amend(result, false), seconds)),
+      onProfile: onProfile && keepProfile,
+    };
+  }
+
+  /** False if the tasks have to leave the rest of the memory to the first search. */
+  get hasSpareMemory(): boolean {
+    const { resident, memory = Infinity } = this.options;
+    return (resident?.() ?? 0) <= SHARE_OF_MEMORY * memory;
+  }
+
+  /** Returns the pause for the first search. */
+  schedule(rows: readonly Row[]): Pause {
+    this.#entries = rows.flatMap((row) => (row.task ? this.#entryOf(row, row.task) : []));
+    return (first) => this.#pause(first);
+  }
+
+  /** Ends the tasks. The first search has to be over. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    for (const { name, turns } of this.#entries)
+      while (turns.hasBegun && !turns.isOver) await this.time(name, () => turns.take());
+  }
+
+  /** Lets each task do the work that the report of this search needs. */
+  async prepareReport(searched: CheckResult): Promise<void> {
+    for (const { name, task } of this.#entries)
+      await this.time(name, async () => task.prepareReport?.(searched, false));
+  }
+
+  /** Counts the time of some work for a row of the profile. */
+  async time<T>(name: string, work: () => Promise<T>): Promise<T> {
+    if (this.given.onProfile === undefined) return work();
+    const start = this.clock.elapsed();
+    const done = await work();
+    this.#seconds.set(name, (this.#seconds.get(name) ?? 0) + this.clock.elapsed() - start);
+    return done;
+  }
+
+  /** Returns the result of the whole check, and reports its profile. */
+  conclude(result: CheckResult): CheckResult {
+    const further = [...this.#seconds].map(([name, seconds]) => ({ name, seconds }));
+    if (this.#profile !== undefined) this.given.onProfile?.({ ...this.#profile, further });
+    return this.#amend(result, false);
+  }
+
+  async #pause(first: PausedSearch): Promise<CheckResult | undefined> {
+    const work = this.#count(first) / this.#workers;
+    const phase = this.#phase();
+    for (const entry of this.#entries) entry.credit += entry.shares[phase] * work;
+    for (let isBusy = true; isBusy; ) {
+      isBusy = false;
+      for (const entry of this.#entries) {
+        if (!this.#mayTakeTurn(entry, work)) continue;
+        isBusy = true;
+        await this.time(entry.name, () => entry.turns.take());
+      }
+    }
+    // The searches that follow may be stopped. A resumed check then finds what the tasks have logged.
+    if (this.#ending !== undefined) first.save();
+    else this.#reportKnown(first);
+    return this.#ending;
+  }
+
+  /** Returns the work of the first search since its last pause. */
+  #count(first: PausedSearch): number {
+    const { counts, engine, hasGraph } = first;
+    const { from } = this.options;
+    const weight = weightOfEngine(languageOf(this.model).name, engine) * (hasGraph ? WEIGHTS.withGraph : 1);
+    // A search may start again.
+    if (counts.states < this.#counted.states) [this.#counted, this.#peak] = [{ states: 0, steps: 0 }, 0];
+    const work = workOf(counts, weight) - workOf(this.#counted, weight);
+    const isRestored = from !== undefined && this.#first === undefined;
+    this.#first = first;
+    this.#counted = { states: counts.states, steps: counts.steps };
+    this.#peak = Math.max(this.#peak, counts.unexplored);
+    this.#work.first += work;
+    // The tasks have had their share of the work in a checkpoint.
+    return isRestored ? Math.min(work, SHORT) : Math.max(1, work);
+  }
+
+  #phase(): Phase {
+    const { keepsGrowing, isEndless, isDeciding, hasFailure, isShortened, longAt } = this.facts;
+    const { finding } = this.#work;
+    if (hasFailure && !this.options.continue) return isShortened ? "failed" : "shortening";
+    if (this.#total < SHORT) return "short";
+    if (isDeciding) return "deciding";
+    const { states, unexplored } = present(this.#first).counts;
+    const isEnding = this.#peak >= ENDING.peak && unexplored < ENDING.share * this.#peak;
+    const isWide = unexplored >= WIDE * states;
+    if (isEndless || (keepsGrowing && isWide && !isEnding)) return finding < WANING ? "growing" : "waning";
+    if (this.#isOpen && !isEnding && this.#total >= OPEN.after && finding < OPEN.budget) return "open";
+    return this.#reach >= longAt ? "long" : "short";
+  }
+
+  /** A task has one worker. So that it gets its share of the time, its share of the work is divided by these. */
+  get #workers(): number {
+    return present(this.#first).engine.name === "reference" ? 1 : (this.options.workers ?? 1);
+  }
+
+  get #total(): number {
+    return this.#work.first + this.#work.finding + this.#work.proving;
+  }
+
+  get #reach(): number {
+    const { first, finding } = this.#work;
+    return present(this.#first).counts.states * (1 + (this.#workers * finding) / Math.max(1, first));
+  }
+
+  /** A task saves up nothing while it waits, and nothing from an earlier phase. */
+  #mayTakeTurn(entry: Entry, work: number): boolean {
+    if (this.#ending !== undefined || entry.turns.isOver) return false;
+    entry.credit = Math.min(entry.credit, entry.isDue?.() === false ? 0 : entry.shares[this.#phase()] * work);
+    if (entry.credit <= 0) return false;
+    const { signal, mustYield } = this.options;
+    return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield?.(this.#counted.states);
+  }
+
+  #entryOf(row: Row, task: Task): Entry {
+    const turns = new Turns(async (endTurn) => {
+      const result = await task.run(this.#turnOf(entry, endTurn));
+      if (!this.#closing.signal.aborted) this.#ending ??= result;
+    });
+    // A task first saves up for compiling its model.
+    const entry: Entry = { ...row, task, turns, credit: -COSTS.compiling, isDue: undefined };
+    return entry;
+  }
+
+  #turnOf(entry: Entry, endTurn: () => Promise<void>): Turn {
+    const agenda = this;
+    const signal = AbortSignal.any([this.#closing.signal, ...(this.options.signal ? [this.options.signal] : [])]);
+    return {
+      get first() {
+        return present(agenda.#first);
+      },
+      get reach() {
+        return agenda.#reach;
+      },
+      get work() {
+        return agenda.#total;
+      },
+      facts: this.facts,
+      signal,
+      spend: (work) => {
+        entry.credit -= Math.max(1, work);
+        this.#work[entry.isOnlyProving ? "proving" : "finding"] += work;
+        return endTurn();
+      },
+      until: async (isDue) => {
+        entry.isDue = isDue;
+        while (!signal.aborted && !isDue()) await endTurn();
+        entry.isDue = undefined;
+        return !signal.aborted;
+      },
+      report: (result) => {
+        const amended = this.#amend(result, true);
+        for (const { task } of this.#entries) task.prepareReport?.(amended, true);
+        return this.#amend(result, true);
+      },
+    };
+  }
+
+  #amend(result: CheckResult, isRunning: boolean): CheckResult {
+    if (result.cut === undefined || result.exact) return result;
+    const amend = (each: CheckResult, { task }: Entry): CheckResult => task.amend?.(each, isRunning) ?? each;
+    // A claim keeps the first trace that it gets.
+    const steps = (entry: Entry): number => shortestFailureIn(amend(result, entry));
+    const entries = this.facts.hasFailure
+      ? this.#entries.toSorted((one, other) => steps(one) - steps(other))
+      : this.#entries;
+    return entries.reduce(amend, result);
+  }
+
+  /** This follows the clock, so it must change nothing. */
+  #reportKnown({ found, result, findGrowth }: PausedSearch): void {
+    const [{ onKnown }, last] = [this.options, this.#known];
+    if (onKnown === undefined) return;
+    const seconds = this.clock.elapsed();
+    if (seconds < KNOWN.seconds || (found === last.found && seconds < KNOWN.growth * last.seconds)) return;
+    this.#known = { seconds, found };
+    onKnown(this.#amend(withRemarks(result(), findGrowth()), false));
+  }
+}
+
+/** A constraint does not count: a search within one may be huge. */
+function hasUnboundedType(model: Outline): boolean {
+  const language = languageOf(model);
+  return language.unbounded?.({ ...model, constraints: [] }).length !== 0;
+}

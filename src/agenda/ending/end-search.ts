@@ -1,0 +1,97 @@
+import type { Expectation } from "../../base/claims.js";
+import { isLimited } from "../../check/options.js";
+import { shortestFailureIn } from "../../check/outcome/trace.js";
+import { finish } from "../../check/simulation/simulate.js";
+import { isTemporal } from "../../check/temporal/check-temporal.js";
+import { hasAllTraces, isAnswered } from "../../check/test-answer.js";
+import { undecidedResult } from "../../check/undecided-result.js";
+import type { CheckResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import type { Agenda } from "../agenda.js";
+import type { Attempts } from "../renumbering/attempts.js";
+import { endlessVariantOf } from "../renumbering/trial.js";
+import { prepareWalkers, type Walkers } from "../runs/walks.js";
+import type { Task, Turn } from "../task.js";
+import { SHORTENING } from "../work.js";
+import { seekEndlessRun } from "./endless-run.js";
+
+/*
+ * Two tasks that end a search whose answer is known, if it would never end by itself. A finite search goes on, and
+ * keeps its counts and its shortest trace.
+ */
+
+/** The first attempts of renumbering come before this, and may decide all claims. A deep search has large states. */
+const FIRST_LOOK = { states: 50_000, depth: 2000 };
+
+/** A test looks again whenever the search has grown by this factor. */
+const GROWTH = 2;
+
+/** The `Walk.work` of the long runs for each state of the search. */
+const WORK_PER_STATE = 16;
+
+/** Announces the violation that another task has found. After a budget for a shorter trace, it shows the best one. */
+export function endAtFailure({ model, options }: Agenda): Task | undefined {
+  if (!options.hasRandomRuns || options.tested) return undefined;
+  const run = async (turn: Turn): Promise<CheckResult | undefined> => {
+    const { facts } = turn;
+    if (!(await turn.until(() => facts.hasFailure))) return undefined;
+    options.onProvisional?.(turn.report(turn.first.result()));
+    // The news are only those of the task.
+    const news = () => turn.report(undecidedResult(model, options.claims, { kind: "interrupted" }, 0));
+    options.onInterim?.(news(), model);
+    facts.isShortened = shortestFailureIn(news()) <= SHORTENING.steps;
+    const last = turn.work + SHORTENING.budget;
+    if (!(await turn.until(() => turn.work >= last))) return undefined;
+    facts.isShortened = true;
+    const mayEnd = !options.continue && !isLimited(options);
+    if (mayEnd) facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
+    if (!mayEnd || !facts.isEndless) options.onGoingOn?.(news(), model);
+    return mayEnd && (await turn.until(() => facts.isEndless)) ? cutHere(turn.first.result()) : undefined;
+  };
+  return { run };
+}
+
+/** A test continues after violations. It ends once traces have settled whether the model passes. */
+export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Task | undefined {
+  const { tested } = options;
+  if (tested === undefined || languageOf(model).maySearchAgain?.(model) === false) return undefined;
+  const needsGraph = (expected: Expectation): boolean =>
+    expected.kind === "fails" && model.claims.some((claim) => claim.name === expected.claim && isTemporal(claim));
+  const withoutGraph = { ...tested, expectations: tested.expectations.filter((each) => !needsGraph(each)) };
+  const expectsLasso = tested.expectations.some(needsGraph);
+  let walkers: Walkers | undefined;
+  /** A test accepts a long random run in place of a proof. That gets more work as the search grows. */
+  const isEndless = async ({ facts, first }: Turn): Promise<boolean> => {
+    if (facts.isEndless || !languageOf(model).unbounded?.(model).length) return facts.isEndless;
+    const isFirst = walkers === undefined;
+    walkers ??= prepareWalkers(model, { ...options, claims: [] });
+    const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);
+    if (await finish(seekEndlessRun(walkers, work, () => attempts.isStopped))) return true;
+    return isFirst && endlessVariantOf(model, options.claims) !== undefined;
+  };
+  const run = async (turn: Turn): Promise<CheckResult | undefined> => {
+    const { facts } = turn;
+    let due = { reach: 0, hadFailure: false };
+    const isDue = ({ depth } = turn.first.counts): boolean =>
+      (turn.reach >= due.reach || facts.hasFailure !== due.hadFailure) &&
+      (turn.reach >= FIRST_LOOK.states || depth >= FIRST_LOOK.depth) &&
+      !facts.isDeciding;
+    while (await turn.until(isDue)) {
+      const known = turn.first.result();
+      due = { reach: GROWTH * turn.reach, hadFailure: facts.hasFailure };
+      const isSettled = isAnswered(facts.hasFailure ? turn.report(known) : known, tested);
+      if (!(isSettled || (expectsLasso && hasAllTraces(known, withoutGraph))) || !(await isEndless(turn))) continue;
+      if (isSettled) return cutHere(known);
+      // The paused search has no graph yet.
+      const start = await attempts.searchStart(turn.first, Math.ceil(known.counts.states / GROWTH), true);
+      if (start.cut?.kind === "max-states" && isAnswered(start, tested)) return start;
+    }
+    return undefined;
+  };
+  return { run };
+}
+
+/** The user has interrupted nothing, and so sees a limit on states. */
+function cutHere(result: CheckResult): CheckResult {
+  return { ...result, cut: { kind: "max-states", limit: result.counts.states } };
+}

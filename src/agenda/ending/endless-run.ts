@@ -1,0 +1,124 @@
+import { present } from "../../base/present.js";
+import { sizeOfPart } from "../../check/growth/growth.js";
+import {
+  greatestNumberIn,
+  listParts,
+  reachOfGuards,
+  type VariablePart,
+  valuesOfPart,
+} from "../../check/growth/parts.js";
+import { valuesOfWalker } from "../../check/growth/survey.js";
+import type { Datum } from "../../engine/datum.js";
+import type { TimeSliced } from "../../engine/time-slices.js";
+import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
+import { omitting } from "../../search/walk/policies.js";
+import { Random, Walk } from "../../search/walk/random-walk.js";
+import { takeSteps } from "../../search/walk/take-steps.js";
+import type { Walkers } from "../runs/walks.js";
+
+/*
+ * Evidence that a spec has no end, if there is no proof. Near its start, a finite model grows like an endless one. So
+ * a random run has to grow for as long as its work lasts, and beyond what a guard may allow. At its end, everything
+ * else must return to an earlier value. A counter of the remaining steps never does.
+ */
+
+/** A run is measured after this many steps, and again whenever they have doubled. */
+const FIRST_STEPS = 128;
+
+/** A part grows if it gains this factor, this many times in a row. A run in which nothing gains is given up. */
+const MIN_GAIN = 1.25;
+const MIN_GAINS = 3;
+
+/** A smaller part may be a mailbox that fills by chance. Each step copies a larger collection, so the run ends. */
+const SIZE = { least: 100, mostElements: 1000 };
+
+/** The successive states among which the rest has to return. */
+const WINDOW = 64;
+
+/** The share of the work for one run. */
+const SHARE_OF_RUN = 1 / 4;
+
+type State = readonly Datum[];
+
+interface Run {
+  readonly walk: Walk;
+  readonly maxWork: number;
+  /** Takes some steps. Returns false if the run has ended, or has to. */
+  advance(steps: number): boolean;
+  values(): State;
+}
+
+/** Takes random runs for this much `Walk.work`. Returns true if one of them seems to go on for ever. */
+export function* seekEndlessRun(walkers: Walkers, work: number, stop: () => boolean): TimeSliced<boolean> {
+  const { engine, compiled, code } = walkers;
+  const interpreted = new InterpretedWalker(engine.system);
+  const values = valuesOfWalker(engine, interpreted, compiled, code);
+  const random = new Random(work);
+  for (let spent = 0, start = 0; spent < work && !stop(); ) {
+    const walk = new Walk(compiled ?? interpreted, { seed: work, length: Infinity }, start);
+    // Some steps lead to where nothing grows, and others make each later step more costly.
+    const policy = omitting(random);
+    const advance = (steps: number): boolean => takeSteps(walk, policy, steps) === steps && !walk.ending && !stop();
+    try {
+      walk.advance(1);
+      const run = { walk, maxWork: SHARE_OF_RUN * work, advance, values };
+      if (walk.ending === undefined && (yield* growsForEver(run, walkers))) return true;
+    } catch (error) {
+      if (compiled === undefined) throw error;
+      compiled.recoverFrom(error);
+      return false;
+    }
+    spent += FIRST_STEPS + walk.work;
+    start += walk.draws;
+  }
+  return false;
+}
+
+function* growsForEver(run: Run, { model, engine }: Walkers): TimeSliced<boolean> {
+  const { walk, maxWork, advance, values } = run;
+  const initial = values();
+  const parts = listParts(engine, initial);
+  const measure = (state: State) => parts.map((part) => ({ part, ...sizeOfPart(part, state) }));
+  let sizes = measure(initial);
+  let peaks: readonly number[] = [];
+  /** How often in a row each part has exceeded its peak. A counter that wraps around soon stops. */
+  let gains = parts.map(() => 0);
+  for (let steps = FIRST_STEPS; 2 * walk.work < maxWork && sizes.every(isSmall); steps *= 2) {
+    while (walk.draws < steps && walk.work < maxWork) {
+      if (!advance(WINDOW)) return false;
+      yield undefined;
+    }
+    peaks = sizes.map(({ magnitude }, at) => Math.max(magnitude, peaks[at] ?? 0));
+    sizes = measure(values());
+    const hasGrown = (at: number) => present(sizes[at]).magnitude > MIN_GAIN * present(peaks[at]);
+    gains = gains.map((count, at) => (hasGrown(at) ? count + 1 : 0));
+    if (gains.every((count) => count === 0)) return false;
+  }
+  const growing = sizes.filter((_, at) => present(gains[at]) >= MIN_GAINS);
+  // A guard may compare a number with any other.
+  const others = sizes.filter((size) => !growing.includes(size)).map(({ magnitude }) => magnitude);
+  // A run without a growing collection is cheap enough to pass each number of the spec.
+  if (growing.every(({ part }) => typeof part.initial === "number")) others.push(greatestNumberIn(model));
+  const isUnbounded = ({ part, magnitude }: (typeof sizes)[number]): boolean =>
+    magnitude > Math.max(SIZE.least, reachOfGuards(part, model), ...(typeof part.initial === "number" ? others : []));
+  const rising = growing.filter(isUnbounded).map(({ part }) => part);
+  if (rising.length === 0) return false;
+  const window = Array.from({ length: WINDOW }, () => (advance(1) ? [values()] : [])).flat();
+  return window.length === WINDOW && hasPump(window, parts, rising);
+}
+
+function isSmall({ elements }: { readonly elements: number }): boolean {
+  return elements < SIZE.mostElements;
+}
+
+/** True if two of the states differ in the rising parts, and in nothing else. */
+function hasPump(states: readonly State[], parts: readonly VariablePart[], rising: readonly VariablePart[]): boolean {
+  const others = parts.filter((part) => !rising.includes(part));
+  const restOf = (state: State) => [
+    state.filter((_, slot) => parts.every((part) => part.slot !== slot)),
+    others.map((part) => valuesOfPart(part, state)),
+  ];
+  const countDifferent = (values: readonly unknown[]): number =>
+    new Set(values.map((each) => JSON.stringify(each))).size;
+  return countDifferent(states.map(restOf)) < countDifferent(states);
+}

@@ -1,0 +1,61 @@
+import { type Bounds, INVALID_BOUNDS } from "../../base/bounds.js";
+import { callError } from "../../base/call-error.js";
+import { present } from "../../base/present.js";
+import { headOf } from "../../check/build-result.js";
+import { undecidedResult } from "../../check/undecided-result.js";
+import type { CheckResult, Cut } from "../../engine/result.js";
+import { pacer } from "../../engine/time-slices.js";
+import type { Agenda } from "../agenda.js";
+import { EventSearch } from "./event-search.js";
+
+/** Runs one complete search by events, in place of all others. Returns undefined if its bounds cut nothing. */
+export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<CheckResult | undefined> {
+  const { model, options, clock } = agenda;
+  const { late = Infinity, events = Infinity, deliveries = Infinity } = bounds;
+  if (options.engine === "reference") throw refusal("it needs the compiled engine");
+  if (Number.isFinite(options.maxDepth)) throw refusal("it has no limit on the depth");
+  const search = new EventSearch(model, options, { late, events, deliveries });
+  if (search.refusal) throw refusal(search.refusal);
+  const pace = pacer();
+  let cut: Cut | undefined;
+  while (!search.isOver && cut === undefined) {
+    await search.advance();
+    const { states, steps, depth } = search.latest?.counts ?? { states: 0, steps: 0, depth: 0 };
+    options.onProgress?.({ states, steps, depth, queue: 0, seconds: clock.totalSeconds() });
+    await pace();
+    cut = search.isOver ? undefined : cutOf(agenda, states);
+  }
+  const { prepared, portfolio } = present(search.running);
+  if (portfolio.isExhausted) cut = { kind: "memory" };
+  const { byEvents = [], ...named } = search.bounded;
+  const [rung] = byEvents;
+  const isComplete = cut === undefined && rung !== undefined && (!search.hasFailed || options.continue === true);
+  if (isComplete && Object.keys(rung.bounds).length === 0) {
+    options.onRung?.({ idle: bounds });
+    return undefined;
+  }
+  const open = undecidedResult(model, options.claims, { kind: "interrupted" }, clock.totalSeconds());
+  const reason = "only runs within bounds were searched";
+  const result = search.withTraces({
+    ...open,
+    ...headOf(prepared.engine),
+    cut,
+    counts: search.latest?.counts ?? open.counts,
+    claims: open.claims.map((claim) => (claim.status === "undecided" ? { ...claim, reason } : claim)),
+    symmetry: prepared.reduction.describe(),
+  });
+  const hasRung = result.faults.length === 0 && (isComplete || !search.hasFailed);
+  return { ...result, bounded: { ...named, ...(hasRung && { byEvents }), isAlone: true } };
+}
+
+function refusal(reason: string): Error {
+  return callError(INVALID_BOUNDS, `this check cannot search by events: ${reason}`);
+}
+
+function cutOf({ options, clock }: Agenda, states: number): Cut | undefined {
+  const { signal, seconds = 0, maxStates = Infinity, resident, memory = Infinity } = options;
+  if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
+  if (clock.secondsLeft() === 0) return { kind: "time", seconds };
+  if (states >= maxStates) return { kind: "max-states", limit: maxStates };
+  return (resident?.() ?? 0) > memory ? { kind: "memory" } : undefined;
+}

@@ -1,0 +1,138 @@
+import { present } from "../../base/present.js";
+import { type Failures, restateFailures } from "../../check/monitor/monitored.js";
+import type { InternalOptions } from "../../check/options.js";
+import { claimOf, claimResult, witnessOutcome } from "../../check/outcome/claim-outcome.js";
+import { confirmTruth, unconfirmed } from "../../check/outcome/confirm.js";
+import { describeRun } from "../../check/simulation/describe-walks.js";
+import { restateProperties } from "../../check/simulation/properties.js";
+import { Grace } from "../../check/simulation/shortening/grace.js";
+import { finish } from "../../check/simulation/simulate.js";
+import type { Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
+import type { Bounded, CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
+import type { Levels, Plan } from "../../search/events/levels.js";
+import { Portfolio } from "../../search/events/portfolio.js";
+import type { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
+import { withNewFailures } from "../runs/walks.js";
+import { COSTS, WEIGHTS } from "../work.js";
+import { describeCovered, listSought } from "./describe.js";
+import { type PreparedEvents, prepareEvents } from "./prepare.js";
+import { followWay, takeFailingStep } from "./real-run.js";
+
+/*
+ * Runs the searches by events of a check, and confirms what they find. They start again
+ *
+ *   without symmetry     if only the eager model has an error (symmetry-reduction.ts)
+ *   without a claim      if it has failed, and the check is to continue
+ */
+
+export class EventSearch {
+  /** In the unit of agenda/work.ts. */
+  work = 0;
+  isOver = false;
+  /** Why the spec cannot be searched, as a clause. */
+  refusal: string | undefined;
+  failures: Failures = { claims: [], faults: [] };
+  /** The search that has had the last turn. */
+  latest: Levels | undefined;
+  #running: { readonly prepared: PreparedEvents; readonly portfolio: Portfolio } | undefined;
+  readonly #grace: Grace;
+  #hasSymmetry: boolean | undefined;
+  /** By name, the `reachable` claims whose first witness was replayed. Undefined if that has an error. */
+  readonly #witnesses = new Map<string, ClaimResult | undefined>();
+
+  /** @param only see `Portfolio` */
+  constructor(
+    readonly model: Outline,
+    readonly options: InternalOptions,
+    readonly only?: Plan,
+  ) {
+    this.#hasSymmetry = options.symmetry;
+    this.#grace = new Grace(options.signal, options.seconds);
+    this.#start();
+  }
+
+  get running() {
+    return this.#running;
+  }
+
+  get hasFailed(): boolean {
+    return this.failures.claims.length + this.failures.faults.length > 0;
+  }
+
+  /** Works for a few milliseconds, unless it finds a trace. */
+  async advance(): Promise<void> {
+    const { prepared, portfolio } = present(this.#running);
+    const before = portfolio.work;
+    const search = portfolio.advance();
+    this.work += WEIGHTS.events * (portfolio.work - before);
+    this.isOver = search === undefined;
+    if (search === undefined) return;
+    this.latest = search;
+    for (const [index, number] of search.witnesses) {
+      const claim = present(listSought(prepared)[index]);
+      if (this.#witnesses.has(claimOf(claim, this.model).name)) continue;
+      const walker = followWay(prepared, search.code, search.wayTo(number));
+      if (walker.violations.length > 0) return this.#addFailure(walker, prepared);
+      this.#addWitness(claim, walker, prepared);
+    }
+    if (search.failure === undefined) return;
+    const walker = followWay(prepared, search.code, search.failure);
+    takeFailingStep(prepared.engine, walker);
+    if (walker.violations.length > 0) return this.#addFailure(walker, prepared);
+    if (!prepared.reduction.isDecidedByLevel) throw unconfirmed("a violation of the search by events");
+    this.#hasSymmetry = false;
+    this.#start();
+  }
+
+  /** What the complete searches have shown. */
+  get bounded(): Bounded {
+    if (this.#running === undefined) return {};
+    const { prepared, portfolio } = this.#running;
+    const reached = [...this.#witnesses].flatMap(([name, witness]) => (witness ? name : []));
+    return describeCovered(prepared, portfolio.covered, reached);
+  }
+
+  /** Adds the traces that it has found to the open claims of a result. */
+  withTraces(result: CheckResult): CheckResult {
+    const withWitness = (claim: ClaimResult): ClaimResult =>
+      (claim.status === "undecided" && this.#witnesses.get(claim.name)) || claim;
+    const witnessed = { ...result, claims: result.claims.map(withWitness) };
+    const { monitored } = this.#running?.prepared ?? {};
+    const remarks = this.failures.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
+    const found = withRemarks({ ...witnessed, ...this.failures }, remarks);
+    return withNewFailures(witnessed, found, this.model) ?? witnessed;
+  }
+
+  #start(): void {
+    const { model, options, only } = this;
+    const decided = this.failures.claims.map(({ name }) => name);
+    const prepared = prepareEvents(model, { ...options, symmetry: this.#hasSymmetry }, decided);
+    this.work += COSTS.compiling;
+    this.isOver = typeof prepared === "string";
+    if (typeof prepared === "string") this.refusal = prepared;
+    else this.#running = { prepared, portfolio: new Portfolio(prepared.module, options.seed ?? 0, only) };
+  }
+
+  #addWitness(claim: number, { path, state }: InterpretedWalker<unknown>, prepared: PreparedEvents): void {
+    const { engine, reduction } = prepared;
+    const outline = claimOf(claim, engine.model);
+    const truth = engine.system.reachable(engine.reachables.indexOf(claim), state);
+    if (!reduction.isDecidedByLevel) confirmTruth(true, truth, `the witness of ${outline.name}`);
+    const claims = truth === true ? [claimResult(outline, witnessOutcome(claim, engine, path))] : [];
+    this.#witnesses.set(outline.name, restate({ claims, faults: [] }, prepared).claims[0]);
+  }
+
+  async #addFailure(walker: InterpretedWalker<unknown>, prepared: PreparedEvents): Promise<void> {
+    const found = restate(await finish(describeRun(prepared.engine, walker, this.#grace)), prepared);
+    const faults: readonly FaultResult[] = found.faults;
+    this.failures = { claims: [...this.failures.claims, ...found.claims], faults };
+    this.isOver = true;
+    if (this.options.continue && faults.length === 0) this.#start();
+  }
+}
+
+function restate(found: Failures, { given, walked, monitored }: PreparedEvents): Failures {
+  const ofGiven = restateProperties(found, given, walked);
+  return monitored ? restateFailures(ofGiven, monitored) : ofGiven;
+}

@@ -1,0 +1,51 @@
+import { monitor } from "../../check/monitor/monitored.js";
+import type { InternalOptions } from "../../check/options.js";
+import { claimOf } from "../../check/outcome/claim-outcome.js";
+import { searchedClaims, selectClaims } from "../../check/select-claims.js";
+import { withAlwaysInvariants } from "../../check/simulation/properties.js";
+import { SIMULATED } from "../../check/simulation/simulate.js";
+import { reductionOf } from "../../check/symmetry-reduction.js";
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { Outline } from "../../engine/outline.js";
+import { languageOf } from "../../languages.js";
+import { writeEventModule } from "../../search/events/event-code.js";
+import { listMailboxes } from "../../search/events/mailboxes.js";
+
+const MONITORED = new Set([...SIMULATED, "reachable"] as const);
+
+export type PreparedEvents = Exclude<ReturnType<typeof prepareEvents>, string>;
+
+/**
+ * Compiles a spec for the search by events. Returns the reason as a clause if that is not possible.
+ *
+ * @param decided the claims to leave out
+ */
+export function prepareEvents(given: Outline, options: InternalOptions, decided: readonly string[] = []) {
+  const language = languageOf(given);
+  const { model: walked, partial } = withAlwaysInvariants(given, selectClaims(given, options.claims));
+  const monitored = monitor(walked, options.claims, MONITORED);
+  const model = monitored?.model ?? walked;
+  const isOpen = (claim: number): boolean => !decided.includes(claimOf(claim, model).name);
+  const selected = searchedClaims(model, selectClaims(model, options.claims)).filter(isOpen);
+  const engine = language.engine(model, selected);
+  // No inductive step is checked, so these claims are plain invariants.
+  const plain = model.claims.map((each) =>
+    each.kind === "inductive invariant" ? { ...each, kind: "invariant" as const } : each,
+  );
+  const ofPlain = language.engine({ ...model, claims: plain }, selected);
+  const reduction = reductionOf(language.engine, ofPlain, selected, { symmetry: options.symmetry });
+  const split = language.splitSteps?.(ofPlain.model, reduction.engine.model, selected);
+  if (split === undefined) return "it needs channels, and no `memory`";
+  const { isReduced, symmetryNote } = reduction;
+  try {
+    const { labellingLimit } = symmetryNote;
+    const compiled = language.compile(split.model, split.claims, { isReduced, labellingLimit, parts: split.parts });
+    const module = writeEventModule(split, compiled);
+    if (listMailboxes(module) === undefined) return "a channel has too many mailboxes";
+    return { given, walked, partial, monitored, engine, reduction, module };
+  } catch (error) {
+    const refused = asUnsupported(error);
+    if (refused === undefined) throw error;
+    return `the compiled engine does not support ${refused.construct}`;
+  }
+}

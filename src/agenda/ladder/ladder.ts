@@ -1,0 +1,207 @@
+import { type Bounds, listAxes } from "../../base/bounds.js";
+import { present } from "../../base/present.js";
+import type { InternalOptions } from "../../check/options.js";
+import type { Clock } from "../../check/progress.js";
+import { undecidedResult } from "../../check/undecided-result.js";
+import type { Outline } from "../../engine/outline.js";
+import type { Bounded, CheckResult, ClaimResult, Cut } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { stampVariantOf } from "../renumbering/trial.js";
+import { withNewFailures } from "../runs/walks.js";
+import { COSTS } from "../work.js";
+import { Climb, type Ground, isViolated } from "./climb.js";
+import { listRemarksOfRung } from "./findings.js";
+
+/*
+ * A *rung* is a complete search within bounds on messages, numbers and lists. The *ladder* raises them until it is
+ * stopped. A violation in a rung is real, and without one the claims stay undecided. See docs/internals/ladder.md.
+ */
+
+/** The rungs of the spec itself are far cheaper. Those of its variant begin after this much of their work. */
+const WORK_BEFORE_VARIANT = 3_000_000;
+
+/** The rungs of a variant say more, and the first search covers the short runs. Beside it, they get this multiple. */
+const SHARE_OF_VARIANT = 4;
+
+const NO_INDUCTION = "a search within bounds checks no inductive step";
+
+function hasNumbers({ numbers, counters }: Bounds): boolean {
+  return (numbers ?? counters) !== undefined;
+}
+
+export class Ladder {
+  #ground: Ground | undefined;
+  #plain: Climb | undefined;
+  #renumbered: Climb | undefined;
+  #hasSoughtVariant = false;
+  #isClosed = false;
+
+  constructor(
+    readonly model: Outline,
+    readonly options: InternalOptions,
+    readonly clock: Clock,
+  ) {}
+
+  /** Checks one rung, or climbs until a limit. Returns undefined if the spec needs no bounds. */
+  async checkAlone(wanted: Bounds | true): Promise<CheckResult | undefined> {
+    const ground = this.#prepare(false);
+    if (ground === undefined) return undefined;
+    const needsVariant = wanted !== true && !hasNumbers(wanted) && hasNumbers(ground.rungs.lowest);
+    const variant = needsVariant ? this.#variant() : undefined;
+    if (wanted !== true && variant?.proveEndless()) {
+      this.#renumbered = new Climb(ground, wanted, true, variant);
+      while (!this.#renumbered.turns.isOver) await this.#renumbered.turns.take();
+      if (this.#renumbered.end === "top") return this.#giveWay(wanted);
+      if (this.#renumbered.rung || this.#renumbered.latest?.found.cut)
+        return this.#resultWithRemarks(this.#renumbered, wanted);
+    }
+    const plain = new Climb(ground, wanted === true ? ground.rungs.lowest : wanted, wanted !== true);
+    this.#plain = plain;
+    const isCovered = (): boolean => this.#renumbered?.end === "top" && this.#coversClaims();
+    while (!plain.turns.isOver && !isCovered()) await this.takeTurn();
+    if (wanted === true) await this.close();
+    if (plain.end === "top" || isCovered()) return this.#giveWay(wanted);
+    return wanted === true ? this.#resultOf(plain) : this.#resultWithRemarks(plain, wanted);
+  }
+
+  #giveWay(wanted: Bounds | true): undefined {
+    if (wanted !== true) this.options.onRung?.({ idle: wanted });
+  }
+
+  /** A claim that the variant leaves out may fail at any number. */
+  #coversClaims(): boolean {
+    const isViolable = (claim: number) =>
+      !["reachable", "always possible"].includes(present(this.model.claims[claim]).kind);
+    return this.#renumbered?.variant?.refused.some(({ claim }) => isViolable(claim)) === false;
+  }
+
+  /** Prepares a climb beside another search, which then takes its turns. */
+  beginBeside(): void {
+    const ground = this.#prepare(true);
+    this.#plain = ground && new Climb(ground, ground.rungs.lowest, false);
+  }
+
+  get isOver(): boolean {
+    return this.#plain?.turns.isOver !== false;
+  }
+
+  get hasFailed(): boolean {
+    return this.#plain?.end === "failed";
+  }
+
+  /** In the unit of agenda/work.ts. */
+  get work(): number {
+    return (this.#plain?.work ?? 0) + (this.#renumbered?.work ?? 0) + (this.#hasSoughtVariant ? COSTS.proof : 0);
+  }
+
+  /** Ends the searches that wait for their turn. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const climb of [this.#plain, this.#renumbered]) while (climb?.turns.isOver === false) await climb.turns.take();
+  }
+
+  /** Adds what the rungs show to the result of a search that is cut off. */
+  withRungs(result: CheckResult): CheckResult {
+    const witnessed = { ...result, claims: result.claims.map((claim) => this.#withWitness(claim)) };
+    const failed = this.hasFailed ? this.#resultOf(present(this.#plain)) : undefined;
+    const joined = failed && withNewFailures(witnessed, failed, this.model);
+    // A report ascribes all failures to the random runs of a result.
+    if (joined !== undefined && result.status !== "fails")
+      return { ...joined, walks: undefined, bounded: { ...failed?.bounded, isAlone: undefined } };
+    const bounded = { ...result.bounded, ...this.#record() };
+    const hasRung = result.status !== "fails" && (bounded.rung || bounded.renumbered || bounded.byEvents);
+    return joined ?? (hasRung ? { ...witnessed, bounded } : witnessed);
+  }
+
+  #prepare(isBeside: boolean): Ground | undefined {
+    const { model, options, clock } = this;
+    const rungs = languageOf(model).rungs?.(model);
+    if (rungs === undefined || Object.keys(rungs.lowest).length === 0) return undefined;
+    const isStopped = (): boolean => this.#isClosed || options.signal?.aborted === true;
+    const signal = Object.defineProperties({} as NonNullable<InternalOptions["signal"]>, {
+      aborted: { get: isStopped },
+      reason: { get: () => options.signal?.reason },
+    });
+    const onRung = (): void => {
+      options.onRung?.(this.#record());
+      const climb = this.#plain ?? present(this.#renumbered);
+      if (!isBeside) options.onProvisional?.({ ...this.#resultOf(climb), cut: { kind: "interrupted" } });
+    };
+    const covered = () => (this.#coversClaims() ? this.#renumbered?.rung?.bounds : undefined);
+    this.#ground = { model, rungs, options: { ...options, signal }, clock, isBeside, onRung, covered };
+    return this.#ground;
+  }
+
+  /** Gives the next turn to the climb that is behind its share. */
+  async takeTurn(): Promise<void> {
+    const [plain, ground] = [present(this.#plain), present(this.#ground)];
+    const { numbers, counters, ...others } = ground.rungs.lowest;
+    const cutting = plain.rung?.bounds ?? {};
+    const isDue = plain.work >= WORK_BEFORE_VARIANT && hasNumbers(cutting) && cutting.messages !== undefined;
+    if (isDue && !this.#hasSoughtVariant && !plain.isSingle) {
+      const variant = this.#variant();
+      this.#renumbered = variant && new Climb(ground, others, false, variant);
+      return;
+    }
+    const other = this.#renumbered;
+    const share = ground.isBeside ? SHARE_OF_VARIANT : 1;
+    const isNeeded = plain.rung === undefined || plain.rung.bounds.numbers !== undefined;
+    return (isNeeded && other?.turns.isOver === false && other.work < share * plain.work ? other : plain).turns.take();
+  }
+
+  /** The image of a run has mailboxes and lists of the same lengths, unless the variant merges messages. */
+  #variant() {
+    const { model, options } = this;
+    this.#hasSoughtVariant = true;
+    const variant = stampVariantOf(model, options.claims, "owners") ?? stampVariantOf(model, options.claims);
+    return variant?.real === model && variant.channels.length === 0 && !variant.addsMoves ? variant : undefined;
+  }
+
+  #record(): Bounded {
+    const [rung, renumbered] = [this.#plain?.rung, this.#renumbered?.rung];
+    // A rung that no number has cut covers all numbers too.
+    const isCovered = !hasNumbers(rung?.bounds ?? {}) && rung?.bounds.lists === undefined;
+    const addsNothing = isCovered && (rung?.bounds.messages ?? -1) >= (renumbered?.bounds.messages ?? Infinity);
+    const handlers = this.#ground?.rungs.handlers ?? [];
+    return {
+      ...(rung && { rung }),
+      ...(renumbered && !addsNothing && { renumbered }),
+      ...(handlers.length > 0 && { handlers }),
+    };
+  }
+
+  #withWitness(claim: ClaimResult): ClaimResult {
+    const isOpen = claim.kind === "reachable" && claim.status === "undecided";
+    return (isOpen && this.#plain?.witnesses.get(claim.name)) || claim;
+  }
+
+  async #resultWithRemarks(climb: Climb, bounds: Bounds): Promise<CheckResult> {
+    const remarks = await listRemarksOfRung(climb, bounds);
+    const [result, { idle }] = [this.#resultOf(climb), present(climb.latest)];
+    const hasIdle = climb.rung !== undefined && listAxes(idle).length > 0;
+    return { ...result, remarks, ...(hasIdle && { bounded: { ...result.bounded, idle } }) };
+  }
+
+  /** Keeps of a rung's result only what is true of the spec: its violations and its witnesses. */
+  #resultOf(climb: Climb): CheckResult {
+    const { model, options, clock } = this;
+    const { found, conditions } = present(climb.latest);
+    const cut: Cut | undefined = found.cut;
+    const open = undecidedResult(model, options.claims, cut ?? { kind: "interrupted" }, clock.totalSeconds());
+    const claims = open.claims.map((claim, at): ClaimResult => {
+      const own = found.claims[at];
+      if (own !== undefined && !climb.variant && isViolated(own)) return { ...own, kind: claim.kind, within: [] };
+      const reason = claim.kind === "inductive invariant" ? NO_INDUCTION : "only states within bounds were visited";
+      return claim.status === "undecided" ? this.#withWitness({ ...claim, reason }) : claim;
+    });
+    const hasFailed = climb.end === "failed" && !climb.variant;
+    const { constants, counts, unexplored, engine, symmetry } = found;
+    return {
+      ...open,
+      ...{ constants, counts, unexplored, engine, symmetry, cut, claims },
+      status: hasFailed ? "fails" : "incomplete",
+      faults: hasFailed ? found.faults : [],
+      bounded: { ...this.#record(), isAlone: true, ...((hasFailed || cut) && { last: conditions }) },
+    };
+  }
+}

@@ -1,0 +1,23 @@
+import { isLimited } from "../../check/options.js";
+import { languageOf } from "../../languages.js";
+import type { Agenda } from "../agenda.js";
+import type { Task, Turn } from "../task.js";
+import { Ladder } from "./ladder.js";
+
+/** Climbs the ladder of bounds beside the first search. */
+export function climbLadder(agenda: Agenda): Task | undefined {
+  const { model, options, clock } = agenda;
+  if (!options.hasRandomRuns || isLimited(options) || !languageOf(model).rungs) return undefined;
+  const ladder = new Ladder(model, options, clock);
+  const run = async (turn: Turn): Promise<undefined> => {
+    ladder.beginBeside();
+    while (!ladder.isOver && !turn.signal.aborted && agenda.hasSpareMemory) {
+      const { work } = ladder;
+      await ladder.takeTurn();
+      turn.facts.hasFailure ||= ladder.hasFailed;
+      await turn.spend(ladder.work - work);
+    }
+    await ladder.close();
+  };
+  return { run, amend: (result) => ladder.withRungs(result) };
+}

@@ -1,0 +1,134 @@
+import { checkClaims } from "../../check/check-claims.js";
+import { searchBeside } from "../../check/further/search-beside.js";
+import type { InternalOptions, PausedSearch, SearchSize } from "../../check/options.js";
+import { claimOf } from "../../check/outcome/claim-outcome.js";
+import type { Clock } from "../../check/progress.js";
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { Stage, StampVariant } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
+import { listRows, type Renumbered, Trial } from "./trial.js";
+
+type RealSearch = SearchSize & Pick<PausedSearch, "log">;
+
+/** What one attempt may do. */
+type Allowance = Pick<Stage, "budget" | "effort" | "isProofLast"> &
+  Pick<InternalOptions, "continue" | "seconds" | "signal" | "pauses" | "stepsPerTurn">;
+
+/** For each state of a budget. A deep and narrow search has a collection or another number that grows. */
+const PER_STATE = { steps: 16, depth: 1 / 4 };
+
+/** The searches that renumbering adds to a check. Checkpoints have their results, but not their states. */
+export class Attempts {
+  /** The attempt with which a pause has ended the real search. */
+  decisive: Renumbered | undefined;
+  /** An attempt that has decided some claims. The real search goes on for those that its variant refuses. */
+  partial: Renumbered | undefined;
+  /** The latest attempt in a pause, and the latest search for the traces that it needs. */
+  last: Renumbered | undefined;
+  start: CheckResult | undefined;
+  /** True if a variant has outgrown a budget, and none has come near its end since. */
+  isFar = false;
+  /** True once all variants are made for a report. */
+  isExamined = false;
+  #trials: readonly Trial[] | undefined;
+
+  constructor(
+    readonly model: Outline,
+    readonly options: InternalOptions,
+    readonly clock: Clock,
+  ) {}
+
+  get trials(): readonly Trial[] {
+    this.#trials ??= listRows(this.model, this.options.claims).map((row) => new Trial(row));
+    return this.#trials;
+  }
+
+  get isStopped(): boolean {
+    return this.options.signal?.aborted === true || this.clock.secondsLeft() === 0;
+  }
+
+  /** Returns undefined unless the spec is shown to be endless. `size`: that of the real search. */
+  async searchVariant(trial: Trial, size: RealSearch, allowance: Allowance): Promise<Renumbered | undefined> {
+    const coarse = await this.#search(trial, trial.variant, size, allowance);
+    if (coarse?.found.status !== "fails" || trial.isFiner) return coarse;
+    // The failure may come from a gap that counts as wide, although the real one stays small.
+    const spent = coarse.found.seconds;
+    const seconds = allowance.seconds && Math.max(0, allowance.seconds - spent);
+    const variant = { ...coarse.variant, model: coarse.variant.finerModel() };
+    trial.isFiner = variant.model === coarse.variant.model;
+    if (trial.isFiner) return coarse;
+    const finer = await this.#search(trial, variant, size, { ...allowance, seconds });
+    const isStopped = this.isStopped || allowance.signal?.aborted;
+    if (finer === undefined) return isStopped ? undefined : coarse;
+    const found = { ...finer.found, seconds: spent + finer.found.seconds };
+    if (allowance.continue && !isComplete(found) && !isStopped) return { ...coarse, finer: found };
+    trial.made = variant;
+    trial.isFiner = true;
+    return { ...finer, found };
+  }
+
+  async #search(
+    trial: Trial,
+    variant: StampVariant | undefined,
+    size: RealSearch,
+    { budget, effort, isProofLast, ...own }: Allowance,
+  ): Promise<Renumbered | undefined> {
+    const { model, options } = this;
+    const { name } = trial.row;
+    try {
+      if (variant === undefined || this.isStopped) return undefined;
+      if (!isProofLast && variant.proveEndless(effort) === undefined) return undefined;
+      const maxSteps = PER_STATE.steps * budget;
+      const search = () =>
+        this.#searchBeside(variant.model, size, {
+          claims: variant.claims.map((claim) => claimOf(claim, model).name),
+          ...own,
+          reduce: false,
+          examinesFairness: true,
+          maxStates: budget,
+          maxSteps,
+          maxDepth: Math.ceil(PER_STATE.depth * budget),
+          // Only a complete graph can show that a property holds.
+          isTemporalOnlyIfComplete: true,
+          isTemporalAtEnd: true,
+          mustYield: () => options.mustYield?.(size.counts.states) === true,
+        }).then((found) => withCutAtSteps(found, maxSteps));
+      const isFiner = trial.isFiner || variant !== trial.variant;
+      const logged = `${isFiner ? "finer " : ""}${name} within ${budget}`;
+      const found = await (size.log?.runInPause(logged, search, own.seconds) ?? search());
+      if (!found.exact) options.collectGarbage?.();
+      const growing = isProofLast && !isComplete(found) ? undefined : variant.proveEndless(effort);
+      return growing && { name, budget, variant, found, growing };
+    } catch (error) {
+      if (asUnsupported(error) === undefined) throw error;
+      trial.giveUp();
+      return undefined;
+    }
+  }
+
+  /** Searches the first states of the spec itself. */
+  searchStart(size: SearchSize, maxStates: number, needsTraces: boolean): Promise<CheckResult> {
+    const { engine, why } = this.options;
+    const needsTrial = size.engine.refused !== undefined;
+    const own = { engine, why, maxStates, needsTrial, isTemporalOnlyIfComplete: !needsTraces };
+    return this.#searchBeside(this.model, size, own);
+  }
+
+  #searchBeside(model: Outline, size: SearchSize, own: InternalOptions): Promise<CheckResult> {
+    const { clock, options } = this;
+    const beside = { options, clock, size, activity: "checking with renumbering", isInPause: true };
+    return searchBeside(checkClaims, model, beside, { engine: size.engine.name, workers: 1, isVariant: true, ...own });
+  }
+}
+
+/** Too many steps stop a search as a time limit does. But more time would not help. */
+function withCutAtSteps(found: CheckResult, maxSteps: number): CheckResult {
+  const { cut, exact, counts } = found;
+  const isAtSteps = cut !== undefined && cut.kind !== "memory" && !exact && counts.steps > maxSteps;
+  return isAtSteps ? { ...found, cut: { kind: "max-states", limit: counts.states } } : found;
+}
+
+export function isComplete({ exact, cut, faults, constraints }: CheckResult): boolean {
+  return exact && cut === undefined && faults.length + constraints.length === 0;
+}

@@ -1,0 +1,85 @@
+import { grantHolds, statusOfClaims } from "../../check/outcome/grant-holds.js";
+import { type AnyRemark, isOfForm, listRemarks, type Remark } from "../../engine/remark.js";
+import { joinRemarks, listNew } from "../../engine/remarks/join.js";
+import type { CheckResult, ClaimResult, Renumbering } from "../../engine/result.js";
+import type { Renumbered } from "./trial.js";
+
+export function isOpen({ status }: ClaimResult): boolean {
+  return status === "undecided" || status === "holds within";
+}
+
+/** Joins by position, because a claim may be named `deadlock`. Only *undecided* is replaced. */
+export function joinClaims(first: CheckResult, { variant, found, growing }: Renumbered): ClaimResult[] {
+  const cutting = first.constraints.map(({ name }) => name);
+  return first.claims.map((claim, position) => {
+    const isPreserved = position === 0 || variant.claims.includes(position - 1);
+    const granted = grantHolds({ of: "renumbering", found, position, isPreserved, isEndless: growing.length > 0 });
+    if (!isOpen(claim) || granted.status !== "holds") return claim;
+    const { isUnrefutedInside, ...open } = claim;
+    const decided = claim.status === "undecided" ? { ...open, ...granted, reason: undefined } : claim;
+    return cutting.length === 0 ? decided : { ...decided, holdsWithout: cutting };
+  });
+}
+
+/** Returns the claims of `first` about which the variant shows more. */
+export function listGained(first: CheckResult, renumbered: Renumbered): ClaimResult[] {
+  const joined = joinClaims(first, renumbered);
+  return first.claims.filter((claim, at) => claim !== joined[at]);
+}
+
+/** @param doubts has the findings and remarks on the spec without its constraints on stamps */
+export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: CheckResult): CheckResult {
+  const claims = joinClaims(first, renumbered);
+  const cutting = first.constraints.map(({ name }) => name);
+  const later = doubts.remarks.filter((each) => isWorthAdding(each, first));
+  // If no status changes, neither does that of `--strict`. So the further claim gets a caveat, or is not made.
+  const isSame = first.exact && claims.every(({ status }, at) => status === first.claims[at]?.status);
+  const isObstacle = (each: AnyRemark): boolean =>
+    each.code === "variant unfinished" || isOfForm("finding", each) || isOfForm("caveat", each);
+  if (isSame && later.some(isObstacle)) return { ...first, seconds: doubts.seconds };
+
+  const restated = later.map((each) => {
+    if (!isOfForm("worded", each)) return each;
+    return restateWithout(cutting, isSame && each.level === "doubt" ? { ...each, level: "caveat" } : each);
+  });
+  // The assumptions of the variant cover more states. A caveat on calls precedes those on crashes.
+  const leading = [...listRemarks("assumption", doubts), ...later.filter(({ code }) => code === "label at a call")];
+  const { isCutAmongInitial, ...kept } = first;
+  return {
+    ...kept,
+    status: statusOfClaims(claims, first.status === "fails"),
+    cut: undefined,
+    seconds: doubts.seconds,
+    claims,
+    remarks: joinRemarks(joinRemarks(leading, first.remarks), restated),
+    renumbering: recordOf(renumbered),
+  };
+}
+
+/** The doubts have examined both searches. A second example for the same claims says nothing new. */
+function isWorthAdding(remark: AnyRemark, first: CheckResult): boolean {
+  if (first.exact && isOfForm("note", remark)) return false;
+  if (!isOfForm("worded", remark)) return listNew([remark], first.remarks).length > 0;
+  // A check reports only one race within steps.
+  const isSaidOnce = remark.level === "assumption" || remark.code === "depends on atomicity";
+  const known = listRemarks("worded", first).filter(({ code }) => code === remark.code);
+  return !known.some(({ claims }) => isSaidOnce || claims.join() === remark.claims.join());
+}
+
+function recordOf({ name, growing, found, variant: { channels } }: Renumbered): Renumbering {
+  return { growing, counts: found.counts, variant: name, ...(channels.length > 0 && { channels }) };
+}
+
+/** A trace that leaves the constraints cannot be replayed on the spec, even with its repair. */
+function restateWithout(constraints: readonly string[], remark: Remark): Remark {
+  const { evidence, repair } = remark;
+  if (constraints.length === 0 || evidence === undefined) return remark;
+  const names = constraints.join(" and ");
+  const premise = `without ${names}${evidence.premise === undefined ? "" : `, and ${evidence.premise}`}`;
+  return {
+    ...remark,
+    message: `without ${names}, ${remark.message}`,
+    evidence: { claims: evidence.claims, faults: evidence.faults, premise },
+    ...(repair && { repair: { ...repair, advice: `First remove ${names}. ${repair.advice}` } }),
+  };
+}

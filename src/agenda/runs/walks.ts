@@ -1,0 +1,278 @@
+import { cached } from "../../base/cached.js";
+import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
+import { listAssumptions } from "../../check/ask-doubts.js";
+import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
+import { withoutGrowth } from "../../check/growth/growth.js";
+import { type Round, surveyRuns, type Walked } from "../../check/growth/survey.js";
+import { type Failures, monitor, restateFailures, withoutLinearizable } from "../../check/monitor/monitored.js";
+import type { InternalOptions } from "../../check/options.js";
+import { listStanding } from "../../check/outcome/assumed.js";
+import { claimOf } from "../../check/outcome/claim-outcome.js";
+import { startClock } from "../../check/progress.js";
+import { selectClaims } from "../../check/select-claims.js";
+import { describeWalks } from "../../check/simulation/describe-walks.js";
+import { restateProperties, withAlwaysInvariants } from "../../check/simulation/properties.js";
+import { Grace } from "../../check/simulation/shortening/grace.js";
+import { finish, SIMULATED, simulatedClaims } from "../../check/simulation/simulate.js";
+import type { CompiledModel } from "../../engine/abi/abi.js";
+import { mix } from "../../engine/draws.js";
+import type { Engine } from "../../engine/engine.js";
+import type { Outline } from "../../engine/outline.js";
+import { listRemarks, withRemarks } from "../../engine/remark.js";
+import { joinRemarks } from "../../engine/remarks/join.js";
+import type { CheckResult } from "../../engine/result.js";
+import { inTimeSlices } from "../../engine/time-slices.js";
+import { engineFactoryOf, languageOf } from "../../languages.js";
+import { walkerIfSupported } from "../../search/walk/compiled-walker.js";
+import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
+import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
+import { walkCode } from "../../search/walk/walk-code.js";
+
+/* Takes the random walks of a check. The interpreter replays one that fails. See docs/internals/walks.md. */
+
+/** The steps in most walks of a turn. */
+const RUN_LENGTH = 100;
+
+/** The end of a search takes time, so that the limit may have passed before the walks begin. */
+export const GRACE_SECONDS = 0.5;
+
+/** The interpreter of `.steps` counts no loops, so the clock ends its walks. A quick search leaves them this time. */
+const MIN_GUARD_SECONDS = 2;
+
+/** Most of the work goes to short walks. A length counts in multiples of `baseLength`. */
+const ROUNDS = [
+  { seed: 1, length: 1, share: 3 / 4 },
+  { seed: 2, length: 16, share: 1 / 4 },
+];
+
+/** Some bugs can only happen early in a run, and others need a long history. */
+const CALM_ROUNDS = [
+  { seed: 1, length: 0.6, share: 1 / 3 },
+  { seed: 2, length: 4, share: 2 / 3 },
+];
+
+/** A walk whose states keep growing leaves most of the work to others. */
+const MIN_WALKS = 4;
+
+/** Of the loops in one step. More end the round. */
+const MAX_ITERATIONS = 1 << 26;
+
+/** The units of base/meter.ts in one step of TLA+. More end the round. */
+const MAX_UNITS = 1 << 23;
+
+/** The first step of a new evaluator also computes the constants. */
+const UNITS_OF_CONSTANTS = 1 << 20;
+
+/**
+ * A branch of a walk through TLA+ costs as much as these `units` of evaluation, or as these `searched` states and steps
+ * of a lowered search. The clock decides whether a search is lowered, so each one is priced like that. The walks after
+ * a quick search get the `least` work, which takes about a quarter of a second.
+ */
+const TLA_WORK = { units: 16, searched: 32, least: 24_000 };
+
+/** Starting a thread pays only for this much work. */
+const WORK_PER_THREAD = 2_000_000;
+
+/** The walks of a survey are those that would follow a search of this size. */
+const SURVEY_SIZE = { states: 100_000, steps: 300_000 };
+
+/** The walks of one turn. */
+export interface Batch {
+  /** Counts from 1, and gives the seeds. The survey of the check comes from the first batch. */
+  readonly key: number;
+  readonly work: number;
+  /** The walks add their work here. It can be far more than `work`, since each walk lists the initial states. */
+  done: number;
+}
+
+interface WalkOptions extends InternalOptions {
+  readonly batch?: Batch;
+  /** True for calm runs. They need `walkers` of their own, and make no survey. */
+  readonly isCalm?: boolean;
+  /** By the model that is walked. */
+  readonly walkers?: Map<Outline, Walkers>;
+  /** True if a failing walk is not described. */
+  readonly isSurvey?: boolean;
+  /** What to report if a step of a walk does not end. */
+  readonly known?: CheckResult;
+}
+
+/** What the walks through one model need. It is compiled once. */
+export type Walkers = ReturnType<typeof prepareWalkers>;
+
+export async function walkAll(
+  model: Outline,
+  result: CheckResult,
+  options: WalkOptions,
+  seconds: number,
+): Promise<Walked> {
+  const models = modelsToWalk(model, result);
+  let walked: Walked = { result };
+  for (const each of models)
+    if (walked.result.status !== "fails")
+      walked = await walk(each, walked.result, { ...options, seconds: seconds / models.length });
+  return walked;
+}
+
+const plainModels = new WeakMap<Outline, Outline>();
+
+/** The bounds of a monitor end runs early, so other open claims get runs without it. */
+function modelsToWalk(model: Outline, { claims }: CheckResult): readonly Outline[] {
+  const hasMonitor = claims.some(({ linearizable, status }) => linearizable && status !== "not selected");
+  const hasOthers = claims.some(({ linearizable, status }) => !linearizable && status === "undecided");
+  return hasMonitor && hasOthers ? [model, cached(plainModels, model, () => withoutLinearizable(model))] : [model];
+}
+
+export function prepareWalkers(given: Outline, options: WalkOptions) {
+  const { model: walked, partial } = withAlwaysInvariants(given, selectClaims(given, options.claims));
+  const monitored = monitor(walked, options.claims, SIMULATED);
+  const model = monitored?.model ?? walked;
+  const claims = simulatedClaims(model, selectClaims(model, options.claims));
+  const engine = engineFactoryOf(model, options.engine)(model, claims);
+  let code: CompiledModel | undefined;
+  // Compiled code only proposes a walk, so it serves both engines. They then have the same result.
+  const compiled = walkerIfSupported(() => {
+    code = languageOf(model).compile(model, claims, {});
+    return walkCode(code, true, true, MAX_ITERATIONS, options.isCalm);
+  });
+  return { walked, partial, monitored, model, claims, engine, code, compiled };
+}
+
+export async function walk(given: Outline, result: CheckResult, options: WalkOptions): Promise<Walked> {
+  const { signal, seconds = Infinity, batch, walkers = new Map<Outline, Walkers>() } = options;
+  const clock = startClock({});
+  const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
+  const prepared = cached(walkers, given, () => prepareWalkers(given, options));
+  const { walked, partial, monitored, model, claims, engine, code, compiled } = prepared;
+  const guard = Math.max(MIN_GUARD_SECONDS, RUNS_AFTER_CUT * result.seconds);
+  const isGuarded = compiled === undefined && result.language !== "tla";
+  const limit = isGuarded ? Math.min(seconds, guard) : seconds;
+  if (isGuarded && options.known) options.onProvisional?.(options.known, limit + GRACE_SECONDS);
+  const { states, steps, depth } = result.counts;
+  const report = (activity: string) => (): void =>
+    options.onProgress?.({
+      states,
+      steps,
+      depth,
+      queue: result.unexplored,
+      seconds: result.seconds + clock.elapsed(),
+      activity,
+    });
+  const names = claims.filter((claim) => !partial.includes(claim)).map((claim) => claimOf(claim, model).name);
+  const checked = [...new Set([...(result.walks?.checked ?? []), ...names])];
+  const walks = { runs: 0, steps: 0, ...result.walks, checked };
+  const rounds: Round[] = [];
+  let end = 0;
+  for (const round of options.isCalm ? CALM_ROUNDS : ROUNDS) {
+    end += round.share * limit;
+    const settings = settingsOf(round, result, options);
+    const simulation = new Simulation(new InterpretedWalker(engine.system), compiled, settings);
+    // Each step may cost a multiple of the one before.
+    const maxDraws = isGuarded || result.language === "tla" ? 1 : Infinity;
+    const step = metered(batch ? Infinity : unitsOf(settings), (draws) =>
+      simulation.advance(Math.min(draws, maxDraws)),
+    );
+    const advance = (draws: number): boolean => !isOver(end) && step(draws);
+    await muted(engine, () => inTimeSlices({ advance }, report("taking random runs"))).finally(() =>
+      simulation.endThreads(),
+    );
+    if (batch) batch.done += simulation.work;
+    walks.runs += simulation.runs;
+    walks.steps += simulation.steps;
+    // A replay has other caches, and so it must not end by its work.
+    const replayed = settings.unitsPerWork ? { ...settings, maxWalkWork: undefined } : settings;
+    if (simulation.runs > 0) rounds.push({ simulation, settings: replayed });
+    if (simulation.failing.length === 0) continue;
+    if (options.isSurvey) return { result };
+    options.onProvisional?.({ ...result, walks: { ...walks, isUnconfirmed: true } });
+    // The main thread must not end the replay at the time limit. The shortening observes that itself.
+    options.onDecided?.([]);
+    options.onMemoryLimit?.(options.memory);
+    const grace = new Grace(signal, seconds - clock.elapsed());
+    const described = describeWalks(engine, simulation, replayed, grace, "failures");
+    const found = restateProperties(await finish(described, report("shortening a trace")), given, walked);
+    const failed = withFailures(result, monitored ? restateFailures(found, monitored) : found, given);
+    const remarks = found.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
+    return { result: { ...withRemarks(failed, remarks), walks } };
+  }
+  if (walks.steps === (result.walks?.steps ?? 0)) return { result };
+  if (options.isCalm || (batch !== undefined && batch.key > 1)) return { result: { ...result, walks } };
+  const stop = () => isOver(seconds + GRACE_SECONDS);
+  const survey = await muted(engine, () => finish(surveyRuns(engine, rounds, compiled, code, stop)));
+  return { result: { ...result, walks }, survey };
+}
+
+/** Returns the most units of base/meter.ts for a round. Its walks usually end by their work long before. */
+function unitsOf({ maxWork = Infinity, unitsPerWork = Infinity }: SimulationSettings): number {
+  return UNITS_OF_CONSTANTS + 2 * maxWork * unitsPerWork;
+}
+
+/** Ends a round after this many units, even in the middle of a step of TLA+. */
+function metered(units: number, advance: (draws: number) => boolean) {
+  let left = units;
+  return (draws: number): boolean => {
+    const { spent } = meter;
+    const hasMore = unlessThrown([OutOfWork], () => withinUnits(Math.min(left, MAX_UNITS), () => advance(draws)));
+    left -= meter.spent - spent;
+    return hasMore === true;
+  };
+}
+
+/** Keeps the spec from printing. */
+function muted<S, T>(engine: Engine<S>, work: () => Promise<T>): Promise<T> {
+  engine.setReplaying?.(true);
+  return work().finally(() => engine.setReplaying?.(false));
+}
+
+function settingsOf(
+  { seed, length, share }: (typeof ROUNDS)[number],
+  result: CheckResult,
+  options: WalkOptions,
+): SimulationSettings {
+  const { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, batch, isSurvey } = options;
+  const counts = isSurvey ? SURVEY_SIZE : result.counts;
+  const searched = counts.states + counts.steps;
+  const isTla = result.language === "tla";
+  const earned = (searched * RUNS_AFTER_CUT) / (1 - RUNS_AFTER_CUT);
+  const work = share * (batch?.work ?? (isTla ? Math.max(TLA_WORK.least, earned / TLA_WORK.searched) : earned));
+  const baseLength = batch || options.isCalm ? RUN_LENGTH : Math.max(RUN_LENGTH, 3 * result.counts.depth);
+  // Each thread has its own caches, so its units would make the walks depend on the load.
+  const count = isTla ? 0 : Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
+  return {
+    seed: seed + ROUNDS.length * (batch?.key ?? 0) + (options.seed ? mix(options.seed, 0) : 0),
+    isMixed: true,
+    calmShare: options.isCalm ? 1 : 0,
+    prefersChange: !isTla,
+    length: Math.min(length * baseLength, maxDepth - 1),
+    runs: Infinity,
+    // The search has left that time to the walks.
+    maxWork: result.cut?.kind === "time" && !isSurvey ? Infinity : work,
+    maxWalkWork: work / MIN_WALKS,
+    unitsPerWork: isTla ? TLA_WORK.units : undefined,
+    isEndedByViolation: !mayContinue,
+    isEndedByExhaustion: true,
+    helpers: threads !== undefined && count > 0 ? { threads, count } : undefined,
+  };
+}
+
+/** Adds the failures that only another search has found. Returns undefined if there are none. */
+export function withNewFailures(result: CheckResult, other: CheckResult, model: Outline): CheckResult | undefined {
+  const isOpen = (name: string) => result.claims.some((each) => each.name === name && each.status === "undecided");
+  const claims = other.claims.filter(({ name, status }) => status === "fails" && isOpen(name));
+  const { faults } = result.faults.length > 0 ? result : other;
+  if (claims.length === 0 && faults.length === result.faults.length) return undefined;
+  const failed = withFailures(result, { claims, faults }, model);
+  return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", other)) };
+}
+
+function withFailures(result: CheckResult, { claims: violated, faults }: Failures, model: Outline): CheckResult {
+  const claims = result.claims.map(
+    (claim) => violated.find(({ kind, name }) => kind === claim.kind && name === claim.name) ?? claim,
+  );
+  const failed: CheckResult = { ...withoutGrowth(result), status: "fails", claims, faults };
+  // Beside a failure, the remarks on sends are about fewer claims, or none.
+  const assumed = (of: CheckResult) => listAssumptions(model, listStanding(of, model));
+  const former = assumed(result).map(({ code }) => code);
+  return { ...failed, remarks: [...failed.remarks.filter(({ code }) => !former.includes(code)), ...assumed(failed)] };
+}

@@ -1,0 +1,64 @@
+import type { PausedSearch } from "../check/options.js";
+import type { CheckResult } from "../engine/result.js";
+import type { Signal } from "../engine/time-slices.js";
+
+/** A search beside the first one. It needs a row in the table of check.ts. */
+export interface Task {
+  /** Begins in its first turn. A result ends the first search, and takes the place of its own. */
+  run(turn: Turn): Promise<CheckResult | undefined>;
+  /** Does the work that a report of this result needs. */
+  prepareReport?(result: CheckResult, isRunning: boolean): void;
+  /** Adds what the task has found to the result of a search that is cut off, or still runs. It only reads. */
+  amend?(result: CheckResult, isRunning: boolean): CheckResult;
+}
+
+/** What a task may know and do while it has the turn. */
+export interface Turn {
+  /** The first search, in its latest pause. */
+  readonly first: PausedSearch;
+  /** The states that the first search would have if it had also done the work of the searches for bugs. */
+  readonly reach: number;
+  /** The work of the check so far. */
+  readonly work: number;
+  readonly facts: Facts;
+  /** Aborted once the first search has ended. The task then has to return. */
+  readonly signal: Signal;
+  /** Counts the work of this turn, and waits for the next one. */
+  spend(work: number): Promise<void>;
+  /** Waits, without saving up a share, until the condition is true. Returns false if `signal` is aborted first. */
+  until(isDue: () => boolean): Promise<boolean>;
+  /** Returns a result with all that the tasks have found. */
+  report(result: CheckResult): CheckResult;
+}
+
+/** What one task knows of the others. A task sets a fact only in its turn. */
+export interface Facts {
+  /** A variable keeps growing. That is also said of some finite specs. */
+  keepsGrowing: boolean;
+  /** A proof shows that the first search has no end. */
+  isEndless: boolean;
+  /** The search of a variant is visibly ending, and may then decide all claims. */
+  isDeciding: boolean;
+  /** A task has found a violation. */
+  hasFailure: boolean;
+  /** Its trace is short, or the searches have had their budget for a shorter one. */
+  isShortened: boolean;
+  /** The reach from which the check is long. It is less if the states are large. */
+  longAt: number;
+}
+
+/** The columns of the table. The first one that is true applies. */
+export const PHASES = ["failed", "shortening", "short", "deciding", "waning", "growing", "open", "long"] as const;
+
+export type Phase = (typeof PHASES)[number];
+
+export interface Row {
+  /** For the profile. */
+  readonly name: string;
+  /** Undefined if the spec or the options rule the task out. */
+  readonly task: Task | undefined;
+  /** Its work for each unit of the first search. With `Infinity`, it runs whenever it is due. */
+  readonly shares: Readonly<Record<Phase, number>>;
+  /** True if it can only say *holds*. */
+  readonly isOnlyProving?: boolean;
+}

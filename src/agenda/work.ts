@@ -1,0 +1,52 @@
+import type { CheckResult, Counts } from "../engine/result.js";
+
+/*
+ * All searches of a check count their work in one unit: a state or a step of the compiled search of a `.steps` spec.
+ * That takes about 0.4 µs. The shares are in check.ts, and docs/internals/agenda.md explains both.
+ */
+
+/** The work of a state or a step. For a random run, that of a state or of a branch that it could take. */
+export const WEIGHTS = {
+  compiled: 1,
+  interpreted: 20,
+  /** TLA+ that is not lowered. */
+  evaluated: 8,
+  /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
+  withGraph: 3,
+  rung: 2,
+  events: 3,
+  renumbered: 6,
+  covering: 20,
+  run: { steps: 3, tla: 32 },
+  calmRun: 4,
+};
+
+/** The work of compiling a model, of a look at what grows, and of a proof of endlessness for each unit of effort. */
+export const COSTS = { compiling: 250_000, look: 150_000, proof: 400_000 };
+
+/** A turn has about this much work, which takes a tenth of a second. */
+export const TURN = 250_000;
+
+/** Most checks end with less work in all, so nothing that grows matters before. */
+export const SHORT = 1_500_000;
+
+/** A search is long after this many states. It reports then, and again whenever it has four times as many. */
+export const LONG = { generated: 2_000_000, reference: 100_000 };
+
+/** A spec that may be endless without showing it gets this budget for the searches for bugs, after so much work. */
+export const OPEN = { after: 4_000_000, budget: 4_000_000 };
+
+/** Most finds come early. The shares of the searches for bugs fall once these have done this much work. */
+export const WANING = 100_000_000;
+
+/** After a task has found a violation, the first search gets this budget. Others share it if the trace is longer. */
+export const SHORTENING = { budget: 1_000_000, steps: 20 };
+
+export function workOf({ states, steps }: Pick<Counts, "states" | "steps">, weight: number): number {
+  return weight * (states + steps);
+}
+
+export function weightOfEngine(language: CheckResult["language"], { name, isLowered }: CheckResult["engine"]): number {
+  if (name === "reference") return WEIGHTS.interpreted;
+  return language === "tla" && !isLowered ? WEIGHTS.evaluated : WEIGHTS.compiled;
+}

@@ -1,0 +1,173 @@
+import { present } from "../../base/present.js";
+import { PLAIN_DRAW, withDraw } from "../../engine/draws.js";
+import type { Engine } from "../../engine/engine.js";
+import { languageMember } from "../../engine/outline.js";
+import type { ClaimResult, FaultResult, Trace, TraceState } from "../../engine/result.js";
+import type { SimulationResult } from "../../engine/simulation-result.js";
+import type { TimeSliced } from "../../engine/time-slices.js";
+import type { PathState } from "../../search/path.js";
+import { locationOf, type Verdicts } from "../../search/verdicts.js";
+import { InterpretedWalker, type WalkState } from "../../search/walk/interpreted-walker.js";
+import { Walk, type WalkSettings } from "../../search/walk/random-walk.js";
+import type { Simulation, WalkSummary } from "../../search/walk/simulation.js";
+import { claimResult, type Outcome } from "../outcome/claim-outcome.js";
+import { faultResult, traceStateOf } from "../outcome/trace.js";
+import { shortenWalk } from "./shorten-walk.js";
+import { Grace } from "./shortening/grace.js";
+
+/** The most steps in the sample, which are the first of its walk, and in a counterexample, which are the last. */
+const SAMPLE_STEPS = 10_000;
+const COUNTEREXAMPLE_STEPS = 100_000;
+
+const DEADLOCK = -1;
+
+export type WalkDescriptions = Pick<
+  SimulationResult,
+  "claims" | "faults" | "shortened" | "sample" | "sampleSteps" | "earlierSamples"
+>;
+
+/**
+ * `failures`: only the shortened counterexamples, which are then in `claims` and `faults`. `report`: these, or else the
+ * sample. `each`: like `report`, with the earlier samples. `unshortened`: only the counterexamples, as they were found,
+ * and no trace of a mere error. A sample without states is always described.
+ */
+export type DescribedWalks = "all" | "report" | "each" | "failures" | "unshortened";
+
+/** Repeats the failing walks and the last walk of a simulation with the engine, to describe them. */
+export function* describeWalks<S>(
+  engine: Engine<S>,
+  { failing, first, runs, last: lastWalk }: Simulation,
+  settings: WalkSettings,
+  grace: Grace,
+  described: DescribedWalks = "all",
+): TimeSliced<WalkDescriptions> {
+  const [asFound, shortened] = [new Failures(engine), new Failures(engine)];
+  let isShortened = false;
+  const restore = engine.system.save?.();
+  engine.setReplaying?.(true);
+  for (const walk of failing) {
+    // This replay cannot be left out, but it uses up the grace.
+    const whole = present(yield* grace.allow(replay(engine, walk, settings), Infinity));
+    const short = described === "unshortened" ? whole : yield* shortenWalk(engine, whole, grace);
+    const kept = described === "all" ? whole : short;
+    const isTraced = described !== "unshortened" || !hasOnlyErrors(whole);
+    yield* asFound.add(kept, kept === whole ? walk.draws - whole.path.length : 0, isTraced);
+    if (short === kept) shortened.addMissing(asFound);
+    else yield* shortened.add(short, 0);
+    isShortened ||= short !== kept;
+  }
+  const hasSample = described === "all" || ((described === "report" || described === "each") && failing.length === 0);
+  const last = hasSample || lastWalk?.draws === 0 ? lastWalk : undefined;
+  const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
+  const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
+  const hasFewRuns = runs <= first.length && first.every(({ draws }) => draws - 1 <= SAMPLE_STEPS);
+  const earlierSamples: Trace[] = [];
+  for (const walk of described === "each" && hasSample && hasFewRuns ? first.slice(0, -1) : [])
+    earlierSamples.push(yield* describe(engine, (yield* replay(engine, walk, settings)).path, 0));
+  const sample = shown && (yield* describe(engine, (yield* replay(engine, shown, settings)).path, 0));
+  engine.setReplaying?.(false);
+  restore?.();
+  return {
+    ...asFound.results,
+    ...(isShortened && { shortened: shortened.results }),
+    sample,
+    ...(earlierSamples.length > 0 && { earlierSamples }),
+    ...(isLong && { sampleSteps: last.draws - 1 }),
+  };
+}
+
+/** Shortens and describes a failing run that another search has replayed in `walker`. */
+export function* describeRun<S>(
+  engine: Engine<S>,
+  walker: InterpretedWalker<S>,
+  grace = new Grace(undefined),
+): TimeSliced<Pick<SimulationResult, "claims" | "faults">> {
+  const failures = new Failures(engine);
+  engine.setReplaying?.(true);
+  yield* failures.add(yield* shortenWalk(engine, walker, grace), 0);
+  engine.setReplaying?.(false);
+  return failures.results;
+}
+
+/** A failed assertion is more than an error. */
+function hasOnlyErrors<S>({ verdicts }: InterpretedWalker<S>): boolean {
+  const { deadlock, violations, violatingSteps, faults } = verdicts;
+  const hasViolation = [deadlock, ...violations, ...violatingSteps].some(Boolean);
+  return !hasViolation && faults.every(({ fault }) => fault.kind !== "assert");
+}
+
+/** The violated claims and the errors, each with the first walk that has it. */
+class Failures<S> {
+  readonly claims = new Map<number, ClaimResult>();
+  readonly faults = new Map<string, FaultResult>();
+
+  constructor(readonly engine: Engine<S>) {}
+
+  get results(): Pick<SimulationResult, "claims" | "faults"> {
+    const claims = [...this.claims].sort(([one], [other]) => one - other).map(([, result]) => result);
+    return { claims, faults: [...this.faults.values()] };
+  }
+
+  *add({ path, verdicts, draws }: InterpretedWalker<S>, omitted: number, isTraced = true): TimeSliced<void> {
+    const { engine, claims, faults } = this;
+    const trace = yield* describe(engine, isTraced ? path : [], omitted);
+    for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
+      if (claims.has(claim)) continue;
+      claims.set(claim, claimResult(engine.model.claims[claim] ?? "deadlock", { status: "fails", trace, ...reasons }));
+    }
+    for (const found of verdicts.faults) {
+      const where = found.during.kind === "step invariant" ? path.slice(-2, -1) : path.slice(-1);
+      const key = locationOf(found.fault);
+      if (faults.has(key)) continue;
+      faults.set(key, { ...withDraw(engine.system, draws.last, () => faultResult(engine, found, where)), trace });
+    }
+  }
+
+  addMissing({ claims, faults }: Failures<S>): void {
+    for (const [claim, result] of claims) if (!this.claims.has(claim)) this.claims.set(claim, result);
+    for (const [place, result] of faults) if (!this.faults.has(place)) this.faults.set(place, result);
+  }
+}
+
+function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSummary, settings: WalkSettings) {
+  rewind?.();
+  const walker = new InterpretedWalker(engine.system, COUNTEREXAMPLE_STEPS + 1);
+  const walk = new Walk(walker, settings, start);
+  for (let left = ending === undefined ? draws : draws + 1; left > 0; left--) {
+    walk.advance(1);
+    yield undefined;
+  }
+  if (walk.ending !== ending || walk.draws !== draws)
+    throw new Error(`internal error: a run to ${ending} after ${draws - 1} steps that the interpreter does not take`);
+  return walker;
+}
+
+function* describe<S>(engine: Engine<S>, path: readonly WalkState<S>[], omitted: number): TimeSliced<Trace> {
+  const states: TraceState[] = [];
+  for (const [at, state] of path.entries()) {
+    states.push(withDraw(engine.system, state.draw, () => traceStateOf(engine, state, path[at - 1], path[at + 1])));
+    yield undefined;
+  }
+  return {
+    ...languageMember(engine.model),
+    states,
+    variables: engine.variables,
+    ...(omitted > 0 && { omitted }),
+  };
+}
+
+/** Yields the claims that the end of a path violates, as indices into `Outline.claims`, with the reasons. */
+function* explainViolations<S>(
+  engine: Engine<S>,
+  { deadlock, violations, violatingSteps }: Verdicts<S, "last">,
+  path: readonly PathState<S>[],
+): Generator<readonly [number, Pick<Outcome, "why" | "waits">]> {
+  const stateAt = (at: number): S => present(path.at(at)).state;
+  if (deadlock) yield [DEADLOCK, { waits: withDraw(engine.system, PLAIN_DRAW, () => engine.blocked(stateAt(-1))) }];
+  for (const [index, claim] of engine.invariants.entries()) {
+    if (violations[index]) yield [claim, { why: engine.explain(claim, stateAt(-1)) }];
+  }
+  for (const [index, claim] of engine.stepInvariants.entries()) {
+    if (violatingSteps[index]) yield [claim, { why: engine.temporal().explain(claim, stateAt(-2), stateAt(-1)) }];
+  }
+}

@@ -1,0 +1,263 @@
+import type { ClaimKind } from "../../base/claims.js";
+import { asUnsupported, type Unsupported } from "../../engine/abi/unsupported.js";
+import type { EngineFactory } from "../../engine/engine.js";
+import type { CheckNote } from "../../engine/note.js";
+import type { Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
+import type { SimulationResult } from "../../engine/simulation-result.js";
+import { inTimeSlices, type Signal, type TimeSliced } from "../../engine/time-slices.js";
+import { engineFactoryOf, languageOf } from "../../languages.js";
+import type { Threads } from "../../search/runtime/team.js";
+import { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
+import { Simulation, type SimulationProgress } from "../../search/walk/simulation.js";
+import { walkCode } from "../../search/walk/walk-code.js";
+import { listAssumptions, listOmissions } from "../ask-doubts.js";
+import { headOf } from "../build-result.js";
+import { withSwitches } from "../choose-engine.js";
+import { interpreterFor } from "../find-slowdowns.js";
+import { monitor } from "../monitor/monitored.js";
+import { simulateMonitored } from "../monitor/simulate-monitored.js";
+import { claimOf } from "../outcome/claim-outcome.js";
+import { selectClaims } from "../select-claims.js";
+import { Slowdowns } from "../slowdowns.js";
+import { type DescribedWalks, describeWalks } from "./describe-walks.js";
+import { findUnnamedProperties, restateProperties, withAlwaysInvariants } from "./properties.js";
+import { Grace } from "./shortening/grace.js";
+import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
+
+export type { SimulationProgress };
+
+export interface SimulateOptions {
+  /** Determines all choices; the lowest 32 bits count. Default 1. */
+  readonly seed?: number | undefined;
+  /** True to mix uniform runs with weighted ones, which reach rare states. Default false. */
+  readonly mix?: boolean | undefined;
+  /** True to make most runs calm: they deliver messages before a timeout or another step. Default false. */
+  readonly calm?: boolean | undefined;
+  /** Number of runs. Default 100. With `seconds`, the default is to go on until a run has a violation. */
+  readonly runs?: number | undefined;
+  /** Maximum number of steps in each run. Default 100. */
+  readonly steps?: number | undefined;
+  /** As for `check`. Only invariants, step invariants, deadlock and a named property `always p` are checked. */
+  readonly claims?: readonly string[] | undefined;
+  /** As for `check`. Both engines produce the same runs. */
+  readonly engine?: "reference" | "generated" | undefined;
+  /** As for `check`. Any number of workers produces the same runs. */
+  readonly workers?: number | undefined;
+  readonly threads?: Threads | undefined;
+  /** Limits the time for the runs. */
+  readonly seconds?: number | undefined;
+  /** Aborting stops the simulation and keeps what is known by then. */
+  readonly signal?: Signal | undefined;
+}
+
+interface InternalOptions extends SimulateOptions {
+  /** Ends at the first run with a violation, also if `runs` is given. */
+  readonly isEndedByViolation?: boolean;
+  /** If given, the properties of a TLA+ model are checked too, by the interpreter. A violation ends the simulation. */
+  readonly liveness?: LivenessListener;
+  /** See `SimulationSettings`. */
+  readonly maxWork?: number;
+  /** See `WalkSettings`. */
+  readonly picksActionFirst?: boolean;
+  /** Receives the states of each walk without a violation. The interpreter then takes all walks. */
+  readonly onWalk?: ((path: readonly unknown[]) => void) | undefined;
+  /** Default `all`. */
+  readonly described?: DescribedWalks;
+  /** Called after each time slice, and after the last walk. */
+  readonly onProgress?: (progress: SimulationProgress) => void;
+  /** As for `check`. */
+  readonly onSlowdown?: (note: CheckNote, model: Outline) => void;
+}
+
+/** No policy is best for every bug, and a calm run takes less time than the others. */
+const CALM_SHARE = 3 / 4;
+
+type OnRefused = (cause: Pick<Unsupported, "construct" | "span">) => void;
+
+export const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
+
+export function simulatedClaims(model: Outline, selected: readonly number[]): number[] {
+  return selected.filter((claim) => SIMULATED.has(claimOf(claim, model).kind));
+}
+
+/**
+ * Simulates random runs of a model, each up to its first violation. The runs depend only on `seed`, `mix` and `calm`.
+ *
+ * @throws RangeError if `options.claims` names a claim that the spec does not have
+ * @throws Unsupported if `options.engine` is `generated` and does not support the spec
+ */
+export async function simulate(model: Outline, wanted: InternalOptions = {}): Promise<SimulationResult> {
+  const result = await simulateClaims(model, wanted);
+  if (result.status === "fails") return result;
+  const selected = selectClaims(model, wanted.claims);
+  const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selected) : [];
+  const checked = ["deadlock", ...result.checked.map(({ name }) => name)];
+  const omitted = model.claims.filter((_, claim) => !selected.includes(claim));
+  const doubted = languageOf(model).doubts.flatMap((doubt) => doubt.afterSimulation?.(model, omitted) ?? []);
+  return withRemarks(result, [...doubted, ...listAssumptions(model, checked), ...unnamed]);
+}
+
+async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {
+  const run = (walked: Outline, share: number): Promise<SimulationResult> => {
+    const options = withSwitches({ ...wanted, seconds: wanted.seconds && share * wanted.seconds });
+    return simulateWith(engineFactoryOf(walked, options.engine), walked, options, (claims, onRefused) =>
+      compileWalker(walked, claims, options, onRefused),
+    );
+  };
+  const selected = selectClaims(model, wanted.claims);
+  // A property that is not named must change neither the runs of a seed nor their status.
+  const { model: walked, partial } = withAlwaysInvariants(model, wanted.claims === undefined ? [] : selected);
+  const monitored = monitor(walked, wanted.claims, SIMULATED);
+  if (monitored === undefined && walked === model) return run(model, 1);
+  const { notSelected: _, ...result } = await (monitored ? simulateMonitored(walked, monitored, run) : run(walked, 1));
+  const hasFailed = (claim: number): boolean => result.claims.some(({ name }) => name === claimOf(claim, model).name);
+  const checked = simulatedClaims(walked, selected).filter((claim) => !partial.includes(claim) || hasFailed(claim));
+  return {
+    ...result,
+    ...restateProperties(result, model, walked),
+    ...(result.shortened && { shortened: restateProperties(result.shortened, model, walked) }),
+    ...listClaims(model, selected, checked),
+  };
+}
+
+function listClaims(model: Outline, selected: readonly number[], checked: readonly number[]) {
+  const namesOf = (claims: readonly number[]) =>
+    claims
+      .map((claim) => claimOf(claim, model))
+      .map(({ kind, name, linearizable }) => ({
+        kind,
+        name,
+        ...(linearizable && { linearizable: { maxPending: linearizable.maxPending } }),
+      }));
+  const notSelected = namesOf([...model.claims.keys()].filter((claim) => !selected.includes(claim)));
+  return {
+    checked: namesOf(checked),
+    unchecked: namesOf(selected.filter((claim) => !checked.includes(claim))),
+    ...(notSelected.length > 0 && { notSelected }),
+  };
+}
+
+function compileWalker(
+  model: Outline,
+  claims: readonly number[],
+  options: SimulateOptions,
+  onRefused?: OnRefused,
+): CompiledWalker | undefined {
+  if (options.engine === "reference") return undefined;
+  try {
+    const compiled = languageOf(model).compile(model, claims, { effects: "thrown" });
+    return new CompiledWalker(walkCode(compiled, true, false, Infinity, options.calm));
+  } catch (error) {
+    const refused = asUnsupported(error);
+    if (refused === undefined && !(error instanceof RangeError)) throw error;
+    if (options.engine !== "generated") {
+      if (refused !== undefined) onRefused?.(refused);
+      return undefined;
+    }
+    // As in `check`, the option refuses an unsupported spec, but not an unsupported claim about steps.
+    const ofStates = claims.filter((claim) => claimOf(claim, model).kind !== "step invariant");
+    if (ofStates.length === claims.length) throw refused ?? error;
+    compileWalker(model, ofStates, options);
+    return undefined;
+  }
+}
+
+export async function simulateWith<S>(
+  make: EngineFactory<S>,
+  model: Outline,
+  options: InternalOptions,
+  makeWalker: (claims: readonly number[], onRefused: OnRefused) => CompiledWalker | undefined = () => undefined,
+): Promise<SimulationResult> {
+  const { seed = 1, steps = 100, seconds, runs = seconds === undefined ? 100 : Infinity } = options;
+  const { threads, workers = 1, onWalk } = options;
+  const keptStates = onWalk === undefined ? 1 : steps + 1;
+  const selected = selectClaims(model, options.claims);
+  const checked = simulatedClaims(model, selected);
+  const engine = make(model, checked);
+  const helpers = threads !== undefined && workers > 1 ? { threads, count: workers - 1 } : undefined;
+  // The result has no such note, because it is the same with both engines.
+  const slowdowns = new Slowdowns((note) => options.onSlowdown?.(note, model));
+  const onInterpreted: OnRefused = (cause) => slowdowns.add(interpreterFor(cause, model));
+  const settings = {
+    onInterpreted,
+    seed,
+    length: steps,
+    isMixed: options.mix,
+    calmShare: options.calm ? CALM_SHARE : 0,
+    prefersChange: options.mix && languageOf(model).name === "steps",
+    runs,
+    maxWork: options.maxWork ?? Infinity,
+    maxWalkWork: options.maxWork,
+    helpers,
+    picksActionFirst: options.picksActionFirst,
+    isEndedByViolation: options.isEndedByViolation ?? (options.runs === undefined && runs === Infinity),
+  };
+  const properties = selected.filter((claim) => claimOf(claim, model).kind === "property");
+  const liveness =
+    options.liveness && properties.length > 0
+      ? new WalkLiveness(engine, properties, steps, options.liveness, keptStates)
+      : undefined;
+  for (const { name } of liveness ? properties.map((claim) => claimOf(claim, model)) : [])
+    onInterpreted({ construct: `the liveness of ${name}`, span: undefined });
+  const interpreted = liveness?.walker ?? new InterpretedWalker(engine.system, keptStates);
+  const compiled = liveness || onWalk ? undefined : makeWalker(checked, onInterpreted);
+  const onPassed = onWalk && (() => onWalk(interpreted.path.map(({ state }) => state)));
+  const simulation = new Simulation(interpreted, compiled, { ...settings, onPassed });
+  const grace = new Grace(options.signal, seconds);
+  const stopped = await runWithinLimits(simulation, liveness, options);
+  options.onProgress?.(simulation.progress);
+  if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());
+  const described = await finish(describeWalks(engine, simulation, settings, grace, options.described));
+  const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
+  const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
+  const remarks = hasFailed ? [] : listOmissions(model);
+  return {
+    ...headOf(engine),
+    ...(model.pluscal && { pluscal: model.pluscal }),
+    seed,
+    ...(options.mix && { mix: true }),
+    ...(options.calm && { calm: true }),
+    runs: simulation.runs,
+    steps: simulation.steps,
+    endings: simulation.endings,
+    status: hasFailed ? "fails" : "no violation found",
+    ...(stopped && { stopped }),
+    ...listClaims(model, selected, selected.filter(isChecked)),
+    remarks,
+    ...described,
+    claims: [...described.claims, ...(liveness?.claims ?? [])],
+    faults: [...described.faults, ...(liveness?.faults ?? [])],
+  };
+}
+
+async function runWithinLimits<S>(
+  simulation: Simulation,
+  liveness: WalkLiveness<S> | undefined,
+  { seconds = Infinity, signal, onProgress }: InternalOptions,
+): Promise<SimulationResult["stopped"]> {
+  const deadline = performance.now() + 1000 * seconds;
+  const advance = (draws: number) =>
+    !signal?.aborted &&
+    (liveness?.advance(simulation, draws) ?? simulation.advance(draws)) &&
+    performance.now() < deadline;
+  try {
+    await inTimeSlices({ advance }, () => onProgress?.(simulation.progress));
+  } finally {
+    simulation.endThreads();
+  }
+  if (simulation.isComplete || liveness?.hasFailed) return undefined;
+  simulation.stop();
+  return signal?.aborted ? "interrupted" : "time";
+}
+
+export async function finish<T>(work: TimeSliced<T>, between = (): void => {}): Promise<T> {
+  let result = work.next();
+  const advance = (): boolean => {
+    result = work.next();
+    return !result.done;
+  };
+  while (!result.done) await inTimeSlices({ advance }, between);
+  return result.value;
+}

@@ -1,0 +1,20 @@
+import { present } from "../../../src/base/present.js";
+import { type ReleasedCheck, toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { compile } from "../../../src/index.js";
+import { remarksOf } from "../../../src/report/remarks/remarks.js";
+import { textOf } from "../../support/models.js";
+
+/** @param more further declarations */
+export function specNamed(name: string, more = "", constants: Record<string, string> = {}) {
+  const text = textOf(`test/agenda/renumbering/specs/${name}.steps`);
+  return present(compile(`${text}\n${more}`, { constants }).model);
+}
+
+export function codesOf(result: CheckResult): string[] {
+  return remarksOf(result).map(({ code }) => code);
+}
+
+export function timeless(result: CheckResult): ReleasedCheck {
+  return { ...toReleasedCheck(result), seconds: 0 };
+}

@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { check } from "../../../src/agenda/check.js";
+import type { InternalOptions } from "../../../src/check/options.js";
+import { specNamed } from "./support.js";
+
+/** Ends a search that no variant has decided, as a time limit would. */
+const BOUNDED: InternalOptions = { workers: 1, seconds: 1000, mustYield: (states) => states > 10_000_000 };
+
+test("repeats and order only decide a spec that has too many states with its gaps", async () => {
+  const { status, renumbering } = await check(specNamed("order_repeats"), BOUNDED);
+  expect(status).toBe("holds");
+  expect(renumbering).toMatchObject({ variant: "repeats and order only", counts: { states: 56_196 } });
+});
