@@ -7,21 +7,16 @@ import type { Outline } from "../engine/outline.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
-import { yieldingToWalks } from "./runs/random-runs.js";
-import type { Facts, Phase, Row, Task, Turn } from "./task.js";
+import { type Find, withFinder, withNewFailures } from "./finds.js";
+import { yieldingToWalks } from "./runs/yielding.js";
+import type { Facts, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
-import { COSTS, LONG, OPEN, SHORT, WANING, WEIGHTS, weightOfEngine, workOf } from "./work.js";
+import { COSTS, LONG, SEEMING_BUDGET, SHARES, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
 
 /*
  * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
  * of that search, by its share. The tasks take turns until each has spent its credit, or waits for something.
  */
-
-/** The first search is visibly ending if its queue has fallen to this share of a peak of at least so many states. */
-const ENDING = { share: 0.8, peak: 1000 };
-
-/** A search with a smaller share of its states in the queue gets deep by itself, and may reach a counter's wrap. */
-const WIDE = 1 / 50;
 
 /** The tasks that store states give way once the process has used this share of its memory. */
 const SHARE_OF_MEMORY = 1 / 2;
@@ -42,30 +37,28 @@ export class Agenda {
   /** What each search of the check inherits. */
   readonly options: InternalOptions;
   readonly facts: Facts;
+  /** The work of the first search, and that of the tasks by their roles. */
+  readonly work = { first: 0, watching: 0, finding: 0, proving: 0 };
   readonly #closing = new AbortController();
-  /** True if the spec has channels, and a variable whose type sets no limit. */
-  readonly #isOpen: boolean;
   #entries: readonly Entry[] = [];
   #first: PausedSearch | undefined;
-  /** The work of the first search, that of the searches for bugs, and that of the others. */
-  readonly #work = { first: 0, finding: 0, proving: 0 };
   #counted = { states: 0, steps: 0 };
-  #peak = 0;
+  /** The shortest first, because a claim keeps the first trace that it gets. */
+  readonly #finds: Find[] = [];
   #ending: CheckResult | undefined;
   #known = { seconds: 0, found: 0 };
   #profile: Profile | undefined;
   readonly #seconds = new Map<string, number>();
+  #booked = 0;
 
   constructor(
     readonly model: Outline,
     readonly given: InternalOptions,
   ) {
     const { onProvisional, onProfile } = given;
-    const language = languageOf(model);
-    this.#isOpen = language.hasChannels?.(model) === true && hasUnboundedType(model);
     this.clock = startClock(given);
     this.facts = {
-      keepsGrowing: false,
+      seemsEndless: false,
       isEndless: false,
       isDeciding: false,
       hasFailure: false,
@@ -108,13 +101,22 @@ export class Agenda {
       await this.time(name, async () => task.prepareReport?.(searched, false));
   }
 
-  /** Counts the time of some work for a row of the profile. */
+  /** Counts the time of some work for a row of the profile, except what the work books to other rows. */
   async time<T>(name: string, work: () => Promise<T>): Promise<T> {
     if (this.given.onProfile === undefined) return work();
-    const start = this.clock.elapsed();
+    const start = this.clock.elapsed() - this.#booked;
     const done = await work();
-    this.#seconds.set(name, (this.#seconds.get(name) ?? 0) + this.clock.elapsed() - start);
+    const seconds = this.clock.elapsed() - this.#booked - start;
+    this.#booked += seconds;
+    this.#seconds.set(name, (this.#seconds.get(name) ?? 0) + seconds);
     return done;
+  }
+
+  /** See `Turn.found`. */
+  found(find: Find, finder: string): void {
+    this.#finds.push(withFinder(find, finder));
+    this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
+    this.facts.hasFailure = true;
   }
 
   /** Returns the result of the whole check, and reports its profile. */
@@ -126,8 +128,7 @@ export class Agenda {
 
   async #pause(first: PausedSearch): Promise<CheckResult | undefined> {
     const work = this.#count(first) / this.#workers;
-    const phase = this.#phase();
-    for (const entry of this.#entries) entry.credit += entry.shares[phase] * work;
+    for (const entry of this.#entries) entry.credit += this.#shareOf(entry) * work;
     for (let isBusy = true; isBusy; ) {
       isBusy = false;
       for (const entry of this.#entries) {
@@ -148,29 +149,33 @@ export class Agenda {
     const { from } = this.options;
     const weight = weightOfEngine(languageOf(this.model).name, engine) * (hasGraph ? WEIGHTS.withGraph : 1);
     // A search may start again.
-    if (counts.states < this.#counted.states) [this.#counted, this.#peak] = [{ states: 0, steps: 0 }, 0];
+    if (counts.states < this.#counted.states) this.#counted = { states: 0, steps: 0 };
     const work = workOf(counts, weight) - workOf(this.#counted, weight);
     const isRestored = from !== undefined && this.#first === undefined;
     this.#first = first;
     this.#counted = { states: counts.states, steps: counts.steps };
-    this.#peak = Math.max(this.#peak, counts.unexplored);
-    this.#work.first += work;
+    this.work.first += work;
     // The tasks have had their share of the work in a checkpoint.
     return isRestored ? Math.min(work, SHORT) : Math.max(1, work);
   }
 
-  #phase(): Phase {
-    const { keepsGrowing, isEndless, isDeciding, hasFailure, isShortened, longAt } = this.facts;
-    const { finding } = this.#work;
-    if (hasFailure && !this.options.continue) return isShortened ? "failed" : "shortening";
-    if (this.#total < SHORT) return "short";
-    if (isDeciding) return "deciding";
-    const { states, unexplored } = present(this.#first).counts;
-    const isEnding = this.#peak >= ENDING.peak && unexplored < ENDING.share * this.#peak;
-    const isWide = unexplored >= WIDE * states;
-    if (isEndless || (keepsGrowing && isWide && !isEnding)) return finding < WANING ? "growing" : "waning";
-    if (this.#isOpen && !isEnding && this.#total >= OPEN.after && finding < OPEN.budget) return "open";
-    return this.#reach >= longAt ? "long" : "short";
+  /** Returns the work of a task for each unit of the first search. */
+  #shareOf({ role }: Entry): number {
+    const { isEndless, isDeciding, hasFailure, isShortened } = this.facts;
+    if (role === "watching") return Infinity;
+    if (hasFailure && !this.options.continue) return role === "proving" || !isShortened ? SHARES.afterFind : 0;
+    if (role === "proving" && (isDeciding || !isEndless || this.#total < SHORT)) return SHARES.proving;
+    const finders = this.#entries.filter((each) => each.role === "finding" && !each.turns.isOver);
+    return this.#shareOfFinders / Math.max(1, finders.length);
+  }
+
+  /** The rule: the work of all searches for bugs together. They divide it equally. */
+  get #shareOfFinders(): number {
+    const { isEndless, seemsEndless, longAt } = this.facts;
+    if (this.#total < SHORT) return 0;
+    if (isEndless) return SHARES.endless;
+    if (seemsEndless) return this.work.finding < SEEMING_BUDGET ? SHARES.endless : SHARES.seeming;
+    return this.#reach >= longAt ? SHARES.long : 0;
   }
 
   /** A task has one worker. So that it gets its share of the time, its share of the work is divided by these. */
@@ -179,18 +184,19 @@ export class Agenda {
   }
 
   get #total(): number {
-    return this.#work.first + this.#work.finding + this.#work.proving;
+    const { first, watching, finding, proving } = this.work;
+    return first + watching + finding + proving;
   }
 
   get #reach(): number {
-    const { first, finding } = this.#work;
+    const { first, finding } = this.work;
     return present(this.#first).counts.states * (1 + (this.#workers * finding) / Math.max(1, first));
   }
 
-  /** A task saves up nothing while it waits, and nothing from an earlier phase. */
+  /** A task saves up nothing while it waits, and nothing from an earlier share. */
   #mayTakeTurn(entry: Entry, work: number): boolean {
     if (this.#ending !== undefined || entry.turns.isOver) return false;
-    entry.credit = Math.min(entry.credit, entry.isDue?.() === false ? 0 : entry.shares[this.#phase()] * work);
+    entry.credit = Math.min(entry.credit, entry.isDue?.() === false ? 0 : this.#shareOf(entry) * work);
     if (entry.credit <= 0) return false;
     const { signal, mustYield } = this.options;
     return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield?.(this.#counted.states);
@@ -223,7 +229,7 @@ export class Agenda {
       signal,
       spend: (work) => {
         entry.credit -= Math.max(1, work);
-        this.#work[entry.isOnlyProving ? "proving" : "finding"] += work;
+        this.work[entry.role] += work;
         return endTurn();
       },
       until: async (isDue) => {
@@ -232,6 +238,7 @@ export class Agenda {
         entry.isDue = undefined;
         return !signal.aborted;
       },
+      found: (find, finder) => this.found(find, finder),
       report: (result) => {
         const amended = this.#amend(result, true);
         for (const { task } of this.#entries) task.prepareReport?.(amended, true);
@@ -242,13 +249,8 @@ export class Agenda {
 
   #amend(result: CheckResult, isRunning: boolean): CheckResult {
     if (result.cut === undefined || result.exact) return result;
-    const amend = (each: CheckResult, { task }: Entry): CheckResult => task.amend?.(each, isRunning) ?? each;
-    // A claim keeps the first trace that it gets.
-    const steps = (entry: Entry): number => shortestFailureIn(amend(result, entry));
-    const entries = this.facts.hasFailure
-      ? this.#entries.toSorted((one, other) => steps(one) - steps(other))
-      : this.#entries;
-    return entries.reduce(amend, result);
+    const joined = this.#finds.reduce<CheckResult>((each, find) => withNewFailures(each, find, this.model), result);
+    return this.#entries.reduce((each, { task }) => task.amend?.(each, isRunning) ?? each, joined);
   }
 
   /** This follows the clock, so it must change nothing. */
@@ -260,10 +262,4 @@ export class Agenda {
     this.#known = { seconds, found };
     onKnown(this.#amend(withRemarks(result(), findGrowth()), false));
   }
-}
-
-/** A constraint does not count: a search within one may be huge. */
-function hasUnboundedType(model: Outline): boolean {
-  const language = languageOf(model);
-  return language.unbounded?.({ ...model, constraints: [] }).length !== 0;
 }

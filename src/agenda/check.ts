@@ -15,9 +15,9 @@ import { climbLadder } from "./ladder/task.js";
 import { Attempts } from "./renumbering/attempts.js";
 import { withRenumbering } from "./renumbering/check-renumbered.js";
 import { renumber } from "./renumbering/task.js";
-import { RandomRuns } from "./runs/random-runs.js";
+import { RandomRuns, RUNS } from "./runs/random-runs.js";
 import { watchGrowth } from "./runs/watch-growth.js";
-import { PHASES, type Row, type Task } from "./task.js";
+import type { Row } from "./task.js";
 
 /*
  * One search visits the states of the spec: checkClaims → checkAsItIs → checkWith → explore → runSearch. The tasks of
@@ -25,30 +25,19 @@ import { PHASES, type Row, type Task } from "./task.js";
  */
 
 const RENUMBERING = "renumbering";
-const RUNS = "random runs";
 const EVENTS = "the search by events";
 const LADDER = "the ladder of bounds";
 
-/** Returns the table of shares: the work of each task, for each unit of the first search. */
 function listTasks(agenda: Agenda, attempts: Attempts, runs: RandomRuns): readonly Row[] {
-  const row = (name: string, task: Task | undefined, shares: readonly number[]): Row => ({
-    name,
-    task,
-    shares: Object.fromEntries(PHASES.map((phase, at) => [phase, shares[at]])) as Row["shares"],
-  });
-  const always = PHASES.map(() => Infinity);
-  // With channels, calm runs take most of their share.
-  const ofRuns = runs.calmRuns ? [0, 0, 0, 1 / 8, 1 / 16, 1 / 2, 1 / 100, 1 / 100] : [0, 0, 0, 1 / 2, 1, 1, 0, 1 / 50];
   return [
-    row("watching what grows", watchGrowth(agenda, runs), always),
-    // failed, shortening, short, deciding, waning, growing, open, long
-    row(RUNS, runs, ofRuns),
-    row("calm runs", runs.calmRuns, [0, 0, 0, 1 / 2, 1 / 4, 8, 2, 1 / 100]),
-    row(EVENTS, searchByEvents(agenda), [0, 1, 0, 1 / 2, 1 / 2, 8, 2, 1 / 100]),
-    row(LADDER, climbLadder(agenda), [0, 1, 0, 1, 4, 4, 1 / 100, 1 / 100]),
-    { ...row(RENUMBERING, renumber(attempts), [1 / 2, 1 / 2, 20, 20, 2, 5, 20, 20]), isOnlyProving: true },
-    row("seeking an end", endAtFailure(agenda), always),
-    row("seeking an end", endAtAnswer(agenda, attempts), always),
+    { name: "watching what grows", task: watchGrowth(agenda, runs), role: "watching" },
+    { name: RUNS, task: runs, role: "finding" },
+    { name: "calm runs", task: runs.calmRuns, role: "finding" },
+    { name: EVENTS, task: searchByEvents(agenda), role: "finding" },
+    { name: LADDER, task: climbLadder(agenda), role: "finding" },
+    { name: RENUMBERING, task: renumber(attempts), role: "proving" },
+    { name: "seeking an end", task: endAtFailure(agenda), role: "watching" },
+    { name: "seeking an end", task: endAtAnswer(agenda, attempts), role: "watching" },
   ];
 }
 
@@ -59,7 +48,7 @@ function listTasks(agenda: Agenda, attempts: Attempts, runs: RandomRuns): readon
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function check(model: Outline, given: InternalOptions = {}): Promise<CheckResult> {
-  const agenda = new Agenda(model, { hasRandomRuns: given.seed !== undefined, ...given });
+  const agenda = new Agenda(model, { maySeekBugs: given.seed !== undefined, ...given });
   const { options, clock } = agenda;
   const { bounded = model.chosen?.bounds } = given;
   const alone = bounded && (await checkWithin(bounded, agenda));

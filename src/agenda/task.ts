@@ -1,6 +1,7 @@
 import type { PausedSearch } from "../check/options.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
+import type { Find } from "./finds.js";
 
 /** A search beside the first one. It needs a row in the table of check.ts. */
 export interface Task {
@@ -8,7 +9,7 @@ export interface Task {
   run(turn: Turn): Promise<CheckResult | undefined>;
   /** Does the work that a report of this result needs. */
   prepareReport?(result: CheckResult, isRunning: boolean): void;
-  /** Adds what the task has found to the result of a search that is cut off, or still runs. It only reads. */
+  /** Adds what the task has covered to the result of a search that is cut off, or still runs. It only reads. */
   amend?(result: CheckResult, isRunning: boolean): CheckResult;
 }
 
@@ -27,19 +28,21 @@ export interface Turn {
   spend(work: number): Promise<void>;
   /** Waits, without saving up a share, until the condition is true. Returns false if `signal` is aborted first. */
   until(isDue: () => boolean): Promise<boolean>;
+  /** Hands over violations. `finder` names the search in reports, as in "The trace is from a random run". */
+  found(find: Find, finder: string): void;
   /** Returns a result with all that the tasks have found. */
   report(result: CheckResult): CheckResult;
 }
 
 /** What one task knows of the others. A task sets a fact only in its turn. */
 export interface Facts {
-  /** A variable keeps growing. That is also said of some finite specs. */
-  keepsGrowing: boolean;
+  /** A long random run seems to go on for ever. A finite spec can have such a run too. */
+  seemsEndless: boolean;
   /** A proof shows that the first search has no end. */
   isEndless: boolean;
   /** The search of a variant is visibly ending, and may then decide all claims. */
   isDeciding: boolean;
-  /** A task has found a violation. */
+  /** A task has found a violation. The agenda sets this. */
   hasFailure: boolean;
   /** Its trace is short, or the searches have had their budget for a shorter one. */
   isShortened: boolean;
@@ -47,18 +50,11 @@ export interface Facts {
   longAt: number;
 }
 
-/** The columns of the table. The first one that is true applies. */
-export const PHASES = ["failed", "shortening", "short", "deciding", "waning", "growing", "open", "long"] as const;
-
-export type Phase = (typeof PHASES)[number];
-
 export interface Row {
   /** For the profile. */
   readonly name: string;
   /** Undefined if the spec or the options rule the task out. */
   readonly task: Task | undefined;
-  /** Its work for each unit of the first search. With `Infinity`, it runs whenever it is due. */
-  readonly shares: Readonly<Record<Phase, number>>;
-  /** True if it can only say *holds*. */
-  readonly isOnlyProving?: boolean;
+  /** A task that is `watching` runs whenever it is due. One that is `proving` can only say *holds*. */
+  readonly role: "watching" | "finding" | "proving";
 }

@@ -2,7 +2,7 @@ import type { CheckResult, Counts } from "../engine/result.js";
 
 /*
  * All searches of a check count their work in one unit: a state or a step of the compiled search of a `.steps` spec.
- * That takes about 0.4 µs. The shares are in check.ts, and docs/internals/agenda.md explains both.
+ * That takes about 0.4 µs. See docs/internals/agenda.md.
  */
 
 /** The work of a state or a step. For a random run, that of a state or of a branch that it could take. */
@@ -21,8 +21,8 @@ export const WEIGHTS = {
   calmRun: 4,
 };
 
-/** The work of compiling a model, of a look at what grows, and of a proof of endlessness for each unit of effort. */
-export const COSTS = { compiling: 250_000, look: 150_000, proof: 400_000 };
+/** The work of compiling a model, and of a proof of endlessness for each unit of effort. */
+export const COSTS = { compiling: 250_000, proof: 400_000 };
 
 /** A turn has about this much work, which takes a tenth of a second. */
 export const TURN = 250_000;
@@ -33,11 +33,11 @@ export const SHORT = 1_500_000;
 /** A search is long after this many states. It reports then, and again whenever it has four times as many. */
 export const LONG = { generated: 2_000_000, reference: 100_000 };
 
-/** A spec that may be endless without showing it gets this budget for the searches for bugs, after so much work. */
-export const OPEN = { after: 4_000_000, budget: 4_000_000 };
+/** For each unit of the first search, the work of all searches for bugs together, and that of renumbering. */
+export const SHARES = { endless: 16, seeming: 1, long: 1 / 25, proving: 20, afterFind: 1 / 2 };
 
-/** Most finds come early. The shares of the searches for bugs fall once these have done this much work. */
-export const WANING = 100_000_000;
+/** A long run is no proof. It gives the searches for bugs the share of an endless spec only for this much work. */
+export const SEEMING_BUDGET = 100_000_000;
 
 /** After a task has found a violation, the first search gets this budget. Others share it if the trace is longer. */
 export const SHORTENING = { budget: 1_000_000, steps: 20 };

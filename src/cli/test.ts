@@ -383,7 +383,7 @@ async function runSearch(
   const ofTest = {
     ...options,
     tested: chosen,
-    hasRandomRuns: isStepsModel(model) && acceptsAnyTrace(chosen),
+    maySeekBugs: isStepsModel(model) && acceptsAnyTrace(chosen),
     onKnown: longTestPrinter(model, chosen),
   };
   const first = await checkSupervised(model, ofTest, command);

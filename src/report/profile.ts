@@ -35,7 +35,7 @@ export function formatProfile(profile: TimedProfile, style: Style): string {
 
 function formatPhaseRows(profile: TimedProfile): readonly string[][] {
   const { prepare, search, behaviours, conclude, start, compile, further = [], total = 0 } = profile;
-  const { before = 0, lowering = 0 } = profile.lowering ?? {};
+  const { before = 0, lowering = 0, code } = profile.lowering ?? {};
   const ifSpent = (seconds: number, name: string) => (seconds < MIN_SECONDS ? [] : [[seconds, name] as const]);
   const named: readonly (readonly [number, string])[] = [
     [start, "starting the program"],
@@ -43,7 +43,7 @@ function formatPhaseRows(profile: TimedProfile): readonly string[][] {
     [prepare - before - lowering, "preparing the search"],
     ...ifSpent(before, "searching before the model was lowered"),
     ...ifSpent(lowering, "lowering the model"),
-    [search, "searching"],
+    [search, code ? `searching with ${code} code` : "searching"],
     [behaviours, "checking temporal claims"],
     [conclude, "building verdicts, traces and findings"],
     ...further.flatMap(({ name, seconds }) => ifSpent(seconds, name)),

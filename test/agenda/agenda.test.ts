@@ -1,51 +1,40 @@
 import { describe, expect, it } from "vitest";
 import { Agenda } from "../../src/agenda/agenda.js";
 import type { Facts, Row, Task } from "../../src/agenda/task.js";
-import { OPEN as OPEN_SPEC, SHORT, TURN, WANING } from "../../src/agenda/work.js";
+import { SHORT, TURN } from "../../src/agenda/work.js";
+import { checkClaims } from "../../src/check/check-claims.js";
 import type { InternalOptions, PausedSearch } from "../../src/check/options.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { describeInterim } from "../../src/report/advice/large-search.js";
+import { plain } from "../../src/report/style.js";
+import { formatCheck } from "../../src/report/text.js";
 import { modelOf } from "../support/spec.js";
 
-const model = modelOf("spec Counter  var n: int = 0  action Up { n += 1 }");
+const model = modelOf("spec Counter  var n: int = 0  action Up { n += 1 }  invariant Low: n < 9");
 const OPEN = undecidedResult(model, undefined, { kind: "interrupted" }, 0);
-const SHARES = {
-  failed: 0,
-  shortening: 1 / 4,
-  short: 0,
-  deciding: 1 / 2,
-  waning: 2,
-  growing: 2,
-  open: 1,
-  long: 1 / 50,
-};
 const STATES = 20_000_000;
+const WORK = 5 * STATES;
 
 interface Scene {
-  readonly spec?: typeof model;
   readonly facts?: Partial<Facts>;
   readonly options?: InternalOptions;
-  /** The queue of the first search when it has so many states. */
-  readonly queue?: (states: number) => number;
   readonly stride?: number;
 }
 
 /** Pauses an imagined search with four steps for each state. Returns its states at the end. */
-async function schedule(
-  rows: readonly Row[],
-  { spec = model, facts, options, queue = (at) => at / 2, stride = 50_000 }: Scene = {},
-) {
-  const agenda = new Agenda(spec, options ?? {});
+async function schedule(rows: readonly Row[], { facts, options, stride = 50_000 }: Scene = {}) {
+  const agenda = new Agenda(model, options ?? {});
   Object.assign(agenda.facts, facts);
   const pause = agenda.schedule(rows);
   let [states, result]: [number, CheckResult | undefined] = [0, undefined];
   while (states < STATES && result === undefined) {
     states += stride;
-    const counts = { states, steps: 4 * states, depth: 20, unexplored: queue(states) };
+    const counts = { states, steps: 4 * states, depth: 20, unexplored: states / 2 };
     result = await pause({ counts, engine: OPEN.engine, hasGraph: false, save() {} } as PausedSearch);
   }
   await agenda.close();
-  return { states, result };
+  return { states, result, agenda };
 }
 
 /** A task that never ends by itself. */
@@ -65,58 +54,64 @@ function busy(turns: string[] = [], name = "busy"): Task & { work: number; isClo
   return task;
 }
 
-describe("a task", () => {
+function finding(task: Task): Row {
+  return { name: "finding", task, role: "finding" };
+}
+
+describe("the searches for bugs", () => {
+  // A search is long after a tenth of these states. The first 100,000,000 units of a guess take a sixteenth.
   it.each<[string, Scene, number]>([
-    ["a long search", {}, 0.018],
-    ["one that keeps growing", { facts: { keepsGrowing: true } }, 2],
-    ["an endless one", { facts: { isEndless: true } }, 2],
-    ["one with four workers", { facts: { isEndless: true }, options: { workers: 4 } }, 0.5],
-    ["one beside a variant that is ending", { facts: { isEndless: true, isDeciding: true } }, 0.5],
-    ["one that grows, but is visibly ending", { facts: { keepsGrowing: true }, queue: (at) => 1e10 / at }, 0.018],
-    ["one that grows, but is narrow", { facts: { keepsGrowing: true }, queue: (at) => at / 100 }, 0.018],
-    ["one that has a violation", { facts: { isEndless: true, hasFailure: true } }, 1 / 4],
+    ["a long search", {}, 0.9 / 25],
+    ["a search that is not long", { facts: { longAt: Infinity } }, 0],
+    ["one that seems endless", { facts: { seemsEndless: true } }, 1 + 15 / 16],
+    ["an endless one", { facts: { isEndless: true } }, 16],
+    ["one with four workers", { facts: { isEndless: true }, options: { workers: 4 } }, 4],
+    ["one that has a violation", { facts: { isEndless: true, hasFailure: true } }, 1],
     ["one that has shortened its trace", { facts: { isEndless: true, hasFailure: true, isShortened: true } }, 0],
-    ["the same with `continue`", { facts: { isEndless: true, hasFailure: true }, options: { continue: true } }, 2],
-  ])("gets its share of %s", async (_, scene, share) => {
-    const task = busy();
-    await schedule([{ name: "busy", task, shares: SHARES }], scene);
-    expect(Math.abs(task.work / (5 * STATES) - share)).toBeLessThanOrEqual(share / 5);
-    expect(task.isClosed).toBe(share > 0);
+    ["the same with `continue`", { facts: { isEndless: true, hasFailure: true }, options: { continue: true } }, 16],
+  ])("divide their share of %s equally", async (_, scene, share) => {
+    const tasks = [busy(), busy()];
+    await schedule(tasks.map(finding), scene);
+    for (const { work, isClosed } of tasks) {
+      expect(Math.abs(work / WORK - share / 2)).toBeLessThanOrEqual(share / 20);
+      expect(isClosed).toBe(share > 0);
+    }
   });
 
-  it("begins after a short check, once it has saved up for its start", async () => {
+  it("get the share of one that has ended", async () => {
+    const task = busy();
+    await schedule([task, { run: async () => undefined }].map(finding), { facts: { isEndless: true } });
+    expect(task.work / WORK).toBeCloseTo(16, 0);
+  });
+
+  it("begin after a short check", async () => {
     const begun: number[] = [];
     const task: Task = { run: async ({ work }) => void begun.push(work) };
-    await schedule([{ name: "once", task, shares: SHARES }], { facts: { keepsGrowing: true }, stride: 10_000 });
-    expect(begun).toEqual([SHORT + 100_000]);
+    await schedule([finding(task)], { facts: { seemsEndless: true }, stride: 10_000 });
+    expect(begun).toEqual([SHORT]);
   });
+});
 
-  it("gets less once the searches for bugs have done much", async () => {
+describe("renumbering", () => {
+  it.each<[string, Partial<Facts>, number]>([
+    ["without a proof", { seemsEndless: true }, 20],
+    ["while it is deciding", { isEndless: true, isDeciding: true }, 20],
+    ["beside two searches for bugs", { isEndless: true }, 8],
+  ])("gets its share %s", async (_, facts, share) => {
     const task = busy();
-    await schedule([{ name: "busy", task, shares: { ...SHARES, growing: 4, waning: 0 } }], {
-      facts: { isEndless: true },
-    });
-    expect(task.work / WANING).toBeCloseTo(1, 1);
+    await schedule([finding(busy()), finding(busy()), { name: "proving", task, role: "proving" }], { facts });
+    expect(task.work / WORK).toBeCloseTo(share, 0);
   });
+});
 
-  it.each([
-    ["without a limit", "channel wire of bool", 1],
-    ["with only a constraint", "channel wire of bool  constraint Few: len(wire) < 9", 1],
-    ["with finite types", "channel wire of bool max 9", 0],
-  ])("gets one budget or none in a spec with channels %s", async (_, channel, budgets) => {
-    const task = busy();
-    const spec = modelOf(`spec S  ${channel}  action Send { send true to wire }`);
-    await schedule([{ name: "busy", task, shares: { ...SHARES, long: 0 } }], { spec });
-    expect(task.work / OPEN_SPEC.budget).toBeCloseTo(budgets, 0);
-  });
-
+describe("a task", () => {
   it("takes turns with one that has a much larger share", async () => {
     const turns: string[] = [];
     const rows = [
-      { name: "large", task: busy(turns, "large"), shares: { ...SHARES, growing: 20 } },
-      { name: "small", task: busy(turns, "small"), shares: SHARES },
+      { name: "large", task: busy(turns, "large"), role: "proving" } as const,
+      finding(busy(turns, "small")),
     ];
-    await schedule(rows, { facts: { isEndless: true }, stride: 1_000_000 });
+    await schedule(rows, { facts: { longAt: 0 }, stride: 4_000_000 });
     expect(turns.slice(0, 4)).toEqual(["large", "small", "large", "small"]);
   });
 
@@ -125,15 +120,35 @@ describe("a task", () => {
     const task: Task = {
       run: (turn) => turn.until(() => turn.first.counts.states >= STATES / 2).then(() => inner.run(turn)),
     };
-    await schedule([{ name: "late", task, shares: SHARES }], { facts: { isEndless: true } });
-    expect(inner.work / (5 * STATES)).toBeCloseTo(1, 1);
+    await schedule([finding(task)], { facts: { isEndless: true } });
+    expect(inner.work / WORK).toBeCloseTo(8, 0);
   });
 
   it("ends the first search with its result, and so all other tasks", async () => {
     const [other, ending] = [busy(), { ...OPEN, status: "fails" } as const];
     const task: Task = { run: (turn) => turn.until(() => turn.first.counts.states >= 1_000_000).then(() => ending) };
-    const rows = [other, task].map((each) => ({ name: "task", task: each, shares: SHARES }));
-    expect(await schedule(rows, { facts: { isEndless: true } })).toEqual({ states: 1_000_000, result: ending });
+    const scheduled = await schedule([other, task].map(finding), { facts: { isEndless: true } });
+    expect(scheduled).toMatchObject({ states: 1_000_000, result: ending });
     expect(other.isClosed).toBe(true);
+  });
+
+  it("is named as the finder of the shortest trace, which gets its caveat", async () => {
+    const finder = async (start: number, name: string): Promise<Task> => {
+      const other = modelOf(`spec Counter  var n: int = ${start}  action Up { n += 1 }  invariant Low: n < 9`);
+      const failed = await checkClaims(other, {});
+      return { run: async (turn) => void turn.found(failed, name) };
+    };
+    const tasks = [await finder(0, "a long way"), await finder(5, "a new search"), await finder(2, "a detour")];
+    const { agenda } = await schedule(tasks.map(finding), { facts: { isEndless: true } });
+    const result = agenda.conclude(OPEN);
+    expect(result.claims[1]).toMatchObject({
+      status: "fails",
+      finder: "a new search",
+      trace: { states: { length: 5 } },
+    });
+    expect(describeInterim(result, model, "Ctrl-C").join()).toMatch(/^A new search breaks Low\./);
+    expect(formatCheck(result, { style: plain })).toContain(
+      "The trace is from a new search, and may not be the shortest.",
+    );
   });
 });

@@ -37,7 +37,7 @@ export async function journalOf(model: Outline, states: number, options: Interna
       return found;
     },
   };
-  const given = { hasRandomRuns: true, signal: interrupt.signal, ...listeners, ...options };
+  const given = { maySeekBugs: true, signal: interrupt.signal, ...listeners, ...options };
   note("result", await check(model, given).finally(() => clock.mockRestore()));
   return lines;
 }

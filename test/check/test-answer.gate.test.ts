@@ -85,7 +85,11 @@ describe("the test of a finite spec", () => {
 describe("a long random run", () => {
   const isEndless = (text: string): Promise<boolean> =>
     finish(
-      seekEndlessRun(prepareWalkers(modelOf(`spec S  var n: int = 0  ${text}`), { claims: [] }), 800_000, () => false),
+      seekEndlessRun(
+        prepareWalkers(modelOf(`spec S  var n: int = 0  ${text}`), { claims: [] }),
+        { work: 800_000, vain: 800_000 },
+        () => false,
+      ),
     );
 
   it.each([
@@ -135,12 +139,12 @@ describe("a test with the searches for bugs", () => {
     invariant Young: age < 30  invariant Alive: age < 60\n`;
 
   it("finds each deep bug that the model expects", async () => {
-    const { failures } = await test(`${FLOOD}model m { fails Young  fails Alive }`, { hasRandomRuns: true });
+    const { failures } = await test(`${FLOOD}model m { fails Young  fails Alive }`, { maySeekBugs: true });
     expect(failures).toEqual([]);
   });
 
   it("fails for a deep bug that the model rules out", async () => {
-    const { failures } = await test(`${FLOOD}model m { holds Young }`, { hasRandomRuns: true });
+    const { failures } = await test(`${FLOOD}model m { holds Young }`, { maySeekBugs: true });
     expect(failures).toEqual([expect.stringContaining("it fails in 30 steps")]);
   });
 

@@ -5,5 +5,5 @@ import type { CheckResult } from "../../src/engine/result.js";
 
 /** Checks with random runs, as the command and the page do. */
 export function checkThenWalk(model: Outline, options: InternalOptions = {}): Promise<CheckResult> {
-  return check(model, { ...options, hasRandomRuns: true });
+  return check(model, { ...options, maySeekBugs: true });
 }

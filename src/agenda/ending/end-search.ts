@@ -31,7 +31,7 @@ const WORK_PER_STATE = 16;
 
 /** Announces the violation that another task has found. After a budget for a shorter trace, it shows the best one. */
 export function endAtFailure({ model, options }: Agenda): Task | undefined {
-  if (!options.hasRandomRuns || options.tested) return undefined;
+  if (!options.maySeekBugs || options.tested) return undefined;
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const { facts } = turn;
     if (!(await turn.until(() => facts.hasFailure))) return undefined;
@@ -66,7 +66,7 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
     const isFirst = walkers === undefined;
     walkers ??= prepareWalkers(model, { ...options, claims: [] });
     const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);
-    if (await finish(seekEndlessRun(walkers, work, () => attempts.isStopped))) return true;
+    if (await finish(seekEndlessRun(walkers, { work, vain: work }, () => attempts.isStopped))) return true;
     return isFirst && endlessVariantOf(model, options.claims) !== undefined;
   };
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {

@@ -48,14 +48,25 @@ interface Run {
   values(): State;
 }
 
-/** Takes random runs for this much `Walk.work`. Returns true if one of them seems to go on for ever. */
-export function* seekEndlessRun(walkers: Walkers, work: number, stop: () => boolean): TimeSliced<boolean> {
+/** In `Walk.work`. */
+export interface Effort {
+  /** A run gets a share of this, which is also the seed. */
+  readonly work: number;
+  /** No further run begins once those that have ended, or stopped growing, have done this much. */
+  readonly vain: number;
+  /** See `WalkSettings`. */
+  readonly unitsPerWork?: number;
+}
+
+/** Returns true if a random run seems to go on for ever. */
+export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => boolean): TimeSliced<boolean> {
+  const { work, vain, unitsPerWork } = effort;
   const { engine, compiled, code } = walkers;
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, compiled, code);
   const random = new Random(work);
-  for (let spent = 0, start = 0; spent < work && !stop(); ) {
-    const walk = new Walk(compiled ?? interpreted, { seed: work, length: Infinity }, start);
+  for (let spent = 0, start = 0; spent < vain && !stop(); ) {
+    const walk = new Walk(compiled ?? interpreted, { seed: work, length: Infinity, unitsPerWork }, start);
     // Some steps lead to where nothing grows, and others make each later step more costly.
     const policy = omitting(random);
     const advance = (steps: number): boolean => takeSteps(walk, policy, steps) === steps && !walk.ending && !stop();

@@ -6,6 +6,7 @@ import { undecidedResult } from "../../check/undecided-result.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
 import { pacer } from "../../engine/time-slices.js";
 import type { Agenda } from "../agenda.js";
+import { withNewFailures } from "../finds.js";
 import { EventSearch } from "./event-search.js";
 
 /** Runs one complete search by events, in place of all others. Returns undefined if its bounds cut nothing. */
@@ -36,7 +37,7 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
   }
   const open = undecidedResult(model, options.claims, { kind: "interrupted" }, clock.totalSeconds());
   const reason = "only runs within bounds were searched";
-  const result = search.withTraces({
+  const witnessed = search.withWitnesses({
     ...open,
     ...headOf(prepared.engine),
     cut,
@@ -44,6 +45,7 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
     claims: open.claims.map((claim) => (claim.status === "undecided" ? { ...claim, reason } : claim)),
     symmetry: prepared.reduction.describe(),
   });
+  const result = withNewFailures(witnessed, search.find, model);
   const hasRung = result.faults.length === 0 && (isComplete || !search.hasFailed);
   return { ...result, bounded: { ...named, ...(hasRung && { byEvents }), isAlone: true } };
 }

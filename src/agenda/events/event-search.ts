@@ -8,12 +8,11 @@ import { restateProperties } from "../../check/simulation/properties.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish } from "../../check/simulation/simulate.js";
 import type { Outline } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
 import type { Bounded, CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import type { Levels, Plan } from "../../search/events/levels.js";
 import { Portfolio } from "../../search/events/portfolio.js";
 import type { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
-import { withNewFailures } from "../runs/walks.js";
+import type { Find } from "../finds.js";
 import { COSTS, WEIGHTS } from "../work.js";
 import { describeCovered, listSought } from "./describe.js";
 import { type PreparedEvents, prepareEvents } from "./prepare.js";
@@ -93,15 +92,17 @@ export class EventSearch {
     return describeCovered(prepared, portfolio.covered, reached);
   }
 
-  /** Adds the traces that it has found to the open claims of a result. */
-  withTraces(result: CheckResult): CheckResult {
-    const withWitness = (claim: ClaimResult): ClaimResult =>
-      (claim.status === "undecided" && this.#witnesses.get(claim.name)) || claim;
-    const witnessed = { ...result, claims: result.claims.map(withWitness) };
+  get find(): Find {
     const { monitored } = this.#running?.prepared ?? {};
     const remarks = this.failures.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
-    const found = withRemarks({ ...witnessed, ...this.failures }, remarks);
-    return withNewFailures(witnessed, found, this.model) ?? witnessed;
+    return { ...this.failures, remarks };
+  }
+
+  /** Adds the witnesses that it has found to the open claims of a result. */
+  withWitnesses(result: CheckResult): CheckResult {
+    const withWitness = (claim: ClaimResult): ClaimResult =>
+      (claim.status === "undecided" && this.#witnesses.get(claim.name)) || claim;
+    return { ...result, claims: result.claims.map(withWitness) };
   }
 
   #start(): void {

@@ -1,13 +1,13 @@
 import { type Bounds, listAxes } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import type { InternalOptions } from "../../check/options.js";
+import { listFinders } from "../../check/outcome/trace.js";
 import type { Clock } from "../../check/progress.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Bounded, CheckResult, ClaimResult, Cut } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { stampVariantOf } from "../renumbering/trial.js";
-import { withNewFailures } from "../runs/walks.js";
 import { COSTS } from "../work.js";
 import { Climb, type Ground, isViolated } from "./climb.js";
 import { listRemarksOfRung } from "./findings.js";
@@ -22,6 +22,8 @@ const WORK_BEFORE_VARIANT = 3_000_000;
 
 /** The rungs of a variant say more, and the first search covers the short runs. Beside it, they get this multiple. */
 const SHARE_OF_VARIANT = 4;
+
+export const RUN_IN_BOUNDS = "a run within bounds";
 
 const NO_INDUCTION = "a search within bounds checks no inductive step";
 
@@ -85,8 +87,9 @@ export class Ladder {
     return this.#plain?.turns.isOver !== false;
   }
 
-  get hasFailed(): boolean {
-    return this.#plain?.end === "failed";
+  /** The result of the rung that has a violation. */
+  get failure(): CheckResult | undefined {
+    return this.#plain?.end === "failed" ? this.#resultOf(this.#plain) : undefined;
   }
 
   /** In the unit of agenda/work.ts. */
@@ -103,14 +106,12 @@ export class Ladder {
   /** Adds what the rungs show to the result of a search that is cut off. */
   withRungs(result: CheckResult): CheckResult {
     const witnessed = { ...result, claims: result.claims.map((claim) => this.#withWitness(claim)) };
-    const failed = this.hasFailed ? this.#resultOf(present(this.#plain)) : undefined;
-    const joined = failed && withNewFailures(witnessed, failed, this.model);
-    // A report ascribes all failures to the random runs of a result.
-    if (joined !== undefined && result.status !== "fails")
-      return { ...joined, walks: undefined, bounded: { ...failed?.bounded, isAlone: undefined } };
+    if (result.status === "fails") {
+      const isOwn = listFinders(result).includes(RUN_IN_BOUNDS);
+      return isOwn ? { ...witnessed, bounded: { ...this.failure?.bounded, isAlone: undefined } } : witnessed;
+    }
     const bounded = { ...result.bounded, ...this.#record() };
-    const hasRung = result.status !== "fails" && (bounded.rung || bounded.renumbered || bounded.byEvents);
-    return joined ?? (hasRung ? { ...witnessed, bounded } : witnessed);
+    return bounded.rung || bounded.renumbered || bounded.byEvents ? { ...witnessed, bounded } : witnessed;
   }
 
   #prepare(isBeside: boolean): Ground | undefined {

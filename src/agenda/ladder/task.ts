@@ -2,19 +2,20 @@ import { isLimited } from "../../check/options.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
 import type { Task, Turn } from "../task.js";
-import { Ladder } from "./ladder.js";
+import { Ladder, RUN_IN_BOUNDS } from "./ladder.js";
 
 /** Climbs the ladder of bounds beside the first search. */
 export function climbLadder(agenda: Agenda): Task | undefined {
   const { model, options, clock } = agenda;
-  if (!options.hasRandomRuns || isLimited(options) || !languageOf(model).rungs) return undefined;
+  if (!options.maySeekBugs || isLimited(options) || !languageOf(model).rungs) return undefined;
   const ladder = new Ladder(model, options, clock);
   const run = async (turn: Turn): Promise<undefined> => {
     ladder.beginBeside();
     while (!ladder.isOver && !turn.signal.aborted && agenda.hasSpareMemory) {
       const { work } = ladder;
       await ladder.takeTurn();
-      turn.facts.hasFailure ||= ladder.hasFailed;
+      const { failure } = ladder;
+      if (failure) turn.found(failure, RUN_IN_BOUNDS);
       await turn.spend(ladder.work - work);
     }
     await ladder.close();

@@ -1,13 +1,10 @@
 import { cached } from "../../base/cached.js";
 import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
-import { listAssumptions } from "../../check/ask-doubts.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
-import { withoutGrowth } from "../../check/growth/growth.js";
 import { type Round, surveyRuns, type Walked } from "../../check/growth/survey.js";
-import { type Failures, monitor, restateFailures, withoutLinearizable } from "../../check/monitor/monitored.js";
+import { monitor, restateFailures, withoutLinearizable } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
-import { listStanding } from "../../check/outcome/assumed.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { startClock } from "../../check/progress.js";
 import { selectClaims } from "../../check/select-claims.js";
@@ -19,8 +16,7 @@ import type { CompiledModel } from "../../engine/abi/abi.js";
 import { mix } from "../../engine/draws.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
-import { listRemarks, withRemarks } from "../../engine/remark.js";
-import { joinRemarks } from "../../engine/remarks/join.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { inTimeSlices } from "../../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
@@ -28,6 +24,7 @@ import { walkerIfSupported } from "../../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
 import { walkCode } from "../../search/walk/walk-code.js";
+import { withFailures } from "../finds.js";
 
 /* Takes the random walks of a check. The interpreter replays one that fails. See docs/internals/walks.md. */
 
@@ -69,7 +66,7 @@ const UNITS_OF_CONSTANTS = 1 << 20;
  * of a lowered search. The clock decides whether a search is lowered, so each one is priced like that. The walks after
  * a quick search get the `least` work, which takes about a quarter of a second.
  */
-const TLA_WORK = { units: 16, searched: 32, least: 24_000 };
+export const TLA_WORK = { units: 16, searched: 32, least: 24_000 };
 
 /** Starting a thread pays only for this much work. */
 const WORK_PER_THREAD = 2_000_000;
@@ -209,7 +206,7 @@ function unitsOf({ maxWork = Infinity, unitsPerWork = Infinity }: SimulationSett
 }
 
 /** Ends a round after this many units, even in the middle of a step of TLA+. */
-function metered(units: number, advance: (draws: number) => boolean) {
+export function metered(units: number, advance: (draws: number) => boolean) {
   let left = units;
   return (draws: number): boolean => {
     const { spent } = meter;
@@ -220,7 +217,7 @@ function metered(units: number, advance: (draws: number) => boolean) {
 }
 
 /** Keeps the spec from printing. */
-function muted<S, T>(engine: Engine<S>, work: () => Promise<T>): Promise<T> {
+export function muted<S, T>(engine: Engine<S>, work: () => Promise<T>): Promise<T> {
   engine.setReplaying?.(true);
   return work().finally(() => engine.setReplaying?.(false));
 }
@@ -254,25 +251,4 @@ function settingsOf(
     isEndedByExhaustion: true,
     helpers: threads !== undefined && count > 0 ? { threads, count } : undefined,
   };
-}
-
-/** Adds the failures that only another search has found. Returns undefined if there are none. */
-export function withNewFailures(result: CheckResult, other: CheckResult, model: Outline): CheckResult | undefined {
-  const isOpen = (name: string) => result.claims.some((each) => each.name === name && each.status === "undecided");
-  const claims = other.claims.filter(({ name, status }) => status === "fails" && isOpen(name));
-  const { faults } = result.faults.length > 0 ? result : other;
-  if (claims.length === 0 && faults.length === result.faults.length) return undefined;
-  const failed = withFailures(result, { claims, faults }, model);
-  return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", other)) };
-}
-
-function withFailures(result: CheckResult, { claims: violated, faults }: Failures, model: Outline): CheckResult {
-  const claims = result.claims.map(
-    (claim) => violated.find(({ kind, name }) => kind === claim.kind && name === claim.name) ?? claim,
-  );
-  const failed: CheckResult = { ...withoutGrowth(result), status: "fails", claims, faults };
-  // Beside a failure, the remarks on sends are about fewer claims, or none.
-  const assumed = (of: CheckResult) => listAssumptions(model, listStanding(of, model));
-  const former = assumed(result).map(({ code }) => code);
-  return { ...failed, remarks: [...failed.remarks.filter(({ code }) => !former.includes(code)), ...assumed(failed)] };
 }

@@ -1,62 +1,80 @@
-import { withSurvey } from "../../check/growth/survey.js";
 import type { PausedSearch } from "../../check/options.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
-import type { CheckNote } from "../../engine/note.js";
-import { listRemarks, withRemarks } from "../../engine/remark.js";
+import { withRemarks } from "../../engine/remark.js";
+import { inTimeSlices, isExhaustion } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
+import { seekEndlessRun } from "../ending/endless-run.js";
 import type { Task, Turn } from "../task.js";
-import { COSTS, LONG, SHORT } from "../work.js";
+import { LONG, SHORT } from "../work.js";
 import type { RandomRuns } from "./random-runs.js";
+import { metered, muted, prepareWalkers, TLA_WORK, type Walkers } from "./walks.js";
 
-/* Sets the facts `keepsGrowing` and `longAt`, and reports on a long search. */
+/* Sets the facts `seemsEndless` and `longAt`, and reports on a long search. */
 
-/** It looks again when the search has grown by this factor, and reports again by that. */
+/** It measures the states again when the search has grown by this factor, and reports again by that. */
 const GROWTH = { look: 2, report: 4 };
+
+/** A finite spec pays mostly for the vain runs, which take about 30 ms. A run that keeps growing takes up to 0.5 s. */
+const EFFORTS = {
+  compiled: { work: 800_000, vain: 100_000 },
+  interpreted: { work: 200_000, vain: 4000, unitsPerWork: TLA_WORK.units },
+};
+
+/** The units of base/meter.ts in all runs of TLA+, which count them as work only after each step. */
+const UNITS_OF_LOOK = 1 << 22;
 
 /** A state that has grown by a multiple of this many elements counts as that many states. */
 const ELEMENTS_PER_STATE = 32;
 
 export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task | undefined {
-  if (!options.hasRandomRuns) return undefined;
+  if (!options.maySeekBugs) return undefined;
   const { maxStates = Infinity, onInterim } = options;
+  const language = languageOf(model);
   // A constraint is usually there to end the growth. A limit on states gives the runs their share after the cut.
-  const mayGrow =
-    model.constraints.length === 0 && maxStates === Infinity && languageOf(model).unbounded?.(model).length;
+  const mayGrow = model.constraints.length === 0 && maxStates === Infinity && language.unbounded?.(model).length;
 
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts } = turn;
-    let [lookedAt, reportedAt, hasGrown, isShort] = [0, 0, false, true];
-    const isFirstLookDue = (): boolean => isShort && turn.work >= SHORT;
+    let [lookedAt, reportedAt] = [0, 0];
+    let needsLongRun = Boolean(mayGrow) && language.maySearchAgain?.(model) !== false;
+    const isLongRunDue = (): boolean => needsLongRun && turn.work >= SHORT && !facts.isEndless;
     const nextReport = (): number => Math.max(facts.longAt, GROWTH.report * reportedAt);
     // Close to the limit, a search that may be lowered could end before its pause.
     const isReportDue = (): boolean => turn.reach >= nextReport() && maxStates >= 2 * nextReport();
-    while (await turn.until(() => turn.reach >= GROWTH.look * lookedAt || isFirstLookDue() || isReportDue())) {
-      [lookedAt, isShort] = [turn.reach, turn.work < SHORT];
+    while (await turn.until(() => turn.reach >= GROWTH.look * lookedAt || isLongRunDue() || isReportDue())) {
+      lookedAt = turn.reach;
       if (reportedAt === 0) facts.longAt = LONG[turn.first.engine.name] / weightOfStates(turn.first);
-      const mustReport = isReportDue() && !facts.hasFailure;
-      if (isReportDue()) reportedAt = turn.reach;
-      if (!mustReport && !(mayGrow && !isShort && !facts.isEndless)) continue;
+      if (isLongRunDue()) {
+        needsLongRun = false;
+        facts.seemsEndless = await hasLongRun(prepareWalkers(model, { ...options, claims: [] }), turn);
+      }
+      if (!isReportDue()) continue;
+      reportedAt = turn.reach;
+      if (facts.hasFailure) continue;
       const notes = turn.first.findGrowth();
-      // Near its start, a finite spec grows too. Random runs go deeper.
-      if (mustReport || notes.length > 0) await runs.takeSurvey(turn);
-      const surveyed = withSurvey(withRemarks(runs.open(turn), notes), runs.survey);
-      const grows =
-        listRemarks("note", surveyed).some(isEvidentGrowth) || (notes.length > 0 && runs.survey?.hasCounter);
-      // The sample of one look can miss a mailbox that fills.
-      facts.keepsGrowing = Boolean(mayGrow && (grows || hasGrown));
-      hasGrown = grows === true;
-      await turn.spend(COSTS.look);
-      if (!mustReport || facts.hasFailure || turn.signal.aborted) continue;
-      const interim = turn.report(withRemarks(runs.open(turn), notes));
-      onInterim?.(interim, model);
+      await runs.takeSurvey(turn);
+      if (!facts.hasFailure && !turn.signal.aborted)
+        onInterim?.(turn.report(withRemarks(runs.open(turn), notes)), model);
     }
   };
   return { run };
 }
 
-function isEvidentGrowth({ code, isEarly }: CheckNote): boolean {
-  return code === "variable grows" && !isEarly;
+/** A step that needs too much work or memory ends the look. */
+async function hasLongRun(walkers: Walkers, { signal }: Turn): Promise<boolean> {
+  const effort = EFFORTS[walkers.compiled ? "compiled" : "interpreted"];
+  const look = seekEndlessRun(walkers, effort, () => signal.aborted);
+  let isEndless = false;
+  const advance = metered(UNITS_OF_LOOK, () => {
+    const next = look.next();
+    isEndless = next.value === true;
+    return !next.done;
+  });
+  await muted(walkers.engine, () => inTimeSlices({ advance }, () => {})).catch((error) => {
+    if (!isExhaustion(error)) throw error;
+  });
+  return isEndless;
 }
 
 /** Only a deep search is measured: a state gains about one element with each step. */

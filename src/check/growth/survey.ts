@@ -31,12 +31,11 @@ const MAX_STEADY_GAIN = 1.25;
 /** Runs outweigh the growth in a search only if they are this many times as deep. */
 const MIN_LEAD = 2;
 
-/** `depth`: the states of the longest run. `hasCounter`: see `MeasuredRun`. */
-type Survey = ((RunGrowth & { readonly depth: number }) | { readonly endWithin: number }) & {
-  readonly hasCounter?: boolean;
-  /** True if all runs end, but nothing shows that the step of such a counter cannot repeat. */
-  readonly mayRepeat?: boolean;
-};
+/**
+ * `depth`: the states of the longest run. `mayRepeat`: all runs end, but nothing shows that a step cannot repeat which
+ * raises a number without a guard.
+ */
+type Survey = (RunGrowth & { readonly depth: number }) | { readonly endWithin: number; readonly mayRepeat: boolean };
 
 export interface Walked {
   readonly result: CheckResult;
@@ -61,7 +60,7 @@ export function* surveyRuns<S>(
   const { endings, runs, steps } = last.simulation;
   const endWithin = Math.max(...rounds.map(({ simulation }) => simulation.longest[0]?.draws ?? 0)) - 1;
   const haveAllEnded = endings.done + endings.constraint === runs;
-  const finite = haveAllEnded && endWithin <= (MAX_SPREAD * steps) / runs ? { endWithin } : undefined;
+  const finite = haveAllEnded && endWithin <= (MAX_SPREAD * steps) / runs ? { endWithin, mayRepeat: false } : undefined;
   if (!languageOf(engine.model).unbounded?.(engine.model).length) return finite;
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, walker, compiled);
@@ -105,7 +104,7 @@ export function* surveyRuns<S>(
   const pumped = haveAllEnded ? notePumps(engine, beginnings) : [];
   // The runs of a randomised algorithm all end soon too, but at no common length.
   const hasCeiling = longest.length > 1 && longest.every(({ draws }) => draws === longest[0]?.draws);
-  if (finite && pumped.length === 0) return { ...finite, hasCounter, mayRepeat: hasCounter && !hasCeiling };
+  if (finite && pumped.length === 0) return { ...finite, mayRepeat: hasCounter && !hasCeiling };
   const isInMost = (name: string, names: readonly string[]) =>
     names.filter((each) => each === name).length > longest.length / 2;
   const isUsual = (name: string) => isInMost(name, settled);
@@ -124,7 +123,7 @@ export function* surveyRuns<S>(
   const bounded = [...settled.filter(isUsual), ...steady, ...ended].filter(
     (name) => isRaised(name) && !rising.has(name),
   );
-  return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0, hasCounter };
+  return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0 };
 }
 
 /** Returns a function that reads the current state of `walker`, or else of `interpreted`. */

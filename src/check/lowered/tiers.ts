@@ -1,5 +1,6 @@
 import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
 import type { Work } from "../../engine/time-slices.js";
+import type { LoweringProfile } from "../outcome/profile.js";
 import { isLongByTime, loweringBudget } from "./budget.js";
 import { HAS_ERROR, type MoveOptions, MovingSearch, type Run } from "./move.js";
 import type { Pace } from "./pace.js";
@@ -14,7 +15,7 @@ export interface LoweringSearch<R> extends Work {
   /** See `MovingSearch`. */
   readonly isLeaderWaiting: boolean;
   readonly notLowered: string | undefined;
-  readonly times: { readonly before: number; readonly lowering: number };
+  readonly times: LoweringProfile;
 }
 
 export function loweringSearch<S, R extends Run<S>>(
@@ -55,7 +56,7 @@ export function loweringSearch<S, R extends Run<S>>(
     },
     get times() {
       return {
-        before: (isUnrolled() ? outer : inner).times.before,
+        ...(isUnrolled() ? outer : inner).times,
         lowering: outer.times.lowering + inner.times.lowering,
       };
     },

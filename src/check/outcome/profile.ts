@@ -10,7 +10,7 @@ export interface Profile {
   /** Time to compile or lower the model, and to allocate memory. */
   readonly prepare: number;
   /** The parts of `prepare` for TLA+: the search before the model was lowered, and all attempts to lower it. */
-  readonly lowering?: { readonly before: number; readonly lowering: number } | undefined;
+  readonly lowering?: LoweringProfile | undefined;
   /** The first search, without its pauses. */
   readonly search: number;
   /** The time of each kind of further search. */
@@ -23,6 +23,13 @@ export interface Profile {
   readonly workers: readonly WorkerProfile[];
   /** In the order of declaration. */
   readonly steps: readonly StepProfile[];
+}
+
+export interface LoweringProfile {
+  readonly before: number;
+  readonly lowering: number;
+  /** The kind of code that has finished the search, if it was lowered: `unrolled` or `interned`. */
+  readonly code?: string | undefined;
 }
 
 export interface WorkerProfile {

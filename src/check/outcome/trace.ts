@@ -146,7 +146,16 @@ export function isFromLasso(trace: Trace | undefined): boolean {
 }
 
 /** Returns the steps of the shortest counterexample, or a huge number. */
-export function shortestFailureIn({ claims, faults }: CheckResult): number {
+export function shortestFailureIn({ claims, faults }: Pick<CheckResult, "claims" | "faults">): number {
   const failures = [...claims.filter(({ status }) => status === "fails"), ...faults];
   return Math.min(Number.MAX_SAFE_INTEGER, ...failures.flatMap(({ trace }) => (trace ? lengthOf(trace) : [])));
+}
+
+export const RANDOM_RUN = "a random run";
+
+/** Returns the `finder` of each failure, without repeats. Undefined stands for the first search. */
+export function listFinders({ claims, faults, walks }: CheckResult): readonly (string | undefined)[] {
+  const finders = [...claims.filter(({ status }) => status === "fails"), ...faults].map(({ finder }) => finder);
+  // The saved runs of releases up to 0.12.0 have only `walks`.
+  return walks && finders.length > 0 && !finders.some(Boolean) ? [RANDOM_RUN] : [...new Set(finders)];
 }

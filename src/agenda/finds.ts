@@ -1,0 +1,40 @@
+import { listAssumptions } from "../check/ask-doubts.js";
+import { withoutGrowth } from "../check/growth/growth.js";
+import type { Failures } from "../check/monitor/monitored.js";
+import { listStanding } from "../check/outcome/assumed.js";
+import type { Outline } from "../engine/outline.js";
+import { type HasRemarks, listRemarks } from "../engine/remark.js";
+import { joinRemarks } from "../engine/remarks/join.js";
+import type { CheckResult } from "../engine/result.js";
+
+/** The violations that a search for bugs has found, and the remarks on them. */
+export type Find = Failures & HasRemarks;
+
+export function withFinder({ claims, faults, remarks }: Find, finder: string): Find {
+  return {
+    claims: claims.filter(({ status }) => status === "fails").map((claim) => ({ ...claim, finder })),
+    faults: faults.map((fault) => ({ ...fault, finder })),
+    remarks,
+  };
+}
+
+/** Adds the failures that only another search has found. */
+export function withNewFailures(result: CheckResult, find: Find, model: Outline): CheckResult {
+  const isOpen = (name: string) => result.claims.some((each) => each.name === name && each.status === "undecided");
+  const claims = find.claims.filter(({ name, status }) => status === "fails" && isOpen(name));
+  const { faults } = result.faults.length > 0 ? result : find;
+  if (claims.length === 0 && faults.length === result.faults.length) return result;
+  const failed = withFailures(result, { claims, faults }, model);
+  return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", find)) };
+}
+
+export function withFailures(result: CheckResult, { claims: violated, faults }: Failures, model: Outline): CheckResult {
+  const claims = result.claims.map(
+    (claim) => violated.find(({ kind, name }) => kind === claim.kind && name === claim.name) ?? claim,
+  );
+  const failed: CheckResult = { ...withoutGrowth(result), status: "fails", claims, faults };
+  // Beside a failure, the remarks on sends are about fewer claims, or none.
+  const assumed = (of: CheckResult) => listAssumptions(model, listStanding(of, model));
+  const former = assumed(result).map(({ code }) => code);
+  return { ...failed, remarks: [...failed.remarks.filter(({ code }) => !former.includes(code)), ...assumed(failed)] };
+}

@@ -1,0 +1,33 @@
+import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
+import type { InternalOptions } from "../../check/options.js";
+import type { Clock } from "../../check/progress.js";
+import { selectClaims } from "../../check/select-claims.js";
+import { MAX_LOOK_MS } from "../../check/temporal/check-temporal.js";
+import { refutable } from "../../check/temporal/early-refutation.js";
+import type { Outline } from "../../engine/outline.js";
+import { languageOf } from "../../languages.js";
+
+/** A smaller search that is cut off was probably meant as a quick look. */
+export const MIN_STATES = 100_000;
+
+/** A resumed check leaves time for the walks if its limit is this many times the seconds of its checkpoint. */
+const SLICE_GROWTH = 2;
+
+/** Returns the option with which the first search saves time for the walks after a cut-off. */
+export function yieldingToWalks(model: Outline, options: InternalOptions, clock: Clock): InternalOptions {
+  const { seconds } = options;
+  // Walks that an earlier slice has mostly taken get only the time of grace.
+  if (seconds === undefined || seconds < SLICE_GROWTH * (options.from?.seconds ?? 0)) return {};
+  if (!options.maySeekBugs || hasEffects(model)) return {};
+  // A stopped search still looks for violations of these claims.
+  const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
+  const searchSeconds =
+    (1 - RUNS_AFTER_CUT) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, RUNS_AFTER_CUT * seconds) : 0);
+  return { mustYield: (states) => states > MIN_STATES && clock.elapsed() >= searchSeconds };
+}
+
+/** True if a step may use registers, counters or random values, or write a file. Mere output is muted. */
+export function hasEffects(model: Outline): boolean {
+  const language = languageOf(model);
+  return language.maySearchAgain?.(model) === false && language.engine(model, []).system.hasEffects === true;
+}

@@ -1,0 +1,98 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { Agenda } from "../../src/agenda/agenda.js";
+import { check } from "../../src/agenda/check.js";
+import type { Facts } from "../../src/agenda/task.js";
+import { SHORT, TURN } from "../../src/agenda/work.js";
+import { present } from "../../src/base/present.js";
+import type { InternalOptions } from "../../src/check/options.js";
+import type { Profile } from "../../src/check/outcome/profile.js";
+import type { Outline } from "../../src/engine/outline.js";
+import { compileTla } from "../../src/languages/tla/index.js";
+import { textOf } from "../support/models.js";
+import { modelOf } from "../support/spec.js";
+
+/* Holds the rule of docs/internals/agenda.md in whole checks, by their counted work. */
+
+afterEach(() => vi.restoreAllMocks());
+
+const ordinary = (name: string): string => textOf(`bench/models/ordinary/${name}.steps`);
+
+/** A search for bugs can overrun its credit by one turn and one compilation. */
+const SLACK = 2 * TURN;
+
+async function checkCounted(model: Outline, forced: Partial<Facts> = {}, options: InternalOptions = {}) {
+  const { schedule } = Agenda.prototype;
+  const spy = vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
+    for (const [name, value] of Object.entries(forced))
+      Object.defineProperty(this.facts, name, { get: () => value, set() {} });
+    return schedule.call(this, rows);
+  });
+  const result = await check(model, { seed: 0, ...options });
+  const { work, facts } = present(spy.mock.contexts[0]) as Agenda;
+  return { result, work, facts };
+}
+
+it.each([
+  ["transfers with a budget", ordinary("bank").replace("Budget = 7", "Budget = 5")],
+  ["a statistic beside a channel", ordinary("orders")],
+  ["workers that count their jobs", ordinary("fuel")],
+  ["numbers that wrap", ordinary("wrap")],
+  ["a sum that other variables limit", ordinary("stock")],
+])("the searches for bugs get a twenty-fifth of a finite search: %s", async (_, text) => {
+  const { result, work, facts } = await checkCounted(modelOf(text));
+  expect(result).toMatchObject({ status: "holds", exact: true });
+  expect(facts).toMatchObject({ seemsEndless: false, isEndless: false });
+  expect(work.first).toBeGreaterThan(SHORT);
+  expect(work.finding).toBeLessThanOrEqual(work.first / 25);
+  expect(work.watching).toBeLessThanOrEqual(SLACK);
+});
+
+it("a wrong guess costs at most the stated work, and changes no count", async () => {
+  const model = modelOf(ordinary("fuel").replace("Jobs = 110", "Jobs = 55"));
+  const { result, work } = await checkCounted(model, { seemsEndless: true });
+  expect(result).toMatchObject({ status: "holds", exact: true, counts: (await check(model)).counts });
+  expect(work.finding).toBeGreaterThan(4 * work.first);
+  expect(work.finding).toBeLessThanOrEqual(16 * work.first);
+});
+
+function tla(next: string): Outline {
+  const text = `---- MODULE M ----\nEXTENDS Integers, Sequences\nVARIABLES noise, n, log
+Init == noise = [k \\in 1..17 |-> 0] /\\ n = 0 /\\ log = <<0>>
+Next == \\E k \\in 1..17 : noise' = [noise EXCEPT ![k] = 1 - @] /\\ ${next}\n====`;
+  const config = { name: "M.cfg", text: "INIT Init NEXT Next" };
+  return present(compileTla(text, { name: "M.tla", config }).model);
+}
+
+/** Interrupts the check soon after its long run. */
+function untilGuess(): InternalOptions {
+  const interrupt = new AbortController();
+  const pause = async ({ counts }: { counts: { steps: number } }) =>
+    void (counts.steps > 1.2 * SHORT && interrupt.abort());
+  return { signal: interrupt.signal, pauses: [pause], engine: "generated" };
+}
+
+it.each([
+  ["a counter", "n' = n + 1 /\\ UNCHANGED log", true],
+  ["a counter that wraps", "n' = (n + 1) % 50 /\\ UNCHANGED log", false],
+  ["a log that doubles after 30 steps", "n' = n + 1 /\\ log' = IF n > 30 THEN log \\o log ELSE log", false],
+])("the long run judges a TLA+ module with %s", async (_, next, seemsEndless) => {
+  const { schedule } = Agenda.prototype;
+  const spy = vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
+    return schedule.call(
+      this,
+      rows.filter(({ role }) => role === "watching"),
+    );
+  });
+  await check(tla(next), { seed: 0, ...untilGuess() });
+  expect((spy.mock.contexts[0] as Agenda).facts.seemsEndless).toBe(seemsEndless);
+});
+
+it("the profile books the survey of a long search to the random runs", async () => {
+  let profile: Profile | undefined;
+  const onProfile = (given: Profile) => {
+    profile = given;
+  };
+  const { work } = await checkCounted(modelOf(ordinary("stock")), {}, { onProfile });
+  expect(work.finding).toBe(0);
+  expect(present(profile).further?.find(({ name }) => name === "random runs")?.seconds).toBeGreaterThan(0.001);
+});
