@@ -1,4 +1,4 @@
-/* When the traces of an incomplete search are enough for a test. cut-off/end-search.ts ends such a search. */
+/* When the traces of an incomplete search are enough for a test. agenda/ending/end-search.ts ends such a search. */
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { compareExpectations, listUnmet } from "./expectations.js";

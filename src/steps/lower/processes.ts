@@ -14,6 +14,14 @@ import { lowerNarration } from "./narration.js";
 import { startOfStep } from "./places.js";
 import { lowerBlock } from "./statements.js";
 
+/*
+ * A *copy* is the body of the process, or of a procedure for one chain of calls (calls/copies.ts). If a process calls
+ * `get` twice, it has three copies, and the label `load` of `get` becomes `get[1].load` and `get[2].load`.
+ *
+ * A *cell* is a variable that lowering adds (calls/cells.ts), here as a further local of the process. A local of `get`
+ * becomes one cell, which both copies share.
+ */
+
 /** Lowers a process to labelled steps. */
 export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, context: Context): ir.Process {
   const process = context.process(declaration);

@@ -3,7 +3,12 @@ import type { Heap } from "./heap.js";
 import { BODY, HAS_LAZY, HEADER, headerIn, INHERITED, LENGTH, nodeAt, SET, TAG, type Value } from "./nodes.js";
 import { compare, compareStrictly } from "./order.js";
 
-/* Explicit sets. */
+/*
+ * An explicit set is a node (nodes.ts) with the ids of its elements from `BODY` on, distinct and sorted by order.ts.
+ * `LENGTH` also counts the header. `item & 1` tests for a small integer, whose id is 2n + 1, so `item >> 1` is n.
+ *
+ *   {3, 1}   LENGTH: 3   HEADER: SET   BODY: 3, 7
+ */
 
 /** Up to this size a scan for an id is faster than a binary search by structure. */
 export const MAX_SCANNED = 48;

@@ -11,6 +11,13 @@ import type { WalkState } from "../../../search/walk/interpreted-walker.js";
 /*
  * Describes steps in terms that also apply to other states. An element of a set counts as a message from the step that
  * adds it to the steps that find it there.
+ *
+ * Each step of this run is a *move*. `Put` is enabled once. As `c` is `duplicating`, `Get` has two similar moves.
+ *
+ *   step                                     actor   taken   sent   rank   draw
+ *   pick n in 1..1000 { send n to c }        Put             c 7    0      the seed from which it has tried n = 7
+ *   receive m from c, which leaves a copy    Get     c 7            1      PLAIN_DRAW
+ *   receive m from c, which removes the 7    Get     c 7            0      PLAIN_DRAW
  */
 
 const LOOKUPS_PER_BRANCH = 8;

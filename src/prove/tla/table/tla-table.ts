@@ -15,6 +15,14 @@ import { compileInput, TranslatedProof } from "../translated-proof.js";
 import { nameOf } from "../wording.js";
 import { restateTable, type TableTask } from "./restate.js";
 
+/*
+ * The *table* shows a proof by induction. It has a row for each invariant, and a column for the initial states and for
+ * each action. The cell of `TypeOK` and `Send` says whether `Send` keeps `TypeOK`.
+ *
+ * The prover makes it for the module's translation to `.steps`. To *restate* it is to put it into the module's terms:
+ * its names, its places, and only counterexamples that the evaluator of TLA+ replays (restate.ts).
+ */
+
 /** Makes the table of a TLA+ model, like `proofTable`. `lemmas` is a text of `proveTla`. */
 export async function tlaTable(input: SpecInput, solver: Solver, options: TableOptions = {}): Promise<ProofTable> {
   const task = taskOf(input, options);

@@ -3,7 +3,13 @@ import type { Declaration, Expr } from "../../core.js";
 import { armsOf, type Evaluator, is, Level, part, type Term, variableOf } from "../../evaluate/index.js";
 import type { Machine } from "../machine.js";
 
-/* TLA+ has no types, but the outermost form of a value often shows its sort. */
+/*
+ * Helps hidden-reads.ts to decide whether a variable that a `VIEW` hides can make its own update fail. `h' = h + 1` can
+ * if `h` is sometimes a string. `h' = [h EXCEPT ![k] = e]` evaluates `e` only if `h` has the key `k`.
+ *
+ * TLA+ has no types, but the outermost form of a value often shows its sort. `Shapes` has what these forms show in the
+ * text of the assignments. It is unrelated to the `Shape` of tla/lower/, which is guessed from sampled states.
+ */
 
 export interface Shapes {
   /** The variables that get values of different sorts. `h + 1` fails after an `h' = "none"`. */

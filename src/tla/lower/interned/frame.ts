@@ -24,6 +24,10 @@ import { choice, later, load, named, type Word, write } from "./runtime/words.js
 /*
  * Compiles terms to code over interned values. Each file follows its namesake in evaluate/. The code fails at least
  * where the evaluator has an error or a warning, and has the same value everywhere else.
+ *
+ * A `Word` (runtime/words.ts) is no value, but code that computes 32 bits: `load(8)` reads the address 8 in the search.
+ * It adds its instructions to a function only when it is *written*, and again at each further use. `later(build)` calls
+ * `build` at each such time: during the compilation, never in the search, and not at all for an unused word.
  */
 
 /** The most terms of one module. */
