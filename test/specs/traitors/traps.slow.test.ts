@@ -142,6 +142,12 @@ describe("a broken algorithm fails, but holds with", () => {
   });
 });
 
+it("the sample of thresholds completes the first one, and lacks only `Totality`", async () => {
+  const whole = `spec Echo\n${recipeWith("var source").replaceAll("…", "")}\n${recipeWith("def Apply")}`;
+  expect(await statusOf(whole, {}, "Agreement", "Validity")).toBe("holds");
+  expect(await statusOf(whole, {}, "Totality")).toBe("fails");
+});
+
 it("the rule on the first N - F votes sees each majority, which a count of all votes misses", async () => {
   const first = voting(recipeWith("pick reds"));
   const all = voting(
