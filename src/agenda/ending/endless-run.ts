@@ -65,8 +65,9 @@ export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => bo
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, compiled, code);
   const random = new Random(work);
+  const settings = { seed: work, length: Infinity, maxWalkWork: work, unitsPerWork };
   for (let spent = 0, start = 0; spent < vain && !stop(); ) {
-    const walk = new Walk(compiled ?? interpreted, { seed: work, length: Infinity, unitsPerWork }, start);
+    const walk = new Walk(compiled ?? interpreted, settings, start);
     // Some steps lead to where nothing grows, and others make each later step more costly.
     const policy = omitting(random);
     const advance = (steps: number): boolean => takeSteps(walk, policy, steps) === steps && !walk.ending && !stop();
