@@ -103,8 +103,9 @@ export class Climb {
         this.rung = { ...rung, conditions, ...(within.length > 0 && { within }) };
         if (this.end === undefined) onRung();
       }
+      const blocking = written.blockingOf(new Set(this.#watched));
       if (this.isSingle) this.end ??= "stopped";
-      else this.#rising.raise(axes, found.counts.states, this.variant ? undefined : covered());
+      else this.#rising.raise(axes, found.counts.states, this.variant ? undefined : covered(), blocking);
       scout = this.#rising.scout;
       if (this.end === undefined) await pause();
     }

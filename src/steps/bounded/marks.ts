@@ -19,6 +19,15 @@ export function withRoom(step: string): string {
   return `${step} with room for other messages`;
 }
 
+/** The mark of a step that ends within the first `count` limits. It is there as long as the step is watched. */
+export function withinLimits(step: string, count: number): string {
+  return `${step} within ${count} limits`;
+}
+
+export function isLimitMark(name: string): boolean {
+  return / within \d+ limits$/.test(name);
+}
+
 export function sends(body: Block): boolean {
   return hasStatement(body, ({ kind }) => kind === "send");
 }
@@ -40,37 +49,40 @@ export function listSteps(model: Model) {
 
 /**
  * A step that leaves the rung counts as taken. So a watched step gets an arm that it takes only if it ends inside.
+ * The tests of the limits are nested around that arm, so their marks show how far the step gets.
  *
  * @param messages the bound on messages
  */
 export function withMarks(
   model: Model,
   watched: readonly string[],
-  isInside: () => Expr,
+  limits: readonly (() => Expr)[],
   messages: number | undefined,
   t: Builder,
 ): Model {
   const arms = [...(model.arms ?? [])];
   const armsByName = new Map<string, number>();
+  const always = (): Expr => t.truth(true);
   const actions = [...model.actions];
   const processes = model.processes.map((process) => ({ ...process, labels: [...process.labels] }));
   for (const { stepper, label, name, span, body: written } of listSteps(model)) {
-    const mark = (markName: string, condition: () => Expr): Block => {
-      if (!watched.includes(markName)) return [];
+    const mark = (markName: string, condition: () => Expr, then: Block = []): Block => {
       const finding = { code: "step never taken", name: markName, span, isOfRung: true } as const;
       const add = (): number => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1;
       const marks = [[cached(armsByName, markName, add)], []];
-      return [t.statement("if", { condition: condition(), then: [], else: [], marks, isSilent: true })];
+      return [t.statement("if", { condition: condition(), then, else: [], marks, isSilent: true })];
     };
     const isCounted = messages !== undefined && watched.includes(withRoom(name));
     const before = isCounted ? countSilently(t) : undefined;
     const body = before ? afterGuards(written, before.statement) : written;
     const marks = (): Block => {
-      const own = mark(name, isInside);
+      const nest = (inner: Block, test: () => Expr, count: number) => mark(withinLimits(name, count), test, inner);
+      const own = watched.includes(name) ? [always, ...limits].reduceRight(nest, mark(name, always)) : [];
       if (before === undefined) return own;
       const isBusy = (): Expr => t.atMost(t.number(1), before.value);
       const hasRoom = (): Expr => t.all([isBusy(), messagesAtMost(present(messages), t)]);
-      return [...own, ...mark(besideOthers(name), isBusy), ...mark(withRoom(name), hasRoom)];
+      const beside = watched.includes(besideOthers(name)) ? mark(besideOthers(name), isBusy) : [];
+      return [...own, ...beside, ...mark(withRoom(name), hasRoom)];
     };
     if (stepper.kind === "action") {
       actions[stepper.action] = { ...present(actions[stepper.action]), body: [...body, ...marks()] };

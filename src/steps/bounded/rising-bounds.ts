@@ -20,6 +20,8 @@ const WEIGHT_OF_PRICE = { messages: 1, others: 4 };
 const PRICE_OF_UNREAD = 1;
 /** A bound that has cut this many rungs in a row rises next, whatever its price. Tiny rungs do not count. */
 const MAX_WAIT = 4;
+/** A blocking bound rises out of turn until those rises have had this growth in all, and at most so many times. */
+const OUT_OF_TURN = { growth: Math.log(30), rises: 4 };
 /** The most by which a stride is multiplied. */
 const MAX_SPEEDUP = 4;
 /** Scouts begin after this many states in all rungs, and get this share of them. */
@@ -34,11 +36,13 @@ interface History {
   price?: number;
   /** The rungs that it has cut since. */
   waited: number;
+  /** The part of `OUT_OF_TURN` that it has used. */
+  used: number;
 }
 
 export class Rising implements RisingBounds {
   readonly #histories = new Map<Axis, History>();
-  #last: { readonly axis: Axis; readonly states: number } | undefined;
+  #last: { readonly axis: Axis; readonly states: number; readonly isUrgent: boolean } | undefined;
   /** The first rung that is not tiny. */
   #base: Bounds | undefined;
   #states = 0;
@@ -52,19 +56,23 @@ export class Rising implements RisingBounds {
     readonly unread: readonly Axis[],
   ) {}
 
-  raise(cutting: readonly Axis[], states: number, covered: Bounds | undefined): void {
+  raise(cutting: readonly Axis[], states: number, covered: Bounds | undefined, blocking: readonly Axis[] = []): void {
     const { bounds } = this;
-    if (this.#last !== undefined) this.#learn(this.#last.axis, this.#last.states, states);
+    if (this.#last !== undefined) this.#learn(this.#last.axis, this.#last.states, states, this.#last.isUrgent);
     const exits = covered && isWithin(bounds, covered) ? cutting.filter((each) => isExit(each, covered)) : [];
     if (states > MIN_STATES) for (const each of cutting) this.#historyOf(each).waited += 1;
     const overdue = cutting.filter((each) => this.#historyOf(each).waited >= MAX_WAIT);
-    const candidates = [exits, overdue].find((axes) => axes.length > 0) ?? cutting;
+    const urgent = cutting.filter((each) => blocking.includes(each) && this.#historyOf(each).used < 1);
+    const candidates = [exits, urgent, overdue].find((axes) => axes.length > 0) ?? cutting;
     const axis = least(candidates, (each) => this.#costOf(each));
     const bound = present(boundOf(bounds, axis));
     const toExit = covered && exits.length > 0 ? present(boundOf(covered, axis)) + 1 - bound : 1;
-    const stride = Math.max(toExit, this.#strideOf(axis, bound, states));
+    const isUrgent = urgent.includes(axis);
+    // One message or element more than the step needs can multiply the states.
+    const isShort = isUrgent && !axis.startsWith("numbers.");
+    const stride = Math.max(toExit, isShort ? 1 : this.#strideOf(axis, bound, states));
     Object.assign(this.#historyOf(axis), { stride, waited: 0 });
-    this.#last = { axis, states };
+    this.#last = { axis, states, isUrgent };
     this.bounds = withBound(bounds, axis, bound + stride);
 
     this.#states += states;
@@ -84,12 +92,13 @@ export class Rising implements RisingBounds {
   }
 
   #historyOf(axis: Axis): History {
-    return cached(this.#histories, axis, () => ({ charged: 0, stride: 1, waited: 0 }));
+    return cached(this.#histories, axis, () => ({ charged: 0, stride: 1, waited: 0, used: 0 }));
   }
 
-  #learn(axis: Axis, before: number, states: number): void {
+  #learn(axis: Axis, before: number, states: number, isUrgent: boolean): void {
     const history = this.#historyOf(axis);
     const growth = Math.log(Math.max(1, states / Math.max(1, before)));
+    if (isUrgent) history.used += Math.max(growth / OUT_OF_TURN.growth, 1 / OUT_OF_TURN.rises);
     // The first room for a late message multiplies the states, which says little about later rises.
     const isFree = axis === "messages" && history.price === undefined;
     history.charged += clamp(isFree ? 0 : growth, CHARGE);

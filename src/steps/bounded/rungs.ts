@@ -9,7 +9,7 @@ import { Builder } from "../memory/terms.js";
 import { type Model, withTree } from "../model.js";
 import { inVariable, listsAtMost, messagesAtMost, numbersAtLeast, numbersAtMost, type Test } from "./conditions.js";
 import { type Counter, countersOf, isChannel, listUnread } from "./counters.js";
-import { besideOthers, listSteps, receives, sends, withMarks, withRoom } from "./marks.js";
+import { besideOthers, isLimitMark, listSteps, receives, sends, withinLimits, withMarks, withRoom } from "./marks.js";
 import { Rising } from "./rising-bounds.js";
 
 /* Writes the models of a ladder: the spec with constraints, never with guards. See docs/internals/ladder.md. */
@@ -38,7 +38,7 @@ export function rungsOf(model: Model): Rungs {
   const namesOf = (isSought: (body: Block) => boolean): string[] => [
     ...new Set(listSteps(model).flatMap(({ name, body }) => (isSought(body) ? name : []))),
   ];
-  const handlers = namesOf(receives);
+  const [steps, handlers] = [namesOf(() => true), namesOf(receives)];
   const senders = namesOf(sends).filter((name) => !handlers.includes(name));
   const roomMarks = senders.flatMap((name) => [besideOthers(name), withRoom(name)]);
 
@@ -89,13 +89,14 @@ export function rungsOf(model: Model): Rungs {
       }),
       ...(lists.length > 0 && { lists: 1 }),
     },
-    steps: [...namesOf(() => true), ...roomMarks],
+    steps: [...steps, ...roomMarks],
     handlers,
     lacksOf(unseen) {
       const isCrowded = (name: string): boolean =>
         unseen.includes(withRoom(name)) && !unseen.includes(besideOthers(name)) && !unseen.includes(name);
       const crowded = senders.filter(isCrowded);
-      return { untaken: unseen.filter((name) => !roomMarks.includes(name)), ...(crowded.length > 0 && { crowded }) };
+      const untaken = unseen.filter((name) => !roomMarks.includes(name) && !isLimitMark(name));
+      return { untaken, ...(crowded.length > 0 && { crowded }) };
     },
     within(bounds, request) {
       const base = withTree(request.base as Model);
@@ -104,6 +105,11 @@ export function rungsOf(model: Model): Rungs {
       return {
         ...write(base, limits, request, bounds, own),
         limits: limits.map(({ name }) => name),
+        blockingOf(unseen) {
+          const isBlockedAt = (at: number) => (step: string) =>
+            !unseen.has(withinLimits(step, at)) && unseen.has(withinLimits(step, at + 1));
+          return limits.flatMap(({ axes }, at) => (steps.some(isBlockedAt(at)) ? axes : []));
+        },
         cuttingOf: (cut) =>
           cuttingOf(
             bounds,
@@ -162,7 +168,7 @@ function write(base: Model, limits: readonly Limit[], request: RungRequest, { me
     claim.kind === "reachable" ? witnessOf(claim, isInside(), t) : probeOf(claim, t),
   );
   const claims = base.claims.map((each) => (each.kind === "inductive invariant" ? asInvariant(each) : each));
-  const marked = base.memory ? base : withMarks(base, request.watched, () => meets(tests.length), messages, t);
+  const marked = base.memory ? base : withMarks(base, request.watched, tests, messages, t);
   const constraints = [...base.constraints, ...added];
   return {
     model: t.complete({ ...marked, constraints, claims: [...claims, ...probes.map(({ probe }) => probe)] }),
