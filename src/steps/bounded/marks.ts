@@ -9,6 +9,9 @@ import { countMessages, messagesAtMost } from "./conditions.js";
 
 /* A *mark* is an added arm of a step. A search that never takes it reports its name as a step that is never taken. */
 
+/** Limits the time to compile them: 3,500 marks add a twentieth to a small rung, and 45,000 nearly a half. */
+const MAX_LIMIT_MARKS = 2000;
+
 /** The mark of a step that sends while another message is in flight. */
 export function besideOthers(step: string): string {
   return `${step} beside other messages`;
@@ -62,10 +65,13 @@ export function withMarks(
 ): Model {
   const arms = [...(model.arms ?? [])];
   const armsByName = new Map<string, number>();
-  const always = (): Expr => t.truth(true);
   const actions = [...model.actions];
   const processes = model.processes.map((process) => ({ ...process, labels: [...process.labels] }));
-  for (const { stepper, label, name, span, body: written } of listSteps(model)) {
+  const steps = listSteps(model);
+  const isNested = steps.filter(({ name }) => watched.includes(name)).length * limits.length <= MAX_LIMIT_MARKS;
+  const nested = isNested ? [() => t.truth(true), ...limits] : [];
+  const isInside = (): Expr => t.all(isNested ? [] : limits.map((test) => test()));
+  for (const { stepper, label, name, span, body: written } of steps) {
     const mark = (markName: string, condition: () => Expr, then: Block = []): Block => {
       const finding = { code: "step never taken", name: markName, span, isOfRung: true } as const;
       const add = (): number => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1;
@@ -77,7 +83,7 @@ export function withMarks(
     const body = before ? afterGuards(written, before.statement) : written;
     const marks = (): Block => {
       const nest = (inner: Block, test: () => Expr, count: number) => mark(withinLimits(name, count), test, inner);
-      const own = watched.includes(name) ? [always, ...limits].reduceRight(nest, mark(name, always)) : [];
+      const own = watched.includes(name) ? nested.reduceRight(nest, mark(name, isInside)) : [];
       if (before === undefined) return own;
       const isBusy = (): Expr => t.atMost(t.number(1), before.value);
       const hasRoom = (): Expr => t.all([isBusy(), messagesAtMost(present(messages), t)]);

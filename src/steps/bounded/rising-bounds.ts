@@ -3,7 +3,20 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { RisingBounds, Scout } from "../../engine/language.js";
 
-/* Chooses the next rung. A *growth* is the logarithm of a factor of states. See docs/internals/ladder.md. */
+/*
+ * Chooses the next rung (docs/internals/ladder.md). A *growth* is the natural logarithm of a factor of states. A rise
+ * is *charged* its growth, and its growth for each unit becomes the *price*. The bound with the least charges plus
+ * weighted price rises. In bench/models/endless/late_ack.steps, a broadcast first takes `messages` to 3, for 2 × 0.2:
+ *
+ *   messages  wts  states   cost of messages   of wts            of rid, which no claim reads
+ *   3         1     1,396   0.4                0                 4 × 1
+ *   3         2     2,976   0.4                0.76 + 4 × 0.76   4 × 1
+ *   4         2    44,772   0.6 + 2.48         0.76 + 4 × 0.76   4 × 1
+ *
+ * The last rise was free, so it is charged the least, and its price counts only up to log 12. So `messages` rises
+ * again, and that rung has the bug. With a weight of 0 in place of 4, the rungs before the bug have 4,000,000 states
+ * in place of 49,000. With a `MAX_SPEEDUP` of 1, slots.steps needs 28 rungs to reach 3,000 states in place of 7.
+ */
 
 /** The sizes of smaller rungs say nothing about the next one, until a bound has room for a broadcast. */
 const MIN_STATES = 60;
@@ -68,9 +81,7 @@ export class Rising implements RisingBounds {
     const bound = present(boundOf(bounds, axis));
     const toExit = covered && exits.length > 0 ? present(boundOf(covered, axis)) + 1 - bound : 1;
     const isUrgent = urgent.includes(axis);
-    // One message or element more than the step needs can multiply the states.
-    const isShort = isUrgent && !axis.startsWith("numbers.");
-    const stride = Math.max(toExit, isShort ? 1 : this.#strideOf(axis, bound, states));
+    const stride = Math.max(toExit, isUrgent ? 1 : this.#strideOf(axis, bound, states));
     Object.assign(this.#historyOf(axis), { stride, waited: 0 });
     this.#last = { axis, states, isUrgent };
     this.bounds = withBound(bounds, axis, bound + stride);

@@ -64,6 +64,18 @@ describe("a bound that keeps a step from ending inside", () => {
     expect(rungs.slice(4).map(valuesOf)).toEqual(["5 1 1 1", "5 2 1 1", "5 2 2 1", "5 2 2 2"]);
   });
 
+  it("rises by 1 if the step needs a huge number", async () => {
+    const rungs = await climb(`${BUSY}action Far { b := 1000000 }`, 6);
+    expect(rungs.slice(4).map(valuesOf)).toEqual(["1 1 5 1", "2 1 5 1"]);
+  });
+
+  it("is found one rung later if the first would need too many marks", async () => {
+    const idle = Array.from({ length: 45 }, (_, at) => `var x${at}: int = 0  action Keep${at} { x${at} := 0 }`);
+    const rungs = await climb(`${BUSY}${idle.join("\n")}  action Far { log := [true, true] }`, 3);
+    expect(rungs.map(valuesOf)).toEqual(["1 1 1 1", "2 1 1 1", "2 1 1 2"]);
+    expect(rungs.map(({ untaken }) => untaken)).toEqual([["Far"], ["Far"], []]);
+  });
+
   it("loses its precedence after one costly rise", () => {
     const rising = new Rising({ messages: 1, numbers: 1, lists: 1 }, []);
     for (const states of [100, 5000]) rising.raise(AXES, states, undefined, ["numbers.b"]);
