@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { Agenda } from "../../src/agenda/agenda.js";
 import { check } from "../../src/agenda/check.js";
 import type { Facts } from "../../src/agenda/task.js";
-import { SHORT, TURN } from "../../src/agenda/work.js";
+import { SHORT, TURN, WEIGHTS } from "../../src/agenda/work.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
 import type { Profile } from "../../src/check/outcome/profile.js";
@@ -67,8 +67,8 @@ Next == \\E k \\in 1..17 : noise' = [noise EXCEPT ![k] = 1 - @] /\\ ${next}\n===
 function untilGuess(): InternalOptions {
   const interrupt = new AbortController();
   const pause = async ({ counts }: { counts: { steps: number } }) =>
-    void (counts.steps > 1.2 * SHORT && interrupt.abort());
-  return { signal: interrupt.signal, pauses: [pause], engine: "generated" };
+    void (counts.steps > (2 * SHORT) / WEIGHTS.interpreted && interrupt.abort());
+  return { signal: interrupt.signal, pauses: [pause], engine: "reference" };
 }
 
 it.each([
