@@ -17,8 +17,8 @@ const GROWTH = { look: 2, report: 4 };
 
 /** A finite spec pays mostly for the vain runs, which take about 30 ms. A run that keeps growing takes up to 0.5 s. */
 const EFFORTS = {
-  compiled: { work: 800_000, vain: 100_000 },
-  interpreted: { work: 200_000, vain: 4000, unitsPerWork: TLA_WORK.units },
+  steps: { work: 800_000, vain: 100_000 },
+  tla: { work: 200_000, vain: 4000, unitsPerWork: TLA_WORK.units },
 };
 
 /** The units of base/meter.ts in all runs of TLA+, which count them as work only after each step. */
@@ -63,7 +63,7 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
 
 /** A step that needs too much work or memory ends the look. */
 async function hasLongRun(walkers: Walkers, { signal }: Turn): Promise<boolean> {
-  const effort = EFFORTS[walkers.compiled ? "compiled" : "interpreted"];
+  const effort = EFFORTS[languageOf(walkers.model).name];
   const look = seekEndlessRun(walkers, effort, () => signal.aborted);
   let isEndless = false;
   const advance = metered(UNITS_OF_LOOK, () => {
