@@ -84,10 +84,10 @@ describe("the journal of", () => {
 it("a finite search keeps its counts and its trace, although it grows and a random run fails first", async () => {
   const model = modelOf(`spec Wide  var n: int = 0  var noise: 0..39999 = 0
     action Up(k in 0..7) { n := (n + 1) mod (2000 * 2000)  noise := (8 * noise + k) mod 40000 }
-    invariant Low: n < 25`);
+    invariant Low: n < 70`);
   const journal = await journalOf(model, Infinity);
   expect(journal.join()).toMatch(/interim: fails.*going on: fails/);
-  expect(journal.at(-1)).toBe(`result: fails with ${(await check(model)).counts.states} states, Low after 25`);
+  expect(journal.at(-1)).toBe(`result: fails with ${(await check(model)).counts.states} states, Low after 70`);
 });
 
 it("the page on the agenda shows a real journal", async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { Ladder } from "../../../src/agenda/ladder/ladder.js";
+import { withFinder, withNewFailures } from "../../../src/agenda/finds.js";
+import { Ladder, RUN_IN_BOUNDS } from "../../../src/agenda/ladder/ladder.js";
 import { Turns } from "../../../src/agenda/turns.js";
 import type { Bounds } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
@@ -250,6 +251,12 @@ describe("a rung", () => {
   });
 });
 
+/** Joins as the agenda does. */
+function joinLadder(searched: CheckResult, ladder: Ladder): CheckResult {
+  const find = withFinder(present(ladder.failure), RUN_IN_BOUNDS);
+  return ladder.withRungs(withNewFailures(searched, find, ladder.model));
+}
+
 describe("the ladder", () => {
   it("raises one bound at a time, reports each rung, and ends at a violation", async () => {
     const rungs: Bounded[] = [];
@@ -288,7 +295,7 @@ describe("the ladder", () => {
     const ladder = new Ladder(model, {}, startClock({}));
     await ladder.checkAlone(true);
     const searched = await checkClaims(model, { maxStates: 3 });
-    const result = ladder.withRungs(searched);
+    const result = joinLadder(searched, ladder);
     expect([failuresOf(result), result.counts, result.bounded?.isAlone]).toEqual([
       ["Small"],
       searched.counts,
@@ -305,7 +312,7 @@ describe("the ladder", () => {
     const searched = await checkClaims(model, { maxStates: 3 });
     const decided = { Idle: "fails", Far: "holds" } as Record<string, ClaimResult["status"]>;
     const claims = searched.claims.map((claim) => ({ ...claim, status: decided[claim.name] ?? claim.status }));
-    const result = ladder.withRungs({ ...searched, status: "fails", claims });
+    const result = joinLadder({ ...searched, status: "fails", claims }, ladder);
     expect([failuresOf(result), result.claims.at(-1)?.status]).toEqual([["Small", "Idle"], "holds"]);
   });
 
