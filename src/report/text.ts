@@ -1,5 +1,6 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { Source } from "../base/source.js";
+import { hasFinder } from "../check/outcome/trace.js";
 import { wordsOf } from "../doubts/words.js";
 import type { Finding } from "../engine/finding.js";
 import { WIDE_STEP } from "../engine/note.js";
@@ -74,8 +75,8 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const display = { ...options, holding: countOthersIfAllHold(result) };
     // The comment of a model that expects another result follows the verdict.
     const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
-    // It describes the shortest trace, which a random run need not resemble.
-    const commented = hasComment && !result.walks ? shown.find(({ status }) => status === "fails") : undefined;
+    // It describes the shortest trace, which that of a search for bugs need not resemble.
+    const commented = hasComment && !hasFinder(result) ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
     const isCutOffShown = full || strict || mayRestOnBounds(result);
     const isViewInVerdict = result.status === "holds" && result.cut === undefined;
@@ -189,15 +190,15 @@ function formatCommentLines(comment: string | undefined): string[] {
   });
 }
 
-function formatMissingNoReturnLines({ claims, walks }: CheckResult, { why, style }: ReportOptions): string[] {
+function formatMissingNoReturnLines(result: CheckResult, { why, style }: ReportOptions): string[] {
   if (!why) return [];
-  const names = claims.flatMap((claim) =>
+  const names = result.claims.flatMap((claim) =>
     claim.status === "fails" && claim.trace !== undefined && claim.choices === undefined
       ? [formatClaimName(claim)]
       : [],
   );
   if (names.length === 0) return [];
-  if (walks !== undefined) return [style.faint("--why needs a failure that the search itself has found.")];
+  if (hasFinder(result)) return [style.faint("--why needs a failure that the search itself has found.")];
   const kinds = "invariants, step invariants, deadlock, assertions and errors";
   return [style.faint(`--why finds the last chance to avoid failures of ${kinds}, not of ${joinWords(names, "or")}.`)];
 }

@@ -13,6 +13,13 @@ import { modelOf } from "../support/spec.js";
 
 const model = modelOf("spec Counter  var n: int = 0  action Up { n += 1 }  invariant Low: n < 9");
 const OPEN = undecidedResult(model, undefined, { kind: "interrupted" }, 0);
+const OPTIONS = {
+  style: plain,
+  source: model.source,
+  hasWitnesses: false,
+  expectedToFail: new Set<string>(),
+  isSelectedByName: false,
+};
 const STATES = 20_000_000;
 const WORK = 5 * STATES;
 
@@ -147,8 +154,6 @@ describe("a task", () => {
       trace: { states: { length: 5 } },
     });
     expect(describeInterim(result, model, "Ctrl-C").join()).toMatch(/^A new search breaks Low\./);
-    expect(formatCheck(result, { style: plain })).toContain(
-      "The trace is from a new search, and may not be the shortest.",
-    );
+    expect(formatCheck(result, OPTIONS)).toContain("The trace is from a new search, and may not be the shortest.");
   });
 });

@@ -63,12 +63,10 @@ Next == \\E k \\in 1..17 : noise' = [noise EXCEPT ![k] = 1 - @] /\\ ${next}\n===
   return present(compileTla(text, { name: "M.tla", config }).model);
 }
 
-/** Interrupts the check soon after its long run. */
-function untilGuess(): InternalOptions {
+/** Interrupts the check in the first pause after so many steps of its search. */
+function until(steps: number): InternalOptions {
   const interrupt = new AbortController();
-  const pause = async ({ counts }: { counts: { steps: number } }) =>
-    void (counts.steps > (2 * SHORT) / WEIGHTS.interpreted && interrupt.abort());
-  return { signal: interrupt.signal, pauses: [pause], engine: "reference" };
+  return { signal: interrupt.signal, pauses: [async ({ counts }) => void (counts.steps > steps && interrupt.abort())] };
 }
 
 it.each([
@@ -83,7 +81,7 @@ it.each([
       rows.filter(({ role }) => role === "watching"),
     );
   });
-  await check(tla(next), { seed: 0, ...untilGuess() });
+  await check(tla(next), { seed: 0, engine: "reference", ...until((2 * SHORT) / WEIGHTS.interpreted) });
   expect((spy.mock.contexts[0] as Agenda).facts.seemsEndless).toBe(seemsEndless);
 });
 
@@ -95,4 +93,22 @@ it("the profile books the survey of a long search to the random runs", async () 
   const { work } = await checkCounted(modelOf(ordinary("stock")), {}, { onProfile });
   expect(work.finding).toBe(0);
   expect(present(profile).further?.find(({ name }) => name === "random runs")?.seconds).toBeGreaterThan(0.001);
+});
+
+it("a search with a limit on its depth is not taken for endless", async () => {
+  const model = modelOf("spec Up  var n: 1..4 -> int = [_: 0]  action Up(i in 1..4) { n[i] += 1 }");
+  const { work, facts } = await checkCounted(model, {}, { maxDepth: 60 });
+  expect(work.first).toBeGreaterThan(SHORT);
+  expect(facts.seemsEndless).toBe(false);
+});
+
+it("with `continue`, a rung that is cut off hands over its violation", async () => {
+  const model = modelOf(`spec Lost
+    var count: 1..8 -> int = [_: 0]  var pos: 0..30 = 0  var bits: 1..30 -> bool = [_: false]
+    action Tick(i in 1..8) { count[i] += 1 }
+    action Try(k in 0..9) { when pos < 30  pos := if k == (7 * pos + 3) mod 10 then pos + 1 else 0 }
+    action Flip(i in 1..30) { when pos == 30  bits[i] := not bits[i] }
+    invariant Closed: pos < 30`);
+  const { result } = await checkCounted(model, { isEndless: true }, { continue: true, ...until(SHORT) });
+  expect(result.claims[1]).toMatchObject({ status: "fails", finder: "a run within bounds" });
 });

@@ -90,7 +90,7 @@ describe("a long random run", () => {
         { work: 800_000, vain: 800_000 },
         () => false,
       ),
-    );
+    ).then((outlook) => outlook === "endless");
 
   it.each([
     "action Up { n += 1 }",

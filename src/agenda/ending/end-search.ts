@@ -66,7 +66,8 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
     const isFirst = walkers === undefined;
     walkers ??= prepareWalkers(model, { ...options, claims: [] });
     const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);
-    if (await finish(seekEndlessRun(walkers, { work, vain: work }, () => attempts.isStopped))) return true;
+    const outlook = await finish(seekEndlessRun(walkers, { work, vain: work }, () => attempts.isStopped));
+    if (outlook === "endless") return true;
     return isFirst && endlessVariantOf(model, options.claims) !== undefined;
   };
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {

@@ -58,14 +58,17 @@ export interface Effort {
   readonly unitsPerWork?: number;
 }
 
-/** Returns true if a random run seems to go on for ever. */
-export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => boolean): TimeSliced<boolean> {
+/** `endless`: a run seems to go on for ever. `ending`: all runs have ended, so further ones would add little. */
+export type Outlook = "endless" | "ending" | "open";
+
+export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => boolean): TimeSliced<Outlook> {
   const { work, vain, unitsPerWork } = effort;
   const { engine, compiled, code } = walkers;
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, compiled, code);
   const random = new Random(work);
-  const settings = { seed: work, length: Infinity, maxWalkWork: work, unitsPerWork };
+  const settings = { seed: work, length: Infinity, maxWalkWork: 2 * SHARE_OF_RUN * work, unitsPerWork };
+  let outlook: Outlook = "ending";
   for (let spent = 0, start = 0; spent < vain && !stop(); ) {
     const walk = new Walk(compiled ?? interpreted, settings, start);
     // Some steps lead to where nothing grows, and others make each later step more costly.
@@ -74,16 +77,17 @@ export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => bo
     try {
       walk.advance(1);
       const run = { walk, maxWork: SHARE_OF_RUN * work, advance, values };
-      if (walk.ending === undefined && (yield* growsForEver(run, walkers))) return true;
+      if (walk.ending === undefined && (yield* growsForEver(run, walkers))) return "endless";
     } catch (error) {
       if (compiled === undefined) throw error;
       compiled.recoverFrom(error);
-      return false;
+      return outlook;
     }
+    if (walk.ending === undefined) outlook = "open";
     spent += FIRST_STEPS + walk.work;
     start += walk.draws;
   }
-  return false;
+  return outlook;
 }
 
 function* growsForEver(run: Run, { model, engine }: Walkers): TimeSliced<boolean> {

@@ -11,9 +11,10 @@ export function climbLadder(agenda: Agenda): Task | undefined {
   const ladder = new Ladder(model, options, clock);
   const run = async (turn: Turn): Promise<undefined> => {
     ladder.beginBeside();
-    while (!ladder.isOver && !turn.signal.aborted && agenda.hasSpareMemory) {
+    while (!ladder.isOver) {
       const { work } = ladder;
-      await ladder.takeTurn();
+      // With `continue`, a rung has its violation only when it ends.
+      await (turn.signal.aborted || !agenda.hasSpareMemory ? ladder.close() : ladder.takeTurn());
       const { failure } = ladder;
       if (failure) turn.found(failure, RUN_IN_BOUNDS);
       await turn.spend(ladder.work - work);

@@ -1,10 +1,10 @@
-import type { PausedSearch } from "../../check/options.js";
+import { isLimited, type PausedSearch } from "../../check/options.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import { withRemarks } from "../../engine/remark.js";
 import { inTimeSlices, isExhaustion } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
-import { seekEndlessRun } from "../ending/endless-run.js";
+import { type Outlook, seekEndlessRun } from "../ending/endless-run.js";
 import type { Task, Turn } from "../task.js";
 import { LONG, SHORT } from "../work.js";
 import type { RandomRuns } from "./random-runs.js";
@@ -12,17 +12,17 @@ import { metered, muted, prepareWalkers, TLA_WORK, type Walkers } from "./walks.
 
 /* Sets the facts `seemsEndless` and `longAt`, and reports on a long search. */
 
-/** It measures the states again when the search has grown by this factor, and reports again by that. */
+/** It looks again when the search has grown by this factor, and reports again by that. */
 const GROWTH = { look: 2, report: 4 };
 
-/** A finite spec pays mostly for the vain runs, which take about 30 ms. A run that keeps growing takes up to 0.5 s. */
+/** A finite spec pays for the vain runs, which take about 30 ms. A run that keeps growing mostly takes 0.1 s. */
 const EFFORTS = {
   steps: { work: 800_000, vain: 100_000 },
-  tla: { work: 200_000, vain: 4000, unitsPerWork: TLA_WORK.units },
+  tla: { work: 400_000, vain: 16_000, unitsPerWork: TLA_WORK.units },
 };
 
 /** The units of base/meter.ts in all runs of TLA+, which count them as work only after each step. */
-const UNITS_OF_LOOK = 1 << 22;
+const UNITS_OF_LOOK = 1 << 23;
 
 /** A state that has grown by a multiple of this many elements counts as that many states. */
 const ELEMENTS_PER_STATE = 32;
@@ -31,23 +31,27 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
   if (!options.maySeekBugs) return undefined;
   const { maxStates = Infinity, onInterim } = options;
   const language = languageOf(model);
-  // A constraint is usually there to end the growth. A limit on states gives the runs their share after the cut.
-  const mayGrow = model.constraints.length === 0 && maxStates === Infinity && language.unbounded?.(model).length;
+  // A constraint or a limit is usually there to end the growth.
+  const mayGrow = model.constraints.length === 0 && !isLimited(options) && language.unbounded?.(model).length;
 
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts } = turn;
-    let [lookedAt, reportedAt] = [0, 0];
-    let needsLongRun = Boolean(mayGrow) && language.maySearchAgain?.(model) !== false;
-    const isLongRunDue = (): boolean => needsLongRun && turn.work >= SHORT && !facts.isEndless;
+    let [lookedAt, reportedAt, looks] = [0, 0, 0];
+    let walkers: Walkers | undefined;
+    let isOpen = Boolean(mayGrow) && language.maySearchAgain?.(model) !== false;
+    const needsRun = (): boolean => isOpen && turn.work >= SHORT && !facts.isEndless;
+    const isLookDue = (): boolean => turn.reach >= GROWTH.look * lookedAt || (looks === 0 && needsRun());
     const nextReport = (): number => Math.max(facts.longAt, GROWTH.report * reportedAt);
     // Close to the limit, a search that may be lowered could end before its pause.
     const isReportDue = (): boolean => turn.reach >= nextReport() && maxStates >= 2 * nextReport();
-    while (await turn.until(() => turn.reach >= GROWTH.look * lookedAt || isLongRunDue() || isReportDue())) {
+    while (await turn.until(() => isLookDue() || isReportDue())) {
       lookedAt = turn.reach;
       if (reportedAt === 0) facts.longAt = LONG[turn.first.engine.name] / weightOfStates(turn.first);
-      if (isLongRunDue()) {
-        needsLongRun = false;
-        facts.seemsEndless = await hasLongRun(prepareWalkers(model, { ...options, claims: [] }), turn);
+      if (needsRun()) {
+        walkers ??= prepareWalkers(model, { ...options, claims: [] });
+        const outlook = await look(walkers, looks++, turn);
+        facts.seemsEndless = outlook === "endless";
+        isOpen = outlook === "open";
       }
       if (!isReportDue()) continue;
       reportedAt = turn.reach;
@@ -61,20 +65,19 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
   return { run };
 }
 
-/** A step that needs too much work or memory ends the look. */
-async function hasLongRun(walkers: Walkers, { signal }: Turn): Promise<boolean> {
+/** Each look has other seeds. Returns undefined if a step needs too much work or memory. */
+async function look(walkers: Walkers, seed: number, { signal }: Turn): Promise<Outlook | undefined> {
   const effort = EFFORTS[languageOf(walkers.model).name];
-  const look = seekEndlessRun(walkers, effort, () => signal.aborted);
-  let isEndless = false;
+  const runs = seekEndlessRun(walkers, { ...effort, work: effort.work + seed }, () => signal.aborted);
+  let outlook: Outlook | undefined;
   const advance = metered(UNITS_OF_LOOK, () => {
-    const next = look.next();
-    isEndless = next.value === true;
-    return !next.done;
+    outlook = runs.next().value;
+    return outlook === undefined;
   });
   await muted(walkers.engine, () => inTimeSlices({ advance }, () => {})).catch((error) => {
     if (!isExhaustion(error)) throw error;
   });
-  return isEndless;
+  return outlook;
 }
 
 /** Only a deep search is measured: a state gains about one element with each step. */

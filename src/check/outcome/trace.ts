@@ -159,3 +159,8 @@ export function listFinders({ claims, faults, walks }: CheckResult): readonly (s
   // The saved runs of releases up to 0.12.0 have only `walks`.
   return walks && finders.length > 0 && !finders.some(Boolean) ? [RANDOM_RUN] : [...new Set(finders)];
 }
+
+/** True if a search for bugs has found one of the failures. */
+export function hasFinder(result: CheckResult): boolean {
+  return listFinders(result).some(Boolean);
+}
