@@ -43,6 +43,7 @@ type State = readonly Datum[];
 interface Run {
   readonly walk: Walk;
   readonly maxWork: number;
+  readonly firstSteps: number;
   /** Takes some steps. Returns false if the run has ended, or has to. */
   advance(steps: number): boolean;
   values(): State;
@@ -54,6 +55,8 @@ export interface Effort {
   readonly work: number;
   /** No further run begins once those that have ended, or stopped growing, have done this much. */
   readonly vain: number;
+  /** Replaces `FIRST_STEPS`. With fewer, a set of large messages can gain often enough before it ends its run. */
+  readonly firstSteps?: number;
   /** See `WalkSettings`. */
   readonly unitsPerWork?: number;
 }
@@ -62,7 +65,7 @@ export interface Effort {
 export type Outlook = "endless" | "ending" | "open";
 
 export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => boolean): TimeSliced<Outlook> {
-  const { work, vain, unitsPerWork } = effort;
+  const { work, vain, firstSteps = FIRST_STEPS, unitsPerWork } = effort;
   const { engine, compiled, code } = walkers;
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, compiled, code);
@@ -76,7 +79,7 @@ export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => bo
     const advance = (steps: number): boolean => takeSteps(walk, policy, steps) === steps && !walk.ending && !stop();
     try {
       walk.advance(1);
-      const run = { walk, maxWork: SHARE_OF_RUN * work, advance, values };
+      const run = { walk, maxWork: SHARE_OF_RUN * work, firstSteps, advance, values };
       if (walk.ending === undefined && (yield* growsForEver(run, walkers))) return "endless";
     } catch (error) {
       if (compiled === undefined) throw error;
@@ -91,7 +94,7 @@ export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => bo
 }
 
 function* growsForEver(run: Run, { model, engine }: Walkers): TimeSliced<boolean> {
-  const { walk, maxWork, advance, values } = run;
+  const { walk, maxWork, firstSteps, advance, values } = run;
   const initial = values();
   const parts = listParts(engine, initial);
   const measure = (state: State) => parts.map((part) => ({ part, ...sizeOfPart(part, state) }));
@@ -99,9 +102,9 @@ function* growsForEver(run: Run, { model, engine }: Walkers): TimeSliced<boolean
   let peaks: readonly number[] = [];
   /** How often in a row each part has exceeded its peak. A counter that wraps around soon stops. */
   let gains = parts.map(() => 0);
-  for (let steps = FIRST_STEPS; 2 * walk.work < maxWork && sizes.every(isSmall); steps *= 2) {
+  for (let steps = firstSteps; 2 * walk.work < maxWork && sizes.every(isSmall); steps *= 2) {
     while (walk.draws < steps && walk.work < maxWork) {
-      if (!advance(WINDOW)) return false;
+      if (!advance(Math.min(WINDOW, firstSteps))) return false;
       yield undefined;
     }
     peaks = sizes.map(({ magnitude }, at) => Math.max(magnitude, peaks[at] ?? 0));

@@ -18,7 +18,7 @@ const GROWTH = { look: 2, report: 4 };
 /** A finite spec pays for the vain runs, which take about 30 ms. A run that keeps growing mostly takes 0.1 s. */
 const EFFORTS = {
   steps: { work: 800_000, vain: 100_000 },
-  tla: { work: 400_000, vain: 16_000, unitsPerWork: TLA_WORK.units },
+  tla: { work: 400_000, vain: 16_000, firstSteps: 16, unitsPerWork: TLA_WORK.units },
 };
 
 /** The units of base/meter.ts in all runs of TLA+, which count them as work only after each step. */
