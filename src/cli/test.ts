@@ -406,7 +406,18 @@ async function runSearch(
   const remarks = listTestRemarks(chosen?.bounds ? asSeenFromRung(shown) : shown, model.source, warnings);
   const boundLines = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
   const counts = shownCountsOf(result);
-  const searched = { ...compared, failures, remarks, boundLines, counts, seconds: result.seconds, isUndecided };
+  const isOpen = (name: string): boolean => name !== "deadlock" || languageOf(model).mayDeadlock?.(model) !== false;
+  const undecided = "undecided" in compared ? compared.undecided.filter(isOpen) : undefined;
+  const searched = {
+    ...compared,
+    ...(undecided && { undecided }),
+    failures,
+    remarks,
+    boundLines,
+    counts,
+    seconds: result.seconds,
+    isUndecided,
+  };
   return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
 }
 

@@ -7,6 +7,7 @@ import type { InternalOptions } from "../../src/check/options.js";
 import { finish } from "../../src/check/simulation/simulate.js";
 import { acceptsAnyTrace, compareModel } from "../../src/check/test-answer.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { compileTla } from "../../src/languages/tla/index.js";
 import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
 import { modelOf } from "../support/spec.js";
 
@@ -82,6 +83,39 @@ describe("the test of a finite spec", () => {
   });
 });
 
+describe("the test of a spec that wraps late", () => {
+  it("finds its failed assertion", async () => {
+    const { result, failures } = await test(`spec Midnight  var now: int = 0
+      action Tick { now := (now + 1) mod (24 * 60 * 60)  assert now > 0 }
+      invariant Early: now < 10  model careless { fails Early }`);
+    expect([result.counts.states, result.faults.length, failures.length]).toEqual([86_400, 1, 1]);
+  });
+
+  it.each([
+    ["n' = n + 1", "endless"],
+    ["n' = (n + 1) % 2 ^ 30", "open"],
+    ["LET Day == 24 * 60 * 60000 IN n' = IF n + 1 = Day THEN 0 ELSE n + 1", "open"],
+    ["n' = Min(n + 1, Hours(9000))", "open"],
+  ])("judges the step %s of TLA+", async (next, outlook) => {
+    const text = `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nMin(a, b) == IF a < b THEN a ELSE b
+Hours(h) == h * 60 * 60\nInit == n = 0\nNext == ${next}\n====`;
+    const { model } = compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Next" } });
+    const runs = seekEndlessRun(prepareWalkers(present(model), {}), { work: 40_000, vain: 1 }, () => false);
+    expect(await finish(runs)).toBe(outlook);
+  });
+});
+
+it("a test with `done when true` searches for no deadlock", async () => {
+  const text = `spec S  var n: 0..99 = 0  action Up { when n < 99  n += 1 }  done when true
+    invariant Low: n < 3  model m { fails Low }`;
+  const { result, model, tested } = await test(text, { maxStates: 9 });
+  expect(describeUnfinishedTest(result, model, tested)).toEqual([
+    "found so far: a violation of Low",
+    "still searching for an error of the spec",
+    "`everystep check` ends at the first violation",
+  ]);
+});
+
 describe("a long random run", () => {
   const isEndless = (text: string): Promise<boolean> =>
     finish(
@@ -96,6 +130,9 @@ describe("a long random run", () => {
     "action Up { n += 1 }",
     "const Port = 8080  var port: int = Port  action Up { when port == Port  n += 100 }",
     "var up: bool = true  action Up { when up  n += 1 }  action Close { up := false }",
+    "var odd: bool = false  action Up { n += 1  if n mod 3 == 0 { odd := not odd } }",
+    "var m: int = 0  action Up { n += 1 }  action Follow { when m < n  m += 1 }",
+    "var hash: 0..9 = 0  action Up { n += 1 }  action Mix { hash := (7 * hash + 1) mod 4000000000 mod 10 }",
     "action Up { n += 1 }  action Big { when n > 3000  skip }",
     "var turn: 0..2 = 0  action Up { turn := (turn + 1) mod 3  if turn == 0 { n -= 1 } }",
     "channel c of bool  action Send { send true to c }  action Hear { receive _ from c  n := 1 }",
@@ -111,6 +148,15 @@ describe("a long random run", () => {
     "action Up { when n != 70 * 900  n += 1 }",
     "action Up { n := (n + 1) mod 600000 }",
     "action Up { n := min(n + 1, 600000) }",
+    "action Up { n := (n + 1) mod (24 * 60 * 60) }",
+    "action Up { n := (n + 10000) mod (1000 * 1000 * 1000 * 60) }",
+    "def Hours(h) = h * 60 * 60  def Wrap(x, m) = x mod m  action Up { n := Wrap(n + 1, Hours(900)) }",
+    "def Pow(e: int): int = if e == 0 then 1 else 2 * Pow(e - 1)  action Up { when Pow(25) - n > 0  n += 1 }",
+    "const Day = {hours: 24 * 60 * 60000}  action Up { n := min(n + 1, Day.hours) }",
+    "type Day = 0..24 * 60 * 60000  action Up { when n in Day  n += 1 }",
+    "action Up { match n { 86400000: { n := 0 }, _: { n += 1 } } }",
+    "var log: seq of bool = []  action Up { let day = 24 * 60 * 60  n := (n + 1) mod day  log := if n == 0 then [] else append(log, true) }",
+    "var log: seq of bool = []  var most: 0..9999 = 9000  action Up { when len(log) < most  log := append(log, true) }",
     "var log: seq of bool = []  action Up { let next = n + 1  when next <= 70000  n := next  log := append(log, true) }",
     "var limit: int = 90 * 100  action Up { when n < limit  n += 1 }",
     "var fuel: 0..900000 = 900000  action Up { when fuel > 0  fuel -= 1  n += 9000 }",

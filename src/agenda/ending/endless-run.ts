@@ -1,12 +1,7 @@
 import { present } from "../../base/present.js";
 import { sizeOfPart } from "../../check/growth/growth.js";
-import {
-  greatestNumberIn,
-  listParts,
-  reachOfGuards,
-  type VariablePart,
-  valuesOfPart,
-} from "../../check/growth/parts.js";
+import { limitsOf } from "../../check/growth/limits.js";
+import { lastNameOf, listParts, type VariablePart, valuesOfPart } from "../../check/growth/parts.js";
 import { valuesOfWalker } from "../../check/growth/survey.js";
 import type { Datum } from "../../engine/datum.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
@@ -32,6 +27,9 @@ const MIN_GAINS = 3;
 /** A smaller part may be a mailbox that fills by chance. Each step copies a larger collection, so the run ends. */
 const SIZE = { least: 100, mostElements: 1000 };
 
+/** A greater constant stands for infinity, unless a limit has it. */
+const MAX_REACHABLE = 10_000_000;
+
 /** The successive states among which the rest has to return. */
 const WINDOW = 64;
 
@@ -39,6 +37,11 @@ const WINDOW = 64;
 const SHARE_OF_RUN = 1 / 4;
 
 type State = readonly Datum[];
+
+interface Size {
+  readonly part: Pick<VariablePart, "name" | "path" | "initial">;
+  readonly magnitude: number;
+}
 
 interface Run {
   readonly walk: Walk;
@@ -114,16 +117,32 @@ function* growsForEver(run: Run, { model, engine }: Walkers): TimeSliced<boolean
     if (gains.every((count) => count === 0)) return false;
   }
   const growing = sizes.filter((_, at) => present(gains[at]) >= MIN_GAINS);
+  const { limits, numbers } = limitsOf(model);
   // A guard may compare a number with any other.
-  const others = sizes.filter((size) => !growing.includes(size)).map(({ magnitude }) => magnitude);
-  // A run without a growing collection is cheap enough to pass each number of the spec.
-  if (growing.every(({ part }) => typeof part.initial === "number")) others.push(greatestNumberIn(model));
-  const isUnbounded = ({ part, magnitude }: (typeof sizes)[number]): boolean =>
-    magnitude > Math.max(SIZE.least, reachOfGuards(part, model), ...(typeof part.initial === "number" ? others : []));
+  const resting = sizes.filter((size) => !growing.includes(size));
+  const others = resting.map(({ magnitude }) => magnitude);
+  // A run without a growing collection is cheap enough to pass each constant of the steps.
+  if (growing.every(({ part }) => typeof part.initial === "number"))
+    others.push(numbers.reduce((most, each) => (each > most && each <= MAX_REACHABLE ? each : most), 0));
+  const held = [...resting, ...measureFinite(values(), parts, engine.variables)];
+  const isUnbounded = ({ part, magnitude }: Size): boolean => {
+    const own = limits.filter(({ names, hasBound }) => hasBound || names.has(lastNameOf(part)));
+    const compared = held.filter((each) => own.some(({ names }) => names.has(lastNameOf(each.part))));
+    const bounds = [SIZE.least, ...own.map(({ reach }) => reach), ...compared.map((each) => each.magnitude)];
+    return [...bounds, ...(typeof part.initial === "number" ? others : [])].every((bound) => magnitude > bound);
+  };
   const rising = growing.filter(isUnbounded).map(({ part }) => part);
   if (rising.length === 0) return false;
   const window = Array.from({ length: WINDOW }, () => (advance(1) ? [values()] : [])).flat();
   return window.length === WINDOW && hasPump(window, parts, rising);
+}
+
+/** Measures the variables that have no parts. They may hold a limit too. */
+function measureFinite(state: State, parts: readonly VariablePart[], variables: readonly { name: string }[]): Size[] {
+  return variables.flatMap(({ name }, slot) => {
+    const part = { name, slot, path: [], initial: null };
+    return parts.some((each) => each.slot === slot) ? [] : { part, ...sizeOfPart(part, state) };
+  });
 }
 
 function isSmall({ elements }: { readonly elements: number }): boolean {

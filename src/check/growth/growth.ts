@@ -224,7 +224,10 @@ function measureSample<S>(engine: Engine<S>, sample: Sample) {
 }
 
 /** `magnitude` is the greatest of its numbers, of the count of its elements, and of the lengths of its strings. */
-export function sizeOfPart(part: VariablePart, state: readonly Datum[]): { magnitude: number; elements: number } {
+export function sizeOfPart(
+  part: Pick<VariablePart, "slot" | "path">,
+  state: readonly Datum[],
+): { magnitude: number; elements: number } {
   const { number, elements, characters } = sizeOf(valuesOfPart(part, state), true);
   return { magnitude: Math.max(number, elements, characters), elements };
 }

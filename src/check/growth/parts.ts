@@ -69,7 +69,10 @@ export function listParts<S>(engine: Engine<S>, initial: readonly Datum[]): read
 }
 
 /** Returns the values of a part for all keys. A value that has changed its shape stays whole. */
-export function valuesOfPart({ slot, path }: VariablePart, state: readonly Datum[]): readonly Datum[] {
+export function valuesOfPart(
+  { slot, path }: Pick<VariablePart, "slot" | "path">,
+  state: readonly Datum[],
+): readonly Datum[] {
   let values = [state[slot] ?? null];
   for (const step of path)
     values = values.flatMap(
@@ -133,38 +136,12 @@ export function greatestCompared(part: VariablePart, model: Outline, counts: (ea
   return Math.max(...own.flatMap(({ constant }) => numberOf(constant, model)));
 }
 
-/** Returns how far any comparison in a step may let a part grow: `n div 100 < 90` has a reach of 9,000. */
-export function reachOfGuards(part: VariablePart, model: Outline): number {
-  const isNumber = (word: string): boolean => /^\d/.test(word) || model.constants.some(({ name }) => name === word);
-  const { engine, comparisons } = startOf(model);
-  const isVariable = (word: string): boolean => engine.variables.some(({ name }) => name.split(".").includes(word));
-  const reaches = comparisons.flatMap(({ subject, constant, isInStep }) => {
-    const words: readonly string[] = withoutKeys(subject).match(/\w+/g) ?? [];
-    // Any other name, such as that of a parameter, may stand for the part.
-    if (!isInStep || (words.some(isVariable) && !words.includes(lastNameOf(part)))) return [];
-    const factors = [...words.filter(isNumber), constant].flatMap((text) => numberOf(text, model));
-    return factors.reduce((product, factor) => product * (1 + Math.abs(factor)), 1);
-  });
-  return Math.max(0, ...reaches);
-}
-
-/** A greater number stands for infinity. No search gets that deep. */
-const MAX_REACHABLE = 10_000_000;
-
-/** Returns the greatest literal or constant of a spec. A counter may wrap around there, or stop. */
-export function greatestNumberIn(model: Outline): number {
-  const code = model.source.allText.replace(/(\/\/|\\\*).*/g, "");
-  const literals = (code.match(/\b\d[\d_]*/g) ?? []).map((text) => Number(text.replaceAll("_", "")));
-  const numbers = [...literals, ...startOf(model).engine.constants.map(extentOf)];
-  return numbers.reduce((most, each) => (each > most && each <= MAX_REACHABLE ? each : most), 0);
-}
-
-function lastNameOf({ path, name }: VariablePart): string {
+export function lastNameOf({ path, name }: Pick<VariablePart, "path" | "name">): string {
   return path.findLast((step) => step !== null) ?? name.slice(name.lastIndexOf(".") + 1);
 }
 
 /** Returns the value of a constant expression, if it is a number. */
-function numberOf(text: string, model: Outline): readonly number[] {
+export function numberOf(text: string, model: Outline): readonly number[] {
   const { engine, state, numbers } = startOf(model);
   return cached(numbers, text, () => {
     if (/^\d+$/.test(text)) return [Number(text)];

@@ -12,7 +12,8 @@ import { listFaults } from "../runtime-errors.js";
 export function describeUnfinishedTest(result: CheckResult, model: Outline, tested: ChosenModel | undefined): string[] {
   const { claims, faults } = result;
   const found = [...claims.filter(({ trace }) => trace !== undefined).map(formatTarget), ...listFaults(faults)];
-  const open = claims.filter(({ status }) => status === "undecided").map(formatTarget);
+  const isSought = (kind: string): boolean => kind !== "deadlock" || languageOf(model).mayDeadlock?.(model) !== false;
+  const open = claims.filter(({ kind, status }) => status === "undecided" && isSought(kind)).map(formatTarget);
   const counts = tested?.expectations.some((each) => "count" in each) ? ["the counts"] : [];
   const sought = [...new Set([...open, ...counts])];
   const growing = listRemarks("note", result).flatMap(({ code, isEarly, name }) =>
@@ -22,6 +23,7 @@ export function describeUnfinishedTest(result: CheckResult, model: Outline, test
   return [
     ...(found.length > 0 ? [`found so far: ${joinWords([...new Set(found)])}`] : []),
     `still searching for ${joinWords(sought.length > 0 ? sought : ["an error of the spec"])}`,
+    ...(sought.length === 0 && found.length > 0 ? ["`everystep check` ends at the first violation"] : []),
     ...(growing.length > 0 ? [`${cause}. To check a part, give the model ${describeBound(model)}`] : []),
   ].map(sanitize);
 }

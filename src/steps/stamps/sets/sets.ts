@@ -5,7 +5,7 @@ import type { StampRefusal, StampVariant } from "../../../engine/language.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
 import { withBodies } from "../../../typed/ir/steps.js";
 import { statementsIn } from "../../../typed/ir/visit.js";
-import type { Model } from "../../model.js";
+import { type Model, mayDeadlock } from "../../model.js";
 import { findFillingChannels } from "../filling.js";
 import { withSizeLimit } from "../size-limit.js";
 import { DEAD_LOCALS } from "../small-rules.js";
@@ -102,8 +102,7 @@ export function setVariantWith(
 
 /** To a step invariant, the step to a quiet state stands for each step that changes only the sets. */
 function needsQuiet(model: Model, claims: readonly number[]): boolean {
-  const mayStop = model.isDeadlockAllowed || (model.done?.kind === "literal" && model.done.value === true);
-  return !mayStop || claims.some((at) => model.claims[at]?.kind === "step invariant");
+  return mayDeadlock(model) || claims.some((at) => model.claims[at]?.kind === "step invariant");
 }
 
 /** Has only behaviours of the spec, so it is endless only if the spec is. Its random runs keep their messages. */

@@ -1,0 +1,42 @@
+import type { StepTerms } from "../../../engine/language.js";
+import type { Expr, Spec } from "../../core.js";
+import { bodyOf, childrenOf, isAboutNextState, nativeNameOf, reachedFrom } from "../../expressions.js";
+
+const LIMITS = /^([<>]=?|%|\.\.)$/;
+const ARITHMETIC = /^(Naturals|Integers)$/;
+const RELATIONS: readonly string[] = ["equal", "unequal", "in", "notIn", "subsetEq"];
+
+export function stepTermsOf({ specification, next, source }: Spec): StepTerms<Expr> {
+  return {
+    roots: [specification, next].flatMap((each) => each?.expr ?? []),
+    describe,
+    numberOf: (expr) => {
+      if (expr.kind === "integer") return expr.value;
+      return expr.kind === "call" && expr.args.length > 0 && isArithmetic(expr) ? source.slice(expr.span) : undefined;
+    },
+  };
+}
+
+/** Any other operator may print, or build a large set. */
+function isArithmetic(expr: Expr): boolean {
+  const isOther = (part: Expr) => part.kind === "native" && (!ARITHMETIC.test(part.module) || part.name === "..");
+  return ![...reachedFrom([expr])].some(isOther);
+}
+
+function describe(expr: Expr): ReturnType<StepTerms<Expr>["describe"]> {
+  const operands = childrenOf(expr);
+  if (expr.kind === "apply")
+    return { name: expr.key.kind === "string" ? expr.key.value : "", operands: [expr.function] };
+  // `x' = 1` is an assignment.
+  if (expr.kind === "binary" && RELATIONS.includes(expr.operator))
+    return { kind: expr.operator === "equal" && isAboutNextState(expr.left) ? undefined : "limit", operands };
+  if (expr.kind !== "call") return { operands };
+  const { target } = expr;
+  const [body, native] = [bodyOf(expr), nativeNameOf(expr)];
+  if (target.kind === "variable") return { kind: "variable", name: target.name, operands };
+  if (target.kind === "parameter") return { kind: "bound", operands };
+  if (native !== undefined) return { kind: LIMITS.test(native) ? "limit" : "arithmetic", operands };
+  // Such a definition can read the parameters around it.
+  const isLocal = body !== undefined && target.kind === "definition" && target.isInLet && operands.length === 0;
+  return isLocal ? { operands: [body] } : { operands, body };
+}
