@@ -36,6 +36,8 @@ const BODY = String.raw`CONSTANT P VARIABLES sent, log, n
   Calm == n' > -7 \/ Len(log') # 3`;
 const letters = (config = "") => modelOf(BODY, `CONSTANT P = {a, b, c} CHECK_DEADLOCK FALSE INVARIANT Short ${config}`);
 
+const CONTINUE = { continue: true };
+
 /** `own` has the threads of the lowered search. */
 function twoWorkers() {
   const own = new ReadyThreads();
@@ -79,7 +81,6 @@ async function save(config: string, options: CheckOptions): Promise<Saved> {
 }
 
 describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search: %s", (config) => {
-  const CONTINUE = { continue: true };
   let expected: unknown;
 
   async function expectResult(options: CheckOptions): Promise<void> {
@@ -126,29 +127,47 @@ describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search
   });
 });
 
-test("an interned search that fills the memory goes back to the evaluator", async () => {
-  Object.assign(loweringBudget, { costly: 0, work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
-  watchLowering();
-  // The budget measures the memory at intervals.
-  useCountingClock(5);
-  // The memory is full while the second search runs.
-  let first: PackedSearch | undefined;
-  let isFull = false;
-  const { advance } = PackedSearch.prototype;
-  vi.spyOn(PackedSearch.prototype, "advance").mockImplementation(function (this: PackedSearch, ...given) {
-    first ??= this;
-    isFull = this !== first;
-    const hasMore = advance.apply(this, given);
-    isFull = false;
-    return hasMore;
-  });
-  const memory = 2 ** 30;
-  let reason: string | undefined;
-  const result = await check(letters("SYMMETRY Perms"), {
-    memory,
-    resident: () => (isFull ? 2 * memory : 0),
-    onProfile: ({ notLowered }) => (reason = notLowered),
-  });
-  expect(reason).toBe("its values have filled the memory");
-  expect(comparable(result)).toEqual(comparable(await checkSwitched("OFF", letters("SYMMETRY Perms"))));
+test("the profile of a resumed search names interned code", async () => {
+  let code: string | undefined;
+  const from = restored(await save("", CONTINUE));
+  await check(letters(), { ...CONTINUE, from, onProfile: ({ lowering }) => (code = lowering?.code) });
+  expect(code).toBe("interned");
 });
+
+test.each([false, true])(
+  "an interned search that fills the memory goes back to the evaluator, resumed: %s",
+  async (isResumed) => {
+    // The rest of a resumed search has to be long enough for a measurement.
+    const config = isResumed ? "" : "SYMMETRY Perms";
+    const from = isResumed ? restored(await save(config, CONTINUE)) : undefined;
+    Object.assign(loweringBudget, { costly: 0, work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
+    watchLowering();
+    // The budget measures the memory at intervals.
+    useCountingClock(5);
+    // The memory is full while the interned search runs. After a resume, it runs first.
+    let first: PackedSearch | undefined;
+    let isFull = false;
+    const { advance } = PackedSearch.prototype;
+    vi.spyOn(PackedSearch.prototype, "advance").mockImplementation(function (this: PackedSearch, ...given) {
+      first ??= this;
+      isFull = isResumed ? this === first : this !== first;
+      const hasMore = advance.apply(this, given);
+      isFull = false;
+      return hasMore;
+    });
+    const memory = 2 ** 30;
+    let reason: string | undefined;
+    const onRestart = vi.fn();
+    const result = await check(letters(config), {
+      ...CONTINUE,
+      from,
+      onRestart,
+      memory,
+      resident: () => (isFull ? 2 * memory : 0),
+      onProfile: ({ notLowered }) => (reason = notLowered),
+    });
+    expect(reason).toBe("its values have filled the memory");
+    expect(onRestart).toHaveBeenCalledTimes(isResumed ? 1 : 0);
+    expect(comparable(result)).toEqual(comparable(await checkSwitched("OFF", letters(config), CONTINUE)));
+  },
+);
