@@ -109,6 +109,30 @@ Next == n' = n + 1 /\\ t' = ${value}`);
     expect(units).toBeLessThan(4_000_000);
   });
 
+  it.each(["OFF", "FORCE"])("find a rare violation, with lowering %s", async (mode) => {
+    const streak = `VARIABLES log, run
+Init == log = <<>> /\\ run = 0
+Next == \\E v \\in 1..4 : log' = Append(log, v) /\\ run' = IF v = 2 THEN run + 1 ELSE 0
+Short == Len(log) < 30 \\/ run < 6`;
+    vi.stubEnv(`EVERYSTEP_${mode}`, "lowering");
+    const checked = checkThenWalk(tlaModel(streak, "INVARIANT Short"), LIMIT);
+    const { status, engine, walks } = await checked.finally(() => vi.unstubAllEnvs());
+    expect([status, engine.isLowered === true]).toEqual(["fails", mode === "FORCE"]);
+    expect(walks).toMatchObject({ runs: 38, steps: 3772 });
+  });
+
+  it("lose no step to a costly invariant, and end by counted work if it has no limit", async () => {
+    const costing = (passes: string) =>
+      tlaModel(`${deep()}\nCostly == n > 20 => \\A i \\in 1..${passes} : (noise + i * n) % 7 < 7`, "INVARIANT Costly");
+    const walksOf = async (passes: string) => (await checkThenWalk(costing(passes), LIMIT)).walks;
+    const cheap = await walksOf("1");
+    expect(cheap?.steps).toBeGreaterThan(8000);
+    expect(await walksOf("300")).toEqual(cheap);
+    const { result, units } = await walkMetered(costing("(100 * n * n)"), LIMIT.maxStates);
+    expect(result.walks?.runs).toBeGreaterThan(4);
+    expect(units).toBeLessThan(60_000_000);
+  });
+
   it("are the same under any load, and if the search was lowered", async () => {
     const walksOf = async (jump: number) => (await walkMetered(tlaModel(deep()), 300_000, jump)).result.walks;
     const quick = await walksOf(0);

@@ -61,12 +61,15 @@ const MAX_UNITS = 1 << 23;
 /** The first step of a new evaluator also computes the constants. */
 const UNITS_OF_CONSTANTS = 1 << 20;
 
+/** A branch of a walk through TLA+ costs about these `units`. The work of a `survey` takes a quarter of a second. */
+export const TLA_WORK = { units: 16, survey: 24_000 };
+
 /**
- * A branch of a walk through TLA+ costs as much as these `units` of evaluation, or as these `searched` states and steps
- * of a lowered search. The clock decides whether a search is lowered, so each one is priced like that. The walks after
- * a quick search get the `least` work, which takes about a quarter of a second.
+ * After a cut-off, a branch of a walk costs as much as this many states and steps of an `evaluated` or a `lowered`
+ * search. A search up to `fullSize` counts in full. Only a branch with more than these `units` counts more than once,
+ * so the evaluator has at least two seconds after the smallest search.
  */
-export const TLA_WORK = { units: 16, searched: 32, least: 24_000 };
+const TLA_AFTER_CUT = { evaluated: 4, lowered: 32, fullSize: 400_000, units: 400 };
 
 /** Starting a thread pays only for this much work. */
 const WORK_PER_THREAD = 2_000_000;
@@ -222,17 +225,27 @@ export function muted<S, T>(engine: Engine<S>, work: () => Promise<T>): Promise<
   return work().finally(() => engine.setReplaying?.(false));
 }
 
+/** Returns the work of all rounds after a search. */
+function workAfter({ language, counts, cut, engine }: CheckResult, isSurvey = false): number {
+  const { states, steps } = isSurvey ? SURVEY_SIZE : counts;
+  const searched = states + steps;
+  const earnedBy = (size: number): number => (size * RUNS_AFTER_CUT) / (1 - RUNS_AFTER_CUT);
+  if (language !== "tla") return earnedBy(searched);
+  if (isSurvey) return TLA_WORK.survey;
+  // The clock decides whether a search is lowered, and a limit on states has to give the same walks either way.
+  const cost = engine.isLowered && cut?.kind !== "max-states" ? TLA_AFTER_CUT.lowered : TLA_AFTER_CUT.evaluated;
+  return earnedBy(Math.min(searched, Math.max(TLA_AFTER_CUT.fullSize, searched / cost)));
+}
+
 function settingsOf(
   { seed, length, share }: (typeof ROUNDS)[number],
   result: CheckResult,
   options: WalkOptions,
 ): SimulationSettings {
   const { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, batch, isSurvey } = options;
-  const counts = isSurvey ? SURVEY_SIZE : result.counts;
-  const searched = counts.states + counts.steps;
   const isTla = result.language === "tla";
-  const earned = (searched * RUNS_AFTER_CUT) / (1 - RUNS_AFTER_CUT);
-  const work = share * (batch?.work ?? (isTla ? Math.max(TLA_WORK.least, earned / TLA_WORK.searched) : earned));
+  const work = share * (batch?.work ?? workAfter(result, isSurvey));
+  const freeUnits = batch || isSurvey ? undefined : TLA_AFTER_CUT.units;
   const baseLength = batch || options.isCalm ? RUN_LENGTH : Math.max(RUN_LENGTH, 3 * result.counts.depth);
   // Each thread has its own caches, so its units would make the walks depend on the load.
   const count = isTla ? 0 : Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
@@ -246,7 +259,7 @@ function settingsOf(
     // The search has left that time to the walks.
     maxWork: result.cut?.kind === "time" && !isSurvey ? Infinity : work,
     maxWalkWork: work / MIN_WALKS,
-    unitsPerWork: isTla ? TLA_WORK.units : undefined,
+    ...(isTla && { unitsPerWork: freeUnits ?? TLA_WORK.units, freeUnits }),
     isEndedByViolation: !mayContinue,
     isEndedByExhaustion: true,
     helpers: threads !== undefined && count > 0 ? { threads, count } : undefined,

@@ -42,6 +42,8 @@ export interface WalkSettings {
   readonly maxWalkWork?: number | undefined;
   /** This many units of base/meter.ts count as one of `Walk.work`. They depend on the caches of a walker. */
   readonly unitsPerWork?: number | undefined;
+  /** Each state and each branch includes this many units. Only further ones count. */
+  readonly freeUnits?: number | undefined;
   /** True to weight the branches in some walks. Otherwise all walks are uniform. */
   readonly isMixed?: boolean | undefined;
   /** The share of the walks that are calm runs. Compiled code has to be made for them: see `walkCode`. */
@@ -87,9 +89,10 @@ export class Walk implements Cursor, Branches, Stuttering {
   readonly #length: number;
   #maxWork: number;
   readonly #unitsPerWork: number;
+  readonly #freeUnits: number;
   /** `meter.spent` when its units were last counted. */
   #metered = 0;
-  /** The units that `work` still lacks. */
+  /** The units that `work` still lacks. Negative while free ones are left. */
   #units = 0;
   readonly #seed: number;
   readonly #uniform: Policy;
@@ -107,6 +110,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     this.#length = Math.max(0, length);
     this.#maxWork = maxWalkWork;
     this.#unitsPerWork = settings.unitsPerWork ?? Infinity;
+    this.#freeUnits = settings.freeUnits ?? 0;
     const random = new Random(seed, start);
     this.#uniform = uniform(random);
     const policy = isMixed && !picksActionFirst ? mixed(random, keyAt(seed, start)) : this.#uniform;
@@ -135,8 +139,8 @@ export class Walk implements Cursor, Branches, Stuttering {
   #countUnits(): void {
     this.#units += meter.spent - this.#metered;
     this.#metered = meter.spent;
-    const work = Math.floor(this.#units / this.#unitsPerWork);
-    this.work += work;
+    if (this.#units < 0) return;
+    this.work += Math.floor(this.#units / this.#unitsPerWork);
     this.#units %= this.#unitsPerWork;
   }
 
@@ -176,6 +180,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
     const branches = (this.draws > 0 && this.#calm?.expand()) || expandUntilCertain(walker);
+    this.#units -= this.#freeUnits * (1 + branches);
     this.#countUnits();
     this.work += 1 + branches + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
     if (this.draws === 0) this.#maxWork += this.work;
