@@ -73,6 +73,7 @@ it.each<Row>([
   { h: "<<>>", step: "h' = Append(h, [at |-> Len(h), value |-> 4 \\div (x + 1)])" },
   { h: "<<>>", step: "h' = h \\o <<x'>>" },
   { h: "{}", step: "h' = h \\cup {x}" },
+  { h: "{}", step: "h' = h \\cup {s \\in SUBSET {0, 1} : \\A i \\in s : i < x}" },
   { h: "<<>>", step: "h' = (x :> 1) @@ h" },
   { h: TABLE, step: "h' = [h EXCEPT ![x] = @ + <<1, 2>>[x + 1]]" },
   { h: TABLE, step: "h' = [h EXCEPT ![x] = h[x] + 1]" },
@@ -140,6 +141,7 @@ it.each<Row>([
   { units: "Ok == x < 2\nLow == «h» < 2", step: "Ok /\\ h' = 1", config: "CONSTANT Ok <- Low" },
   { step: "h' = «10 \\div (2 - h)»" },
   { step: "h' = «h * 2»" },
+  { step: "h' = IF h \\in {k \\in Nat : «12 \\div (5 - k)» > 0} THEN h + 1 ELSE 0" },
   { h: "<<<<1, 1>>>>", step: "\\E i \\in {2} : h' = [h EXCEPT ![1] = <<«@[i]»>>]" },
   { h: "[n |-> 0]", step: "h' = [m |-> «h.n»]" },
   { h: "<<[n |-> 0]>>", step: "h' = [h EXCEPT ![1] = [m |-> «@.n»]]" },
@@ -183,6 +185,80 @@ it.each<Row>([
   const { model, marked } = moduleOf(row);
   const { code, span } = remarkOf(model);
   expect([code, model.source.slice(span)]).toEqual(["view assumed", marked]);
+});
+
+const SIEVE = String.raw`Sieve(S) == {k \in S : 12 \div (5 - k) > 0}
+Bad == Sieve(Nat)
+Sum[n \in Nat] == IF n = 0 THEN {0} ELSE IF n = 9 THEN Sum[1] ELSE Sum[n - 1] \cup {n}`;
+
+/** Evaluates the test for each `h` from 0 to 6. `S` is a bound name for the second argument. */
+const counting = (test: string, bound = "0") =>
+  String.raw`\E S \in {${bound}} : h' = IF (${test}) = TRUE THEN (h + 1) % 7 ELSE (h + 8) % 7`;
+
+it.each<[test: string, bound?: string]>([
+  ["h \\in Bad"],
+  ["h \\notin Bad \\ {9}"],
+  ["h \\in Sieve(Nat \\ {x + 9})"],
+  ["h \\in Sieve(0..9)"],
+  ["h \\in Sieve(0..5000000)"],
+  ["h \\in IF x < 2 THEN Bad ELSE {}"],
+  ["{h} \\subseteq Bad"],
+  ["{h} \\cap Bad = {}"],
+  ["Bad \\cap {h} = {}"],
+  ["{h} \\ Bad = {}"],
+  ["5 \\in (h..h) \\cap Bad"],
+  ["5 \\in {h + 5, h + 4} \\cup Bad"],
+  ["h \\in {x} \\cup DOMAIN [i \\in Bad |-> 0]"],
+  ["{h} \\in SUBSET Bad"],
+  ["{h} \\in SUBSET Sieve(0..9)"],
+  ["{h} \\subseteq Sieve(0..9)"],
+  ["{h} \\cap Sieve(0..9) = {}"],
+  ["<<h>> \\in Seq(Bad)"],
+  ["<<h>> \\in Seq(Sieve(0..9))"],
+  ["<<h>> \\in [{1} -> Bad]"],
+  ["<<h>> \\in [{1} -> Sieve(0..9)]"],
+  ["[a |-> h] \\in [a : Bad]"],
+  ["[a |-> h] \\in [a : Sieve(0..9)]"],
+  ["<<h, 0>> \\in Bad \\X {0}"],
+  ["h \\in UNION {Bad, {9}}"],
+  ["h \\in UNION {Sieve(0..9), {9}}"],
+  ["h \\in [a |-> Bad].a"],
+  ["h \\in [i \\in 0..1 |-> Bad][x]"],
+  ["h \\in DOMAIN [i \\in Bad |-> 0]"],
+  ["h \\in {k \\in Nat : k \\in Bad}"],
+  ["h \\in {k \\in Nat : k \\in S}", "Bad"],
+  ["h \\in S", "Bad"],
+  ["h = 5 /\\ 5 \\in S", "Bad"],
+  ["(h :> 1) @@ [k \\in {0} |-> 1 \\div k] = <<>>"],
+  ["h \\in {0, 1, 2, 1 \\div 0}"],
+  ["h \\in {12 \\div (5 - k) : k \\in 0..9}"],
+])("the view hides no error of %s", async (test, bound) => {
+  const row = { units: SIEVE, step: counting(test, bound) };
+  const statusWith = async (view: string) => strictStatusOfCheck(await check(moduleOf({ ...row, view }).model), []);
+  expect([await statusWith("vars"), await statusWith("x")]).toEqual(["fails", "fails"]);
+});
+
+it.each<[test: string, bound?: string]>([
+  ["h \\in Nat"],
+  ["h \\in {k \\in Nat : k > x /\\ k * k < 9}"],
+  ["h \\in {k \\in {0, 1} : <<1, 2>>[k + 1] > x}"],
+  ["<<h>> \\in {s \\in Seq(Nat) : Len(s) < 3}"],
+  ["h \\in Sieve(0..4)"],
+  ["h \\in Sum[x]"],
+  ["h \\in S", "{1}"],
+  ["x \\in Bad /\\ h \\in {x}"],
+])("a view stays exact with the test %s", (test, bound) => {
+  expect(remarkOf(moduleOf({ units: SIEVE, step: counting(test, bound) }).model).code).toBe("view exact");
+});
+
+it("the note says that errors are not checked, if the view hides a variable", () => {
+  const remarkWith = (view: string) =>
+    remarkOf(moduleOf({ h: "[n |-> 0]", step: "h' = [h EXCEPT !.n = h.m]", view }).model);
+  expect(remarkWith("x")).toHaveProperty(
+    "message",
+    expect.stringMatching(/is exact.*Errors in hidden variables are not checked/),
+  );
+  expect(remarkWith("vars")).toHaveProperty("message", expect.stringMatching(/what it hides$/));
 });
 
 it.each(["x % 2", "<<x, h % 2>>", "{x, g}", "IF h = 0 THEN x ELSE g"])("the view %s is never exact", (view) => {

@@ -16,6 +16,8 @@ import { mayWriteUnseen } from "./unseen-writes.js";
  * and the first state with a view stands for all: see docs/internals/symmetry.md.
  */
 
+const UNCHECKED = "Errors in hidden variables are not checked, such as a wrong type, a missing key or an overflow";
+
 /**
  * Returns the note that a view is exact, or the finding that it is assumed.
  *
@@ -32,7 +34,8 @@ export function remarkOnView(machine: Machine, { name, expr }: Named, isFinished
     const checked = `only one state with each value of the \`VIEW\` ${name} was checked and expanded`;
     return { ...assumed, span: obstacle.span, message: `${checked}, but ${obstacle.clause}` };
   }
-  const message = `the \`VIEW\` ${name} is exact: no guard, claim or listed variable depends on what it hides`;
+  const exact = `the \`VIEW\` ${name} is exact: no guard, claim or listed variable depends on what it hides`;
+  const message = hidden.length === 0 ? exact : `${exact}. ${UNCHECKED}`;
   return { ...remarkOn("view exact", { claims: [], span: expr.span, message }), details: { view: name } };
 }
 

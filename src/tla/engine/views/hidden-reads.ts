@@ -17,6 +17,7 @@ import {
   type TermOf,
   variableOf,
 } from "../../evaluate/index.js";
+import { isListed, mayTestFail } from "../../evaluate/membership/hidden-errors.js";
 import type { Machine } from "../machine.js";
 import { formOf, type Shapes, shapesOf } from "./shapes.js";
 
@@ -50,6 +51,8 @@ const TOTAL: ReadonlySet<string> = new Set([
   ...["..", "\\oplus"],
 ]);
 const COMPARISONS: readonly string[] = ["<", ">", "<=", ">=", "equal", "unequal"];
+/** The forms that test single elements against their last operand, without building it. */
+const SET_TESTS: readonly string[] = ["in", "notIn", "subsetEq", "difference"];
 const SHORT_CIRCUITS: readonly string[] = ["and", "or", "implies"];
 
 export class HiddenReads {
@@ -59,6 +62,8 @@ export class HiddenReads {
   readonly #shapes: Shapes;
   /** Each `f[k]` in the `e` of an `[f EXCEPT ![k] = e]`. Like `@`, it is evaluated only if it exists. */
   readonly #oldEntries = new Set<Expr>();
+  /** `Init` and `Next`, until their filters are visited. */
+  readonly #formulas: Term[];
   #terms = 0;
   #writes = 0;
 
@@ -66,6 +71,7 @@ export class HiddenReads {
     this.#evaluator = machine.evaluator;
     this.#hidden = hidden;
     this.#shapes = shapesOf(machine);
+    this.#formulas = machine.behaviour ? [...machine.behaviour.initial, machine.behaviour.next.term] : [];
   }
 
   /** Visits a term whose value matters. */
@@ -204,6 +210,23 @@ export class HiddenReads {
     if (!this.#isTotal(term, inner)) this.#report(condition ?? term, MAY_FAIL, term.expr.span);
     const isUnguarded = ({ expr }: Term): boolean => expr === guards[0] || expr === inner?.expr;
     for (const child of childTermsOf(term)) this.#visitNewValue(child, isUnguarded(child) ? condition : inner);
+    for (const set of testedSetsOf(term)) this.#visitFilters(set, condition ?? term);
+  }
+
+  /** In `h \in {k \in Nat : P(k)}`, the value of `h` decides for which `k` the condition is evaluated. */
+  #visitFilters(set: Term, test: Term): void {
+    const evaluator = this.#evaluator;
+    const context = evaluator.plainContext();
+    // A variable or a bound name may hold any filter of the spec.
+    const others = evaluator.isFixed(set) || isListed(set, context) ? [] : this.#formulas.splice(0);
+    for (const root of [set, ...others]) {
+      evaluator.traverse(root, (term, mayEnter) => {
+        if (!mayEnter) this.#report(test, MAY_FAIL);
+        if (is(term, "filter") && mayTestFail(term, context))
+          this.#visitNewValue(present(childTermsOf(term).at(-1)), test);
+        return this.first === undefined;
+      });
+    }
   }
 
   /** True if hidden variables cannot decide whether the node itself fails. */
@@ -257,6 +280,12 @@ export class HiddenReads {
     const variable = this.#hiddenIn(term);
     if (variable !== undefined) this.first ??= { variable, span, use };
   }
+}
+
+function testedSetsOf(term: Term): readonly Term[] {
+  const form = formOf(term.expr);
+  if (form === "intersection") return childTermsOf(term);
+  return SET_TESTS.includes(form) ? childTermsOf(term).slice(-1) : [];
 }
 
 /** For a resolved term: true for a variable or a bound name. */

@@ -158,7 +158,7 @@ function entriesOf(term: TermOf<"apply">, context: Context): readonly Term[] {
 }
 
 /** True if TLC has the set as a list or an interval, and it is no huge constant. */
-function isListed(given: Term, context: Context): boolean {
+export function isListed(given: Term, context: Context): boolean {
   const term = formOf(given, context);
   const { expr } = term;
   const listed = (each: Expr | undefined): boolean => each === undefined || isListed(part(term, each), context);
@@ -209,7 +209,7 @@ export function mayHideError(filter: TermOf<"filter">, context: Context): boolea
 }
 
 /** True if a set is described by a filter that TLC does not list, and whose condition may fail. */
-function mayTestFail(given: Term, context: Context): boolean {
+export function mayTestFail(given: Term, context: Context): boolean {
   const term = formOf(given, context);
   const { expr } = term;
   const mayPartFail = (set: Expr | undefined) => set !== undefined && mayTestFail(part(term, set), context);
