@@ -31,7 +31,8 @@ export function formatClaimLines(result: CheckResult, selection: ClaimSelection,
   const selected = selection.isSelectedByName
     ? claims.filter((claim) => claim.status !== "not selected" || isAllowedDeadlock(claim))
     : claims;
-  const keyOf = (claim: ClaimResult) => (claim.status === "undecided" ? `? ${claim.reason}` : formatClaimName(claim));
+  const keyOf = (claim: ClaimResult) =>
+    claim.status === "undecided" ? `? ${claim.reason}` : `${claim.kind} ${claim.name}`;
   const groups = [...groupBy(selected, keyOf).values()];
   const single = groups.flatMap((group) => (group.length === 1 ? group : []));
   const column = Math.max(0, ...single.map((claim) => widthOf(formatClaimName(claim))));
@@ -98,8 +99,19 @@ export function countOthersIfAllHold({ claims, faults }: CheckResult): number | 
 }
 
 /** Returns one result for each name. */
-export function wholeClaims({ claims }: CheckResult): readonly ClaimResult[] {
-  return [...groupBy(claims, ({ kind, name }) => `${kind === "deadlock"} ${name}`).values()].map(worst);
+export function wholeClaims(result: CheckResult): readonly ClaimResult[] {
+  const byName = groupBy(result.claims, ({ kind, name }) => `${kind === "deadlock"} ${name}`);
+  return [...[...byName.values()].map(worst), ...possibleClaims(result)];
+}
+
+/** Returns the predicates of `_POSSIBLE` as `reachable` claims without a witness. */
+function possibleClaims({ possible = [], constraints }: CheckResult): readonly ClaimResult[] {
+  const within = constraints.map(({ name }) => name);
+  const blank = { doc: undefined, span: undefined, trace: undefined, why: undefined };
+  return possible.map((each) => {
+    const reason = each.status === "undecided" ? "not reached so far" : undefined;
+    return { ...blank, ...each, kind: "reachable", within, reason };
+  });
 }
 
 const WORST_FIRST: readonly ClaimResult["status"][] = ["fails", "not checked yet", "undecided", "holds within"];

@@ -11,7 +11,7 @@ const MAX_NAMES = 8;
 function checksClaim(result: CheckResult | SimulationResult): boolean {
   if ("checked" in result) return result.checked.length > 0;
   const hasClaim = result.claims.some(({ kind, status }) => kind !== "deadlock" && status !== "not selected");
-  return hasClaim || result.postconditions !== undefined;
+  return hasClaim || result.postconditions !== undefined || result.possible !== undefined;
 }
 
 /** A brief report omits the guesses that are mostly wrong: further claims beside the chosen ones, and early growth. */

@@ -20,6 +20,7 @@ import { hasReadAll } from "./logs/furthest.js";
 import { findRejection, remarkOnUnmatched } from "./logs/rejection.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
+import { possibleMember } from "./possible.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
 import { droppedWritesOf, restoreLastWrites } from "./registers/last-writes.js";
 import { refusalAt } from "./run-time-effects.js";
@@ -155,10 +156,9 @@ function conclude(
   const mayHaveLog = search !== undefined && dataFiles !== undefined && !machine.options.staysInConstraints;
   const hasExited = mayHaveLog && cut?.kind === "interrupted" && cut.isBySpec === true;
   const isAtEnd = hasExited && postconditions.length > 0 && possible.length === 0;
-  const { faults, ...verdicts } =
-    (result.exact || isAtEnd) && result.status !== "fails"
-      ? checkPostconditions(machine, result, result.unexplored)
-      : { faults: [] };
+  const isDecided = (result.exact || isAtEnd) && result.status !== "fails";
+  const ofPossible = possibleMember(machine, isDecided);
+  const { faults, ...verdicts } = isDecided ? checkPostconditions(machine, result, result.unexplored) : { faults: [] };
   const samples = faults.length > 0 ? [] : machine.randomCalls.remarksOnPostconditions(result);
   const ofSearch = findingsOf(machine, result);
   const ofView = view !== undefined && result.status !== "fails" ? [remarkOnView(machine, view, result.exact)] : [];
@@ -168,6 +168,7 @@ function conclude(
     ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes]),
     status: faults.length > 0 ? "fails" : result.status,
     ...verdicts,
+    ...ofPossible,
     faults: [...result.faults, ...faults],
     noStart: machine.behaviour && result.noStart,
     ...(pluscal && { pluscal }),

@@ -1,3 +1,4 @@
+import type { CheckResult } from "../../engine/result.js";
 import { type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { Named } from "../core.js";
 import { Level } from "../evaluate/index.js";
@@ -31,6 +32,14 @@ export function prepareCounts(machine: Machine): void {
 /** Returns the predicates that were never true in the search. */
 export function neverTrue(machine: Machine): readonly Named[] {
   return machine.spec.possible.filter(({ name }) => !readCounts(machine).get(name));
+}
+
+/** @param isDecided true if the search was complete, and had no failure */
+export function possibleMember(machine: Machine, isDecided: boolean): Pick<CheckResult, "possible"> {
+  const missed = neverTrue(machine);
+  const statusOf = (each: Named) => (!missed.includes(each) ? "holds" : isDecided ? "fails" : "undecided");
+  const possible = machine.spec.possible.map((each) => ({ name: each.name, status: statusOf(each) }) as const);
+  return possible.length === 0 ? {} : { possible };
 }
 
 /** Counts the predicates that are true of a new initial state or successor. Returns the error in one, if any. */
