@@ -46,7 +46,7 @@ export function reportUnknown(context: Context, name: ast.Name, isInstance = fal
     });
   } else if (later !== undefined && later.span.start > span.start) {
     problems.report(codes.unknown, span, `${quote(text)} is used above its declaration`, {
-      hint: "move the declaration up: TLA+ reads a module from top to bottom",
+      hint: hintOnOrder(context, name, later),
       notes: [{ message: `${quote(text)} is declared here`, span: later.span }],
     });
   } else {
@@ -56,6 +56,22 @@ export function reportUnknown(context: Context, name: ast.Name, isInstance = fal
     if (untranslated !== undefined && what === "name") problems.addAll(untranslated);
     else problems.report(codes.unknown, span, `unknown ${what} ${quote(text)}`, extra);
   }
+}
+
+/** The declarations that a translation of PlusCal makes cannot move. */
+function hintOnOrder(context: Context, { span: use }: ast.Name, later: ast.Name): Hint {
+  const moveUp = "move the declaration up: TLA+ reads a module from top to bottom";
+  const moveDown = "put this definition below the algorithm and its translation";
+  const { start } = later.span;
+  const places = [...context.loader.algorithms.values()].flatMap(({ place }) => place ?? []);
+  const place = places.find((each) => each.start <= start && start < each.end);
+  if (place === undefined) return moveUp;
+  if (use.start < place.start) return moveDown;
+  if (context.module.syntax.units.some((unit) => unit.kind === "variables" && unit.names.includes(later)))
+    return `\`define\` cannot use the locals of a process or procedure: ${moveDown}`;
+  // `vars` is the first definition after those of `define`.
+  const generated = findDeclaration(context, "vars")?.span.start ?? place.end;
+  return use.start < generated && generated <= start ? moveDown : moveUp;
 }
 
 export function reportUnknownMember({ module, problems }: Context, instance: InstanceName, name: ast.Name): void {

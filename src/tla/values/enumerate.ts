@@ -153,8 +153,25 @@ function notEnumerable(h: Heap, set: Value): ValueError {
   return new ValueError(
     "limit",
     `cannot enumerate ${brief(h, set)}, which ${isInfinite(h, set) ? "is" : "is built from"} an infinite set`,
-    "use a finite set here, or replace the infinite one in the .cfg file, as in `CONSTANT Nat <- SmallNat`",
+    `use a finite set here${FINITE_FORMS.get(infiniteTagIn(h, set)) ?? ""}. A bound can hide a bug that needs more`,
   );
+}
+
+/** How to bound each infinite set. A configuration cannot replace `STRING`. */
+const FINITE_FORMS: ReadonlyMap<number, string> = new Map([
+  [NATURALS, ", or replace the infinite one in the .cfg file, as in `CONSTANT Nat <- SmallNat`"],
+  [INTEGERS, ", or replace the infinite one in the .cfg file, as in `CONSTANT Int <- SmallInt`"],
+  [SEQUENCES, ", such as `UNION {[1..n -> S] : n \\in 0..3}` for `Seq(S)`"],
+]);
+
+/** Returns the tag of the first infinite set from which this one is built, such as `Nat` or `Seq(S)`. */
+function infiniteTagIn(h: Heap, given: Value): number {
+  for (let set = given; ; ) {
+    const tag = h.header(set) & TAG;
+    if (![SUBSETS, FUNCTIONS, PRODUCT, UNION, INTERSECTION, DIFFERENCE, FILTERED].includes(tag)) return tag;
+    const operands = tag === PRODUCT ? factorsOf(h, set) : [operand(h, set, 0), operand(h, set, 1)];
+    set = operands.find((each) => !isEnumerable(h, each)) ?? h.emptySet;
+  }
 }
 
 /** Returns the explicit form of a finite set. */
