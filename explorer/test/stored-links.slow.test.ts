@@ -79,7 +79,17 @@ describe.each(readdirSync(new URL("../../9f7f34f/links/", folder)))("the link %s
   });
 });
 
-const releases = ["5454a6d7", "121a01e9", "c896862c", "cb69f6fd", "197e6e62", "88e6d12f", "182b76f8", "902c2683"];
+const releases = [
+  "5454a6d7",
+  "121a01e9",
+  "c896862c",
+  "cb69f6fd",
+  "197e6e62",
+  "88e6d12f",
+  "182b76f8",
+  "902c2683",
+  "6cf72bf3",
+];
 
 describe.skipIf(chromium === undefined).each(releases)("a link of %s", (release) => {
   const links = new URL(`../../${release}/links/`, folder);

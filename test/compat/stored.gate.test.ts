@@ -23,6 +23,7 @@ it("there is a release to compare with", () => {
       "88e6d12f",
       "182b76f8",
       "902c2683",
+      "6cf72bf3",
     ]),
   );
 });
@@ -69,6 +70,19 @@ describe("the release 902c2683", () => {
   it("takes one of the steps that a name in a script fits, and says so", () => {
     const { status, stdout } = everystep(["step", "kiosk/kiosk.steps"], { cwd, input: "Order\n" });
     expect([status, stdout]).toEqual([0, expect.stringContaining("Other states fit too")]);
+  });
+});
+
+describe("the release 6cf72bf3", () => {
+  it.each([
+    ["events_failure", ["scene"], "OneWinner is violated"],
+    ["events_failure", ["csv", "--column", "4710 + size(won[1] intersect won[2])"], ",4711"],
+    ["interned_failure", ["csv", "--column", "4707 + Len(filed)"], ",4711"],
+    ["refused", ["text"], "Win(1) is not enabled"],
+    ["events", ["text"], "--bounded=events=4,late=1"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(here, `6cf72bf3/runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
   });
 });
 

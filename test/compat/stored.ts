@@ -9,7 +9,7 @@ import { traceInProcess } from "./trace-in-process.js";
 /* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
 
 /** The gate opens the files of this release. */
-export const LATEST = "902c2683";
+export const LATEST = "6cf72bf3";
 
 export const here = join(root, "test/compat");
 export const folders = readdirSync(here, { withFileTypes: true })
@@ -90,9 +90,10 @@ export function testStoredFiles(name: string): void {
   });
 
   it.each(stored(join(folder, "commands"), ".json"))("the command %s has the same status and facts", (name) => {
-    const { args, ...then } = read(join(folder, "commands", `${name}.json`));
+    const { args, driver, ...then } = read(join(folder, "commands", `${name}.json`));
     const limit = args[0] === "prove" && !args.includes("--time") ? ["--time", "30m"] : [];
-    const { status, stdout } = everystep([...args, ...limit, "--format", "json"], { cwd: specs, env });
+    const program = driver === undefined ? [] : ["--", process.execPath, ...driver];
+    const { status, stdout } = everystep([...args, ...limit, "--format", "json", ...program], { cwd: specs, env });
     const mayFindOthers = args[0] === "prove" || ["simulate_shortened", "check_walks"].includes(name);
     const factsOf = (all: unknown) => (mayFindOthers ? withoutFound(all) : all);
     expect(missingFacts(factsOf(then), factsOf({ status, output: JSON.parse(stdout) }))).toEqual([]);
