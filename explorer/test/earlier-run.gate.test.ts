@@ -79,3 +79,19 @@ it.each(["checkSpec", "checkSpec replayTrace"])(
     expect(session.shown.value).toMatchObject({ walk: { steps: [] }, outcome: undefined });
   },
 );
+
+it.each([true, false])("a link with the steps of the counterexample stays a game if it is one: %s", async (isGame) => {
+  const worker = new HeldWorker();
+  const session = new Session({ search: worker, service: worker, stepper: worker, startup: Promise.resolve() });
+  const spec = { file: "climb.steps", text, model: "low", constants: {} };
+  void session.open(spec);
+  await worker.reply("checkSpec");
+  await worker.replyToAll();
+  const { names = [], details } = session.linkedWalk.value ?? {};
+  void session.open({ ...spec }, { walk: { names, details, position: 1 } });
+  session.isPlaying.value = isGame;
+  await worker.reply("checkSpec");
+  await worker.replyToAll();
+  expect(session.shown.value?.walk.steps).toHaveLength(1);
+  expect([session.isPlaying.value, session.shown.value?.outcome?.name]).toEqual([isGame, isGame ? undefined : "Low"]);
+});

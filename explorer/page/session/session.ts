@@ -436,7 +436,8 @@ export class Session {
     const traces = outcomes.map(({ trace }) => (trace?.states.length === fingerprints.length ? trace : undefined));
     const found = await this.workers.stepper.call("findLinkedTrace", { spec, fingerprints, details, traces });
     this.enqueue((now) => {
-      if (now.walk !== shown.walk) return;
+      // A game stays a game, also if its moves are those of a counterexample.
+      if (now.walk !== shown.walk || this.isPlaying.peek()) return;
       if (found !== undefined) return this.#show(spec, found.walk, now.position, outcomes[found.index]);
       return link && this.#replaceWalk(now, link, named[0] ?? outcomeCutFrom(link, this.path.peek(), all));
     });

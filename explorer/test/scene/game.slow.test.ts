@@ -1,7 +1,7 @@
 import { deflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { axeViolations, chromium, expectText, linkTo, openBrowser, poll } from "../open-browser.js";
+import { axeViolations, chromium, copyLink, expectText, linkTo, openBrowser, poll } from "../open-browser.js";
 
 const viewport = { width: 960, height: 540 };
 
@@ -108,6 +108,9 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, "the road is cut").click();
     await page.locator(".choices button").click();
     await expectText(page, ".game-bar.bad > p").toContain("You broke Available");
+    // These moves are also the counterexample of the check.
+    const other = await opened.open(await copyLink(page), { viewport });
+    await expectText(other, ".game-bar.bad > p").toContain("You broke Available");
   });
 
   it("takes a move with a false assertion, and takes it back", async () => {
