@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { createProgram } from "../../src/cli/commands-and-options.js";
 import { FollowedSpec } from "../../src/cli/explorer-spec.js";
 import { TRACE } from "../../src/cli/tlc/outputs.js";
+import { formatDiagnostics } from "../../src/index.js";
 import { tlcHost } from "../../src/node/data-files.js";
 import { writeOutput } from "../../src/node/files.js";
 import { refuseOutput, SAVED_RUN } from "../../src/node/outputs.js";
@@ -177,6 +178,19 @@ describe("a refused file stays on the disk", () => {
     expect(fetched).toEqual(spec?.files);
     expect(compile(text, { read: (path) => fetched[path] ?? "" }).diagnostics[0]?.code).toContain(code);
   });
+
+  it.each(['spec Main\nimport ".env"', 'spec Main\ninclude "outer.steps"', 'spec Main\nrefines Env from ".env"'])(
+    "and no message quotes it: %j",
+    (text) => {
+      for (const env of ["KEY=secret\n", "# secret\nKEY=“secret”\nsecret\n", "secret\u0001", "// secret\n"]) {
+        const read = (path: string) => (path === ".env" ? env : (others[path] ?? ""));
+        const { diagnostics, source } = compile(text, { read });
+        const report = formatDiagnostics(diagnostics, source);
+        expect(report).toContain("E0103: `.env` is not a spec");
+        expect(report).not.toContain("secret");
+      }
+    },
+  );
 
   it("until it becomes a part", () => {
     const folder = folderWith({ ...FILES, "part.inc": "var n: 0..3 = 0" });

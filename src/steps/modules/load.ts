@@ -4,9 +4,10 @@ import { type GraphFile, importGraph, type Reference } from "../../base/sources/
 import { normalizePath, resolvePath } from "../../base/sources/paths.js";
 import { type Read, ReadLog } from "../../base/sources/read-log.js";
 import { importCycle, importedTwice, unreadableImport } from "../errors/imports.js";
-import { notASpec } from "../errors/parts.js";
+import { lacksSpecLine, notASpec } from "../errors/parts.js";
 import type * as ast from "../syntax/ast.js";
 import { type Parsed, parse } from "../syntax/parse.js";
+import { isForeignText } from "../syntax/references.js";
 import { includeParts } from "./parts.js";
 import { SYNC_FILE, SYNC_TEXT } from "./sync.js";
 
@@ -68,9 +69,14 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
   // The parts of a joined spec are not read again.
   for (const each of table.others) if (each.path !== undefined) files.record(each.path, each.source.text);
 
-  const treeOf = (file: GraphFile): ast.Spec | undefined => {
+  const treeOf = (file: GraphFile, named: ast.ImportDeclaration["file"]): ast.Spec | undefined => {
     if (file === first) return spec;
     const { text = "" } = file;
+    const parsed = parseOnce(text);
+    if (parsed.spec === undefined && isForeignText(text)) {
+      diagnostics.push(lacksSpecLine(named));
+      return undefined;
+    }
     // A saved run keeps its meaning if the built-in file changes, or the user adds a file of that name.
     if (text === SYNC_TEXT) files.record(file.path, text);
     // The table of a compiled model already has the file.
@@ -78,13 +84,12 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
     const start = known?.start ?? source.nextStart;
     const own = known?.source ?? new Source(file.name, text);
     if (known === undefined) source = source.withFile(own, file.path);
-    const parsed = parseOnce(text);
     diagnostics.push(...parsed.diagnostics.map((each) => ({ ...each, source: own })));
     return parsed.spec && shiftedCopy(parsed.spec, start);
   };
 
   const load = (target: GraphFile, file: ast.ImportDeclaration["file"]): Module | undefined => {
-    const tree = treeOf(target);
+    const tree = treeOf(target, file);
     if (tree?.partOf === undefined) return tree && link(target, tree);
     diagnostics.push(notASpec(file, resolvePath(target.path, tree.partOf.text)));
     return undefined;

@@ -26,7 +26,7 @@ export interface Whole {
 export function includeParts(
   start: GraphFile,
   startTree: ast.Spec,
-  treeOf: (file: GraphFile) => ast.Spec | undefined,
+  treeOf: (file: GraphFile, named: ast.IncludeDeclaration["file"]) => ast.Spec | undefined,
   diagnostics: Diagnostic[],
 ): Whole {
   const declarations: ast.Declaration[] = [];
@@ -69,7 +69,7 @@ export function includeParts(
     included.set(target, file.span);
     if (target !== start && specOfPart(target.text) === undefined)
       return errors.notAPart(file, relativePath(target.path, present(outer[0]).path));
-    const tree = treeOf(target);
+    const tree = treeOf(target, file);
     if (tree !== undefined) add(target, tree, outer);
     return undefined;
   };
@@ -77,7 +77,7 @@ export function includeParts(
   /** Adds the spec that a part names, and returns its tree. */
   const addSpecOf = (partOf: ast.IncludeDeclaration["file"]): ast.Spec | undefined => {
     const main = targetOf(start, partOf);
-    const tree = main.text === undefined ? undefined : treeOf(main);
+    const tree = main.text === undefined ? undefined : treeOf(main, partOf);
     const problem = main.problem ?? (tree?.partOf && "it is a part too");
     if (problem !== undefined) diagnostics.push(errors.wrongSpecOfPart(partOf, problem));
     if (tree === undefined || problem !== undefined) return undefined;

@@ -12,10 +12,11 @@ import {
   unreadableAbstract,
 } from "../errors/claims.js";
 import { stepArguments } from "../errors/names.js";
-import { notASpec } from "../errors/parts.js";
+import { lacksSpecLine, notASpec } from "../errors/parts.js";
 import { processUse } from "../errors/suggested-uses.js";
 import { parseOnce } from "../modules/load.js";
 import type * as ast from "../syntax/ast.js";
+import { isForeignText } from "../syntax/references.js";
 import { resolveExpression } from "./expressions.js";
 import { withCondition, withPattern } from "./patterns.js";
 import { checkLabel } from "./processes.js";
@@ -41,6 +42,11 @@ export function readAbstract(
   const parsed = parseOnce(text);
   if (parsed.spec?.partOf !== undefined) {
     r.report(notASpec(d.file, resolvePath(file, parsed.spec.partOf.text)));
+    return undefined;
+  }
+  if (parsed.spec === undefined && isForeignText(text)) {
+    r.report(invalidAbstractSpec(span, file, 1));
+    r.report(lacksSpecLine(d.file));
     return undefined;
   }
   const resolved = parsed.spec === undefined ? undefined : resolveAbstract(parsed.spec, source);

@@ -37,6 +37,11 @@ export function beginsAsSpec(text: string): boolean {
   return keyword?.text === "spec" && name?.kind === "word";
 }
 
+/** True if a text is neither blank, nor begins as a spec or a part. No message may quote such a file. */
+export function isForeignText(text: string): boolean {
+  return text.trim() !== "" && !beginsAsSpec(text) && specOfPart(text) === undefined;
+}
+
 export function includesIn(text: string): readonly SpecReference[] {
   return referencesIn(text).filter(({ kind }) => kind === "include");
 }
