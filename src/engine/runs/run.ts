@@ -37,6 +37,8 @@ export interface Copies<S> {
   readonly seesRemoval: readonly boolean[];
   readonly hasMax: boolean;
   isOverfull(state: S): boolean;
+  /** True if a claim that is false in the state may have an error with fewer copies. */
+  mayHideError(claim: number, state: S): boolean;
   /** Takes the same steps, but keeps a copy only if one of them, or one of the `later` steps, needs it. */
   trim(start: S, branches: readonly Branch<S>[], later: readonly TraceStep[]): readonly Branch<S>[] | undefined;
 }
@@ -52,6 +54,10 @@ export interface WantedStep {
   readonly call: WantedCall;
   /** True under `memory` if the line has a target label. It then stands for all remaining parts of the step. */
   readonly isWhole: boolean;
+  /** True if it stands for them only if no single part fits, because another part may decide its branch or choice. */
+  readonly mayBeWhole: boolean;
+  /** True for `P: in wait`, which ends before the last part. */
+  readonly isUnfinished: boolean;
   /** The arrival of a waiting write of the process, if its writes can wait. */
   readonly flush: WantedCall | undefined;
   /** Why no state has such a step; undefined if one may. */

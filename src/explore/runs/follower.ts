@@ -168,7 +168,7 @@ export class Follower<S> {
   }
 
   /** A step that ends in an error is enabled too. */
-  async #step(line: LineOf<S, "stepIn">): Promise<misfits.Misfit<S> | undefined> {
+  async #step(line: LineOf<S, "stepIn">, isWhole = false): Promise<misfits.Misfit<S> | undefined> {
     const { ways } = this;
     const after = new PossibleStates<Way<S>>(ways, this.#maxStates);
     let first: { readonly wanted: WantedStep; readonly last: Way<S> } | undefined;
@@ -179,7 +179,8 @@ export class Follower<S> {
       if ("message" in wanted) return misfits.errorInLine(ways.trim(start), wanted);
       if (wanted.impossible !== undefined && line.kind === "refused")
         return misfits.impossible(ways.trim(start), wanted.impossible);
-      const { steps, last } = findLineSteps(start, wanted, ways, this.#calls, this.#maxStates);
+      const meant = isWhole ? { ...wanted, isWhole } : wanted;
+      const { steps, last } = findLineSteps(start, meant, ways, this.#calls, this.#maxStates);
       first ??= { wanted, last };
       for (const { from, step, next, fault } of steps) {
         // A full mailbox may have blocked the step before its error.
@@ -194,11 +195,12 @@ export class Follower<S> {
         after.add(way);
       }
     }
+    const { wanted, last } = present(first);
+    if (after.list.length === 0 && wanted.mayBeWhole && !isWhole) return this.#step(line, true);
     if (line.kind === "refused") {
       for (const way of this.#set) way.refused = [...(way.refused ?? []), line];
       return undefined;
     }
-    const { wanted, last } = present(first);
     if (after.list.length === 0) return misfits.blocked(ways.trim(last), this.#count, wanted, ways.engine);
     this.#set = after.list;
     return undefined;

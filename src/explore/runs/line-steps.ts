@@ -37,9 +37,11 @@ export function findLineSteps<S>(start: Way<S>, wanted: WantedStep, ways: Ways<S
       if (!wanted.begins(step) || (member !== undefined && member !== memberOf(step))) continue;
       isBlocked = false;
       // The last part replays the choices of the earlier ones.
-      const whole = wanted.isWhole ? { ...step, bindings: choices(wanted.call.name) } : step;
-      if (next !== undefined && wanted.isWhole && step.isUnfinished) goOn(from, step, next);
-      else if (fault === undefined ? wanted.fits(whole) : wanted.mayFit(step)) steps.push({ from, step, next, fault });
+      const whole = wanted.isWhole && !step.isUnfinished ? { ...step, bindings: choices(wanted.call.name) } : step;
+      const fits = fault === undefined ? wanted.fits(whole) : wanted.mayFit(step);
+      const isEarlierPart = wanted.isWhole && step.isUnfinished && !(fits && wanted.isUnfinished);
+      if (next !== undefined && isEarlierPart) goOn(from, step, next);
+      else if (fits) steps.push({ from, step, next, fault });
     }
     if (!isBlocked || member === undefined || wanted.flush === undefined) continue;
     for (const { next, describe } of calls.branches(from.state, wanted.flush))

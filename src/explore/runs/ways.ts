@@ -32,7 +32,7 @@ export class TooManySteps extends Error {}
 
 export class Interrupted extends Error {}
 
-/** Thrown if a verdict may rest on kept copies for which a mailbox has no room. */
+/** Thrown if a verdict may rest on kept copies that hide an error, or for which a mailbox has no room. */
 export class NeedsRemovals extends Error {}
 
 /** Beyond a `max`, the ways can outnumber the states of the spec. So they get only this many steps. */
@@ -103,6 +103,7 @@ export class Ways<S> {
     let broken = last?.from.broken ?? [];
     const test = (claim: number, evaluate: () => boolean | Fault): void => {
       const truth = this.claims.has(claim) ? evaluate() : true;
+      if (truth === false && this.copies?.mayHideError(claim, state)) throw new NeedsRemovals();
       const fault = typeof truth === "boolean" ? undefined : truth;
       if (truth !== true && !broken.some((each) => isAlike(each, { claim, fault })))
         broken = [...broken, { claim, fault, line: this.line, at: { state, last } }];

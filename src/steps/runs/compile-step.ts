@@ -162,8 +162,11 @@ function wantedStep(line: ast.RunStep, actor: Actor, given: Given, program: Prog
   });
   const call = { name: actor.name, scalars: new Map(scalars) };
   const { memory, actions } = program.model;
-  const isWhole = memory !== undefined && line.to !== undefined;
+  const maySplit = memory !== undefined && actor.labels.length > 0;
+  const isWhole = maySplit && line.to !== undefined;
+  const mayBeWhole = maySplit && !isWhole && line.branches.length + line.choices.length > 0;
   const arrival = actions.find(({ name }) => name === `flush ${actor.name}`);
   const flush = arrival && { name: arrival.name, scalars: new Map() };
-  return { call, isWhole, flush, impossible, hasArguments, begins, mayFit, fits };
+  const isUnfinished = line.isUnfinished === true;
+  return { call, isWhole, mayBeWhole, isUnfinished, flush, impossible, hasArguments, begins, mayFit, fits };
 }

@@ -17,6 +17,7 @@ import { withTransfersOfSets } from "../stamps/sets/rewrite.js";
 import type * as ast from "../syntax/ast.js";
 import { runExpressions } from "../syntax/runs.js";
 import type { RunContext } from "./compile-step.js";
+import { withProbes } from "./fewer-copies.js";
 
 /* Finds the channels in which a further copy of a message takes nothing away. See docs/internals/runs.md. */
 
@@ -43,12 +44,15 @@ export function copiesOf(
   };
   const bounded = kept.filter(({ max }) => max !== undefined);
   const calls = engineOf(program, []).calls();
+  const probes = engineOf({ ...program, model: withProbes(model, claims, slots) }, claims);
   return {
     engine: engineOf({ ...program, model: keeping }, []),
     seesRemoval: lines.map((line) => seesRemoval(line, slots, context)),
     hasMax: bounded.length > 0,
     isOverfull: (state) =>
       bounded.some((each) => mailboxesOf(each, state).some(({ messages }) => messages.size > present(each.max))),
+    mayHideError: (claim, state) =>
+      probes.invariants.some((each, index) => each === claim && probes.system.invariant(index, state) !== true),
     trim(start, branches, later) {
       const needs = neededAfter([...branches.map(({ step }) => step), ...later], kept);
       let state = start;

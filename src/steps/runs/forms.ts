@@ -31,18 +31,18 @@ export function findMissingForm(
   const paths = new Paths(branches, choices, program);
   const ends = bodies.flatMap((each) => paths.endsOf(each)).filter(({ label }) => body || label !== undefined);
   const what = `${isCrash ? "crash" : "step"} of \`${name}\`${line.from ? ` at \`${line.from.text}\`` : ""}`;
-  const fitting = ends.filter(({ label, isPause }) => {
+  const hasTarget = ({ label, isPause }: End): boolean => {
     if (line.isUnfinished) return isPause;
     return line.to === undefined || (!isPause && label !== undefined && isNamed(present(labels[label]), line.to));
-  });
+  };
+  const fitting = ends.filter(hasTarget);
   if (fitting.some(paths.isComplete)) return undefined;
-  if (fitting.length > 0) {
-    const isOfCrash = !isCrash && labels.some((label) => paths.endsOf(crashIn(label.body)).some(paths.isComplete));
-    const hint = isOfCrash ? ": a branch of `on crash` is written as `(crash, name)`" : "";
-    return `no ${what} has these labels, branches and choices together${hint}`;
-  }
+  const crashes = isCrash ? [] : starts.flatMap((label) => paths.endsOf(crashIn(label.body)));
+  const isOfCrash = crashes.some((end) => end.label !== undefined && hasTarget(end) && paths.isComplete(end));
+  const hint = isOfCrash ? `: for a crash, write \`(${["crash", ...branches].join(", ")})\`` : "";
+  if (fitting.length > 0) return `no ${what} has these labels, branches and choices together${hint}`;
   if (line.isUnfinished) return `no ${what} is split into accesses by \`memory\``;
-  return line.to === undefined ? `there is no ${what}` : `no ${what} goes to \`${line.to.text}\``;
+  return line.to === undefined ? `there is no ${what}` : `no ${what} goes to \`${line.to.text}\`${hint}`;
 }
 
 /** Has a bit for each branch and choice of the line that a path has met, and `PAUSE`. */

@@ -68,6 +68,62 @@ describe.each(["sequential", "tso", "safe"])("under `memory %s`", (level) => {
   });
 });
 
+describe.each(["", "memory sequential", "memory tso", "memory safe"])("a branch or a choice under %j", (memory) => {
+  const gate = (isOpen: boolean) => `spec Gate
+    var a: bool = true
+    var b: bool = ${isOpen}
+    var inside: 0..2 = 0
+    var seen: 0..2 = 0
+    process P {
+      wait: when a and b
+            either enter { pick j in 1..2 { inside := j  seen := j } } or leave { skip }
+    }
+    process Flip { flip: a := not a  b := not b }
+    model m { ${memory} }`;
+
+  it.each(["P (enter)", "P: wait (leave)", "P with j = 2", "P (enter) with j = 1"])(
+    "%s is tested behind a wait",
+    async (line) => {
+      const verdicts = (spec: string) => Promise.all([verdictOf(spec, line), verdictOf(spec, `refused ${line}`)]);
+      expect(await verdicts(gate(true))).toEqual(["fits", "refused"]);
+      expect(await verdicts(gate(false))).toEqual(["step", "fits"]);
+    },
+  );
+
+  it("is the whole step if a later access decides it", async () => {
+    expect(await verdictOf(gate(true), "P (enter)\nexpect P at done")).toBe("fits");
+  });
+
+  if (memory !== "memory sequential") return;
+  it.each([
+    ["P  P  P (enter) with j = 2\nexpect inside == 2 and seen == 0", "fits"],
+    ["P  P  P with j = 2\nrefused P with j = 2", "refused"],
+    ["P  P  P with j = 2\nrefused P with j = 1\nrefused P (leave)", "fits"],
+    ["P\nrefused P (enter)", "refused"],
+    ["refused P: in wait (enter)", "refused"],
+    ["P: in wait with j = 2\nexpect inside == 2 and seen == 0", "fits"],
+  ])("between two accesses: %j", async (lines, expected) => {
+    expect(await verdictOf(gate(true), lines)).toBe(expected);
+  });
+});
+
+it.each([
+  ["P: sync -> write", "goes to `write`: for a crash, write `(crash)`"],
+  ["P: sync -> write (torn)", "goes to `write`: for a crash, write `(crash, torn)`"],
+  ["P (torn)", "together: for a crash, write `(crash, torn)`"],
+  ["P: sync -> sync", "goes to `sync`"],
+])("the line %s gets a hint on `(crash)` if a crash fits it", async (line, end) => {
+  const spec = `spec Crash
+    var disk: 0..2 = 0
+    process P {
+      write: disk := 1
+      sync: disk := 2
+      on crash { either torn { disk := 0  goto write } or clean { goto write } }
+    }`;
+  const followed = await follow(spec, `P\n${line}`);
+  expect(followed.kind === "fails" && followed.details[0]?.slice(-end.length)).toBe(end);
+});
+
 it("a printed last part does not name a longer step to the same label", async () => {
   const spec = `spec Short
     var x: 0..2 = 0
@@ -121,6 +177,24 @@ describe("with `duplicating`", () => {
     expect(await verdictOf(copies("max 1"), `${TWENTY}expect len(wire) <= 1`)).toBe("fits");
     expect(await verdictOf(copies("max 20"), TWENTY, { maxStates: 8 })).toBe("fits");
     expect(await verdictOf(copies("max 1"), `${TWENTY}expect got == 20`)).toBe("fits");
+  });
+
+  it.each([
+    ["len(wire) <= 1 and 1 div (7 - got) == 0", "error"],
+    ["not (len(wire) > 1 or 1 div (7 - got) == 1)", "error"],
+    ["not (wire == [] => 1 div (7 - got) == 1)", "error"],
+    ["forall m in wire: 1 div (5 - m) > 9", "error"],
+    ["few(7 - got)", "error"],
+    ["len(wire) <= 1 and 1 div (8 - got) == 1", "fits"],
+    ["len(wire) <= 1 and (got == 7 or 1 div (7 - got) == 0)", "fits"],
+    ["len(wire) <= 1 and (9 in range(wire) => 1 div (7 - got) == 0)", "fits"],
+  ])("`fails` hides no error that needs fewer copies: %s", async (claim, expected) => {
+    const spec = `${copies()}
+      def few(n) = len(wire) <= 1 and 1 div n == 0
+      invariant Drained: got < 7 or (${claim})`;
+    const lines = `${"Send ".repeat(7)}${"Take ".repeat(7)}\nfails Drained`;
+    // A run without an error still needs few states.
+    expect(await verdictOf(spec, lines, expected === "fits" ? { maxStates: 8 } : {})).toBe(expected);
   });
 
   it("a `max` still limits the search of an `until`", async () => {

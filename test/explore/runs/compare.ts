@@ -53,6 +53,11 @@ export async function expectLinesOfSeed(seed: number): Promise<void> {
         enabled.length > 0,
         exists && enabled.length === 0,
       ]);
+      if (enabled.length > 0) {
+        const short = line.replace(` -> ${to}`, "");
+        const kinds = [short, `refused ${short}`].map(async (lines) => (await stepper.follow({ lines, from })).kind);
+        expect(await Promise.all(kinds), `${short} of ${context}`).toEqual(["fits", "fails"]);
+      }
       if (taken.kind !== "fits") continue;
       const after = flushed(stepper, present(taken.steps.at(-1)?.state));
       expect(

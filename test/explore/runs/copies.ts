@@ -25,6 +25,7 @@ const CHECKS = [
 const CLAIMS = [
   ...["invariant Claim: true", "invariant Claim: got < 3", "invariant Claim: len(wire) < 3"],
   ...["invariant Claim: sent < 2 or len(wire) > 0", "invariant Claim: forall m in wire: m + got < 4"],
+  "invariant Claim: got < 2 or (len(wire) < 1 and 1 div (2 - got) == 0)",
   "step invariant Claim: sent < 2 or sent' + got' != sent + got",
 ];
 
