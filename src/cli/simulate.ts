@@ -6,7 +6,7 @@ import { NodeThreads } from "../node/search-threads.js";
 import { formatSimulationResult } from "../report/formats/format-result.js";
 import { isFigureFormat, type simulationFormats } from "../report/formats/formats.js";
 import { withoutAccepted } from "../report/remarks/of-warnings.js";
-import { formatSimulation, formatVerdict, hasNoInitialState } from "../report/simulation.js";
+import { coversClaims, formatSimulation, formatVerdict, hasNoInitialState } from "../report/simulation.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
@@ -71,6 +71,6 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   } else writeOut(formatSimulationResult(result, format, display));
   if (result.status === "fails") return status.fails;
   if (hasNoInitialState(result)) return status.incomplete;
-  const isNamedClaimUnchecked = claims !== undefined && result.unchecked.length > 0;
+  const isNamedClaimUnchecked = claims !== undefined && !coversClaims(result);
   return interrupt.signal.aborted || isNamedClaimUnchecked ? status.incomplete : status.holds;
 }

@@ -37,9 +37,14 @@ export interface SimulationResult extends HasRemarks {
   readonly status: "fails" | "no violation found";
   /** The reason why the simulation ended before its last run did. */
   readonly stopped?: "time" | "interrupted" | undefined;
-  /** The selected claims that were checked besides deadlock, and those that a simulation cannot check. */
+  /** The selected claims that were checked besides deadlock, and those that a simulation cannot refute. */
   readonly checked: readonly ClaimName[];
   readonly unchecked: readonly ClaimName[];
+  /**
+   * For each selected `reachable`, the number of runs that reach it, and of those in which its evaluation has an error
+   * before that. Such an error does not fail the simulation. Omitted if there are none.
+   */
+  readonly reached?: readonly { readonly name: string; readonly runs: Count; readonly errors: Count }[] | undefined;
   /** The claims that neither the model nor the caller names. Omitted if there are none. */
   readonly notSelected?: readonly ClaimName[] | undefined;
   /** The violated claims and errors, each with the trace of the first run that found it. */

@@ -1,7 +1,7 @@
 import type { Source } from "../base/source.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatNoteLines } from "./findings.js";
-import { joinBlocks, joinWords, pluralize } from "./phrases.js";
+import { groupDigits, joinBlocks, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { listUncheckedAlgorithms } from "./remarks/of-pluscal.js";
 import { listAssumptionLines, listHeadlineSentences } from "./remarks/placement.js";
@@ -16,6 +16,25 @@ import { listFailures } from "./verdict.js";
 /** True if the runs found no initial state, so that they checked nothing. */
 export function hasNoInitialState({ status, endings, sample }: SimulationResult): boolean {
   return status !== "fails" && endings.done > 0 && sample?.states.length === 0;
+}
+
+/** True if the runs have checked each selected claim, or have reached it without an error. */
+export function coversClaims(result: SimulationResult): boolean {
+  const isReached = (result.reached ?? []).every(({ runs, errors }) => runs > 0 && errors === 0);
+  return isReached && listIgnored(result).length === 0;
+}
+
+/** Returns the selected claims that the runs have not evaluated. */
+function listIgnored({ unchecked, reached = [] }: SimulationResult): SimulationResult["unchecked"] {
+  return unchecked.filter(({ name }) => !reached.some((each) => each.name === name));
+}
+
+/** `Tie: reached in 93 of 1,000 runs` */
+function formatReachedLines({ reached = [], runs: all }: SimulationResult): string[] {
+  return reached.map(({ name, runs, errors }) => {
+    const error = errors === 0 ? "" : `, and has an error in ${groupDigits(errors)}`;
+    return `${sanitize(name)}: reached in ${groupDigits(runs)} of ${pluralize(all, "run")}${error}`;
+  });
 }
 
 /** Formats the report of `simulate`: the failures, or else its samples. */
@@ -43,10 +62,8 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
     }
     const notes = formatNoteLines(listShownNotes(result, options.full), options.source, style);
     blocks.push(...formatRemarkBlocks(result, options, { notes }));
-    if (result.unchecked.length > 0) {
-      const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
-      blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);
-    }
+    const ignored = listIgnored(result).map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
+    if (ignored.length > 0) blocks.push(["Not checked, because only `everystep check` can decide them:", ...ignored]);
     blocks.push(formatVerdict(result, style, options.source));
     return joinBlocks(blocks);
   });
@@ -55,7 +72,7 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
 /** Formats the verdict, and how to repeat the simulation. */
 export function formatVerdict(result: SimulationResult, style: Style, source?: Source): string[] {
   const caveat = "A simulation is not a proof: `everystep check` visits every state.";
-  const omitted = [...result.unchecked, ...(result.notSelected ?? [])].map(({ name }) => name);
+  const omitted = [...listIgnored(result), ...(result.notSelected ?? [])].map(({ name }) => name);
   const unchecked = formatUnchecked([...listForgotten(result), ...omitted], result.checked.length === 0);
   const verdict =
     result.status === "fails"
@@ -71,6 +88,7 @@ export function formatVerdict(result: SimulationResult, style: Style, source?: S
   const remarks = [...listUncheckedAlgorithms(result.pluscal), ...listHeadlineSentences(result, source)];
   return [
     [verdict, ...remarks.map((each) => style.caution(each))].join(" "),
+    ...formatReachedLines(result),
     ...(result.stopped === undefined ? [] : [stop[result.stopped]]),
     `${pluralize(result.runs, "run")} of ${pluralize(result.steps, "step")} in all` +
       `${ends === "" ? "" : ` (${ends})`}; ` +

@@ -275,10 +275,8 @@ The last trace:
   2  Switch(1)
        on[1] := false
 
-Not checked, because only \`everystep check\` can decide them:
-  reachable Lit
-
-No violation found. A simulation is not a proof: \`everystep check\` visits every state. Not checked: Lit.
+No violation found. A simulation is not a proof: \`everystep check\` visits every state.
+Lit: reached in 3 of 3 runs
 3 runs of 6 steps in all (3 of full length); repeat it with --seed 1.
 `);
   });

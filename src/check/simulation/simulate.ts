@@ -1,4 +1,5 @@
 import type { ClaimKind } from "../../base/claims.js";
+import { present } from "../../base/present.js";
 import { asUnsupported, type Unsupported } from "../../engine/abi/unsupported.js";
 import type { EngineFactory } from "../../engine/engine.js";
 import type { CheckNote } from "../../engine/note.js";
@@ -39,7 +40,10 @@ export interface SimulateOptions {
   readonly runs?: number | undefined;
   /** Maximum number of steps in each run. Default 100. */
   readonly steps?: number | undefined;
-  /** As for `check`. Only invariants, step invariants, deadlock and a named property `always p` are checked. */
+  /**
+   * As for `check`. Only invariants, step invariants, deadlock and a named property `always p` are checked. The runs
+   * that reach a `reachable` are counted.
+   */
   readonly claims?: readonly string[] | undefined;
   /** As for `check`. Both engines produce the same runs. */
   readonly engine?: "reference" | "generated" | undefined;
@@ -78,6 +82,8 @@ type OnRefused = (cause: Pick<Unsupported, "construct" | "span">) => void;
 
 export const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
 
+const EVALUATED: ReadonlySet<ClaimKind> = new Set([...SIMULATED, "reachable"]);
+
 export function simulatedClaims(model: Outline, selected: readonly number[]): number[] {
   return selected.filter((claim) => SIMULATED.has(claimOf(claim, model).kind));
 }
@@ -109,7 +115,7 @@ async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<
   const selected = selectClaims(model, wanted.claims);
   // A property that is not named must change neither the runs of a seed nor their status.
   const { model: walked, partial } = withAlwaysInvariants(model, wanted.claims === undefined ? [] : selected);
-  const monitored = monitor(walked, wanted.claims, SIMULATED);
+  const monitored = monitor(walked, wanted.claims, EVALUATED);
   if (monitored === undefined && walked === model) return run(model, 1);
   const { notSelected: _, ...result } = await (monitored ? simulateMonitored(walked, monitored, run) : run(walked, 1));
   const hasFailed = (claim: number): boolean => result.claims.some(({ name }) => name === claimOf(claim, model).name);
@@ -156,10 +162,10 @@ function compileWalker(
       if (refused !== undefined) onRefused?.(refused);
       return undefined;
     }
-    // As in `check`, the option refuses an unsupported spec, but not an unsupported claim about steps.
-    const ofStates = claims.filter((claim) => claimOf(claim, model).kind !== "step invariant");
-    if (ofStates.length === claims.length) throw refused ?? error;
-    compileWalker(model, ofStates, options);
+    // The option refuses an unsupported spec, but not an unsupported claim about steps or `reachable`.
+    const needed = claims.filter((claim) => !["step invariant", "reachable"].includes(claimOf(claim, model).kind));
+    if (needed.length === claims.length) throw refused ?? error;
+    compileWalker(model, needed, options);
     return undefined;
   }
 }
@@ -175,7 +181,8 @@ export async function simulateWith<S>(
   const keptStates = onWalk === undefined ? 1 : steps + 1;
   const selected = selectClaims(model, options.claims);
   const checked = simulatedClaims(model, selected);
-  const engine = make(model, checked);
+  const evaluated = selected.filter((claim) => EVALUATED.has(claimOf(claim, model).kind));
+  const engine = make(model, evaluated);
   const helpers = threads !== undefined && workers > 1 ? { threads, count: workers - 1 } : undefined;
   // The result has no such note, because it is the same with both engines.
   const slowdowns = new Slowdowns((note) => options.onSlowdown?.(note, model));
@@ -201,8 +208,8 @@ export async function simulateWith<S>(
       : undefined;
   for (const { name } of liveness ? properties.map((claim) => claimOf(claim, model)) : [])
     onInterpreted({ construct: `the liveness of ${name}`, span: undefined });
-  const interpreted = liveness?.walker ?? new InterpretedWalker(engine.system, keptStates);
-  const compiled = liveness || onWalk ? undefined : makeWalker(checked, onInterpreted);
+  const interpreted = liveness?.walker ?? new InterpretedWalker(engine.system, keptStates, true);
+  const compiled = liveness || onWalk ? undefined : makeWalker(evaluated, onInterpreted);
   const onPassed = onWalk && (() => onWalk(interpreted.path.map(({ state }) => state)));
   const simulation = new Simulation(interpreted, compiled, { ...settings, onPassed });
   const grace = new Grace(options.signal, seconds);
@@ -213,6 +220,10 @@ export async function simulateWith<S>(
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
   const remarks = hasFailed ? [] : listOmissions(model);
+  const reached = simulation.reached.map((counts, index) => ({
+    name: claimOf(present(engine.reachables[index]), model).name,
+    ...counts,
+  }));
   return {
     ...headOf(engine),
     ...(model.pluscal && { pluscal: model.pluscal }),
@@ -225,6 +236,7 @@ export async function simulateWith<S>(
     status: hasFailed ? "fails" : "no violation found",
     ...(stopped && { stopped }),
     ...listClaims(model, selected, selected.filter(isChecked)),
+    ...(reached.length > 0 && { reached }),
     remarks,
     ...described,
     claims: [...described.claims, ...(liveness?.claims ?? [])],

@@ -1,4 +1,4 @@
-import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
+import { claimKinds, FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator } from "../../engine/abi/hosted.js";
@@ -9,7 +9,7 @@ import { type Drawing, Draws } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
 import { FlatState } from "../runtime/flat-state.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
-import type { Ending, Walker } from "./random-walk.js";
+import { type Ending, markReached, type Walker } from "./random-walk.js";
 import { STORED_BRANCHES, type WalkCode } from "./walk-code.js";
 
 /** Bytes of interned values of earlier states at which the heap is cleared. */
@@ -26,6 +26,7 @@ export class CompiledWalker implements Walker {
   readonly code: WalkCode;
   readonly draws = new Draws();
   violations: string[] = [];
+  readonly reached: Uint8Array | undefined;
   readonly #memory: Memory;
   #loaded: Loaded;
   #hasState = false;
@@ -43,6 +44,7 @@ export class CompiledWalker implements Walker {
   /** @throws RangeError if there is not enough memory */
   constructor(code: WalkCode) {
     this.code = code;
+    this.reached = code.reachables > 0 ? new Uint8Array(code.reachables) : undefined;
     this.#memory = createMemory(code);
     this.#loaded = this.#load();
   }
@@ -58,6 +60,7 @@ export class CompiledWalker implements Walker {
 
   restart(): void {
     this.#hasState = false;
+    this.reached?.fill(0);
     if (this.violations.length > 0) this.violations = [];
   }
 
@@ -226,6 +229,10 @@ export class CompiledWalker implements Walker {
       return 0;
     };
     const verdict = (kind: number, index: number, truth: number): void => {
+      if (this.reached !== undefined && claimKinds[kind] === "reachable") {
+        markReached(this.reached, index, truth === TRUE);
+        return;
+      }
       const violation = `claim ${kind} ${index} ${truth}`;
       const branch = instance.views.get(this.code.plan.branches);
       if (kind !== STEP_INVARIANT) this.violations.push(violation);

@@ -4,26 +4,28 @@ import { type Draw, Draws, withDraw } from "../../engine/draws.js";
 import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../path.js";
 import { locationOf, Verdicts } from "../verdicts.js";
-import type { Ending, Walker } from "./random-walk.js";
+import { type Ending, markReached, REACHED, type Walker } from "./random-walk.js";
 
 /** A state of a walk. Its branch counts those that the draw leaves. */
 export interface WalkState<S> extends PathState<S> {
   readonly draw: Draw;
 }
 
-/** Walks through a transition system. Reachables are not evaluated. */
+/** Walks through a transition system. */
 export class InterpretedWalker<S> implements Walker {
   readonly draws = new Draws();
   /** Always about the last state, or the step to it. */
   verdicts: Verdicts<S, "last">;
   /** The most successors of any state that it has expanded. */
   mostBranches = 0;
+  readonly reached: Uint8Array | undefined;
   readonly #system: TransitionSystem<S>;
   readonly #keptStates: number;
   #path: WalkState<S>[] = [];
   #successors: (PathState<S> & BranchOrigin)[] = [];
 
-  constructor(system: TransitionSystem<S>, keptStates = 1) {
+  constructor(system: TransitionSystem<S>, keptStates = 1, evaluatesReachables = false) {
+    this.reached = evaluatesReachables && system.reachables > 0 ? new Uint8Array(system.reachables) : undefined;
     this.#system = system;
     this.#keptStates = keptStates;
     this.verdicts = new Verdicts(system);
@@ -60,6 +62,7 @@ export class InterpretedWalker<S> implements Walker {
   restart(): void {
     this.verdicts = new Verdicts(this.#system);
     this.#path = [];
+    this.reached?.fill(0);
   }
 
   expand(): number {
@@ -112,6 +115,10 @@ export class InterpretedWalker<S> implements Walker {
     const before = this.#path.at(-1);
     if (before !== undefined) this.verdicts.step(before.state, next.state, { from: "last", branch: next.branch });
     this.verdicts.invariants(next.state, "last");
+    this.reached?.forEach((bits, index, reached) => {
+      const truth = (bits & REACHED) === 0 && this.#system.reachable(index, next.state);
+      if (truth !== false) markReached(reached, index, truth === true);
+    });
     return this.verdicts.isInside(next.state, "last");
   }
 

@@ -9,10 +9,22 @@ import { type Cursor, takeSteps } from "./take-steps.js";
 export const endings = ["length", "deadlock", "done", "constraint", "violation"] as const;
 export type Ending = (typeof endings)[number];
 
+/** The bits of `Walker.reached`. */
+export const REACHED = 1;
+export const HAS_ERROR = 2;
+
+/** Records that a reachable is true, or else has an error. As in a search, nothing counts after its first witness. */
+export function markReached(reached: Uint8Array, index: number, isTrue: boolean): void {
+  const bits = reached[index] ?? 0;
+  if ((bits & REACHED) === 0) reached[index] = bits | (isTrue ? REACHED : HAS_ERROR);
+}
+
 /** The current state of a walk in one of the engines. */
 export interface Walker extends Branches, Stuttering {
   /** The violations and errors since `restart`. Equal texts mean the same claim, or an error at the same location. */
   readonly violations: readonly string[];
+  /** For each reachable, its bits since `restart`. They never end a walk. Undefined if none is evaluated. */
+  readonly reached?: Uint8Array | undefined;
   /** Selects the branches of `expand`. */
   readonly draws: Draws;
   /** Leaves the current state. The successors are then the initial states. */

@@ -1,7 +1,7 @@
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { CompiledWalker } from "./compiled-walker.js";
-import { type Ending, Walk, type Walker, type WalkSettings } from "./random-walk.js";
+import { type Ending, HAS_ERROR, REACHED, Walk, type Walker, type WalkSettings } from "./random-walk.js";
 import { LOGGED_WALKS, WalksAhead } from "./walks-ahead.js";
 
 /** Threads start after this many draws. */
@@ -52,6 +52,8 @@ export class Simulation {
   /** The sum of `Walk.work`. */
   work = 0;
   readonly endings: Record<Ending, number> = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
+  /** For each reachable that the walkers evaluate, the number of walks that reach it, and of those with an error in it. */
+  readonly reached: readonly { runs: number; errors: number }[];
   /** The first walk with each violation, in order. */
   readonly failing: WalkSummary[] = [];
   /** The first `FIRST_WALKS` walks. */
@@ -80,6 +82,7 @@ export class Simulation {
     this.#interpreted = interpreted;
     this.#compiled = compiled;
     this.#settings = settings;
+    this.reached = Array.from(interpreted.reached ?? [], () => ({ runs: 0, errors: 0 }));
   }
 
   get isComplete(): boolean {
@@ -115,7 +118,7 @@ export class Simulation {
   /** Ends the current walk. */
   stop(): void {
     if (this.#walk !== undefined) this.#continue(this.#walk, STEPS_AFTER_STOP);
-    if (this.#walk !== undefined) this.#count(this.#walk);
+    if (this.#walk !== undefined) this.#count(this.#walk, this.#walk.walker.reached);
   }
 
   endThreads(): void {
@@ -152,7 +155,8 @@ export class Simulation {
     while (left > 0 && this.#position < end && !this.isComplete) {
       const logged = this.#walk === undefined ? ahead?.find(this.#position) : undefined;
       if (logged !== undefined && this.#known.has(logged.violations)) {
-        this.#count({ start: this.#position, draws: logged.draws, work: logged.work, ending: logged.ending });
+        const walk = { start: this.#position, draws: logged.draws, work: logged.work, ending: logged.ending };
+        this.#count(walk, logged.reached);
         this.skipped += 1;
         continue;
       }
@@ -184,11 +188,16 @@ export class Simulation {
     if (this.#known.size > known) this.failing.push(walk);
     if (walk.draws > 0 && walk.walker.violations.length === 0) this.#settings.onPassed?.();
     this.#hasExited = walk.walker.isExitRequested?.() === true;
-    this.#count(walk);
+    this.#count(walk, walk.walker.reached);
     return left;
   }
 
-  #count(walk: WalkSummary & Pick<Walk, "work">): void {
+  #count(walk: WalkSummary & Pick<Walk, "work">, reached: Uint8Array | undefined): void {
+    this.reached.forEach((counts, index) => {
+      const bits = reached?.[index] ?? 0;
+      if (bits & REACHED) counts.runs += 1;
+      if (bits & HAS_ERROR) counts.errors += 1;
+    });
     this.work += walk.work;
     this.runs += 1;
     this.steps += Math.max(0, walk.draws - 1);

@@ -31,7 +31,7 @@ export interface WalkPlan {
   readonly transitions: number;
 }
 
-export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes"> {
+export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">, Pick<CompiledModel, "reachables"> {
   readonly plan: WalkPlan;
   readonly code: Uint8Array<ArrayBuffer>;
   readonly layout: StoredLayout;
@@ -97,7 +97,9 @@ export function walkCode(
     model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
     module.export(name, callee);
-  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined, hosted, hasCrashes, isCalm };
+  const hasHeap = heap !== undefined;
+  const { reachables } = model;
+  return { plan, layout, code: module.encode(), end, hasHeap, hosted, hasCrashes, isCalm, reachables };
 }
 
 function countIteration(code: Code, { iterations, maxIterations }: WalkPlan): void {

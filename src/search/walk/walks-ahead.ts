@@ -25,6 +25,13 @@ const head = { next: 0, end: 1, count: 2, length: 3 } as const;
 /** Indices in the entry of a walk. The entries follow the head. */
 const entry = { start: 0, draws: 1, ending: 2, violations: 3, work: 4, length: 5 } as const;
 
+/** The address in a log at which the entries end. `Walker.reached` of each walk follows. */
+const REACHED_START = 8 * (head.length + LOGGED_WALKS * entry.length);
+
+function reachedIn(log: Float64Array, walk: number, reachables: number): Uint8Array {
+  return new Uint8Array(log.buffer, REACHED_START + walk * reachables, reachables);
+}
+
 /** The address of the number of draws in a phase, a 64-bit float. */
 const DRAWS_CELL = CELLS_END;
 
@@ -41,6 +48,7 @@ export interface LoggedWalk {
   readonly ending: Ending;
   /** Two walks with the same number have the same violations. 0 means none. */
   readonly violations: number;
+  readonly reached: Uint8Array | undefined;
 }
 
 /** Returns the worker of a thread, which continues the walks of its range in each phase. */
@@ -54,6 +62,7 @@ export function walkThread({ code, settings, log, memory }: WalkThreadSetup): Ru
     if (!numbers.has(key)) numbers.set(key, numbers.size * workers + index);
     const count = log[head.count] ?? 0;
     log.set([start, draws, endings.indexOf(ending), numbers.get(key) ?? 0, work], head.length + count * entry.length);
+    if (walker.reached !== undefined) reachedIn(log, count, code.reachables).set(walker.reached);
     log[head.count] = count + 1;
     log[head.next] = count + 1 < LOGGED_WALKS ? start + draws : Infinity;
   };
@@ -86,12 +95,14 @@ export class WalksAhead {
   end = 0;
   readonly #views: MemoryViews;
   readonly #logs: readonly Float64Array[];
+  readonly #reachables: number;
   /** The log and the entry that `find` reads next. */
   #cursor = { log: 0, entry: 0 };
 
   constructor({ threads, count }: MoreThreads, code: WalkCode, settings: WalkSettings) {
     const memory = createMemory({ end: DRAWS_CELL + 8, hasHeap: false }, true);
-    const bytes = 8 * (head.length + LOGGED_WALKS * entry.length);
+    const bytes = REACHED_START + LOGGED_WALKS * code.reachables;
+    this.#reachables = code.reachables;
     this.#views = new MemoryViews(memory);
     this.#logs = Array.from({ length: count }, () => new Float64Array(new SharedArrayBuffer(bytes)));
     const shared = { kind: "walk", memory, code, settings } as const;
@@ -133,6 +144,7 @@ export class WalksAhead {
           work: log[at + entry.work] ?? 0,
           ending,
           violations: log[at + entry.violations] ?? 0,
+          reached: this.#reachables > 0 ? reachedIn(log, cursor.entry, this.#reachables) : undefined,
         };
       }
       cursor.entry = 0;
