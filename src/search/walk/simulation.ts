@@ -52,7 +52,7 @@ export class Simulation {
   /** The sum of `Walk.work`. */
   work = 0;
   readonly endings: Record<Ending, number> = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
-  /** For each reachable that the walkers evaluate, the number of walks that reach it, and of those with an error in it. */
+  /** For each reachable that is evaluated, the number of walks that reach it, and of those with an error in it. */
   readonly reached: readonly { runs: number; errors: number }[];
   /** The first walk with each violation, in order. */
   readonly failing: WalkSummary[] = [];
@@ -193,8 +193,9 @@ export class Simulation {
   }
 
   #count(walk: WalkSummary & Pick<Walk, "work">, reached: Uint8Array | undefined): void {
-    this.reached.forEach((counts, index) => {
-      const bits = reached?.[index] ?? 0;
+    reached?.forEach((bits, index) => {
+      const counts = this.reached[index];
+      if (counts === undefined) return;
       if (bits & REACHED) counts.runs += 1;
       if (bits & HAS_ERROR) counts.errors += 1;
     });
