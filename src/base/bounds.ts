@@ -68,6 +68,16 @@ export function listAxes(bounds: Bounds): readonly Axis[] {
   return [...DIMENSIONS.filter((name) => bounds[name] !== undefined), ...counters];
 }
 
+/** True if each run within the inner bounds is within the outer ones. */
+export function includesBounds(outer: Bounds, inner: Bounds): boolean {
+  const isAtLeast = (one = Infinity, other = Infinity): boolean => one >= other;
+  const axes = [...listAxes(outer), ...listAxes(inner)];
+  return (
+    EVENT_BOUNDS.every((name) => isAtLeast(outer[name], inner[name])) &&
+    axes.every((axis) => isAtLeast(boundOf(outer, axis), boundOf(inner, axis)))
+  );
+}
+
 /** Returns the value of `--bounded`: `messages=3,numbers=2,numbers.term=4`. */
 export function formatBounds(bounds: Bounds): string {
   const byEvents = EVENT_BOUNDS.filter((name) => bounds[name] !== undefined).map((name) => `${name}=${bounds[name]}`);

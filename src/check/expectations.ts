@@ -1,7 +1,7 @@
-import { isByEvents } from "../base/bounds.js";
+import { type Bounds, includesBounds, isByEvents } from "../base/bounds.js";
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
-import type { CheckResult, CheckVerdicts, ClaimResult } from "../engine/result.js";
+import type { CheckVerdicts, ClaimResult, Rung } from "../engine/result.js";
 import type { CheckOptions } from "./options.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { isFromLasso, lengthOf } from "./outcome/trace.js";
@@ -30,14 +30,14 @@ export function compareExpectations(
   model: ChosenModel,
   unreduced?: CheckVerdicts,
 ): readonly ExpectationOutcome[] {
-  const result = model.bounds ? asSeenFromRung(given) : given;
+  const result = asSeenByModel(given, model);
   const hasStepClaims = result.claims.some((claim) => isAboutSteps(claim) && claim.status !== "not selected");
   const isAccepted = (expected: Expectation): boolean =>
     isOfOtherReduction(expected, result, model) ||
     (mayBeUnreduced(expected, result) &&
       (unreduced === undefined
         ? hasStepClaims
-        : findMismatch(expected, { ...unreduced, symmetry: undefined }) === undefined));
+        : findMismatch(expected, { ...asSeenByModel(unreduced, model), symmetry: undefined }) === undefined));
   const written = model.expectations.map((expected) =>
     outcome(textOf(expected), expected.span, isAccepted(expected) ? undefined : findMismatch(expected, result)),
   );
@@ -46,29 +46,36 @@ export function compareExpectations(
 }
 
 const WITHIN_BOUNDS = "only states within the bounds of the model were visited";
+const CUT_OFF = "the search was cut off before it had covered the bounds of the model";
 
-/** In a model with bounds, `holds` expects that its rung covers the claim. No rung checks an inductive step. */
-export function asSeenFromRung<R extends CheckVerdicts>(result: R): R {
-  // A search by events that was cut off has covered fewer events than the model names.
-  const byEvents = result.cut === undefined ? result.bounded?.byEvents?.[0] : undefined;
-  const rung = result.bounded?.rung ?? result.bounded?.renumbered ?? byEvents;
-  if (rung === undefined) return result;
-  const covered = [...rung.claims, ...rung.loops, ...(byEvents?.reached ?? [])];
-  const { within = [] } = rung;
-  const claims = result.claims.map((claim): ClaimResult => {
-    const isCovered = covered.includes(claim.name) && claim.kind !== "inductive invariant";
-    if (claim.status !== "undecided" || !isCovered) return claim;
-    return { ...claim, status: within.length === 0 ? "holds" : "holds within", within, reason: WITHIN_BOUNDS };
-  });
-  return { ...result, claims, exact: true };
+/** Returns the complete searches that have covered all runs within the bounds that a model names. */
+function listCovering({ bounded = {} }: CheckVerdicts, named: Bounds): Rung[] {
+  const { rung = [], renumbered = [], byEvents = [] } = bounded;
+  return [rung, renumbered, byEvents].flat().filter(({ bounds }) => includesBounds(bounds, named));
 }
 
-/** Adds the findings that keep a model with few events from passing `--strict` with an empty search. */
-export function withUntakenByEvents(result: CheckResult, chosen: ChosenModel | undefined): CheckResult {
-  const [search] = (result.bounded?.isAlone && result.bounded.byEvents) || [];
-  if (search === undefined || chosen === undefined) return result;
-  const findings = search.untaken.map((name) => ({ code: "step never taken", name, span: chosen.span }) as const);
-  return { ...result, remarks: [...findings, ...result.remarks] };
+/** In a model with bounds, `holds` expects that a search covers them and the claim. None checks an inductive step. */
+export function asSeenByModel<R extends CheckVerdicts>(result: R, model: ChosenModel | undefined): R {
+  if (model?.bounds === undefined) return result;
+  const covering = listCovering(result, model.bounds);
+  const claims = result.claims.map((claim): ClaimResult => {
+    if (claim.status !== "undecided" || claim.kind === "inductive invariant") return claim;
+    const search = covering.find(({ claims, loops }) => [...claims, ...loops].includes(claim.name));
+    if (search === undefined) return result.cut ? { ...claim, reason: CUT_OFF } : claim;
+    const { within = [] } = search;
+    return { ...claim, status: within.length === 0 ? "holds" : "holds within", within, reason: WITHIN_BOUNDS };
+  });
+  // Otherwise the counts are those of another search.
+  const hasCounts = covering.length > 0 && result.bounded?.isAlone === true && result.cut === undefined;
+  return { ...result, claims, exact: result.exact || hasCounts };
+}
+
+/** True if a limit of the caller has left runs within the bounds of a model unsearched. */
+function isCutWithinBounds(result: CheckVerdicts, { bounds }: ChosenModel): boolean {
+  const { cut, bounded } = result;
+  // If the bounds cut nothing, a test can end at its answer. It then lists the errors as undecided.
+  const mayBeAtAnswer = cut?.kind === "max-states" && !bounded?.isAlone;
+  return bounds !== undefined && cut !== undefined && !mayBeAtAnswer && listCovering(result, bounds).length === 0;
 }
 
 /** Returns a sentence for each expectation that the result does not meet. */
@@ -107,8 +114,9 @@ function listRefutedProofs(result: CheckVerdicts, { proofs = [] }: ChosenModel):
 }
 
 /** Returns the options of the check without symmetry that some expectations need; undefined if none does. */
-export function unreducedOptions(result: CheckVerdicts, { expectations }: ChosenModel): CheckOptions | undefined {
-  const open = expectations.filter((expected) => mayBeUnreduced(expected, result));
+export function unreducedOptions(given: CheckVerdicts, model: ChosenModel): CheckOptions | undefined {
+  const result = asSeenByModel(given, model);
+  const open = model.expectations.filter((expected) => mayBeUnreduced(expected, result));
   if (open.length === 0) return undefined;
   const claims = open.flatMap((expected) => (expected.kind === "fails" ? [expected.claim] : []));
   // A wrong count must not cause a much larger search. Every state but the initial ones takes a step.
@@ -245,7 +253,11 @@ function implicitExpectations(result: CheckVerdicts, model: ChosenModel): Expect
     ),
   );
   const deadlock = deadlockIn(result);
-  const isAllowed = expectsOnlyProofs(model) || model.expectations.some(({ kind }) => kind === "deadlock");
+  const expectsDeadlock = model.expectations.some(({ kind }) => kind === "deadlock");
+  const isAllowed = expectsOnlyProofs(model) || expectsDeadlock;
+  // In any other model, the open deadlock shows such a cut.
+  if (expectsDeadlock && errors.length === 0 && isCutWithinBounds(result, model))
+    return [outcome("no error of the spec", undefined, CUT_OFF)];
   // A search by events checks no deadlock. If it was cut off, this outcome keeps the model from passing.
   const isLeftOut = isByEvents(model.bounds ?? {}) && result.cut === undefined && deadlock?.status === "undecided";
   const isUnchecked = isLeftOut || (result.language === "tla" && deadlock?.status === "not selected");

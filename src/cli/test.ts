@@ -5,13 +5,7 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
-import {
-  asSeenFromRung,
-  expectsOnlyProofs,
-  listSkippedCounts,
-  unreducedOptions,
-  withUntakenByEvents,
-} from "../check/expectations.js";
+import { asSeenByModel, expectsOnlyProofs, listSkippedCounts, unreducedOptions } from "../check/expectations.js";
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import { acceptsAnyTrace, compareModel } from "../check/test-answer.js";
 import { MEMORY } from "../engine/memory/buffers.js";
@@ -400,10 +394,9 @@ async function runSearch(
   const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;
   if (failures.length > 0 && isAtLimit) failures.push(`memory was full. ${origin ?? "Use more --memory."}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
-  const remarked = withUntakenByEvents(result, chosen);
   const shown =
-    end === undefined ? await withoutTakenElsewhere(remarked, others, { signal, symmetry, engine, seconds }) : result;
-  const remarks = listTestRemarks(chosen?.bounds ? asSeenFromRung(shown) : shown, model.source, warnings);
+    end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
+  const remarks = listTestRemarks(asSeenByModel(shown, chosen), model.source, warnings);
   const boundLines = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
   const counts = shownCountsOf(result);
   const isOpen = (name: string): boolean => name !== "deadlock" || languageOf(model).mayDeadlock?.(model) !== false;

@@ -2,9 +2,10 @@ import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import type { Bounds } from "../../src/base/bounds.js";
 import { present } from "../../src/base/present.js";
-import { listUnmet, withUntakenByEvents } from "../../src/check/expectations.js";
+import { listUnmet } from "../../src/check/expectations.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
 import { parseBounds } from "../../src/cli/option-values.js";
+import { listRemarks } from "../../src/engine/remark.js";
 import type { Bounded, CheckResult, Rung } from "../../src/engine/result.js";
 import { describeNewRungs, describeRungs } from "../../src/report/remarks/ladder.js";
 import { listStrongest } from "../../src/report/remarks/strongest-searches.js";
@@ -98,9 +99,9 @@ describe("the searches of a report", () => {
 });
 
 describe("a model with bounds on events", () => {
-  const unmetBy = (lines: string, more: Partial<CheckResult>): string[] => {
+  const unmetBy = (lines: string, more: Partial<CheckResult>, covered = "events=7,late=0"): string[] => {
     const { model } = compile(`${SPEC}model m { bounded events 7, late 0  ${lines} }`, { model: "m" });
-    const result = resultOf({ byEvents: [searchOf("events=7,late=0", 500)], isAlone: true }, more);
+    const result = resultOf({ byEvents: [searchOf(covered, 500)], isAlone: true }, more);
     return listUnmet(result, present(model?.chosen));
   };
 
@@ -108,14 +109,16 @@ describe("a model with bounds on events", () => {
     expect(unmetBy("holds Behind", { cut: undefined })).toEqual([]);
     expect(unmetBy("holds Heard", { cut: undefined })).toHaveLength(1);
     expect(unmetBy("deadlock", { cut: undefined })).toHaveLength(1);
-    expect(unmetBy("holds Behind", {})).toHaveLength(2);
+    expect(unmetBy("holds Behind", {}, "events=6,late=0")).toHaveLength(2);
+    expect(unmetBy("holds Behind", { cut: undefined }, "events=6,late=0")).toHaveLength(1);
+    expect(unmetBy("holds Behind", { cut: undefined }, "events=7,late=0,deliveries=32")).toHaveLength(1);
   });
 
   it("passes after a real search, which has a finding if it is empty", async () => {
     const model = present(compile(`${SPEC}model m { bounded events 0  holds Behind }`, { model: "m" }).model);
     const result = await check(model);
     expect(listUnmet(result, present(model.chosen))).toEqual([]);
-    expect(withUntakenByEvents(result, model.chosen).remarks).toMatchObject([{ name: "Hear" }, { name: "Try" }]);
+    expect(listRemarks("finding", result)).toMatchObject([{ name: "Try" }, { name: "Hear" }]);
   });
 
   it.each([

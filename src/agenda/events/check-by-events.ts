@@ -3,11 +3,13 @@ import { callError } from "../../base/call-error.js";
 import { present } from "../../base/present.js";
 import { headOf } from "../../check/build-result.js";
 import { undecidedResult } from "../../check/undecided-result.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
 import { pacer } from "../../engine/time-slices.js";
 import type { Agenda } from "../agenda.js";
 import { withNewFailures } from "../finds.js";
 import { EventSearch } from "./event-search.js";
+import { listIdle } from "./findings.js";
 
 /** Runs one complete search by events, in place of all others. Returns undefined if its bounds cut nothing. */
 export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<CheckResult | undefined> {
@@ -47,7 +49,8 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
   });
   const result = withNewFailures(witnessed, search.find, model);
   const hasRung = result.faults.length === 0 && (isComplete || !search.hasFailed);
-  return { ...result, bounded: { ...named, ...(hasRung && { byEvents }), isAlone: true } };
+  const idle = isComplete && hasRung ? listIdle(result, rung, prepared, present(search.latest).code) : [];
+  return { ...withRemarks(result, idle), bounded: { ...named, ...(hasRung && { byEvents }), isAlone: true } };
 }
 
 function refusal(reason: string): Error {

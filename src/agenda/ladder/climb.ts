@@ -1,4 +1,4 @@
-import type { Bounds } from "../../base/bounds.js";
+import type { Axis, Bounds } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import { checkClaims } from "../../check/check-claims.js";
 import { searchBeside } from "../../check/further/search-beside.js";
@@ -24,15 +24,24 @@ export interface Ground {
   readonly clock: Clock;
   /** True if the progress is that of another search. */
   readonly isBeside: boolean;
+  /** The bounds that never rise. */
+  readonly fixed?: readonly Axis[];
   onRung(): void;
   /** Returns the bounds within which a renumbered rung has checked all claims. */
   covered(): Bounds | undefined;
 }
 
+/** A search within the `given` bounds, and those of them that have cut it. */
+export interface RungSearch extends Cutting {
+  readonly given: Bounds;
+  readonly found: CheckResult;
+  readonly written: RungModel;
+}
+
 /**
  * Searches a spec, or its renumbered variant, within rising bounds. It ends as:
  *
- * - `top`: no bound has cut a state.
+ * - `top`: no bound that may rise has cut a state.
  * - `failed`: a rung has a violation. In a variant, that may be false.
  * - `stopped`: by a limit, or after its only rung.
  */
@@ -41,8 +50,9 @@ export class Climb {
   end: "top" | "failed" | "stopped" | undefined;
   /** The highest complete rung, unless that has only initial states. */
   rung: Rung | undefined;
-  /** The latest search, and the bounds that have cut it. */
-  latest: ({ readonly found: CheckResult; readonly written: RungModel } & Cutting) | undefined;
+  latest: RungSearch | undefined;
+  /** The latest search that is complete, and has no violation. */
+  complete: RungSearch | undefined;
   /** The first trace that any of its searches has found for each `reachable`. A variant has no real traces. */
   readonly witnesses = new Map<string, ClaimResult>();
   /** In the unit of agenda/work.ts. */
@@ -68,7 +78,7 @@ export class Climb {
   }
 
   async #climb(pause: () => Promise<void>): Promise<void> {
-    const { model, rungs, onRung, covered } = this.ground;
+    const { model, rungs, onRung, covered, fixed = [] } = this.ground;
     let scout: Scout | undefined;
     while (this.end === undefined) {
       const { bounds } = scout ?? this.#rising;
@@ -77,10 +87,11 @@ export class Climb {
       const found = await this.#search(written, pause, scout?.maxStates);
       const cut = found.constraints.flatMap(({ name, outside }) => (outside > 0 ? name : []));
       const cutting = written.cuttingOf(cut);
-      const { axes, conditions } = cutting;
+      const { conditions } = cutting;
+      const axes = cutting.axes.filter((axis) => !fixed.includes(axis));
       const within = cut.filter((name) => !written.limits.includes(name));
       const own = model.constraints.map(({ name }) => name).filter((name) => cut.includes(name));
-      this.latest = { found, written, ...cutting };
+      this.latest = { given: bounds, found, written, ...cutting };
       const claims = found.claims.slice(0, 1 + model.claims.length);
       for (const claim of this.variant ? [] : claims.filter(isWitnessed))
         if (!this.witnesses.has(claim.name)) this.witnesses.set(claim.name, { ...claim, within: [] });
@@ -96,6 +107,7 @@ export class Climb {
       // The size limit of a variant, or the bound of a monitor, may have cut states too.
       else if (!found.exact || found.cut || (this.variant && own.length < within.length)) this.end = "stopped";
       else if (axes.length === 0) this.end = "top";
+      if (this.end === undefined || this.end === "top") this.complete = this.latest;
       const isComplete = found.exact && found.cut === undefined && axes.length > 0;
       if (!isComplete || (this.end !== undefined && (this.variant || !this.isSingle))) return;
       const rung = this.#describe(found, written, cutting.bounds);

@@ -1,39 +1,54 @@
-import type { Bounds } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import { withCaveats } from "../../check/caveats.js";
 import { checkClaims } from "../../check/check-claims.js";
 import type { Check } from "../../check/options.js";
 import { withoutRemarksOn } from "../../check/outcome/carry-remarks.js";
 import { statusOfClaims } from "../../check/outcome/grant-holds.js";
-import type { Outline } from "../../engine/outline.js";
-import { type AnyRemark, isOfForm, withoutRemarks } from "../../engine/remark.js";
+import type { Finding } from "../../engine/finding.js";
+import { NO_PLACE } from "../../engine/note.js";
+import { excerptOf, type Outline } from "../../engine/outline.js";
+import { type AnyRemark, isOfForm, listRemarks, remarkOn, withoutRemarks } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
-import { carryRemarks } from "../renumbering/doubts.js";
-import type { Climb } from "./climb.js";
+import type { Ground, RungSearch } from "./climb.js";
 
-/** Returns the remarks that a check would make if the spec had the bounds of a single rung as constraints. */
-export async function listRemarksOfRung({ ground, latest, variant }: Climb, bounds: Bounds): Promise<AnyRemark[]> {
-  const { model, options, clock } = ground;
-  const { found, written } = present(latest);
+const IDLE_PARTS = ["left side never true", "leads from nowhere", "always over an empty set"];
+
+/** Returns the result of a search as it would be if the spec had its bounds as constraints. */
+export function withoutMarks({ found, written }: RungSearch, model: Outline): CheckResult {
   const probes = [...written.probes.values()];
   const unprobed = probes.reduce((result, probe) => withoutRemarksOn(probe, result), found);
   const claims = found.claims.slice(0, 1 + model.claims.length);
   const status = statusOfClaims(claims, found.faults.length > 0);
-  const searched = withoutRemarks({ ...unprobed, claims, status }, (each) => "isOfRung" in each);
+  return withoutRemarks({ ...unprobed, claims, status }, (each) => "isOfRung" in each);
+}
 
+/** Adds what the doubts find in their copies of the spec, within the bounds of a search. */
+export function withDoubtsWithin(
+  searched: CheckResult,
+  { given, written }: RungSearch,
+  { model, options, clock }: Ground,
+): Promise<CheckResult> {
   const addBounds = (base: Outline): Outline => {
     const hasBounds = base.constraints.some(({ name }) => written.limits.includes(name));
     const rungs = hasBounds ? undefined : languageOf(base).rungs?.(base);
-    return rungs?.within(bounds, { base, watched: [], probed: [] }).model ?? base;
+    return rungs?.within(given, { base, watched: [], probed: [] }).model ?? base;
   };
   // A copy of the spec that is compiled from its text lacks the bounds.
   const checkCopy: Check = (copy, own) => checkClaims(addBounds(copy), own);
   // The claims of these results hold within the bounds, so none of them may be reported.
   const silent = { ...options, onProvisional: undefined, reduce: false };
-  const { remarks } = variant
-    ? carryRemarks(searched, variant)
-    : await withCaveats(searched, addBounds(model), silent, clock, checkCopy);
-  return remarks.filter((each) => !isInSentence(each));
+  return withCaveats(searched, addBounds(model), silent, clock, checkCopy);
+}
+
+/** Returns the remarks that the report of a single rung has. */
+export function listRemarksOfRung(result: CheckResult, { axes, written }: RungSearch, model: Outline): AnyRemark[] {
+  const remarks = result.remarks.filter((each) => !isInSentence(each));
+  const raised = written.raised.map((name) => {
+    const message = `a bound is raised for ${name}: a variable with several counters gets their greatest bound`;
+    return remarkOn("bound raised", { claims: [], span: NO_PLACE, message });
+  });
+  return [...raised, ...(axes.length === 0 ? remarks : asCutByBounds(remarks, model))];
 }
 
 /** True if the sentences about the rung say the same. */
@@ -41,4 +56,33 @@ function isInSentence(remark: AnyRemark): boolean {
   return (
     remark.code === "cut off by a constraint" || (isOfForm("note", remark) && remark.code === "branch never taken")
   );
+}
+
+/** A step or a part of a claim may be idle only because of the bounds, so it gets a note. An empty claim does not. */
+export function asCutByBounds(remarks: readonly AnyRemark[], model: Outline): AnyRemark[] {
+  const isIdlePart = (finding: Finding) => IDLE_PARTS.includes(finding.code);
+  const idle = listRemarks("finding", { remarks }).filter(isIdlePart);
+  const isTested = (claim: string): boolean => {
+    const spans = idle.flatMap((each) => ("claim" in each && each.claim === claim ? each.span : []));
+    return present(languageOf(model).rungs)(model).isTestedDespite(claim, spans);
+  };
+  return remarks.flatMap((remark): AnyRemark | [] => {
+    if (!isOfForm("finding", remark)) return remark;
+    const { code, span } = remark;
+    // The steps of that fairness have their notes.
+    if (code === "fair to nothing") return [];
+    if (code === "step never taken" || code === "label never reached" || code === "step changes nothing") {
+      const lack = code === "step changes nothing" ? "changes nothing" : "is never taken";
+      return {
+        code: "branch never taken",
+        name: remark.name,
+        message: `${remark.name} ${lack} within the bounds`,
+        span,
+      };
+    }
+    if (!isIdlePart(remark) || !("claim" in remark) || !isTested(remark.claim)) return remark;
+    const lack = code === "always over an empty set" ? "ranges over an empty set" : "is never true";
+    const message = `in ${remark.claim}, \`${excerptOf(span, model)}\` ${lack} within the bounds`;
+    return { code: "idle part", name: remark.claim, message, span };
+  });
 }

@@ -3,14 +3,19 @@ import { present } from "../../base/present.js";
 import type { InternalOptions } from "../../check/options.js";
 import { listFinders } from "../../check/outcome/trace.js";
 import type { Clock } from "../../check/progress.js";
+import { acceptsAnyTrace } from "../../check/test-answer.js";
 import { undecidedResult } from "../../check/undecided-result.js";
+import type { StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Bounded, CheckResult, ClaimResult, Cut } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
+import { withFinder, withNewFailures } from "../finds.js";
+import { carryRemarks } from "../renumbering/doubts.js";
 import { stampVariantOf } from "../renumbering/trial.js";
 import { COSTS } from "../work.js";
 import { Climb, type Ground, isViolated } from "./climb.js";
-import { listRemarksOfRung } from "./findings.js";
+import { listRemarksOfRung, withDoubtsWithin, withoutMarks } from "./findings.js";
+import { RealNumbers } from "./real-numbers.js";
 
 /*
  * A *rung* is a complete search within bounds on messages, numbers and lists. The *ladder* raises them until it is
@@ -26,9 +31,16 @@ const SHARE_OF_VARIANT = 4;
 export const RUN_IN_BOUNDS = "a run within bounds";
 
 const NO_INDUCTION = "a search within bounds checks no inductive step";
+const NEEDS_NUMBERS = "it needs the true numbers, so bound `numbers` too";
+const WITHIN_BOUNDS = "only states within bounds were visited";
 
 function hasNumbers({ numbers, counters }: Bounds): boolean {
   return (numbers ?? counters) !== undefined;
+}
+
+function withWitness(claim: ClaimResult, climb: Climb | undefined): ClaimResult {
+  const isOpen = claim.kind === "reachable" && claim.status === "undecided";
+  return (isOpen && climb?.witnesses.get(claim.name)) || claim;
 }
 
 export class Ladder {
@@ -53,21 +65,24 @@ export class Ladder {
     if (wanted !== true && variant?.proveEndless()) {
       this.#renumbered = new Climb(ground, wanted, true, variant);
       while (!this.#renumbered.turns.isOver) await this.#renumbered.turns.take();
-      if (this.#renumbered.end === "top") return this.#giveWay(wanted);
+      if (this.#renumbered.end === "top") return this.#giveWay(this.#renumbered);
       if (this.#renumbered.rung || this.#renumbered.latest?.found.cut)
-        return this.#resultWithRemarks(this.#renumbered, wanted);
+        return this.#checkedRenumbered(this.#renumbered, variant, wanted);
     }
     const plain = new Climb(ground, wanted === true ? ground.rungs.lowest : wanted, wanted !== true);
     this.#plain = plain;
     const isCovered = (): boolean => this.#renumbered?.end === "top" && this.#coversClaims();
     while (!plain.turns.isOver && !isCovered()) await this.takeTurn();
     if (wanted === true) await this.close();
-    if (plain.end === "top" || isCovered()) return this.#giveWay(wanted);
-    return wanted === true ? this.#resultOf(plain) : this.#resultWithRemarks(plain, wanted);
+    // After a violation, only the usual check can say that the other claims hold.
+    const { found, axes } = present(plain.latest);
+    const isUncut = plain.isSingle && this.options.continue && found.exact && !found.cut && axes.length === 0;
+    if (plain.end === "top" || isCovered() || isUncut) return this.#giveWay(plain);
+    return wanted === true ? this.#resultOf(plain) : this.#checkedPlain(plain);
   }
 
-  #giveWay(wanted: Bounds | true): undefined {
-    if (wanted !== true) this.options.onRung?.({ idle: wanted });
+  #giveWay({ isSingle, latest }: Climb): undefined {
+    if (isSingle && latest && listAxes(latest.idle).length > 0) this.options.onRung?.({ idle: latest.idle });
   }
 
   /** A claim that the variant leaves out may fail at any number. */
@@ -105,7 +120,7 @@ export class Ladder {
 
   /** Adds what the rungs show to the result of a search that is cut off. */
   withRungs(result: CheckResult): CheckResult {
-    const witnessed = { ...result, claims: result.claims.map((claim) => this.#withWitness(claim)) };
+    const witnessed = { ...result, claims: result.claims.map((claim) => withWitness(claim, this.#plain)) };
     if (result.status === "fails") {
       const isOwn = listFinders(result).includes(RUN_IN_BOUNDS);
       return isOwn ? { ...witnessed, bounded: { ...this.failure?.bounded, isAlone: undefined } } : witnessed;
@@ -171,15 +186,33 @@ export class Ladder {
     };
   }
 
-  #withWitness(claim: ClaimResult): ClaimResult {
-    const isOpen = claim.kind === "reachable" && claim.status === "undecided";
-    return (isOpen && this.#plain?.witnesses.get(claim.name)) || claim;
+  async #checkedPlain(climb: Climb): Promise<CheckResult> {
+    const search = present(climb.latest);
+    return this.#resultWithRemarks(
+      climb,
+      await withDoubtsWithin(withoutMarks(search, this.model), search, climb.ground),
+    );
   }
 
-  async #resultWithRemarks(climb: Climb, bounds: Bounds): Promise<CheckResult> {
-    const remarks = await listRemarksOfRung(climb, bounds);
-    const [result, { idle }] = [this.#resultOf(climb), present(climb.latest)];
+  async #checkedRenumbered(climb: Climb, variant: StampVariant, bounds: Bounds): Promise<CheckResult> {
+    const { model } = this;
+    const carried = carryRemarks(withoutMarks(present(climb.latest), model), variant);
+    if (climb.rung === undefined) return this.#resultWithRemarks(climb, carried);
+    const real = new RealNumbers(climb.ground, carried, bounds);
+    const result = this.#resultWithRemarks(climb, await real.withDoubts());
+    const open = result.claims.filter(({ kind, status }) => kind === "reachable" && status === "undecided");
+    await real.seekWitnesses(open.map(({ name }) => name));
+    const witnessed = { ...result, claims: result.claims.map((claim) => withWitness(claim, real.climb)) };
+    // Greater numbers may allow a shorter trace.
+    if (real.climb.end !== "failed" || !acceptsAnyTrace(model.chosen)) return witnessed;
+    return withNewFailures(witnessed, withFinder(this.#resultOf(real.climb), RUN_IN_BOUNDS), model);
+  }
+
+  #resultWithRemarks(climb: Climb, doubted: CheckResult): CheckResult {
+    const [result, search] = [this.#resultOf(climb), present(climb.latest)];
+    const { idle } = search;
     const hasIdle = climb.rung !== undefined && listAxes(idle).length > 0;
+    const remarks = listRemarksOfRung(doubted, search, this.model);
     return { ...result, remarks, ...(hasIdle && { bounded: { ...result.bounded, idle } }) };
   }
 
@@ -192,8 +225,9 @@ export class Ladder {
     const claims = open.claims.map((claim, at): ClaimResult => {
       const own = found.claims[at];
       if (own !== undefined && !climb.variant && isViolated(own)) return { ...own, kind: claim.kind, within: [] };
-      const reason = claim.kind === "inductive invariant" ? NO_INDUCTION : "only states within bounds were visited";
-      return claim.status === "undecided" ? this.#withWitness({ ...claim, reason }) : claim;
+      const isRefused = climb.variant?.refused.some((each) => each.claim === at - 1);
+      const reason = claim.kind === "inductive invariant" ? NO_INDUCTION : isRefused ? NEEDS_NUMBERS : WITHIN_BOUNDS;
+      return claim.status === "undecided" ? withWitness({ ...claim, reason }, climb) : claim;
     });
     const hasFailed = climb.end === "failed" && !climb.variant;
     const { constants, counts, unexplored, engine, symmetry } = found;

@@ -25,6 +25,7 @@ const PREMISE = "with each access as a step";
 
 export const atomicity: Doubt<Model> = {
   questions: listAtomicityQuestions,
+  sought: "races within steps",
   renumbered: {
     // The search for races has a small budget of its own, and its silence proves nothing.
     questions: (first, real, context) =>

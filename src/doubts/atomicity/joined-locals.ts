@@ -18,7 +18,7 @@ import { isTiny } from "./race-search.js";
 const PREMISE = "with a step between the local and the access";
 const EXCUSE = "Leave the step as it is only if the real program does not have that local.";
 
-export const joinedLocals: Doubt<Model> = { questions: listLocalQuestions };
+export const joinedLocals: Doubt<Model> = { questions: listLocalQuestions, sought: "races at locals" };
 
 function listLocalQuestions(first: CheckResult, model: Model): Question[] {
   if (!first.exact || first.faults.length > 0) return [];

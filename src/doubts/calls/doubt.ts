@@ -34,6 +34,7 @@ type CallAnswer = readonly AnyRemark[];
 
 export const calls: Doubt<Model> = {
   questions: listCallQuestions,
+  sought: "races at calls",
   inProof: {
     needsCheck: (model, proved) => callQuestionOf(model, [...proved.map(({ name }) => name), DEADLOCK]) !== undefined,
     afterCheck(result, model, unrefuted) {

@@ -20,7 +20,7 @@ const SUBJECTS: readonly (readonly [CrashCaveatKind, (claim: ClaimResult) => boo
   ["reachable only by crash", (claim) => claim.kind === "reachable" && stepsOf(claim).some(({ isCrash }) => isCrash)],
 ];
 
-export const crashes: Doubt<Model> = { questions: listCrashQuestions };
+export const crashes: Doubt<Model> = { questions: listCrashQuestions, sought: "verdicts that depend on crashes" };
 
 function listCrashQuestions(result: CheckResult, model: Model): Question[] {
   if (!model.processes.some(({ mayCrash }) => mayCrash)) return [];

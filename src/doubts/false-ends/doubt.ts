@@ -25,6 +25,7 @@ const UNDECIDED = remarkOn("end undecided", {
 
 export const falseEnds: Doubt<Model> = {
   questions: listEndQuestions,
+  sought: "ends at which `done when` is false",
   inProof: { needsCheck: (_, proved) => proved.some(({ name }) => name === "deadlock") },
 };
 

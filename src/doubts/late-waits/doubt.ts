@@ -25,6 +25,7 @@ const ALTERNATIVE = "Only if the real system tests and writes atomically, move t
 
 export const lateWaits: Doubt<Model> = {
   questions: (first, model) => listWaitQuestions(model, listAskedClaims(first), first.exact),
+  sought: "waits that hide a write",
   adviseOnWaits,
   inProof: {
     needsCheck: (model) => lateWaitsOf(model).length > 0,

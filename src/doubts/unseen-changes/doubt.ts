@@ -19,6 +19,7 @@ const SCREENED_STATES = { generated: 10_000, reference: 200 };
 
 export const unseenChanges: Doubt<Model> = {
   questions: listChangeQuestions,
+  sought: "changes that no state shows",
   inProof: { needsCheck: (model, proved) => proved.some(({ name }) => listUndoneChanges(model, [name]).length > 0) },
 };
 

@@ -23,6 +23,8 @@ export interface Doubt<M extends Outline = Outline, E extends Engine<unknown> = 
   review?(result: CheckResult, search: Searched<M, E>): CheckResult;
   /** Returns the further searches of a check. They follow a first one that is complete, or that a limit has ended. */
   questions?(first: CheckResult, model: M, context: QuestionContext): readonly Question[];
+  /** What `questions` search for, as a plural noun. A report names it if they have not covered all runs. */
+  readonly sought?: string;
   /** Returns the remarks on a simulation without a failure. `omitted`: the claims that are not selected. */
   afterSimulation?(model: M, omitted: readonly ClaimOutline[]): readonly Remark[];
   /** Returns sentences on the last state of a counterexample without a loop. */

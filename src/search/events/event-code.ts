@@ -19,7 +19,9 @@ export const MAX_INTERNED = 1 << 10;
 
 const REACHABLE = claimKinds.indexOf("reachable");
 
-export interface EventModule extends Loadable, Pick<EmittedFunctions, "undecided" | "excluded"> {
+export interface EventModule
+  extends Loadable,
+    Pick<EmittedFunctions, "undecided" | "excluded" | "evaluated" | "witnessed"> {
   readonly split: SplitModel;
   readonly compiled: CompiledModel;
   readonly layout: StoredLayout;
@@ -40,13 +42,13 @@ export function writeEventModule(split: SplitModel, compiled: CompiledModel): Ev
   };
   const scratch = addressAfter(4 * (CURRENT + compiled.words) + 16);
   const emitted = compiled.write({ module, host, base: addressAfter(scratch + 4 * MAX_INTERNED + 16) });
-  const { initial, checkState, heap, end, undecided, excluded } = emitted;
+  const { initial, checkState, heap, end, undecided, excluded, evaluated, witnessed } = emitted;
   const { expand, unpack, pack, whole } = present(emitted.parts);
   const parts = Object.fromEntries(BRANCH_KINDS.map((part, at) => [part, present(expand[at])]));
   for (const [name, callee] of Object.entries({ initial, checkState, unpack, pack, ...parts, ...heap }))
     module.export(name, callee);
   const { layout } = present(compiled.storage?.());
-  const addresses = { end, undecided, excluded, whole: whole / 4, scratch: scratch / 4 };
+  const addresses = { end, undecided, excluded, evaluated, witnessed, whole: whole / 4, scratch: scratch / 4 };
   return { split, compiled, layout, code: module.encode(), hasHeap: heap !== undefined, ...addresses };
 }
 
@@ -124,6 +126,12 @@ export class EventCode {
     const { excluded, compiled } = this.module;
     const all = Array.from({ length: compiled.constraints }, (_, index) => index);
     return all.filter((index) => this.words[excluded / 4 + 2 * index] !== 0);
+  }
+
+  /** Returns a counter of each of `Outline.sites`. */
+  counters(which: "evaluated" | "witnessed"): Int32Array {
+    const first = this.module[which] / 4;
+    return this.words.slice(first, first + this.module.split.model.sites.length);
   }
 
   /** The heap, to read values from. */

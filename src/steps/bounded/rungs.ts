@@ -11,6 +11,7 @@ import { inVariable, listsAtMost, messagesAtMost, numbersAtLeast, numbersAtMost,
 import { type Counter, countersOf, isChannel, listUnread } from "./counters.js";
 import { besideOthers, isLimitMark, listSteps, receives, sends, withinLimits, withMarks, withRoom } from "./marks.js";
 import { Rising } from "./rising-bounds.js";
+import { isTestedDespite } from "./tested-parts.js";
 
 /* Writes the models of a ladder: the spec with constraints, never with guards. See docs/internals/ladder.md. */
 
@@ -42,8 +43,19 @@ export function rungsOf(model: Model): Rungs {
   const senders = namesOf(sends).filter((name) => !handlers.includes(name));
   const roomMarks = senders.flatMap((name) => [besideOthers(name), withRoom(name)]);
 
+  const nameOf = (slot: number): string => `\`${shownName(present(model.variables[slot]))}\``;
+  const axesOf = (slot: number): Axis[] => counters.filter(({ slots }) => slots.includes(slot)).map(axisOf);
+  const boundOfSlot = (bounds: Bounds, slot: number): number =>
+    Math.max(...axesOf(slot).map((axis) => boundOf(bounds, axis) ?? Infinity));
+
+  /** Returns the variables in which a written bound gives way to that of another counter. */
+  const listRaised = (bounds: Bounds, axis: Axis): string[] => {
+    const isSetBy = (counter: Axis): boolean => axis === (listAxes(bounds).includes(counter) ? counter : "numbers");
+    const isRaised = (slot: number): boolean => boundOfSlot(bounds, slot) > present(boundOf(bounds, axis));
+    return numbers.filter((slot) => axesOf(slot).some(isSetBy) && isRaised(slot)).map(nameOf);
+  };
+
   const limitsOf = (bounds: Bounds, own: Builder): readonly Limit[] => {
-    const nameOf = (slot: number): string => `\`${shownName(present(model.variables[slot]))}\``;
     const limit = (axes: readonly Axis[], slot: number, test: Test, name: string): Limit[] => {
       const conditions = inVariable(slot, test, own);
       return conditions.length === 0 ? [] : [{ axes, name, predicate: own.all(conditions) }];
@@ -53,10 +65,9 @@ export function rungsOf(model: Model): Rungs {
       return { axes: ["messages"], name, predicate: messagesAtMost(most, own) };
     };
     const ofNumbers = (slot: number): Limit[] => {
-      const all = counters.filter(({ slots }) => slots.includes(slot)).map(axisOf);
-      const bound = Math.max(...all.map((axis) => boundOf(bounds, axis) ?? Infinity));
+      const bound = boundOfSlot(bounds, slot);
       if (bound === Infinity) return [];
-      const axes = all.filter((axis) => boundOf(bounds, axis) === bound);
+      const axes = axesOf(slot).filter((axis) => boundOf(bounds, axis) === bound);
       const most = Math.min(bound + present(offsets.get(slot)), Number.MAX_SAFE_INTEGER);
       const { kind } = entryTypeOf(slot, model);
       const subject = kind === "int" || kind === "range" ? nameOf(slot) : `the numbers in ${nameOf(slot)}`;
@@ -98,13 +109,16 @@ export function rungsOf(model: Model): Rungs {
       const untaken = unseen.filter((name) => !roomMarks.includes(name) && !isLimitMark(name));
       return { untaken, ...(crowded.length > 0 && { crowded }) };
     },
+    isTestedDespite: (claim, idle) => isTestedDespite(model, claim, idle),
     within(bounds, request) {
       const base = withTree(request.base as Model);
       const own = builderOf(base);
       const limits = limitsOf(bounds, own);
+      const applied = listAxes(bounds).filter((axis) => listRaised(bounds, axis).length === 0);
       return {
         ...write(base, limits, request, bounds, own),
         limits: limits.map(({ name }) => name),
+        raised: [...new Set(listAxes(bounds).flatMap((axis) => listRaised(bounds, axis)))],
         blockingOf(unseen) {
           const isBlockedAt = (at: number) => (step: string) =>
             !unseen.has(withinLimits(step, at)) && unseen.has(withinLimits(step, at + 1));
@@ -115,6 +129,7 @@ export function rungsOf(model: Model): Rungs {
             bounds,
             counters.map(axisOf),
             limits.filter(({ name }) => cut.includes(name)),
+            applied,
           ),
       };
     },
@@ -127,7 +142,12 @@ function axisOf({ name }: Counter): Axis {
 }
 
 /** Sets `numbers` to the least bound of a counter that has cut a state, so the rung covers all runs within it. */
-function cuttingOf(written: Bounds, counters: readonly Axis[], limits: readonly Limit[]): Cutting {
+function cuttingOf(
+  written: Bounds,
+  counters: readonly Axis[],
+  limits: readonly Limit[],
+  applied: readonly Axis[],
+): Cutting {
   const axes = [...new Set(limits.flatMap((each) => each.axes))];
   const mostOf = (axis: Axis): number => present(boundOf(written, axis));
   const only = (kept: readonly Axis[]) => kept.reduce<Bounds>((all, axis) => withBound(all, axis, mostOf(axis)), {});
@@ -144,7 +164,7 @@ function cuttingOf(written: Bounds, counters: readonly Axis[], limits: readonly 
     axes,
     bounds: { ...only(axes.filter((axis) => !counters.includes(axis))), ...(cut.length > 0 && numbers) },
     conditions: limits.flatMap(({ name }) => (limits.some(({ includes }) => includes === name) ? [] : name)),
-    idle: only(named.filter((axis) => !hasCut(axis))),
+    idle: only(applied.filter((axis) => !hasCut(axis))),
   };
 }
 

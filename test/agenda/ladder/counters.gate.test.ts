@@ -6,6 +6,7 @@ import type { InternalOptions } from "../../../src/check/options.js";
 import { parseBounds } from "../../../src/cli/option-values.js";
 import type { Bounded, Rung } from "../../../src/engine/result.js";
 import { describeNewRungs, describeRungs } from "../../../src/report/remarks/ladder.js";
+import { remarksOf } from "../../../src/report/remarks/remarks.js";
 import { Rising } from "../../../src/steps/bounded/rising-bounds.js";
 import { rungsOf } from "../../../src/steps/bounded/rungs.js";
 import { stampVariant } from "../../../src/steps/stamps/stamps.js";
@@ -91,6 +92,34 @@ describe("a written bound that cuts nothing", () => {
       { onRung: (each) => said.push(...describeNewRungs(each)) },
     );
     expect(said).toEqual(["`messages=3,numbers=2` cuts nothing, so the check goes on without bounds."]);
+  });
+});
+
+describe("a bound that another counter of its variable raises", () => {
+  const NODE = `spec Node  var node: {term: int, index: int} = {term: 0, index: 0}  var leaderTerm: int = 0
+    action Elect { leaderTerm += 1  node.term := leaderTerm }  action Append { node.index += 1 }
+    invariant Short: node.index <= 7 and node.term <= leaderTerm`;
+
+  it.each([
+    ["numbers=1,numbers.leaderTerm=5", "incomplete", 1],
+    ["numbers.node=1,numbers.leaderTerm=9", "fails", 1],
+    ["numbers=3,numbers.leaderTerm=3", "incomplete", 0],
+  ])("has a note, and is not said to cut nothing: %s", async (flag, status, notes) => {
+    const result = await within(NODE, parseBounds(flag));
+    expect(result.status).toBe(status);
+    expect(remarksOf(result).filter(({ message }) => message.includes("raised for `node`"))).toHaveLength(notes);
+    expect(describeRungs(result).join()).not.toContain("cuts nothing");
+  });
+
+  it("is not named before the check goes on without bounds", async () => {
+    const finite = NODE.replace("Elect {", "Elect { when leaderTerm < 2").replace(
+      "Append {",
+      "Append { when node.index < 3",
+    );
+    const said: string[] = [];
+    const onRung = (each: Bounded) => said.push(...describeNewRungs(each));
+    await within(`${finite}  done when true`, parseBounds("numbers=1,numbers.leaderTerm=5"), { onRung });
+    expect(said).toEqual(["`numbers.leaderTerm=5` cuts nothing, so the check goes on without bounds."]);
   });
 });
 

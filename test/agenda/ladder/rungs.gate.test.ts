@@ -1,8 +1,9 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { withFinder, withNewFailures } from "../../../src/agenda/finds.js";
 import { Ladder, RUN_IN_BOUNDS } from "../../../src/agenda/ladder/ladder.js";
 import { Turns } from "../../../src/agenda/turns.js";
+import { COSTS } from "../../../src/agenda/work.js";
 import type { Bounds } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
 import { checkRealStates } from "../../../src/check/caveats.js";
@@ -29,6 +30,9 @@ const failuresOf = ({ claims }: CheckResult) => claims.flatMap(({ name, status }
 
 const doubtsOf = (result: CheckResult): string[] =>
   remarksOf(result).flatMap(({ level, code, claims }) => (level === "note" ? [] : `${code}: ${claims.join()}`));
+
+/** A rung has notes in place of these findings. */
+const isOfIdleStep = (doubt: string): boolean => /^(step never taken|step changes nothing|fair to nothing)/.test(doubt);
 
 const ROUNDS = `spec Rounds  channel wire of int  var round: int = 0  var heard: int = 0
   action Try { round += 1  send round to wire }
@@ -87,7 +91,10 @@ describe("the rung of a random spec", () => {
       const written = await checkRealStates(modelOf(text + constraintsOf(bounds)), options);
       expect([result.counts, failuresOf(result)], text).toEqual([written.counts, failuresOf(written)]);
       seen.add(result.status);
-      expect(doubtsOf(result), text).toEqual(doubtsOf(written));
+      // Bounds that cut nothing give way to the usual check.
+      const ofTwin = doubtsOf(result.bounded ? written : await checkRealStates(modelOf(text), options));
+      const isCut = written.counts.outside > 0;
+      expect(doubtsOf(result), text).toEqual(ofTwin.filter((each) => !(isCut && isOfIdleStep(each))));
       const rung = result.bounded?.rung;
       if (rung === undefined) continue;
       const named = await checkClaims(modelOf(text + constraintsOf(rung.bounds)), { ...options, maxStates: 50_000 });
@@ -180,22 +187,28 @@ describe("a rung", () => {
   it.each([
     ["action Grant { receive 0 from c  granted := true }  invariant Paid: granted => paid", "left side never true"],
     ["fair action Take { receive 1 from c }  property Paid: granted ~> paid  reachable Far: len(c) == 9", "leads from"],
-    [
-      "fair process P { wait: if not granted { goto wait } }  action Take { receive 1 from c }",
-      "unchanged|nothing|busy",
-    ],
     ["process P { a: assert not granted  b: paid := true  on crash { granted := paid  goto a } }", "crash at done"],
   ])("has the findings of the same constraint: %s", async (rest, code) => {
     const found = doubtsOf(await within(HOLLOW + rest, { messages: 2 }, { continue: true }));
     const written = await check(modelOf(`${HOLLOW + rest}  constraint Few: len(c) <= 2`), { continue: true });
-    expect(found).toEqual(doubtsOf(written));
+    expect(found).toEqual(doubtsOf(written).filter((each) => !isOfIdleStep(each)));
     expect(found.join()).toMatch(new RegExp(code));
   });
 
+  it("has a note where the same constraint has findings about an idle step and its fairness", async () => {
+    const text = `${HOLLOW}fair process P { wait: if not granted { goto wait } }  fair action Take { receive 1 from c }
+      action Pay { when granted  paid := true }  fairness weak: Pay  property Paid: len(c) == 2 ~> len(c) != 2`;
+    const result = await within(text, { messages: 2 }, { continue: true });
+    const written = await check(modelOf(`${text}  constraint Few: len(c) <= 2`), { continue: true });
+    expect(doubtsOf(written).join()).toContain("fair to nothing");
+    expect(doubtsOf(result)).toEqual(doubtsOf(written).filter((each) => !isOfIdleStep(each)));
+    expect(remarksOf(result).map(({ message }) => message)).toContain("P.wait changes nothing within the bounds");
+  });
+
   it("has the findings of its renumbered variant", async () => {
-    const result = await within(`${ROUNDS}action Back { when heard > round  round := heard }`, { messages: 2 });
+    const result = await within(`${ROUNDS}invariant Ahead: heard > round => wire == []`, { messages: 2 });
     expect(result.bounded?.renumbered).toBeDefined();
-    expect(doubtsOf(result)).toContain("step never taken: ");
+    expect(doubtsOf(result)).toContain("left side never true: Ahead");
   });
 
   it("does not meet the expectation that an invariant is inductive", async () => {
@@ -264,6 +277,20 @@ describe("the ladder", () => {
     const result = await within(text, true, { onRung: (each) => rungs.push(each) });
     expect([result.status, failuresOf(result)]).toEqual(["fails", ["Few"]]);
     expect(rungs.length).toBeGreaterThan(2);
+  });
+
+  it("raises the numbers for a claim that a renumbered rung has left out", async () => {
+    // The first compiled rung then has the work after which the variant begins.
+    const { compiling } = COSTS;
+    COSTS.compiling = 3_000_000;
+    onTestFinished(() => void Object.assign(COSTS, { compiling }));
+    const model = modelOf(`spec S  channel c of 1..1 max 8  var n: int = 0
+      action Up { when c == []  n += 1 }  action Put { send 1 to c }  action Get { receive _ from c }
+      invariant NoWrap: n mod 65536 != 3000`);
+    const rungs: Bounded[] = [];
+    const result = await new Ladder(model, { onRung: (each) => rungs.push(each) }, startClock({})).checkAlone(true);
+    expect(rungs.at(-1)?.renumbered?.claims).toEqual(["deadlock"]);
+    expect(failuresOf(present(result))).toEqual(["NoWrap"]);
   });
 
   it("keeps the witness of an earlier rung if the next one is cut off", async () => {

@@ -29,6 +29,7 @@ const analysis: BusyWaitAnalysis<Model> = { variantOf: busyWaitVariant, withEndO
 
 export const busyWaits: Doubt<Model> = {
   questions: (first, model, context) => listBusyWaitQuestions(analysis, first, model, context),
+  sought: "deadlocks of busy waits",
   renumbered: {
     // A variant with further moves may have seen no standstill.
     carry: (found, { addsMoves }) => (addsMoves ? { ...found, standstill: undefined } : found),
