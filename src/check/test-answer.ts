@@ -10,7 +10,7 @@ export function compareModel(result: CheckResult, tested: ChosenModel, unreduced
   const mayStayOpen = hasEndedAtAnswer(result, tested) && tested.expectations.every(({ kind }) => kind !== "deadlock");
   const open = mayStayOpen ? result.claims.filter(isOpen) : [];
   const claims = result.claims.filter((claim) => !open.includes(claim));
-  const undecided = [...open.map(({ name }) => name), ...(hasEndedAtAnswer(result, tested) ? ["errors"] : [])];
+  const undecided = [...open.map(({ name }) => name), ...(result.cut === undefined ? [] : ["errors"])];
   return { failures: listUnmet({ ...result, claims }, tested, unreduced), undecided };
 }
 

@@ -116,6 +116,14 @@ it("a test with `done when true` searches for no deadlock", async () => {
   ]);
 });
 
+it("a test that finds its deadlock before memory is full leaves errors undecided", async () => {
+  const { result, tested } = await test(
+    "spec S  var n: 0..9 = 0  action Up { when n < 9  n += 1 }  model m { deadlock }",
+  );
+  expect(compareModel(result, tested).undecided).toEqual([]);
+  expect(compareModel({ ...result, exact: false, cut: { kind: "memory" } }, tested).undecided).toEqual(["errors"]);
+});
+
 describe("a long random run", () => {
   const isEndless = (text: string): Promise<boolean> =>
     finish(
