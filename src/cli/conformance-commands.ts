@@ -1,9 +1,11 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { anySpecCommand, formatOption, run, specCommand } from "./command-parts.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
-import { collect, collectNames, parseCount, parseDuration } from "./option-values.js";
+import { collect, collectNames, parseCount, parseDuration, parseSeed } from "./option-values.js";
 
 const LOG_OPTIONS = ["unlogged", "unloggedAction", "stuttering", "ignore"];
+/** The options that need `--program`. */
+const PROGRAM_OPTIONS = ["replay", "timeout", "time", "maxSteps", "seed", "pairs"];
 
 const PROTOCOL = `
 The program reads requests from standard input, and answers each with one flushed line (docs/testing.md):
@@ -20,7 +22,7 @@ export function conform(): Command {
   const statuses = formatStatuses({
     0: "the spec allows the whole log, or all that the program did",
     1: "it does not, or the program crashed or hung in a step",
-    3: "undecided: too many states are possible, or the program shows too little",
+    3: "undecided: too many states are possible, the program shows too little, or steps are untested",
   });
   const command = anySpecCommand("conform", "Check that a program, or its log, follows the spec.");
   return command
@@ -29,6 +31,11 @@ export function conform(): Command {
     .addOption(new Option("--program", "start the command after --, and test it in every step").conflicts(LOG_OPTIONS))
     .option("--replay <call>", "let the program take only this step; can be repeated", collect)
     .option("--timeout <duration>", "wait this long for each answer of the program (default: 5s)", parseDuration)
+    .option("--time <duration>", "test the program for this time: 30s, 5m, 1h", parseDuration)
+    .option("--max-steps <n>", "let the program take n steps in all", parseCount)
+    .option("--seed <n>", "draw the long paths with this seed (default: 1)", parseSeed)
+    .option("--pairs", "cover all pairs of steps (default: with 2000 more steps)")
+    .option("--no-pairs", "cover only single steps")
     .option("--unlogged <n>", "allow n unlogged steps before each line (default: 0)", parseUnlogged)
     .option("--unlogged-action <name>", "let only this action be unlogged; can be repeated", collectNames)
     .option("--stuttering", "let a line without an action repeat the state")
@@ -42,8 +49,10 @@ export function conform(): Command {
         return run(async () => (await import("./conformance.js")).runProgram)(file, options);
       }
       const [log] = words;
-      const idle = ["replay", "timeout"].find((name) => flags[name] !== undefined);
-      if (idle !== undefined) command.error(`error: option '--${idle}' needs '--program'`);
+      const isIdle = (option: Option): boolean =>
+        PROGRAM_OPTIONS.includes(option.attributeName()) && flags[option.attributeName()] !== undefined;
+      const idle = flags.pairs === false ? "--no-pairs" : command.options.find(isIdle)?.long;
+      if (idle !== undefined) command.error(`error: option '${idle}' needs '--program'`);
       if (log === undefined) command.error("error: missing required argument 'log'");
       if (words.length > 1)
         command.error("error: too many arguments for 'conform'. It takes one log, or '--program -- COMMAND'.");

@@ -1,4 +1,5 @@
 import { createReadStream } from "node:fs";
+import { isByEvents } from "../base/bounds.js";
 import { requireWholeSteps } from "../base/whole-steps.js";
 import { checkLog, type LogResult } from "../conformance/check-log.js";
 import { checkProgram, type ProgramOptions, type ProgramResult } from "../conformance/check-program.js";
@@ -12,13 +13,17 @@ import { errorCode, unreadable } from "../node/errors.js";
 import { readError } from "../node/files.js";
 import { onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { writeOut } from "./terminal.js";
+import { acceptSignal, endBySignal, SAME_PRESS_MS, SIGNALS } from "./supervisor/signals.js";
+import { writeError, writeOut } from "./terminal.js";
 
 interface ConformCommand extends SpecOptions, MatchOptions {
   readonly log: string;
   readonly ignore?: readonly string[];
   readonly format: "text" | "json";
 }
+
+const BY_EVENTS =
+  "A test of a program ignores `bounded events`, `late` and `deliveries`. If the model is endless, add a `constraint`.\n";
 
 /** Prints errors, and warnings about `--env`. The others are about a check, for example that the spec has no claims. */
 async function load(path: string, options: SpecOptions, format = "text"): Promise<FileCompilation<Outline>> {
@@ -33,8 +38,32 @@ export async function runProgram(
   path: string,
   command: SpecOptions & ProgramOptions & Pick<ConformCommand, "format">,
 ): Promise<ExitStatus> {
+  // Until the program starts, there is nothing to report, so other signals end the command.
+  const onHangUp = (): void => void (acceptSignal("SIGHUP") && endBySignal("SIGHUP"));
+  process.on("SIGHUP", onHangUp);
   const { model } = await load(path, command, command.format);
-  return model === undefined ? status.wrong : conclude(await checkProgram(model, command), command.format);
+  if (model === undefined) return status.wrong;
+  if (isByEvents(model.chosen?.bounds ?? {})) writeError(BY_EVENTS);
+  const onBegin = (stop: () => void, kill: () => void): void => {
+    watchSignals(stop, kill);
+    process.off("SIGHUP", onHangUp);
+  };
+  return conclude(await checkProgram(model, { ...command, onBegin }), command.format);
+}
+
+/** The first signal stops the test. A second one, or SIGQUIT, ends the program and this process at once. */
+function watchSignals(stop: () => void, kill: () => void): void {
+  let first: number | undefined;
+  const onSignal = (signal: NodeJS.Signals): void => {
+    if (!acceptSignal(signal)) return;
+    if (signal === "SIGQUIT" || performance.now() - (first ?? Infinity) > SAME_PRESS_MS) {
+      kill();
+      endBySignal(signal);
+    }
+    first ??= performance.now();
+    stop();
+  };
+  for (const signal of [...SIGNALS, "SIGQUIT"] as const) process.on(signal, onSignal);
 }
 
 export async function runConform(path: string, command: ConformCommand): Promise<ExitStatus> {

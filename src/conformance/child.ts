@@ -1,10 +1,14 @@
-import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
+import { closeSync } from "node:fs";
+import { Socket } from "node:net";
+import type { Readable, Writable } from "node:stream";
 import { limits } from "../base/limits.js";
 import { attempt } from "../node/attempt.js";
 import { type CallError, errorCode } from "../node/errors.js";
 import { groupDigits } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { brokenProtocol, notStarted } from "./errors.js";
+import { openPipes } from "./pipes.js";
 import { type Answer, parseAnswer } from "./protocol.js";
 import { awaitWithin } from "./time-limit.js";
 
@@ -13,12 +17,13 @@ import { awaitWithin } from "./time-limit.js";
  * The terminal does not signal that group, so this process does.
  */
 
-const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
 const HAS_GROUPS = process.platform !== "win32";
 /** The end of the error output that is kept. */
 const TAIL = { characters: 8000, lines: 20, width: 300 };
 /** A process that has left the group can keep the pipes open. They are closed this long after the program's end. */
 const DRAIN_MS = 1000;
+/** The time between SIGTERM and SIGKILL. */
+const GRACE_MS = 500;
 
 export class Child {
   /** The first violation of the protocol, or the reason why the program could not be started. */
@@ -36,9 +41,11 @@ export class Child {
   lastRequest = "";
   #requests = 0;
   #errors = "";
+  #isTerminated = false;
   #isKilled = false;
   #resolve: ((answer: Answer | undefined) => void) | undefined;
-  readonly #process: ChildProcessWithoutNullStreams;
+  readonly #process: ChildProcess;
+  readonly #input: Writable;
   readonly #closed: Promise<void>;
 
   /** `timeout`: milliseconds for each answer, and for the exit. */
@@ -46,36 +53,30 @@ export class Child {
     [file = "", ...args]: readonly string[],
     readonly timeout: number,
   ) {
-    for (const signal of SIGNALS) process.on(signal, this.#onSignal);
-    process.on("exit", this.#kill);
-    let child: ChildProcessWithoutNullStreams;
-    try {
-      child = spawn(file, args, { detached: HAS_GROUPS, windowsHide: true });
-    } catch (error) {
-      this.#unwatch();
-      throw notStarted(file, errorCode(error));
-    }
+    const { child, input, outputs } = start(file, args);
     this.#process = child;
+    this.#input = input;
+    process.on("exit", this.kill);
     child.on("error", (error) => this.#refuse(notStarted(file, errorCode(error))));
     // The end of the program explains a write that fails.
-    child.stdin.on("error", () => undefined);
-    child.stdout.setEncoding("utf8").on("data", (text: string) => this.#receive(text));
-    child.stderr.setEncoding("utf8").on("data", (text: string) => {
+    input.on("error", () => undefined);
+    outputs[0].setEncoding("utf8").on("data", (text: string) => this.#receive(text));
+    outputs[1].setEncoding("utf8").on("data", (text: string) => {
       this.#errors = (this.#errors + text).slice(-TAIL.characters);
     });
     child.on("exit", (status) => {
-      this.hasFailed = status !== 0 && !this.#isKilled;
-      this.#kill();
-      setTimeout(() => [child.stdout, child.stderr].map((stream) => stream.destroy()), DRAIN_MS).unref();
+      this.hasFailed = status !== 0 && !this.#isKilled && !this.#isTerminated;
+      this.kill();
+      setTimeout(() => outputs.map((stream) => stream.destroy()), DRAIN_MS).unref();
     });
-    this.#closed = new Promise((resolve) =>
-      child.on("close", (status, signal) => {
-        this.ending = signal === null ? `ended with status ${status}` : `was ended by ${signal}`;
-        this.#unwatch();
-        this.#resolve?.(undefined);
-        resolve();
-      }),
-    );
+    const closings = [child, ...outputs].map((each) => new Promise((resolve) => each.on("close", resolve)));
+    this.#closed = Promise.all(closings).then(() => {
+      const { exitCode, signalCode } = child;
+      this.ending = signalCode === null ? `ended with status ${exitCode}` : `was ended by ${signalCode}`;
+      process.off("exit", this.kill);
+      input.destroy();
+      this.#resolve?.(undefined);
+    });
   }
 
   get hasStarted(): boolean {
@@ -93,16 +94,18 @@ export class Child {
     if (this.fault !== undefined) return undefined;
     this.lastRequest = `{"id":${++this.#requests},${members}}`;
     if (this.ending !== undefined) return undefined;
-    this.#process.stdin.write(`${this.lastRequest}\n`);
+    this.#input.write(`${this.lastRequest}\n`);
     return awaitWithin(this.timeout, new Promise<Answer | undefined>((resolve) => (this.#resolve = resolve)));
   }
 
-  /** Ends the input, and reads all further output. A program that does not exit in time is killed. */
+  /** Ends the input, and reads all further output. A program that does not exit in time gets SIGTERM, then SIGKILL. */
   async close(milliseconds = this.timeout): Promise<void> {
-    this.#process.stdin.end();
+    this.#input.end();
     await awaitWithin(milliseconds, this.#closed).catch(() => {
       this.hasLingered = !this.#isKilled;
-      this.#kill();
+      this.#isTerminated = true;
+      this.#signal("SIGTERM");
+      return awaitWithin(GRACE_MS, this.#closed).catch(this.kill);
     });
     await this.#closed;
   }
@@ -131,24 +134,35 @@ export class Child {
 
   #refuse(fault: CallError): void {
     this.fault ??= fault;
-    this.#kill();
+    this.kill();
   }
 
-  /** It signals only once, because the number of a group that has ended may be reused. */
-  readonly #kill = (): void => {
-    const { pid } = this.#process;
-    if (pid !== undefined && !this.#isKilled) attempt(() => process.kill(HAS_GROUPS ? -pid : pid, "SIGKILL"));
+  readonly kill = (): void => {
+    this.#signal("SIGKILL");
     this.#isKilled = true;
   };
 
-  readonly #onSignal = (signal: NodeJS.Signals): void => {
-    this.#kill();
-    this.#unwatch();
-    process.kill(process.pid, signal);
-  };
+  /** No signal follows SIGKILL, because the number of a group that has ended may be reused. */
+  #signal(signal: NodeJS.Signals): void {
+    const { pid } = this.#process;
+    if (pid !== undefined && !this.#isKilled) attempt(() => process.kill(HAS_GROUPS ? -pid : pid, signal));
+  }
+}
 
-  #unwatch(): void {
-    for (const signal of SIGNALS) process.off(signal, this.#onSignal);
-    process.off("exit", this.#kill);
+/** @throws CallError E0796 */
+function start(file: string, args: readonly string[]) {
+  const pipes = openPipes();
+  const stdio = pipes && [pipes[0].read, pipes[1].write, pipes[2].write];
+  const writer = pipes && new Socket({ fd: pipes[0].write, readable: false });
+  const readers = pipes?.slice(1).map(({ read }) => new Socket({ fd: read, writable: false }));
+  try {
+    const child = spawn(file, args, { detached: HAS_GROUPS, windowsHide: true, stdio });
+    const outputs = (readers ?? [child.stdout, child.stderr]) as [Readable, Readable];
+    return { child, input: writer ?? (child.stdin as Writable), outputs };
+  } catch (error) {
+    for (const stream of [writer, ...(readers ?? [])]) stream?.destroy();
+    throw notStarted(file, errorCode(error));
+  } finally {
+    for (const descriptor of stdio ?? []) closeSync(descriptor);
   }
 }

@@ -50,7 +50,7 @@ const EXPLANATIONS: Readonly<Record<Reason, string>> = {
 
 /** `undetermined`: the variables that had several possible values. */
 export function coverageOf(tour: Tour, undetermined = "the state"): Coverage {
-  const { graph, paths, steps: length } = tour;
+  const { graph, paths, steps: length, long } = tour;
   const { steps, unexplored, skipped } = graph;
   const edges = graph.edges.slice(graph.root.edges.length);
   const byReason = groupBy(edges, (edge) => tour.reasonFor(edge) ?? "covered");
@@ -72,19 +72,20 @@ export function coverageOf(tour: Tour, undetermined = "the state"): Coverage {
   const share = (part: number, all: number, noun: string): string =>
     `${part === all ? "all" : `${groupDigits(part)} of`} ${pluralize(all, noun)}`;
   const rows = actions.map((each) => [sanitize(each.name), groupDigits(each.covered), groupDigits(each.steps)]);
+  const limits = graph.engine.model.chosen?.bounds ? "`bounded` or a constraint" : "a constraint";
+  const inLong = long === undefined ? 0 : length - long.after;
   const lines = [
     `${pluralize(paths, "path")} with ${pluralize(length, "step")} cover${paths === 1 ? "s" : ""} ` +
       `${share(covered, steps, unexplored > 0 ? "explored step" : "step")} of ${sanitize(graph.engine.model.name)}, ` +
       `and ${share(pairs.covered, pairs.total, "pair")} of steps.`,
-    ...(graph.outside > 0
-      ? [`No steps are taken from ${pluralize(graph.outside, "state")} outside a constraint.`]
-      : []),
+    ...(graph.outside > 0 ? [`No steps are taken from ${pluralize(graph.outside, "state")} outside ${limits}.`] : []),
     ...(unexplored > 0
       ? [`The budget left out the steps from ${pluralize(unexplored, "state")}, and all beyond.`]
       : []),
     ...(skipped > 0
       ? [`The option \`skip\` left out ${pluralize(skipped, "step")}, and all that only they reach.`]
       : []),
+    ...(inLong > 0 ? [`Random long paths have ${groupDigits(inLong)} of the steps, with the seed ${long?.seed}.`] : []),
     ...(covered === steps ? [] : ["", ...formatTable([["", "covered", "steps"], ...rows])]),
     ...groups.flatMap(([reason, own]) => {
       const why = EXPLANATIONS[reason] + (reason === "ambiguous" ? ` ${undetermined}` : "");

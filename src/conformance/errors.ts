@@ -1,6 +1,9 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { didYouMean, hintText } from "../base/diagnostic.js";
 import { limits } from "../base/limits.js";
 import { suggest } from "../base/suggest.js";
+import { attempt } from "../node/attempt.js";
 import { type CallError, callError } from "../node/errors.js";
 import { groupDigits, joinWords } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
@@ -73,10 +76,25 @@ export class Undetermined extends TypeError {
   }
 }
 
-export function notStarted(file: string, code: string | undefined): CallError {
+export function notStarted(file: string, code: string | undefined, platform = process.platform): CallError {
+  const refuse = (reason: string | undefined, hint: string) =>
+    callError("E0796", `${quote(file)} cannot be started: ${reason}`, hint);
+  const line = code === "ENOENT" && platform !== "win32" ? firstLineOf(file) : undefined;
+  if (line?.startsWith("#!")) {
+    const hint = line.endsWith("\r") ? "the script has CRLF line ends: save it with LF" : "install it, or name another";
+    return refuse(`the interpreter of its first line, ${quote(line)}, is missing`, hint);
+  }
   const reason = { ENOENT: "there is no such program", EACCES: "it is not executable" }[code ?? ""] ?? code;
-  const hint = "no shell reads the command: write each argument as its own word, and `./` before a local program";
-  return callError("E0796", `${quote(file)} cannot be started: ${reason}`, hint);
+  const local =
+    platform === "win32" ? "`cmd /c` before a .cmd or .bat file, such as npx or mvn" : "`./` before a local program";
+  return refuse(reason, `no shell reads the command: write each argument as its own word, and ${local}`);
+}
+
+/** Finds a program as the system does. */
+function firstLineOf(program: string): string | undefined {
+  const folders = program.includes("/") ? [""] : (process.env.PATH ?? "").split(":");
+  const path = folders.map((folder) => join(folder, program)).find(existsSync);
+  return path && attempt(() => readFileSync(path, "utf8").split("\n", 1)[0]);
 }
 
 /**

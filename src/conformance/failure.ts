@@ -54,6 +54,9 @@ export class ConformanceError extends Error {
 
 const FLAKY = "The same calls passed when they were repeated. The program may be random, or `start` may reuse a state.";
 
+/** The lines at each end of a long trace that a report shows. */
+const END_LINES = 25;
+
 function analyse(run: Run) {
   const { graph, observer } = run.subject;
   const failure = present(run.failure);
@@ -94,7 +97,11 @@ function traceLinesOf({ made, subject: { graph } }: Run, trace: Trace, failing: 
     mark: undefined,
     messages: [],
   };
-  return formatTraceLines(trace, { style: plain, lanes: false, hasBindings: true }, begun);
+  const lines = formatTraceLines(trace, { style: plain, lanes: false, hasBindings: true }, begun);
+  const omitted = lines.length - 2 * END_LINES;
+  return omitted > 4 * END_LINES
+    ? lines.toSpliced(END_LINES, omitted, `  … ${pluralize(omitted, "more line")}`)
+    : lines;
 }
 
 function reasonOf({ made, subject }: Run, failure: Failure, outcomes: readonly Edge[]): string[] {

@@ -1,7 +1,6 @@
 import type { Edge } from "./graph.js";
 import type { Plan, Reply } from "./planner.js";
 import { Run, type Subject } from "./run.js";
-import { type Shortest, shrink } from "./shrink.js";
 import { computeWithin, now, settle, Timeout, watchingAsync } from "./time-limit.js";
 
 /*
@@ -10,8 +9,6 @@ import { computeWithin, now, settle, Timeout, watchingAsync } from "./time-limit
  * the calls of a path share one limit, and follow each other at once.
  */
 
-/** Shrinking takes at most this long, or as long as the test before it. Vitest ends a test after 5 s. */
-const SHRINK_MS = 2500;
 /** The calls that are made one by one at first, and after each asynchronous one. */
 const CAREFUL_CALLS = 2000;
 /** A path hurries for this share of the time limit, and at most this long. The limit grows by as much. */
@@ -21,7 +18,7 @@ const HURRY = { share: 0.1, milliseconds: 50 };
 export class Stalled {}
 
 /**
- * Returns the shortened run that has failed, if there is one.
+ * Returns the run that has failed, if there is one.
  *
  * @throws Stalled if `mayHurry` is true
  */
@@ -29,11 +26,10 @@ export async function follow(
   subject: Subject,
   plan: Plan,
   mayHurry: boolean,
-  onPath: () => void,
-): Promise<Shortest | undefined> {
-  const begin = now();
+  onProgress: () => void,
+): Promise<Run | undefined> {
   let careful = mayHurry ? CAREFUL_CALLS : Infinity;
-  for (let next = plan.next(); !next.done; onPath()) {
+  for (let next = plan.next(); !next.done; onProgress()) {
     const run = new Run(subject);
     const path: Path = {
       edge: next.value,
@@ -45,13 +41,14 @@ export async function follow(
     };
     try {
       if (careful <= 0 && !(await hurry(run, path))) careful = CAREFUL_CALLS;
-      for (; path.edge !== undefined; careful--) path.advance(await run.take(path.edge));
+      for (; path.edge !== undefined; careful--) {
+        path.advance(await run.take(path.edge));
+        onProgress();
+      }
     } finally {
       await run.stop();
     }
-    if (run.failure === undefined) continue;
-    const limit = subject.timeout === Infinity ? 0 : subject.timeout;
-    return shrink(run, now() + Math.max(SHRINK_MS, 2.5 * limit, now() - begin));
+    if (run.failure !== undefined) return run;
   }
   return undefined;
 }

@@ -1,8 +1,10 @@
+import { isByEvents } from "../base/bounds.js";
 import { cached } from "../base/cached.js";
 import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import type { Call, Calls } from "../engine/calls.js";
 import type { Engine } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
 import type { NamedValue, Trace, TraceStep } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import { groupBy } from "../report/plain-data.js";
@@ -54,6 +56,15 @@ export interface GraphOptions {
 }
 
 const START: NamedCall = { id: -1, name: "start", args: [], text: "start" };
+
+/** Returns an engine. If `isBounded`, the model's line `bounded` acts as a constraint, unless it counts events. */
+export function engineFor(model: Outline, isBounded: boolean): Engine<unknown> {
+  const language = languageOf(model);
+  const bounds = model.chosen?.bounds;
+  if (!isBounded || bounds === undefined || isByEvents(bounds)) return language.engine(model, []);
+  const rung = present(language.rungs?.(model)).within(bounds, { base: model, watched: [], probed: [] });
+  return language.engine(rung.model, []);
+}
 
 export class Graph {
   readonly root: Node = { id: -1, state: undefined, parent: undefined, edges: [] };

@@ -11,7 +11,7 @@ import { type Answer, formatStart, formatStep } from "./protocol.js";
 import { Subject } from "./run.js";
 import { Timeout } from "./time-limit.js";
 
-/** A call that has failed. The message continues "the program". */
+/** A call that has failed. The message continues "the program". After a crash, the cause is a line of its output. */
 export class FailedCall extends Error {}
 
 /** The calls that an error lists. */
@@ -19,6 +19,10 @@ const MAX_CALLS = 20;
 /** The time that a program which has not answered gets to exit, and so to flush its output. */
 const FLUSH_MS = 1000;
 
+/** Finds the message of a crash in the error output of most languages. */
+const CRASH = /^(?=\S).*(error|exception|panic|assert|fatal)/i;
+
+const EMPTY_ERROR = "reported an error without a text. If there is no error, write `null` or leave `error` out.";
 const LINE_BREAK = "end each answer with a line break, and send all other prints to standard error";
 const UNENDED = "either the program hangs or ends in the middle of an answer, or the answer lacks its line break";
 const SAME_NAMES = "give the same names in each `state`; some serializers omit null or empty values, so turn that off";
@@ -36,11 +40,14 @@ export class ProgramDriver implements Driver {
   /** The names in each `state`, and whether a step has ever changed their values. */
   compared: readonly string[] = [];
   hasChanged = false;
+  isInterrupted = false;
   #isOpen = false;
   #hasAnswered = false;
   #state: Members = {};
   #path: string[] = [];
   readonly #requests = new Map<Edge, string>();
+  /** For each action that has passed, whether one of its answers has followed a choice. */
+  readonly #hasFollowed = new Map<string, boolean>();
   readonly #choosable: ReadonlySet<string>;
 
   /** `timeout`: milliseconds for each answer. */
@@ -59,6 +66,7 @@ export class ProgramDriver implements Driver {
   }
 
   start(initial: Members): Promise<void> {
+    if (this.isInterrupted) throw new FailedCall("was interrupted");
     if (this.child?.fault !== undefined) throw this.child.fault;
     if (!this.#isOpen) this.child = new Child(this.command, this.timeout);
     this.#isOpen = true;
@@ -68,6 +76,12 @@ export class ProgramDriver implements Driver {
 
   observe(): Members {
     return this.#state;
+  }
+
+  /** Ends the process within two seconds, and starts no other. */
+  interrupt(): void {
+    this.isInterrupted = true;
+    void this.child?.close(FLUSH_MS);
   }
 
   /**
@@ -81,6 +95,7 @@ export class ProgramDriver implements Driver {
     if (child === undefined) return;
     this.#isOpen = false;
     await child.close();
+    if (this.isInterrupted) return;
     if (hasPassed && child.rest.trim() !== "")
       child.fault ??= brokenProtocol(`the program printed ${quote(child.rest)} after its last answer`, LINE_BREAK);
     if (hasPassed && child.hasFailed)
@@ -95,12 +110,22 @@ export class ProgramDriver implements Driver {
     throw new CallError({ ...child.fault.diagnostic, notes: child.hasStarted ? notes : [] });
   }
 
+  /** Like `close`, for a process that only repeats a failure. Returns it, and ignores its violations of the protocol. */
+  async discard(): Promise<Child | undefined> {
+    const { child } = this;
+    this.#isOpen = false;
+    await child?.close();
+    this.child = undefined;
+    return child;
+  }
+
   async #take(choices: Members): Promise<void> {
     const child = present(this.child);
     const edge = present(this.subject.current);
     if (child.fault !== undefined) throw child.fault;
     this.#path.push(edge.call.text);
     const names = this.subject.namesOfChoices(edge);
+    const hasFollowed = this.#hasFollowed.get(edge.call.name);
     let follows: Answer["follows"];
     try {
       const request = cached(this.#requests, edge, () => this.#requestFor(edge));
@@ -108,9 +133,10 @@ export class ProgramDriver implements Driver {
       follows = answer.follows;
       this.#accept(answer, edge, child);
       follows ??= [];
+      this.#hasFollowed.set(edge.call.name, hasFollowed || follows.some((name) => names.includes(name)));
     } finally {
       // The run notes each choice that is read. A call that fails may have used any of them.
-      this.subject.areReadsAssumed = !follows;
+      this.subject.reads = follows ? "known" : hasFollowed === false ? "unlikely" : "assumed";
       for (const name of follows ?? names) if (names.includes(name)) void choices[name];
     }
   }
@@ -141,7 +167,8 @@ export class ProgramDriver implements Driver {
         child.answers > answers,
         this.timeout,
       );
-    throw child.fault ?? answer ?? new FailedCall(child.ending);
+    const cause = child.errorLines.findLast((line) => CRASH.test(line));
+    throw child.fault ?? answer ?? new FailedCall(child.ending, { cause });
   }
 
   /** @throws FailedCall, or the fault of the child */
@@ -158,7 +185,8 @@ export class ProgramDriver implements Driver {
     const unknown = follows?.find((name) => !this.#choosable.has(name));
     if (unknown !== undefined)
       refuse(`\`follows\` has ${quote(unknown)}, which is no choice or variable`, hintFor(unknown, this.#choosable));
-    if (typeof error === "string") throw new FailedCall(`reported an error: ${truncate(error, 2000)}`);
+    if (typeof error === "string")
+      throw new FailedCall(error === "" ? EMPTY_ERROR : `reported an error: ${truncate(error, 2000)}`);
     const names = Object.keys(this.#state);
     if (this.compared.length === 0) this.compared = names;
     const added = names.find((name) => !this.compared.includes(name));

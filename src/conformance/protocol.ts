@@ -2,6 +2,7 @@ import type { NamedValue } from "../engine/result.js";
 import { attempt } from "../node/attempt.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { brokenProtocol, hintFor, quote } from "./errors.js";
+import { isIntegerText } from "./match-value.js";
 import { formatJson, isObject, type Members, toMembers } from "./plain-values.js";
 import { isTooDeep } from "./read-log.js";
 
@@ -32,15 +33,28 @@ export interface StepRequest {
 }
 
 /** The program answers each request once, with `state` or `error`. */
-export interface Answer {
+export type Answer = StateAnswer | ErrorAnswer;
+
+export interface StateAnswer {
   /** That of the request. */
   readonly id: number;
-  /** At least one variable, part of a variable, or definition without parameters. All answers have the same names. */
-  readonly state?: Members | null;
+  /**
+   * At least one variable, part of a variable, or definition without parameters. All answers have the same names.
+   *
+   * @minProperties 1
+   */
+  readonly state: { readonly [name: string]: unknown };
   /** The names in `choices` or `start` whose values the program has used. */
   readonly follows?: readonly string[] | null;
-  /** Fails the test with this text. */
-  readonly error?: string | null;
+  readonly error?: null;
+}
+
+export interface ErrorAnswer {
+  readonly id: number;
+  readonly state?: Members | null;
+  readonly follows?: readonly string[] | null;
+  /** Fails the test with this text, even if it is empty. */
+  readonly error: string;
 }
 
 const MEMBERS = ["id", "state", "follows", "error"];
@@ -59,6 +73,14 @@ function formatValues(values: readonly NamedValue[]): string {
   return JSON.stringify(toMembers(values, true));
 }
 
+/** `JSON.parse` would round a large integer, so this writes it as ITF does. */
+function withExactIntegers(json: string): string {
+  if (!/\d{16}/.test(json)) return json;
+  const isRounded = (token: string): boolean => isIntegerText(token) && !Number.isSafeInteger(Number(token));
+  const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+  return json.replace(tokens, (token) => (isRounded(token) ? `{"#bigint":"${token}"}` : token));
+}
+
 /**
  * @param id that of the last request
  * @param isDue false if that request has its answer
@@ -67,7 +89,7 @@ function formatValues(values: readonly NamedValue[]): string {
 export function parseAnswer(text: string, id: number, isDue: boolean): Answer {
   const broken = (problem: string, hint = FORM) =>
     brokenProtocol(`${problem}: ${truncate(sanitize(text.slice(0, 1000)), 200)}`, hint);
-  const line: unknown = attempt(() => JSON.parse(text));
+  const line: unknown = attempt(() => JSON.parse(withExactIntegers(text)));
   if (!isObject(line) && /^\{\s*(["']?(id|state|follows|error)\b|$)/.test(text))
     throw broken("the program's answer is not JSON", `${FORM}, with double quotes, \`true\`, \`false\` and \`null\``);
   if (!isObject(line) || !MEMBERS.some((name) => name in line))

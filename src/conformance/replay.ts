@@ -28,12 +28,17 @@ function choicesOf(edge: Edge, subject: Subject, isWanted = (_: string) => true)
     });
 }
 
+function withoutSpaces(text: string): string {
+  return text.replace(/("(?:[^"\\]|\\.)*")|\s+/g, "$1");
+}
+
 function isDescribed(edge: Edge, text: string, subject: Subject): boolean {
-  const head = edge.call.text + WITH;
-  if (!text.startsWith(head)) return text === edge.call.text;
-  let rest = `${text.slice(head.length)}, `;
-  for (const choice of choicesOf(edge, subject))
-    if (rest.startsWith(`${choice}, `)) rest = rest.slice(choice.length + 2);
+  const [call, head] = [withoutSpaces(edge.call.text), withoutSpaces(edge.call.text + WITH)];
+  const given = withoutSpaces(text);
+  if (!given.startsWith(head)) return given === call;
+  let rest = `${given.slice(head.length)},`;
+  for (const choice of choicesOf(edge, subject).map(withoutSpaces))
+    if (rest.startsWith(`${choice},`)) rest = rest.slice(choice.length + 1);
   return rest === "";
 }
 
@@ -44,7 +49,7 @@ function isDescribed(edge: Edge, text: string, subject: Subject): boolean {
  */
 export async function repeat(subject: Subject, tour: Tour, replay: readonly string[]): Promise<Run> {
   const run = new Run(subject);
-  const hasStart = subject.graph.root.edges.length > 1 && replay[0]?.startsWith(`start${WITH}`);
+  const hasStart = subject.graph.root.edges.length > 1 && /^\s*start\s+with\s/.test(replay[0] ?? "");
   const texts = hasStart ? replay : ["start", ...replay];
   try {
     for (const [at, text] of texts.entries()) {
@@ -65,7 +70,7 @@ export async function repeat(subject: Subject, tour: Tour, replay: readonly stri
 function notRepeatable(text: string, number: number, { subject, enabled }: Run): RangeError {
   const place = `${quote(text)}, call ${number} of \`replay\`,`;
   const names = new Set(subject.graph.edges.map(({ call }) => call.name));
-  const [name = ""] = text.split(/\(| with /);
+  const [name = ""] = text.trim().split(/\s*\(|\s+with\s/);
   const skipped = subject.graph.skipped > 0 ? ", or `skip` leaves it out" : "";
   if (!names.has(name)) return new RangeError(`${place} is no step of the model${skipped}; ${hintFor(name, names)}`);
   const calls = listSome([...new Set(enabled.map(({ call }) => quote(call.text)))]) || "none";

@@ -17,8 +17,11 @@ export class Subject {
   hasObserved = false;
   /** The edge of the last call. Its choices can be looked up here without counting as read. */
   current: Edge | undefined;
-  /** True if the last call has failed without showing which choices it used. Such a failure is never undecided. */
-  areReadsAssumed = false;
+  /**
+   * A failed call of a process does not show which choices it has used, so all count as read. That is `unlikely` if its
+   * action has only been answered without any. Such a failure is never undecided.
+   */
+  reads: "known" | "assumed" | "unlikely" = "known";
   /** The names of the calls that were made, and of those that were refused. */
   readonly called = new Set<string>();
   readonly refused = new Set<string>();
@@ -192,10 +195,11 @@ export class Run {
     const isLost = outcomes.some(({ length }) => length === 0);
     const undecided = (cause: unknown): TypeError => {
       const names = [...read].map(quote).join(", ");
-      const problem = `${edge.call.text} has failed after it read ${names}, which the observed values do not determine`;
+      const verb = this.subject.reads === "known" ? " after it read" : ", and may have used";
+      const problem = `${edge.call.text} has failed${verb} ${names}, which the observed values do not determine`;
       return new Undetermined(problem, "observe more variables", { cause });
     };
-    if (isLost && thrown !== undefined && !this.subject.areReadsAssumed) throw undecided(thrown.error);
+    if (isLost && thrown !== undefined && this.subject.reads !== "unlikely") throw undecided(thrown.error);
     if (thrown !== undefined) return this.#fail(failureOf(thrown.error, during, outcomes.flat()));
     const offered = isLost ? this.#states.flatMap((node) => graph.outcomes(node, edge.call)) : outcomes.flat();
     if (!isObject(values)) throw new TypeError("the driver's `observe` must return an object of variables");

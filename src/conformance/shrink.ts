@@ -1,4 +1,6 @@
 import { present } from "../base/present.js";
+import { attempt } from "../node/attempt.js";
+import { Undetermined } from "./errors.js";
 import type { Edge } from "./graph.js";
 import { Run } from "./run.js";
 import { now } from "./time-limit.js";
@@ -9,50 +11,90 @@ import { now } from "./time-limit.js";
  * (Zeller and Hildebrandt, 2002). A call that is no longer enabled is left out.
  */
 
+/** Shrinking takes at most this long, or as long as the test before it. Vitest ends a test after 5 s. */
+const SHRINK_MS = 2500;
+/** The most steps of all candidates together, unless the failing path is very long. */
+const WORK = { steps: 50_000, paths: 20 };
+/** Two distant calls are removed together only from a path up to this length. */
+const MAX_FOR_PAIRS = 50;
+
 export interface Shortest {
   readonly run: Run;
   readonly isRepeatable: boolean | undefined;
 }
 
-/** Returns the shortest run that fails in the same way, and whether any has. `deadline` is a time of `now`. */
-export async function shrink(failed: Run, deadline: number): Promise<Shortest> {
-  const { kind } = present(failed.failure);
-  const reserve = kind === "timeout" ? failed.subject.timeout : 0;
+/**
+ * Returns the shortest run that fails in the same way, and whether any has.
+ *
+ * @param begin the time of `now` at which the test began
+ * @param timeout milliseconds for each call
+ * @param onShorter is called right after each run that becomes the shortest
+ */
+export async function shrink(failed: Run, begin: number, timeout: number, onShorter = () => {}): Promise<Shortest> {
+  const limit = timeout === Infinity ? 0 : timeout;
+  const reserve = failed.failure?.kind === "timeout" ? limit : 0;
+  const deadline = now() + Math.max(SHRINK_MS, 2.5 * limit, now() - begin) - reserve;
   const tried = new Set<string>();
-  const isLate = (): boolean => now() + reserve > deadline;
+  let left = Math.max(WORK.steps, WORK.paths * failed.made.length);
   let best = failed;
-  for (let isShorter = true; isShorter; ) {
-    isShorter = false;
-    for (const path of candidatesFor(best)) {
-      if (isLate()) break;
+  for (let length = Infinity; best.made.length < length; ) {
+    length = best.made.length;
+    for (const path of candidatesFor(() => best)) {
+      if (left < 0 || now() > deadline) break;
       const key = path.map(({ id }) => id).join();
       if (tried.has(key) || path.length >= best.made.length) continue;
       tried.add(key);
       const run = await repeat(best, path);
-      isShorter = run.failure?.kind === kind;
-      if (!isShorter) continue;
-      best = run;
-      break;
+      left -= run.made.length;
+      if (isSameFailure(failed, run)) {
+        best = run;
+        onShorter();
+      } else if (run.failure?.during === "start") {
+        // The failure has left something behind that keeps the program from starting.
+        left = -1;
+      }
     }
   }
-  if (best !== failed || isLate()) return { run: best, isRepeatable: best !== failed || undefined };
-  const again = await repeat(best, pathOf(best));
-  return { run: best, isRepeatable: again.failure !== undefined };
+  if (best !== failed || now() > deadline) return { run: best, isRepeatable: best !== failed || undefined };
+  return { run: best, isRepeatable: (await repeat(best, pathOf(best))).failure !== undefined };
+}
+
+/** True if two runs have the same kind of failure in the same action. Variables may differ, because a bug spreads. */
+export function isSameFailure(one: Run, other: Run): boolean {
+  return other.failure !== undefined && signatureOf(one) === signatureOf(other);
+}
+
+function signatureOf({ failure, made }: Run): string {
+  const { kind, during } = present(failure);
+  const error = failure?.kind === "error" ? failure.error : undefined;
+  // The rest of a message often has values, which depend on the path.
+  const texts = [error, (error as Error | undefined)?.cause].map((each) =>
+    attempt(() => /^[^\n\d'"`([{]*/.exec(String(each))?.[0]),
+  );
+  return JSON.stringify([kind, during, during === "stop" || made.at(-1)?.edge.call.name, texts]);
 }
 
 function pathOf({ made }: Run): readonly Edge[] {
   return made.map(({ edge }) => edge);
 }
 
-function* candidatesFor(run: Run): Generator<readonly Edge[]> {
-  const path = pathOf(run);
-  const { length } = path;
-  for (let kept = 1; kept < length; kept += Math.ceil(kept / 4))
-    yield [...run.subject.graph.routeTo(present(path.at(-kept)).from), ...path.slice(-kept)];
-  for (let size = length >> 1; size >= 1; size = size > 4 ? size >> 1 : size - 1)
-    for (let at = 1; at + size <= length; at += size > 4 ? size : 1) yield path.toSpliced(at, size);
-  for (let one = 1; one < length; one++)
-    for (let other = one + 2; other < length; other++) yield path.toSpliced(other, 1).toSpliced(one, 1);
+/** Each candidate is made of the shortest run so far, so one pass can remove many calls. */
+function* candidatesFor(best: () => Run): Generator<readonly Edge[]> {
+  const path = (): readonly Edge[] => pathOf(best());
+  const length = (): number => best().made.length;
+  for (let kept = 1; kept < length(); kept += Math.ceil(kept / 4))
+    yield [...best().subject.graph.routeTo(present(path().at(-kept)).from), ...path().slice(-kept)];
+  for (const key of ["name", "text"] as const)
+    for (const omitted of new Set(path().map(({ call }) => call[key])))
+      yield path().filter(({ call }, at) => call[key] !== omitted || at === 0 || at === length() - 1);
+  for (let size = length() >> 1; size >= 1; size = size > 4 ? size >> 1 : size - 1)
+    for (let at = 1; at + size <= length(); ) {
+      const before = best();
+      yield path().toSpliced(at, size);
+      if (best() === before) at += size > 4 ? size : 1;
+    }
+  for (let one = 1; one < length() && length() <= MAX_FOR_PAIRS; one++)
+    for (let other = one + 2; other < length(); other++) yield path().toSpliced(other, 1).toSpliced(one, 1);
 }
 
 async function repeat({ subject, made }: Run, path: readonly Edge[]): Promise<Run> {
@@ -69,6 +111,8 @@ async function repeat({ subject, made }: Run, path: readonly Edge[]): Promise<Ru
       const [same = similar] = graph.outcomesLike(edge.from, like, [...bound, ...branches]);
       if ((await run.take(same)) === "lost") break;
     }
+  } catch (error) {
+    if (!(error instanceof Undetermined)) throw error;
   } finally {
     await run.stop();
   }

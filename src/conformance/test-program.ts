@@ -1,7 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { requireWholeSteps } from "../base/whole-steps.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import { CHECK_RULES, COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
 import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
@@ -12,11 +11,12 @@ import { chooserOf, type Driver, refuseInvalidDriver } from "./driver.js";
 import { listSome, quote, Undetermined } from "./errors.js";
 import { ConformanceError } from "./failure.js";
 import { follow, Stalled } from "./follow.js";
-import { Graph, type GraphOptions } from "./graph.js";
+import { engineFor, Graph, type GraphOptions } from "./graph.js";
 import { isObject, toMembers } from "./plain-values.js";
 import { progressOf } from "./progress.js";
 import { repeat } from "./replay.js";
 import { Subject } from "./run.js";
+import { shrink } from "./shrink.js";
 import { now } from "./time-limit.js";
 import { Tour, type TourOptions } from "./tour.js";
 
@@ -27,6 +27,8 @@ export interface TestOptions
   readonly maxStates?: number | undefined;
   /** The time after which no further step is taken. */
   readonly seconds?: number | undefined;
+  /** Chooses the long paths. Default 1. */
+  readonly seed?: number | undefined;
   /** Milliseconds for each call of the driver, or `Infinity`. Default 1000. */
   readonly timeout?: number | undefined;
   /** Returns true to leave out a call from a state, for example because of a known bug. */
@@ -48,12 +50,14 @@ const RULES: Readonly<Record<keyof TestOptions, Rule>> = {
   skip: ["a function", (value) => typeof value === "function"],
   pairs: ["a boolean", (value) => typeof value === "boolean"],
   seconds: ["a positive number", (value) => typeof value === "number" && value > 0],
+  seed: ["a whole number from 0 to 4294967295", (value) => typeof value === "number" && value >>> 0 === value],
   timeout: ["whole milliseconds, or Infinity", (n) => n === Infinity || (COUNT[1](n) && Number(n) < 2 ** 31)],
   replay: ["an array of calls", (value) => Array.isArray(value) && value.every((each) => typeof each === "string")],
 };
 
 /**
- * Runs a program along paths that cover every step of a model, and compares it with the spec after each step.
+ * Runs a program along paths that cover every step of a model, and then along random long ones. Compares it with the
+ * spec after each step.
  *
  * @param spec a `.steps` file, a TLA+ module or configuration, or a compiled model
  * @throws ConformanceError if the program differs from the spec
@@ -84,13 +88,13 @@ async function runTest(
   const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, skip, replay } = options;
   const model = await load(spec, options);
   withHint(() => requireWholeSteps(model, "a test driver"));
-  const engine = languageOf(model).engine(model, []);
+  const hasBudget = (maxSteps ?? maxStates ?? seconds) !== undefined;
+  const engine = engineFor(model, !hasBudget);
   const calls = engine.calls();
   refuseInvalidDriver(driver, calls);
   const begin = now();
   const isPast = (share: number): boolean => seconds !== undefined && now() - begin > 1000 * share * seconds;
   const isCut = (expanded: number): boolean => expanded >= (maxStates ?? Infinity) || (expanded > 0 && isPast(0.5));
-  const hasBudget = (maxSteps ?? maxStates ?? seconds ?? replay) !== undefined;
   const isSkipped: GraphOptions["isSkipped"] =
     skip &&
     (({ name, args }, values) => {
@@ -103,16 +107,17 @@ async function runTest(
       new Graph(engine, calls, {
         choose: chooserOf(driver, calls),
         isSkipped,
-        isCut: hasBudget ? isCut : undefined,
+        isCut: hasBudget || replay ? isCut : undefined,
       }),
   );
   const subject = new Subject(graph, driver, timeout);
   const tour = new Tour(graph);
   if (replay === undefined) {
-    const plan = tour.plan(options, () => isPast(1));
+    const plan = tour.planTest(options, () => isPast(1));
     const failed = await follow(subject, plan, mayHurry, progressOf(tour, begin));
-    if (failed !== undefined) throw new ConformanceError(failed.run, failed.isRepeatable);
-    return refuseVacuous(subject, tour);
+    if (failed === undefined) return refuseVacuous(subject, tour);
+    const { run, isRepeatable } = await shrink(failed, begin, timeout);
+    throw new ConformanceError(run, isRepeatable);
   }
   const run = await repeat(subject, tour, replay);
   if (run.failure !== undefined) throw new ConformanceError(run, undefined);

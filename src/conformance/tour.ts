@@ -1,12 +1,13 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Edge, Graph, Node } from "./graph.js";
+import { LongPaths } from "./long-paths.js";
 import { GIVEN_UP, type Plan, plan, type Reply, TAKEN } from "./planner.js";
 
 export interface TourOptions {
   /** The most steps of all paths together. */
   readonly maxSteps?: number | undefined;
-  /** True to try every pair of consecutive steps, false for none. Default: as many as 2,000 further steps allow. */
+  /** True for all pairs of consecutive steps, false for neither pairs nor long paths. Default: 2,000 further steps. */
   readonly pairs?: boolean | undefined;
   /** How often a call is repeated for an outcome that the program does not choose. Default 10. */
   readonly attempts?: number | undefined;
@@ -17,6 +18,9 @@ export type Reason = "not taken" | "not reached" | "ambiguous" | "budget";
 
 const STEPS_FOR_PAIRS = 2000;
 const ATTEMPTS = 10;
+/** Long paths get the steps that pairs have left, but at least this many, and this share of the test before them. */
+const FOR_LONG_PATHS = { least: 1000, share: 0.1 };
+const SEED = 1;
 
 /** What is known of an edge. A larger number replaces a smaller one. */
 const known = { nothing: 0, declined: 1, refused: 2, possible: 3, covered: 4 } as const;
@@ -28,6 +32,10 @@ export class Tour {
   steps = 0;
   /** True if the budget ended before every step was tried. */
   isCut = false;
+  /** The seed of the long paths, and the number of steps before them. */
+  long: { readonly seed: number; readonly after: number } | undefined;
+  /** The steps that pairs have left. */
+  #unused = 0;
   readonly #known: Uint8Array;
   /** For each edge, the first one with the same call between the same states. Pairs consist of those. */
   readonly #firsts: readonly Edge[];
@@ -49,15 +57,43 @@ export class Tour {
   *plan({ maxSteps = Infinity, pairs, attempts = ATTEMPTS }: TourOptions, isLate = () => false): Plan {
     const { root } = this.graph;
     const isSpent = (): boolean => this.steps >= maxSteps || (this.paths > 0 && isLate());
+    // A caller may abandon the plan.
+    this.isCut = true;
     this.isCut = yield* this.#follow(plan(root, { after: ({ to }) => to, markOf: () => 0, attempts }), isSpent);
     if (this.isCut || pairs === false) return;
-    const end = pairs ? Infinity : this.steps + STEPS_FOR_PAIRS;
+    const end = this.steps + STEPS_FOR_PAIRS;
     const markOf = (edge: Edge, last: Edge | undefined): number => {
-      if (present(this.#known[edge.id]) < known.possible || this.#firstOf(edge) !== edge) return GIVEN_UP;
+      if (!this.#isTaken(edge) || this.#firstOf(edge) !== edge) return GIVEN_UP;
       return last === undefined || this.#pairs.has(this.#pairOf(last, edge)) ? TAKEN : 0;
     };
     const ofPairs = plan(root, { after: (edge) => this.#firstOf(edge), markOf, attempts });
-    yield* this.#follow(ofPairs, () => isSpent() || this.steps >= end);
+    yield* this.#follow(ofPairs, () => isSpent() || (!pairs && this.steps >= end));
+    this.#unused = end - this.steps;
+  }
+
+  /**
+   * Like `plan`, but long paths follow.
+   *
+   * @param isFilled true if they use up `maxSteps`, or go on until `isLate` returns true
+   */
+  *planTest(
+    options: TourOptions & { readonly seed?: number | undefined },
+    isLate: () => boolean,
+    isFilled = false,
+  ): Plan {
+    const { maxSteps = Infinity, pairs, seed = SEED } = options;
+    const isSpent = (): boolean => this.steps >= maxSteps || isLate();
+    yield* this.plan(options, isLate);
+    if (isSpent() || this.steps === 0 || (pairs === false && !isFilled)) return;
+    this.long = { seed, after: this.steps };
+    const paths = new LongPaths(this.graph, this.#isTaken, seed);
+    const usual = Math.max(this.#unused, FOR_LONG_PATHS.least, Math.floor(FOR_LONG_PATHS.share * this.steps));
+    // If only the time ends the test, each round is twice as long as the one before.
+    for (let round = isFilled && maxSteps < Infinity ? maxSteps : usual; ; round *= 2) {
+      const { steps } = this;
+      yield* this.#follow(paths.plan(Math.min(round, maxSteps - steps)), isSpent);
+      if (!isFilled || isSpent() || this.steps === steps) return;
+    }
   }
 
   /** Records what became of an edge. The plan does that itself. */
@@ -123,8 +159,12 @@ export class Tour {
   }
 
   #learn(edges: readonly Edge[], mark: number): void {
+    // A long path ends at a random step, before later observations can explain it.
+    if (this.long !== undefined && mark !== known.covered) return;
     for (const { id } of edges) this.#known[id] = Math.max(present(this.#known[id]), mark);
   }
+
+  readonly #isTaken = ({ id }: Edge): boolean => present(this.#known[id]) >= known.possible;
 
   #firstOf({ id }: Edge): Edge {
     return present(this.#firsts[id]);

@@ -27,13 +27,14 @@ function counting(paths: string[][] = []): Driver<{ n: number }> {
 }
 
 describe("a test of a deterministic program", () => {
-  it("covers every step and pair, on the paths that are written as ITF", async () => {
+  it("covers every step and pair, first on the paths that are written as ITF", async () => {
     const paths: string[][] = [];
     const coverage = await testProgram(counter, counting(paths));
     expect(coverage).toMatchObject({ isComplete: true, steps: 27, covered: 27, uncovered: [], paths: paths.length });
     expect(coverage.pairs).toEqual({ total: 75, covered: 75 });
     expect(coverage.length).toBe(paths.flat().length);
-    expect(planPaths(counter, {}).paths.map((path) => path.slice(1).map(({ call }) => call.text))).toEqual(paths);
+    const written = planPaths(counter, {}).paths.map((path) => path.slice(1).map(({ call }) => call.text));
+    expect(paths.slice(0, written.length)).toEqual(written);
   });
 
   it("stays within a budget of steps, and lists what is left", async () => {

@@ -61,8 +61,8 @@ it("is undecided if the program's choices keep an action from being called", asy
 });
 
 it.each([
-  ["process.exit(1)", /^fails\n.*At Take, the program ended.*\| corrupt.*--replay Add --replay 'Take with m = 1'/s],
-  ['{ error: "no" }', /^fails\n.*At Take, the program reported an error/s],
+  ["process.exit(1)", /^undecided\n.*may have used `m`.*The program ended.*\| corrupt/s],
+  ['{ error: "no" }', /^undecided\n.*may have used `m`.*The program reported an error/s],
   ['{ error: "no", follows: ["m"] }', /^undecided\n.*has failed after it read `m`/],
 ])("answers a choice that the hidden state may not allow with %s", async (failure, report) => {
   const model = modelOf(`spec M  var sent: set of 1..2 = {}  var n: 0..1 = 0
@@ -70,6 +70,18 @@ it.each([
     action Take { pick m in sent { sent := {}  n := 0 } }`);
   const answer = `r.action === "Take" ? (console.error("corrupt"), ${failure}) : { state: { n: r.start ? 0 : 1 } }`;
   expect(await reportOn(model, answering(answer))).toMatch(report);
+});
+
+it("fails a program that crashes in an action whose answers have never followed a choice", async () => {
+  const model = modelOf(`spec M  var sent: set of 1..2 = {}  var n: 0..1 = 0
+    action Add { when n == 0  pick m in 1..2 { sent := {m}  n := 1 } }
+    action Take { pick m in sent { sent := {}  n := 0 } }`);
+  const answer = `(globalThis.calls = r.start ? 0 : calls + 1) === 4 ? process.exit(1) : { state: { n: calls % 2 } }`;
+  expect(await reportOn(model, answering(answer))).toMatch(/^fails\n.*after 4 steps.*At Take, the program ended/s);
+});
+
+it.each(['{"id":1}', '{"id":1,"state":{}}', '{"id":1,"state":null,"error":null}'])("the schema refuses %s", (line) => {
+  expect(violations("protocol", JSON.parse(line))).not.toEqual([]);
 });
 
 it("writes requests without spaces, in a fixed order, and as the schema says", async () => {

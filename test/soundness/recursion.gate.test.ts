@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { cyclicComponents } from "../../src/base/components.js";
 import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/index.js";
 import { programOf } from "../../src/typed/interpreter/semantics/program.js";
 import { AccessWalk } from "../../src/typed/ir/analysis/accesses.js";
 import { callGraphOf } from "../../src/typed/ir/analysis/call-graph.js";
-import { cyclicComponents } from "../../src/typed/ir/analysis/components.js";
 import { isTotal } from "../../src/typed/symmetry/totality.js";
 import { modelOf } from "../support/spec.js";
 

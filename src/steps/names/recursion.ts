@@ -1,4 +1,4 @@
-import { cyclicComponents } from "../../typed/ir/analysis/components.js";
+import { cyclicComponents } from "../../base/components.js";
 import type * as ast from "../syntax/ast.js";
 import { allExpressions, boundsIn } from "../syntax/visit.js";
 import type { AnySymbol, DefinitionSymbol, ResolvedSpec } from "./symbols.js";

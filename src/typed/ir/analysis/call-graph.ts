@@ -1,8 +1,8 @@
 import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
+import { cyclicComponents } from "../../../base/components.js";
 import type { Binding, Definition, Expr, ExprNode } from "../ir.js";
 import { allParts, eachExpr, namesBoundBy } from "../visit.js";
-import { cyclicComponents } from "./components.js";
 
 /*
  * The call graph of a model. A call within a strongly connected component is a `recursiveCall`, and any other is a

@@ -1,0 +1,134 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { checkProgram, type ProgramOptions } from "../../src/conformance/check-program.js";
+import { notStarted } from "../../src/conformance/errors.js";
+import { temporaryFolder } from "../support/files.js";
+import { textOf } from "../support/models.js";
+import { modelOf } from "../support/spec.js";
+import { moduleOf, reportOn } from "./support.js";
+
+const FOLDER = "test/conformance/programs";
+const specOf = (name: string) => modelOf(textOf(`${FOLDER}/${name}.steps`));
+const dial = specOf("dial");
+
+function test(name: string, options: Partial<ProgramOptions> = {}) {
+  const command = ["python3", `${FOLDER}/${name}.py`];
+  return checkProgram(specOf(name), { command, typed: [], timeout: 600, ...options });
+}
+
+/** Returns a command that runs in a new folder. */
+function inFolder(...words: string[]): string[] {
+  return ["sh", "-c", 'cd "$0" && exec "$@"', temporaryFolder(), ...words];
+}
+
+describe("a late bug is found and shortened", () => {
+  it("in a counter", async () => {
+    expect((await test("bulb")).failure?.replay).toEqual(Array(8).fill("Flip"));
+  });
+
+  it("in a pool, to 39 leaks and two more calls, or one more of each", async () => {
+    const { failure, report } = await test("pool");
+    expect([80, 81]).toContain(failure?.replay.length);
+    expect(report).toContain("IndexError: pop from empty list");
+  });
+
+  it("in a position that wraps around, to little more than 257 items that come and go", async () => {
+    const { replay = [] } = (await test("ring")).failure ?? {};
+    expect(replay.length).toBeGreaterThan(500);
+    expect(replay.length).toBeLessThan(520);
+    expect((await test("ring", { replay })).status).toBe("fails");
+  });
+});
+
+describe("the budget", () => {
+  const command = ["bash", `${FOLDER}/dial.sh`];
+
+  it.each<[Partial<ProgramOptions>, RegExp]>([
+    [{ maxSteps: 2 }, /^undecided\n.*before it had tried every step/],
+    [{ time: 1e-9 }, /^undecided\n/],
+    [{ maxSteps: 2500, seed: 7 }, /^matches\n.*with 2,500 steps cover all 4 steps.*with the seed 7/s],
+    [{ pairs: false }, /^matches\n.*with 4 steps covers all 4 steps[^\n]*\n$/s],
+  ])("%j", async (options, report) => {
+    expect(await reportOn(dial, [], { command, ...options })).toMatch(report);
+  });
+});
+
+it("a crash that keeps the next process from starting is reported as it was", async () => {
+  const command = inFolder("python3", join(process.cwd(), FOLDER, "locked.py"), "crash");
+  const report = await reportOn(dial, [], { command });
+  expect(report).toMatch(/after 3 steps.*could not start.*the real bug.*--replay Up --replay Up --replay Down/s);
+  expect(report).not.toContain("FileExistsError");
+});
+
+it.each([
+  [
+    "another crash in the same step",
+    'if "Down" in line and os.path.exists("lock"): raise OSError("a lock")',
+    "another way",
+  ],
+  ["a violation of the protocol", 'if os.path.exists("lock"): print("a lock", flush=True)', "could not start"],
+])("a crash is not replaced by %s", async (_, sequel, note) => {
+  const script = `import json, os, sys
+for line in sys.stdin:
+    r = json.loads(line)
+    ${sequel}
+    if "Down" in line and n == 2: open("lock", "w"); raise IndexError("the real bug")
+    n = 0 if "start" in r else n + (1 if r["action"] == "Up" else -1)
+    print(json.dumps({"id": r["id"], "state": {"n": n}}), flush=True)`;
+  const report = await reportOn(dial, [], { command: inFolder("python3", "-c", script) });
+  expect(report).toMatch(new RegExp(`^fails\n.*after 3 steps.*${note}.*\\| IndexError: the real bug\n`, "s"));
+});
+
+it("an action that no state enables makes the test undecided", async () => {
+  const { status, report, coverage } = await test("shelf", { pairs: false });
+  expect([status, report]).toEqual(["undecided", expect.stringContaining("never called `Evict`")]);
+  expect(coverage?.actions).toContainEqual({ name: "Evict", steps: 0, covered: 0 });
+});
+
+it.each([
+  ["Never", /^undecided\n.*never called `Never`/],
+  ["Terminating", /^matches\n/],
+])("in TLA+, so does any disabled action but the stuttering at the end of PlusCal: %s", async (name, report) => {
+  const model = moduleOf(`VARIABLE isOn\nInit == isOn = FALSE\nFlip == isOn' = ~isOn
+${name} == isOn \\notin BOOLEAN /\\ UNCHANGED isOn\nNext == Flip \\/ ${name}`);
+  expect(await reportOn(model, [], { command: ["python3", `${FOLDER}/bulb.py`], pairs: false })).toMatch(report);
+});
+
+it("a program can open its streams by name", async () => {
+  const command = ["bash", "-c", `exec bash ${FOLDER}/dial.sh < /dev/stdin > /dev/stdout`];
+  expect(await reportOn(dial, [], { command, pairs: false })).toMatch(/^matches\n.*in every step/);
+});
+
+it("`bounded` acts as a constraint, unless `maxStates` replaces it", async () => {
+  expect(await test("counter", { maxSteps: 50 })).toMatchObject({ status: "matches", coverage: { steps: 3 } });
+  expect(await test("counter", { maxStates: 9, pairs: false })).toMatchObject({ coverage: { steps: 9 } });
+});
+
+it("a crash after a choice that the true state may not allow is undecided", async () => {
+  const { status, report } = await test("box");
+  expect([status, report]).toEqual(["undecided", expect.stringMatching(/may have used `m`.*KeyError: 1/s)]);
+});
+
+it.each([
+  ['"state":{"n":9007199254740993}', /^fails\n.*n +0 +9007199254740993 +←/s],
+  ['"state":{"n":"9007199254740993"}', /^fails\n.*n +0 +"9007199254740993" +←/s],
+  ['"state":{"n":0.12345678901234567890}', /^fails\n.*n +0 +0\.1234567890123456\d +←/s],
+  ['"state":{"n":0},"error":""', /^fails\n.*an error without a text.*write `null`/s],
+])("shows what is wrong with the answer %s", async (members, report) => {
+  const command = ["sh", "-c", 'read line; echo "$0"; read line', `{"id":1,${members}}`];
+  expect(await reportOn(dial, [], { command, replay: [] })).toMatch(report);
+});
+
+it.each([
+  ["#!/bin/sh\r\n", /interpreter of its first line.*is missing\nhint: the script has CRLF/],
+  ["#!/no/such/shell\n", /interpreter of its first line, `#!\/no\/such\/shell`, is missing/],
+])("names the missing interpreter of the script %j", async (text, report) => {
+  const file = join(temporaryFolder(), "driver.sh");
+  writeFileSync(file, text, { mode: 0o755 });
+  expect(await reportOn(dial, [], { command: [file] })).toMatch(report);
+});
+
+it.each(["ENOENT", "EINVAL"])("advises `cmd /c` on Windows after %s", (code) => {
+  expect(notStarted("npx", code, "win32").diagnostic.hint).toContain("`cmd /c`");
+});
