@@ -23,7 +23,7 @@ interface ConformCommand extends SpecOptions, MatchOptions {
 }
 
 const BY_EVENTS =
-  "A test of a program ignores `bounded events`, `late` and `deliveries`. If the model is endless, add a `constraint`.\n";
+  "A test of a program ignores `bounded events`, `late` and `deliveries`. An endless model needs a `constraint`.\n";
 
 /** Prints errors, and warnings about `--env`. The others are about a check, for example that the spec has no claims. */
 async function load(path: string, options: SpecOptions, format = "text"): Promise<FileCompilation<Outline>> {

@@ -125,7 +125,7 @@ async function testAll(driver: ProgramDriver, options: ProgramOptions, isLate: (
   return resultOfTour(driver, driver.isInterrupted ? coverageOf(tour) : refuseVacuous(subject, tour));
 }
 
-/** Shortens a failing path. A new process then shows whether the replay works, and its error output has only this path. */
+/** Shortens a failing path. A new process then tests the replay, and its error output has only this path. */
 async function explainFailure(
   driver: ProgramDriver,
   failed: Run,

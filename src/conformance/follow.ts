@@ -40,7 +40,7 @@ export async function follow(
       },
     };
     try {
-      if (careful <= 0 && !(await hurry(run, path))) careful = CAREFUL_CALLS;
+      while (careful <= 0 && path.edge !== undefined) if (!(await hurry(run, path))) careful = CAREFUL_CALLS;
       for (; path.edge !== undefined; careful--) {
         path.advance(await run.take(path.edge));
         onProgress();
@@ -59,7 +59,7 @@ interface Path {
   advance(reply: Reply): void;
 }
 
-/** Takes the first steps of a path under one time limit. Returns false if the program has started asynchronous work. */
+/** Takes the next steps of a path under one time limit. Returns false if the program has started asynchronous work. */
 async function hurry(run: Run, path: Path): Promise<boolean> {
   const { timeout } = run.subject;
   const span = Math.min(Math.ceil(HURRY.share * timeout), HURRY.milliseconds);

@@ -110,7 +110,7 @@ export class ProgramDriver implements Driver {
     throw new CallError({ ...child.fault.diagnostic, notes: child.hasStarted ? notes : [] });
   }
 
-  /** Like `close`, for a process that only repeats a failure. Returns it, and ignores its violations of the protocol. */
+  /** Like `close`, for a process that only repeats a failure. Returns it, and ignores its `fault`. */
   async discard(): Promise<Child | undefined> {
     const { child } = this;
     this.#isOpen = false;
