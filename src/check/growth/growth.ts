@@ -43,7 +43,7 @@ const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
 /** With fewer records, a note is early. Guards often allow three of a kind, and a sum includes bounded fields. */
 const EVIDENT_RECORDS: Size = { elements: 5, number: 5, sum: 25, characters: 5 };
 const MEASURES = ["elements", "number", "sum", "characters"] as const;
-const UNITS = { members: "elements", elements: "nested values", number: "size", sum: "sum", characters: "characters" };
+const UNITS = { members: "elements", elements: "nested values", characters: "characters" };
 /** The elements that are measured in all. */
 const MAX_WORK = 500_000;
 /** Measuring also ends if a value has grown by this factor. It may double with each step. */
@@ -86,14 +86,14 @@ function isGuarded(part: VariablePart, sizes: readonly Measured[], measure: keyo
 export function noteOnGrowth(
   part: VariablePart,
   series: readonly number[],
-  unit: keyof typeof UNITS,
+  unit: keyof typeof UNITS | "number" | "sum",
   isEarly = false,
 ): CheckNote {
   const { name, span, label } = part;
   const most = Math.max(...series);
-  const amount = unit === "number" || unit === "sum" ? `a ${UNITS[unit]} of ${most}` : `${most} ${UNITS[unit]}`;
+  const amount = unit === "number" ? most : unit === "sum" ? `a sum of ${most}` : `${most} ${UNITS[unit]}`;
   const growth = `${label} keeps growing, and has reached ${amount}`;
-  const message = isEarly ? `${growth}, as it may in a finite model` : `${growth}. That may be a bug`;
+  const message = isEarly ? `${growth}, as it may in a finite model` : growth;
   const details = {
     gainsElements: unit === "members" || unit === "elements",
     ...(unit === "number" && { reached: most }),
@@ -170,11 +170,6 @@ function isFilling(series: readonly number[]): boolean {
 /** Removes the notes of `growingVariables`. */
 export function withoutGrowth(result: CheckResult): CheckResult {
   return withoutRemarks(result, ({ code }) => code === "variable grows");
-}
-
-/** False if only the numbers or strings in the variable of a note grow. */
-export function gainsElements({ details }: CheckNote): boolean {
-  return details?.gainsElements === true;
 }
 
 /** Returns the sizes of the outermost collections that grow: the messages, and neither mailboxes nor fields. */

@@ -116,7 +116,7 @@ interface Start {
 const starts = new WeakMap<Outline, Start>();
 
 /** Returns the first initial state, and what else the bounds of parts need. */
-export function startOf(model: Outline): Start {
+function startOf(model: Outline): Start {
   return cached(starts, model, () => {
     const language = languageOf(model);
     const engine = language.engine(model, []);
@@ -129,10 +129,10 @@ export function startOf(model: Outline): Start {
 /** `len(node[n].log) + 1` without its keys. The group is the last name. */
 const SUBJECT = /^(?:(?:len|size|Len|Cardinality)\()?(?:\w+(?:\(\w+\))?'?\.)*(\w+)'?\)?(?:\s*[-+]\s*\w+)?$/;
 
-/** Returns the greatest constant with which a part or its size is compared, or -Infinity. It goes by the last name. */
-export function greatestCompared(part: VariablePart, model: Outline, counts: (each: Comparison) => boolean): number {
+/** Returns the greatest constant that a guard compares with a part or its size, or -Infinity. Goes by the last name. */
+function greatestCompared(part: VariablePart, model: Outline): number {
   const isOwn = ({ subject }: Comparison): boolean => SUBJECT.exec(withoutKeys(subject))?.[1] === lastNameOf(part);
-  const own = startOf(model).comparisons.filter((each) => counts(each) && isOwn(each));
+  const own = startOf(model).comparisons.filter((each) => each.isOrder && each.isInStep && isOwn(each));
   return Math.max(...own.flatMap(({ constant }) => numberOf(constant, model)));
 }
 
@@ -153,7 +153,7 @@ export function numberOf(text: string, model: Outline): readonly number[] {
 
 /** True if a guard may be what keeps a part at this extent, as `when n <= 3` keeps `n` at 4. */
 export function isWithinGuard(part: VariablePart, extent: number, model: Outline): boolean {
-  return extent <= 1 + greatestCompared(part, model, ({ isOrder, isInStep }) => isOrder && isInStep);
+  return extent <= 1 + greatestCompared(part, model);
 }
 
 function withoutKeys(text: string): string {
