@@ -71,7 +71,7 @@ async function huntWithoutLimit() {
   const forgetful = edited(`${ENDLESS}/chandra_toueg.steps`, (text) => text.replace("  ts := r", ""));
   const bugs = [
     ["Paxos, bug 3", `${ENDLESS}/paxos.steps`, "-c Bug=3"],
-    ["Chandra-Toueg without `ts := r`", forgetful, "", (stderr) => stderr.includes("A random run breaks")],
+    ["Chandra-Toueg without `ts := r`", forgetful, "", (stderr) => stderr.includes("Found a violation")],
   ];
   const rows = [];
   for (const [name, file, flags, isKilled] of bugs) {

@@ -116,7 +116,10 @@ export function formatReport(given: ReleasedCheck | ReleasedSimulation, options:
     }
     const format = formatOf(options, reportFormats);
     if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
-    const advice = model && isOfKind(format, "result") ? adviseOnSize(result, model) : [];
+    const advice =
+      model && isOfKind(format, "result")
+        ? adviseOnSize(result, model, { isBrief: format === "text" && !display.full })
+        : [];
     const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims), advice });
     if (report === undefined) throw new RangeError("the result has no trace");
     return format === "text" ? report + advice.map((line) => `${line}\n`).join("") : report;

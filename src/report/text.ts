@@ -5,7 +5,7 @@ import { wordsOf } from "../doubts/words.js";
 import type { Finding } from "../engine/finding.js";
 import { WIDE_STEP } from "../engine/note.js";
 import { type Caveat, listRemarks, type Remark, withoutRemarks } from "../engine/remark.js";
-import type { CheckResult, ClaimResult, Explanation, NamedValue, Trace } from "../engine/result.js";
+import type { CheckResult, ClaimResult, Explanation, FaultResult, NamedValue, Trace } from "../engine/result.js";
 import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { describeUndecided } from "./advice/crashes.js";
@@ -59,6 +59,8 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<Advic
   readonly why?: boolean | undefined;
   /** True if the reader has the command line. */
   readonly hasCommands?: boolean;
+  /** True for a failure whose trace the reader has just seen. */
+  readonly isShownAbove?: ((failure: ClaimResult | FaultResult) => boolean) | undefined;
 }
 
 /** Formats the report of `check`. Traces come first and the verdict last, because a terminal shows the end. */
@@ -69,9 +71,10 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const isExpected = failsAsExpected(result, chosen);
     const { rejection } = result;
     const explained = full ? undefined : rejection;
-    const faults = result.faults.filter((_, at) => !explained?.faults.includes(at));
+    const above = [...result.claims, ...result.faults].filter((each) => options.isShownAbove?.(each));
+    const faults = result.faults.filter((each, at) => !explained?.faults.includes(at) && !above.includes(each));
     const shown = result.claims.filter((claim, at) => isShown(claim, options) && !explained?.claims.includes(at));
-    const ordered = inOrderOfTraces(result).filter((claim) => shown.includes(claim));
+    const ordered = inOrderOfTraces(result).filter((claim) => shown.includes(claim) && !above.includes(claim));
     const display = { ...options, holding: countOthersIfAllHold(result) };
     // The comment of a model that expects another result follows the verdict.
     const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
@@ -84,7 +87,8 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const isViewShown = full || strict || (mayRestOnView && !isViewInVerdict);
     const remarked = withoutRemarks(result, ({ code }) => code === "view exact" && !isViewShown && !mayRestOnView);
     const notes = listShownNotes(result, full).filter(
-      ({ code, name }) => full || code !== "search slowed" || name === WIDE_STEP,
+      // The lines of the verdict name what grows.
+      ({ code, name }) => full || (code === "search slowed" ? name === WIDE_STEP : code !== "variable grows"),
     );
     const isFolded = result.language === "tla" && !full && !strict;
     const isUntaken = ({ code }: Finding): boolean => isFolded && code === "step never taken";
@@ -102,6 +106,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const blocks = [
       rejection === undefined ? [] : formatRejectionLines(rejection, style, full),
       formatHeadingLines(result, style, options.source),
+      above.length > 0 ? ["The trace above is still the shortest known."] : [],
       ...faults.map((fault) => formatFaultLines(fault, options)),
       [...first, ...toRun.map((line) => style.faint(line))],
       ...others,

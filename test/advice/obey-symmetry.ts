@@ -1,5 +1,5 @@
 const PROPOSAL =
-  /can be symmetric.*?: (?:add `(.*?)`|write `(.*?)` in (.*?))(?:, and replace `(.*?)` by `(\w+)` in (.*?))?\.(?: |$)/;
+  /(?:add `(type .*?)`|`(type .*?)` in (.*?))(?:, and replace `(.*?)` by `(\w+)` in (.*?))?(?=\.(?: |$)|, and (?:add )?`)/gi;
 const PLACES = /lines? (\d+(?:(?:, | and | to )\d+)*)(?: of ([\w./-]+))?/g;
 
 /** Makes the edits that the sentences of a report describe. The main file has the key "". */
@@ -13,8 +13,8 @@ export function obeySymmetry(advice: readonly string[], texts: Record<string, st
       if (numbers.includes("to")) lines.fill("", all[0], all[1]);
     }
   };
-  for (const sentence of advice) {
-    const [, added, written = "", declared = "", old = "", name = "", repeats = ""] = PROPOSAL.exec(sentence) ?? [];
+  for (const proposal of advice.flatMap((sentence) => [...sentence.matchAll(PROPOSAL)])) {
+    const [, added, written = "", declared = "", old = "", name = "", repeats = ""] = proposal;
     if (added !== undefined) files.get("")?.push(added);
     change(declared, () => written);
     change(repeats, (line) => line.replaceAll(old, name));

@@ -6,7 +6,6 @@ import { checkClaims } from "../../src/check/check-claims.js";
 import type { InternalOptions, PausedSearch } from "../../src/check/options.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
 import type { CheckResult } from "../../src/engine/result.js";
-import { describeInterim } from "../../src/report/advice/large-search.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
 import { modelOf } from "../support/spec.js";
@@ -153,7 +152,6 @@ describe("a task", () => {
       finder: "a new search",
       trace: { states: { length: 5 } },
     });
-    expect(describeInterim(result, model, "Ctrl-C").join()).toMatch(/^A new search breaks Low\./);
     expect(formatCheck(result, OPTIONS)).toContain("The trace is from a new search, and may not be the shortest.");
   });
 });

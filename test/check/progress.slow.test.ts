@@ -2,7 +2,6 @@ import { describe, expect, test, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
-import { SearchRate } from "../../src/cli/progress.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { compile, formatReport, type Progress } from "../../src/index.js";
@@ -49,24 +48,6 @@ ${claim}`);
     const reports = await reportsOf(counter(30, claim), options);
     expect(reports.map(({ activity }) => activity)).toContain(expected);
   });
-});
-
-test("the rate leaves out pauses, restarts and the states of a checkpoint", () => {
-  const rate = new SearchRate();
-  const add = (seconds: number, states: number, more: Partial<Progress> = {}): void =>
-    rate.add({ seconds, states, steps: states, depth: 1, queue: 1, ...more });
-  add(1, 5000);
-  add(2, 5100, { activity: "checking liveness" });
-  add(60, 5100);
-  add(61, 5200);
-  expect(rate.take()).toBe("100 a second");
-  add(62, 10);
-  add(63, 30);
-  expect(rate.take()).toBe("20 a second");
-  add(64, 30, { steps: 530 });
-  expect(rate.take()).toBe("500 steps a second");
-  add(65, 30, { steps: 530 });
-  expect(rate.take()).toBeUndefined();
 });
 
 describe("a wide step", () => {

@@ -270,7 +270,7 @@ describe("a check that is stopped", () => {
     expect(other.stderr).toContain("to start again, add `--anew`");
     const { whole } = uninterrupted(digits);
     const { stdout, stderr } = again(...asJson);
-    const walked = "A random run breaks Full. The search goes on for a shortest trace. Ctrl-C shows the run.";
+    const walked = "Found a violation of Full. Looking for a shorter trace. Ctrl-C shows this one.";
     expect(result(stdout)).toEqual(whole);
     // The search has just over two million states, so it can end before a time slice does.
     expect([going, `${going}Long search: ${walked}\n`]).toContain(stderr);

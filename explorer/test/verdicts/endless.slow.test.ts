@@ -65,7 +65,7 @@ describe.skipIf(chromium === undefined)("an endless spec in the page", () => {
     // A search that is proved to be endless would end by itself.
     const finite = COUNTERS.replace(/(count\[\w\]) \+= 1/, "$1 := ($1 + 1) mod (2000 * 2000)");
     const page = await check(`${finite}\ninvariant Small: count[1] * count[2] < 900`);
-    await expectText(page, ".verdict.running").toMatch(/A random run breaks Small\..*Cancel shows the run\./);
+    await expectText(page, ".verdict.running").toMatch(/Found a violation of Small\..*Cancel shows this one\./);
     await page.getByRole("button", { name: "Cancel" }).click();
     await waitForOutcome(page);
     await expectText(page, ".space-time .row.failure").toContain("Small");

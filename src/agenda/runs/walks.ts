@@ -150,7 +150,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   const limit = isGuarded ? Math.min(seconds, guard) : seconds;
   if (isGuarded && options.known) options.onProvisional?.(options.known, limit + GRACE_SECONDS);
   const { states, steps, depth } = result.counts;
-  const report = (activity: string) => (): void =>
+  const report = (activity: string | undefined) => (): void =>
     options.onProgress?.({
       states,
       steps,
@@ -174,7 +174,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
       simulation.advance(Math.min(draws, maxDraws)),
     );
     const advance = (draws: number): boolean => !isOver(end) && step(draws);
-    await muted(engine, () => inTimeSlices({ advance }, report("taking random runs"))).finally(() =>
+    await muted(engine, () => inTimeSlices({ advance }, report(batch ? undefined : "taking random runs"))).finally(() =>
       simulation.endThreads(),
     );
     if (batch) batch.done += simulation.work;

@@ -21,11 +21,17 @@ export function findSymmetricTypes(model: Outline, claims: readonly string[]): r
   return language.symmetricTypes?.(model, { claims, whyUnreduced: explain }) ?? [];
 }
 
-export function describeType(type: SymmetricType): string {
+export function describeProposals(proposals: readonly SymmetryProposal[]): string {
+  const edits = [...new Set(proposals.map(describeEdits))].join(", and ").replaceAll(", and write ", ", and ");
+  const caveats = [...new Set(proposals.map(describeCaveats))].join("");
+  const gain = proposals.length > 1 ? " That hides no bug." : " That saves states, and hides no bug.";
+  const safety = proposals.some(({ loops }) => loops.length > 0) ? "" : gain;
+  return `${edits.charAt(0).toUpperCase()}${edits.slice(1)}.${caveats}${safety}`;
+}
+
+export function describeObstacle(type: Exclude<SymmetricType, { kind: "proposal" }>): string {
   const subject = `\`${type.subject}\``;
   switch (type.kind) {
-    case "proposal":
-      return `${subject} can be symmetric: ${describeEdits(type)}.${describeCaveats(type)}`;
     case "unreduced":
       return `As a symmetric type, ${subject} would save no states, ${type.reason}.`;
     case "blocked": {

@@ -1,4 +1,4 @@
-import { DIMENSIONS } from "../../base/bounds.js";
+import { DIMENSIONS, EVENT_BOUNDS } from "../../base/bounds.js";
 import type { ChosenModel } from "../../base/claims.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
@@ -6,6 +6,7 @@ import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
+import { listDescribed } from "../remarks/coverage.js";
 import { listFaults } from "../runtime-errors.js";
 
 /** Returns clauses on what the search of a test has found, what it still searches for, and how to give it an end. */
@@ -24,16 +25,20 @@ export function describeUnfinishedTest(result: CheckResult, model: Outline, test
     ...(found.length > 0 ? [`found so far: ${joinWords([...new Set(found)])}`] : []),
     `still searching for ${joinWords(sought.length > 0 ? sought : ["an error of the spec"])}`,
     ...(sought.length === 0 && found.length > 0 ? ["`everystep check` ends at the first violation"] : []),
-    ...(growing.length > 0 ? [`${cause}. To check a part, give the model ${describeBound(model)}`] : []),
+    ...(growing.length > 0 ? [`${cause}. To check a part, give the model ${describeBound(result, model)}`] : []),
   ].map(sanitize);
 }
 
-function describeBound(model: Outline): string {
-  // A bound on messages that is too small for one broadcast would leave no run.
-  if (languageOf(model).hasChannels?.(model)) return "a line such as `bounded events 4, late 1`";
+/** Names only the bounds of a search that has ended. */
+function describeBound(result: CheckResult, model: Outline): string {
+  const [best] = listDescribed(result);
+  const measured = [...DIMENSIONS, ...EVENT_BOUNDS].flatMap((name) =>
+    best?.bounds[name] === undefined ? [] : `${name} ${best.bounds[name]}`,
+  );
+  if (measured.length > 0) return `the line \`bounded ${measured.join(", ")}\`. Runs beyond it stay unchecked`;
   const lowest = languageOf(model).rungs?.(model).lowest ?? {};
-  const bounds = DIMENSIONS.flatMap((name) => (lowest[name] === undefined ? [] : `${name} ${lowest[name] + 1}`));
-  return bounds.length === 0 ? "a constraint" : `a line such as \`bounded ${bounds.join(", ")}\``;
+  const names = DIMENSIONS.filter((name) => lowest[name] !== undefined).map((name) => `${name} N`);
+  return names.length === 0 ? "a constraint" : `a line \`bounded ${names.join(", ")}\`, with a number for each N`;
 }
 
 function formatTarget({ kind, name }: ClaimResult): string {
