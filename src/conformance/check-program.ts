@@ -1,14 +1,15 @@
 import { quoteForShell } from "../base/advised-command.js";
 import { present } from "../base/present.js";
 import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
 import { groupDigits, joinBlocks } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
+import { graphOf } from "./bounds.js";
 import type { Child } from "./child.js";
 import { type Coverage, coverageOf } from "./coverage.js";
 import { badReplay, listSome, quote, Undetermined } from "./errors.js";
 import { ConformanceError, formatFailure } from "./failure.js";
 import { follow } from "./follow.js";
-import { engineFor, Graph } from "./graph.js";
 import { findMisfit } from "./match-value.js";
 import { type Members, toJson } from "./plain-values.js";
 import { FailedCall, ProgramDriver } from "./program-driver.js";
@@ -84,12 +85,17 @@ const INTERRUPTED: ProgramResult = { status: "undecided", report: "Undecided: th
 export async function checkProgram(model: Outline, options: ProgramOptions): Promise<ProgramResult> {
   const { command, timeout = TIMEOUT_SECONDS, replay, maxStates, maxSteps } = options;
   const time = replay === undefined ? options.time : undefined;
-  const begin = now();
-  const isPast = (share: number): boolean => time !== undefined && now() - begin > 1000 * share * time;
+  // The time starts at its first use, so the attempt to cover a model without its bounds does not count.
+  let begin: number | undefined;
+  const isPast = (share: number): boolean => {
+    begin ??= now();
+    return time !== undefined && now() - begin > 1000 * share * time;
+  };
   const isCut = (expanded: number): boolean => expanded >= (maxStates ?? Infinity) || (expanded > 0 && isPast(0.5));
   const hasBudget = (maxStates ?? maxSteps ?? time ?? replay) !== undefined;
-  const engine = engineFor(model, maxStates === undefined);
-  const graph = new Graph(engine, engine.calls(), { isCut: hasBudget ? isCut : undefined });
+  const engine = languageOf(model).engine(model, []);
+  const useOfBounds = maxStates !== undefined ? "ignored" : replay ? "replay" : "fallback";
+  const graph = graphOf(engine, engine.calls(), { isCut: hasBudget ? isCut : undefined }, useOfBounds);
   const driver = new ProgramDriver(graph, command, Math.min(Math.ceil(1000 * timeout), MAX_TIMER_MS));
   options.onBegin?.(
     () => driver.interrupt(),
@@ -188,6 +194,7 @@ function resultOfTour(driver: ProgramDriver, { report, ...all }: Coverage): Prog
   if (subject.graph.engine.model.language?.name === "tla") declared.delete("Terminating");
   const disabled = [...declared].filter((name) => !actions.some((each) => each.name === name));
   const idle = disabled.map((name) => ({ name, steps: 0, covered: 0 }));
+  const within = subject.graph.bounds ? " within the bounds" : "";
   const name = sanitize(subject.graph.engine.model.name);
   const uncalled = actions.filter(({ covered }) => covered === 0).map(({ name }) => quote(name));
   const doubt = [
@@ -199,9 +206,9 @@ function resultOfTour(driver: ProgramDriver, { report, ...all }: Coverage): Prog
     unexplored > 0 && "the test found no difference, but did not explore all states",
     uncalled.length > 0 && `the test never called ${listSome(uncalled)}, because the program's choices never led there`,
     disabled.length > 0 &&
-      `the test never called ${listSome(disabled.map(quote))}, which no state of the model enables`,
+      `the test never called ${listSome(disabled.map(quote))}, which no state of the model${within} enables`,
   ].find(Boolean);
-  const scope = isComplete ? "in every step" : "in the steps that it took, but it did not take all";
+  const scope = isComplete ? `in every step${within}` : "in the steps that it took, but it did not take all";
   const heading = doubt ? `Undecided: ${doubt}.` : `Matches: the program follows ${name} ${scope}.`;
   const names = compared.length > 0 ? [`Compared: ${listSome(compared.map(quote))}.`] : [];
   const isCut = isInterrupted || reasons.budget > 0 || unexplored > 0;

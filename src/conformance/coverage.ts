@@ -72,12 +72,13 @@ export function coverageOf(tour: Tour, undetermined = "the state"): Coverage {
   const share = (part: number, all: number, noun: string): string =>
     `${part === all ? "all" : `${groupDigits(part)} of`} ${pluralize(all, noun)}`;
   const rows = actions.map((each) => [sanitize(each.name), groupDigits(each.covered), groupDigits(each.steps)]);
-  const limits = graph.engine.model.chosen?.bounds ? "`bounded` or a constraint" : "a constraint";
+  const limits = graph.bounds ? "the bounds or a constraint" : "a constraint";
   const inLong = long === undefined ? 0 : length - long.after;
   const lines = [
     `${pluralize(paths, "path")} with ${pluralize(length, "step")} cover${paths === 1 ? "s" : ""} ` +
       `${share(covered, steps, unexplored > 0 ? "explored step" : "step")} of ${sanitize(graph.engine.model.name)}, ` +
       `and ${share(pairs.covered, pairs.total, "pair")} of steps.`,
+    ...(graph.bounds ? [graph.bounds.note] : []),
     ...(graph.outside > 0 ? [`No steps are taken from ${pluralize(graph.outside, "state")} outside ${limits}.`] : []),
     ...(unexplored > 0
       ? [`The budget left out the steps from ${pluralize(unexplored, "state")}, and all beyond.`]

@@ -1,10 +1,9 @@
-import { isByEvents } from "../base/bounds.js";
 import { cached } from "../base/cached.js";
 import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import type { Call, Calls } from "../engine/calls.js";
+import { type Datum, partsOf } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
-import type { Outline } from "../engine/outline.js";
 import type { NamedValue, Trace, TraceStep } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import { groupBy } from "../report/plain-data.js";
@@ -53,18 +52,24 @@ export interface GraphOptions {
   readonly isSkipped?: ((call: Call, values: readonly NamedValue[]) => boolean) | undefined;
   /** If present, the graph ends where this returns true, or at the limit. It gets the number of expanded states. */
   readonly isCut?: ((expanded: number) => boolean) | undefined;
+  /** True if states that keep growing count as the limit. They would fill the memory long before it. */
+  readonly endsAtGrowth?: boolean;
+  /** Acts as a further constraint. */
+  readonly bounds?: TestBounds;
+  /** Returns true for a state that is expanded even after the graph has ended, up to twice the limit. */
+  readonly isNeeded?: (state: unknown) => boolean;
+}
+
+export interface TestBounds {
+  includes(state: unknown): boolean;
+  /** A sentence that says why they apply. */
+  readonly note: string;
 }
 
 const START: NamedCall = { id: -1, name: "start", args: [], text: "start" };
 
-/** Returns an engine. If `isBounded`, the model's line `bounded` acts as a constraint, unless it counts events. */
-export function engineFor(model: Outline, isBounded: boolean): Engine<unknown> {
-  const language = languageOf(model);
-  const bounds = model.chosen?.bounds;
-  if (!isBounded || bounds === undefined || isByEvents(bounds)) return language.engine(model, []);
-  const rung = present(language.rungs?.(model)).within(bounds, { base: model, watched: [], probed: [] });
-  return language.engine(rung.model, []);
-}
+/** A state with this many more values than the first is taken for one of a list or mailbox that grows for ever. */
+const MAX_GROWTH = 1000;
 
 export class Graph {
   readonly root: Node = { id: -1, state: undefined, parent: undefined, edges: [] };
@@ -76,6 +81,7 @@ export class Graph {
   unexplored = 0;
   /** The number of steps that are left out. */
   skipped = 0;
+  readonly bounds: TestBounds | undefined;
   readonly #store: VisitedSet<unknown>;
   readonly #named = new Map<string, NamedCall>();
   readonly #byCall = new Map<Node, ReadonlyMap<string, readonly Edge[]>>();
@@ -86,11 +92,14 @@ export class Graph {
   constructor(
     readonly engine: Engine<unknown>,
     readonly calls: Calls<unknown>,
-    { choose = (names) => present(names[0]), isSkipped, isCut }: GraphOptions,
+    { choose = (names) => present(names[0]), isSkipped, isCut, endsAtGrowth, bounds, isNeeded }: GraphOptions,
   ) {
     const { name } = engine.model;
     this.#store = new VisitedSet(this.calls);
-    const hasRoom = (): boolean => this.edges.length <= limits.testedSteps.value;
+    this.bounds = bounds;
+    let hasGrown = false;
+    const hasRoom = (): boolean => !hasGrown && this.edges.length <= limits.testedSteps.value;
+    const isKept = ({ state }: Node) => this.edges.length <= 2 * limits.testedSteps.value && isNeeded?.(state);
     eachInitialState(engine, calls, (state) => {
       const known = this.nodes.length;
       if (this.#store.add(state, NOWHERE, 0) === known) this.#connect(this.root, START, state, known);
@@ -99,8 +108,9 @@ export class Graph {
     if (!hasRoom()) throw tooManySteps(name);
     let expanded = 0;
     for (const node of this.nodes) {
-      if (!isInConstraints(node.state, engine.system)) this.outside += 1;
-      else if (this.unexplored > 0 || !hasRoom() || isCut?.(expanded++)) this.unexplored += 1;
+      if (endsAtGrowth && Number.isInteger(Math.log2(node.id))) hasGrown ||= this.#growthOf(node) > MAX_GROWTH;
+      if (!isInConstraints(node.state, engine.system) || bounds?.includes(node.state) === false) this.outside += 1;
+      else if ((this.unexplored > 0 || !hasRoom() || isCut?.(expanded++)) && !isKept(node)) this.unexplored += 1;
       else this.#expand(node, choose, isSkipped);
       if (!hasRoom() && isCut === undefined) throw tooManySteps(name);
     }
@@ -171,6 +181,11 @@ export class Graph {
     return inLanguage(languageOf(this.engine.model).name, format);
   }
 
+  #growthOf(node: Node): number {
+    const sizeOf = ({ state }: Node): number => countValues(this.engine.values(state));
+    return sizeOf(node) - sizeOf(present(this.nodes[0]));
+  }
+
   #expand(node: Node, choose: (calls: readonly Call[]) => Call, isSkipped: GraphOptions["isSkipped"]): void {
     for (const [branch, { next, fault, calls }] of this.calls.branches(node.state).entries()) {
       const { name, args } = fault === undefined ? choose(calls) : present(calls[0]);
@@ -192,4 +207,10 @@ export class Graph {
     this.edges.push(edge);
     from.edges.push(edge);
   }
+}
+
+function countValues(values: readonly Datum[]): number {
+  const inside = (value: Datum) =>
+    typeof value !== "object" || value === null || "string" in value ? [] : partsOf(value);
+  return values.reduce<number>((sum, value) => sum + 1 + countValues(inside(value)), 0);
 }

@@ -6,14 +6,16 @@ import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import type { Outline } from "../engine/outline.js";
 import { isInternal } from "../engine/scopes.js";
+import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
 import { cannotWrite } from "../node/errors.js";
 import { orCannotWrite } from "../node/files.js";
 import { type Output, refuseOutput } from "../node/outputs.js";
 import { itfHead, itfText, toItf, UNIT } from "../report/formats/itf.js";
+import { graphOf } from "./bounds.js";
 import { type Coverage, coverageOf } from "./coverage.js";
 import { foreignFile, pathsTooLong } from "./errors.js";
-import { type Edge, engineFor, Graph, type Node } from "./graph.js";
+import type { Edge, Graph, Node } from "./graph.js";
 import { Tour, type TourOptions } from "./tour.js";
 
 export interface PathOptions extends Omit<TourOptions, "attempts"> {
@@ -33,8 +35,8 @@ const PATH: Output = { isOwn: (start) => start.includes(`"description":"${TITLE}
 export function planPaths(model: Outline, options: PathOptions) {
   const { maxStates = Infinity, maxSteps } = options;
   const isCut = (options.maxStates ?? maxSteps) === undefined ? undefined : (expanded: number) => expanded >= maxStates;
-  const engine = engineFor(model, isCut === undefined);
-  const graph = new Graph(engine, engine.calls(), { isCut });
+  const engine = languageOf(model).engine(model, []);
+  const graph = graphOf(engine, engine.calls(), { isCut }, isCut ? "ignored" : "fallback");
   const tour = new Tour(graph);
   const paths: Edge[][] = [];
   const plan = tour.plan(options);

@@ -1,17 +1,19 @@
 import { fileURLToPath } from "node:url";
 import { requireWholeSteps } from "../base/whole-steps.js";
 import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
 import { CHECK_RULES, COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
 import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
 import { CallError } from "../node/errors.js";
 import { pluralize } from "../report/phrases.js";
+import { graphOf } from "./bounds.js";
 import { type Coverage, coverageOf, type UncoveredStep } from "./coverage.js";
 import { chooserOf, type Driver, refuseInvalidDriver } from "./driver.js";
 import { listSome, quote, Undetermined } from "./errors.js";
 import { ConformanceError } from "./failure.js";
 import { follow, Stalled } from "./follow.js";
-import { engineFor, Graph, type GraphOptions } from "./graph.js";
+import type { GraphOptions } from "./graph.js";
 import { isObject, toMembers } from "./plain-values.js";
 import { progressOf } from "./progress.js";
 import { repeat } from "./replay.js";
@@ -89,7 +91,7 @@ async function runTest(
   const model = await load(spec, options);
   withHint(() => requireWholeSteps(model, "a test driver"));
   const hasBudget = (maxSteps ?? maxStates ?? seconds) !== undefined;
-  const engine = engineFor(model, !hasBudget);
+  const engine = languageOf(model).engine(model, []);
   const calls = engine.calls();
   refuseInvalidDriver(driver, calls);
   const begin = now();
@@ -102,14 +104,8 @@ async function runTest(
       if (isObject(answer)) throw new TypeError("the option `skip` must return true or false, and no promise");
       return Boolean(answer);
     });
-  const graph = withHint(
-    () =>
-      new Graph(engine, calls, {
-        choose: chooserOf(driver, calls),
-        isSkipped,
-        isCut: hasBudget || replay ? isCut : undefined,
-      }),
-  );
+  const extent = { choose: chooserOf(driver, calls), isSkipped, isCut: hasBudget || replay ? isCut : undefined };
+  const graph = withHint(() => graphOf(engine, calls, extent, hasBudget ? "ignored" : replay ? "replay" : "fallback"));
   const subject = new Subject(graph, driver, timeout);
   const tour = new Tour(graph);
   if (replay === undefined) {

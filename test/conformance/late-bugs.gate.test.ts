@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { type Driver, testProgram } from "../../src/conformance/index.js";
-import { planPaths } from "../../src/conformance/itf-paths.js";
 import { modelOf } from "../support/spec.js";
 import { failureOf, moduleOf } from "./support.js";
 
@@ -99,20 +98,6 @@ describe("shortening", () => {
     expect(error.message).toMatch(message);
     expect(error.replay.filter((call) => call === "A")).toHaveLength(20);
   });
-});
-
-it("`bounded` acts as a constraint, unless the test has a budget", async () => {
-  const model = modelOf(
-    "spec S  var n: int = 0  def twice = 2 * n  action Up { n += 1 }  model m { bounded numbers 2 }",
-  );
-  const driver: Driver<{ n: number }> = {
-    start: () => ({ n: 0 }),
-    actions: { Up: (system) => system.n++ },
-    observe: ({ n }) => ({ twice: 2 * n }),
-  };
-  expect(await testProgram(model, driver, FAST)).toMatchObject({ steps: 3, isComplete: true });
-  expect(await testProgram(model, driver, { ...FAST, maxStates: 9 })).toMatchObject({ steps: 9, isComplete: false });
-  expect(planPaths(model, {}).coverage.steps).toBe(3);
 });
 
 it("a replay ignores spaces, except in a string", async () => {

@@ -100,11 +100,6 @@ it("a program can open its streams by name", async () => {
   expect(await reportOn(dial, [], { command, pairs: false })).toMatch(/^matches\n.*in every step/);
 });
 
-it("`bounded` acts as a constraint, unless `maxStates` replaces it", async () => {
-  expect(await test("counter", { maxSteps: 50 })).toMatchObject({ status: "matches", coverage: { steps: 3 } });
-  expect(await test("counter", { maxStates: 9, pairs: false })).toMatchObject({ coverage: { steps: 9 } });
-});
-
 it("a crash after a choice that the true state may not allow is undecided", async () => {
   const { status, report } = await test("box");
   expect([status, report]).toEqual(["undecided", expect.stringMatching(/may have used `m`.*KeyError: 1/s)]);
