@@ -189,13 +189,15 @@ async function testPath(
 function resultOfTour(driver: ProgramDriver, { report, ...all }: Coverage): ProgramResult {
   const { subject, compared, hasChanged, isInterrupted } = driver;
   const { isComplete, actions, unexplored, reasons } = all;
+  const { model } = subject.graph.engine;
   const declared = new Set(subject.graph.calls.signatures.map(([first]) => present(first).name));
-  // PlusCal adds this stuttering step even to an algorithm that never ends.
-  if (subject.graph.engine.model.language?.name === "tla") declared.delete("Terminating");
-  const disabled = [...declared].filter((name) => !actions.some((each) => each.name === name));
+  const absent = [...declared].filter((name) => !actions.some((each) => each.name === name));
+  const excused =
+    absent.length === 0 ? [] : languageOf(model).doubts.flatMap((each) => each.excuse?.(model, absent) ?? []);
+  const disabled = absent.filter((name) => !excused.includes(name));
   const idle = disabled.map((name) => ({ name, steps: 0, covered: 0 }));
   const within = subject.graph.bounds ? " within the bounds" : "";
-  const name = sanitize(subject.graph.engine.model.name);
+  const name = sanitize(model.name);
   const uncalled = actions.filter(({ covered }) => covered === 0).map(({ name }) => quote(name));
   const doubt = [
     isInterrupted && "the test was interrupted, and had found no difference",
@@ -211,13 +213,14 @@ function resultOfTour(driver: ProgramDriver, { report, ...all }: Coverage): Prog
   const scope = isComplete ? `in every step${within}` : "in the steps that it took, but it did not take all";
   const heading = doubt ? `Undecided: ${doubt}.` : `Matches: the program follows ${name} ${scope}.`;
   const names = compared.length > 0 ? [`Compared: ${listSome(compared.map(quote))}.`] : [];
+  const off = excused.length > 0 ? [`Idle on purpose, and never called: ${listSome(excused.map(quote))}.`] : [];
   const isCut = isInterrupted || reasons.budget > 0 || unexplored > 0;
   const remedy = isCut ? [] : uncalled.length > 0 ? [STEER] : disabled.length > 0 ? [ENABLE] : [];
   const advice = reasons.ambiguous > 0 && !isInterrupted ? [OBSERVE] : remedy;
   return {
     status: doubt ? "undecided" : "matches",
     coverage: toJson({ ...all, actions: [...actions, ...idle] }) as typeof all,
-    report: joinBlocks([[heading, ...names], report.split("\n"), advice]),
+    report: joinBlocks([[heading, ...names, ...off], report.split("\n"), advice]),
   };
 }
 

@@ -95,6 +95,38 @@ ${name} == isOn \\notin BOOLEAN /\\ UNCHANGED isOn\nNext == Flip \\/ ${name}`);
   expect(await reportOn(model, [], { command: ["python3", `${FOLDER}/bulb.py`], pairs: false })).toMatch(report);
 });
 
+describe("only an action that is idle on purpose need not be called", () => {
+  const options = { command: ["python3", `${FOLDER}/bulb.py`], pairs: false };
+  const [passes, isOpen] = [/^matches\n.*Idle on purpose, and never called: `/s, /^undecided\n.*never called `Bad`/];
+
+  it.each([
+    ["action Bad { when Buggy  isOn := false }", passes],
+    ["action Arm { when Buggy  isArmed := true }  action Bad { when isArmed  isOn := false }", passes],
+    ["process P { a: when Buggy  b: isOn := false  on crash { when Buggy  goto a } }", passes],
+    ["action Bad { when N > 2  isOn := false }", isOpen],
+    ["action Bad { when isOn and not isOn  isOn := false }", isOpen],
+    ["action Bad { when isArmed  isOn := false }", isOpen],
+  ])("%s", async (steps, report) => {
+    const model = modelOf(`spec S  const Buggy = false  const N = 2  var isOn: bool = false  var isArmed: bool = false
+      action Flip { isOn := not isOn  if N > 2 { isArmed := ${!steps.includes("Arm ")} } }  ${steps}`);
+    expect(await reportOn(model, [], options)).toMatch(report);
+  });
+
+  it.each([
+    ["Buggy", "Flip \\/ Bad", passes],
+    ["Buggy", "isOn \\in BOOLEAN /\\ (Flip \\/ Bad)", passes],
+    ["N > 2", "Flip \\/ Bad", isOpen],
+    ["N > 2", "isOn \\in BOOLEAN /\\ (Flip \\/ Bad)", isOpen],
+  ])("in TLA+: %s, %s", async (guard, next, report) => {
+    const model = moduleOf(
+      `CONSTANTS Buggy, N\nVARIABLE isOn\nInit == isOn = FALSE\nFlip == isOn' = ~isOn
+Bad == ${guard} /\\ isOn' = FALSE\nNext == ${next}`,
+      "INIT Init NEXT Next CONSTANTS Buggy = FALSE N = 2",
+    );
+    expect(await reportOn(model, [], options)).toMatch(report);
+  });
+});
+
 it("a program can open its streams by name", async () => {
   const command = ["bash", "-c", `exec bash ${FOLDER}/dial.sh < /dev/stdin > /dev/stdout`];
   expect(await reportOn(dial, [], { command, pairs: false })).toMatch(/^matches\n.*in every step/);

@@ -6,7 +6,7 @@
  * point. This is done twice: with the switches as they are, and with all of them open. A step is switched off if only
  * the second enables it. So a misspelt or contradictory guard, which is the same in both, is still reported.
  *
- * The result is a guess. It only removes findings and notes.
+ * The result is a guess. It only removes findings and notes, and excuses a step that a test of a program has not called.
  */
 import { type Datum, partsOf } from "../../engine/datum.js";
 
@@ -116,6 +116,11 @@ export class Switches {
     if (condition(withOpenSizes)) return "size";
     const isDirect = !condition(closedWithAllFacts) && condition(openWithAllFacts);
     return isDirect || condition(open) ? "flag" : undefined;
+  }
+
+  /** True if a flag makes a condition false, and no other size would change that, even through other steps. */
+  needsFlag(condition: Condition): boolean {
+    return this.causeOf(condition) === "flag" && !condition(this.#solve(["size"]));
   }
 
   #solveAll(): Worlds {

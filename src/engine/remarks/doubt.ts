@@ -31,6 +31,8 @@ export interface Doubt<M extends Outline = Outline, E extends Engine<unknown> = 
   adviseOnViolation?(model: M, claim: string, trace: Trace): readonly string[];
   /** Returns the likely causes of the blocked steps of a counterexample, with their repairs. */
   adviseOnWaits?(model: M, blocked: readonly Wait[]): readonly Remark[];
+  /** Returns those of the steps that are idle on purpose. No state enables them. Their names are those of `Calls`. */
+  excuse?(model: M, idle: readonly string[]): readonly string[];
   readonly renumbered?: RenumberedDoubt<M>;
   readonly inProof?: DoubtInProof<M>;
 }

@@ -3,6 +3,7 @@ import type { Expr } from "../../../tla/core.js";
 import { attempt } from "../../../tla/engine/explain/parts.js";
 import type { Machine } from "../../../tla/engine/machine.js";
 import { restrictionOf, writtenConjuncts } from "../../../tla/engine/notes/conjuncts.js";
+import { calledDefinition } from "../../../tla/engine/terms.js";
 import { openBodyOf } from "../../../tla/engine/vacuity/constant-flow.js";
 import { armsOf, childrenOf, is, Level, part, setsOf, type Term } from "../../../tla/evaluate/index.js";
 import { toDatum } from "../../../tla/values/index.js";
@@ -40,6 +41,8 @@ export class SwitchedOff {
   readonly #kept: KeptValues;
   /** What enables each use of an idle action, or of an arm. */
   readonly #entries = new Map<string | Expr, Condition[]>();
+  /** What enables each call of a definition inside an action. */
+  readonly #calls = new Map<string, Condition[]>();
   /** For each action, what enables each assignment that may change a value. */
   readonly #changes = new Map<string, Condition[]>();
 
@@ -80,6 +83,11 @@ export class SwitchedOff {
     const { transitions } = this.machine;
     const mayMove = (name: string): boolean => this.#changes.has(name) || !this.#guards.flow.spend(0);
     return transitions.some(({ name }) => !this.idle.has(name) && mayMove(name)) ? this.causeOf(action) : undefined;
+  }
+
+  /** `name`: of an action, or of a definition inside one. */
+  needsFlag(name: string): boolean {
+    return this.#switches.needsFlag(anyOf([this.#entries, this.#calls].flatMap((each) => each.get(name) ?? [])));
   }
 
   isOff(term: Term): boolean {
@@ -124,6 +132,8 @@ export class SwitchedOff {
   #visit(written: Term, outer: Path): void {
     const guards = this.#guards;
     if (this.machine.evaluator.level(written) < Level.action) return;
+    const called = calledDefinition(written);
+    if (called !== undefined) cached(this.#calls, called.name, () => []).push(outer.condition);
     const term = guards.evaluator.resolve(written);
     const { expr } = term;
     const path = { ...outer, depth: outer.depth + 1 };

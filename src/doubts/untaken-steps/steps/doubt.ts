@@ -6,9 +6,9 @@ import type { InterpretedEngine } from "../../../steps/engine.js";
 import { asWritten, type Model } from "../../../steps/model.js";
 import { programOf } from "../../../typed/interpreter/semantics/program.js";
 import { findIdleSteps, withUntakenBranches } from "../findings.js";
-import { withoutBuiltInSteps } from "./built-in-steps.js";
+import { listBuiltInSteps, withoutBuiltInSteps } from "./built-in-steps.js";
 import { withIdleSplitSteps } from "./idle-steps.js";
-import { withoutSwitchedOff } from "./switched-off.js";
+import { SwitchedOff, withoutSwitchedOff } from "./switched-off.js";
 import { findUncalledProcedures } from "./uncalled-procedures.js";
 import { findUntakenArms } from "./untaken-arms.js";
 
@@ -26,6 +26,10 @@ export const untakenCode: Doubt<Model, InterpretedEngine> = {
     const written = model.memory ? programOf(model.memory.original) : program;
     const noted = withUntakenBranches(result, search, (taken) => findUntakenArms(written, taken));
     return withoutSwitchedOff(withoutBuiltInSteps(noted, model), written);
+  },
+  excuse(model, idle) {
+    const [steps, builtIn] = [new SwitchedOff(programOf(model)), listBuiltInSteps(model)];
+    return idle.filter((name) => builtIn.includes(name) || steps.needsFlag(name));
   },
 };
 

@@ -11,6 +11,7 @@ import { evaluate } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../../typed/interpreter/semantics/frame.js";
 import { Interpreter } from "../../../typed/interpreter/semantics/interpreter.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
+import { crashBlockOf } from "../../../typed/ir/crashes.js";
 import type { Binder, Block, Expr, Pattern, Statement, StatementNode, Type } from "../../../typed/ir/ir.js";
 import { allParts, blocksOf, childrenOf, hasPart } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
@@ -92,6 +93,11 @@ export class SwitchedOff {
 
   causeOf(stepOrBlock: string | Block): SwitchKind | undefined {
     return this.#switches.causeOf(anyOf(this.#entries.get(stepOrBlock) ?? []));
+  }
+
+  needsFlag(step: string): boolean {
+    const crashing = this.program.model.processes.find(({ name }) => step === `${name}.crash`);
+    return this.#switches.needsFlag(anyOf(this.#entries.get((crashing && crashBlockOf(crashing)) ?? step) ?? []));
   }
 
   #addStarts(): void {

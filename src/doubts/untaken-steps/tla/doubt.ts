@@ -2,7 +2,7 @@ import { replaceRemarks } from "../../../engine/remark.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { TlaModel } from "../../../tla/engine/model.js";
 import { findIdleSteps, withUntakenBranches } from "../findings.js";
-import { withoutDeliberate } from "./idle-actions.js";
+import { listDeliberate, withoutDeliberate } from "./idle-actions.js";
 import { findUntakenArms } from "./untaken.js";
 
 export const untakenSteps: Doubt = { find: findIdleSteps };
@@ -13,4 +13,5 @@ export const untakenCode: Doubt<TlaModel> = {
     const noted = withUntakenBranches(result, search, (taken) => findUntakenArms(search.model, taken));
     return replaceRemarks("finding", noted, withoutDeliberate(search.model.machine, noted));
   },
+  excuse: ({ machine }, idle) => listDeliberate(machine, idle),
 };

@@ -4,7 +4,7 @@ import type { CheckResult, Finding } from "../../../engine/result.js";
 import { Processes } from "../../../tla/engine/explain/processes.js";
 import type { Machine } from "../../../tla/engine/machine.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
-import { analysisOf, forgetAnalyses, type SwitchedOff, withoutWarnings } from "../../shared/tla/switched-off.js";
+import { analysisOf, forgetAnalyses, SwitchedOff, withoutWarnings } from "../../shared/tla/switched-off.js";
 import { raisesAlarm } from "./alarms.js";
 
 /** Removes the findings about actions that stutter on purpose, that constants switch off, or that a claim forbids. */
@@ -20,10 +20,7 @@ export function withoutDeliberate(machine: Machine, result: CheckResult): readon
     if (finding.code === "step changes nothing")
       return !hasPrime(machine, finding.name) || actions().isMeantToStutter(finding.name);
     if (finding.code !== "step never taken") return idle.some(({ name }) => isFairTo(finding, name));
-    // The last disjunct of a translation only stutters. Older translators give it no name.
-    if (!hasPrime(machine, finding.name) && hasEndlessProcess(machine)) return true;
-    const own = machine.instances.filter(({ transition }) => machine.transitions[transition]?.name === finding.name);
-    if (own.length > 0 && own.every(({ term }) => raisesAlarm(term, machine))) return true;
+    if (isNeverMeant(machine, finding.name)) return true;
     // Constants break such a model on purpose, even if they leave it no step.
     if (result.status === "fails" && actions().causeOf(finding.name) === "flag") return true;
     return actions().excuseOf(finding.name) !== undefined;
@@ -31,6 +28,22 @@ export function withoutDeliberate(machine: Machine, result: CheckResult): readon
   const kept = withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));
   forgetAnalyses(machine);
   return kept;
+}
+
+/** See `Doubt.excuse`. */
+export function listDeliberate(machine: Machine, idle: readonly string[]): readonly string[] {
+  const actions = new SwitchedOff(machine, new Set(machine.transitions.map(({ name }) => name)));
+  // PlusCal adds `Terminating` even to an algorithm that never ends.
+  return idle.filter((name) => name === "Terminating" || isNeverMeant(machine, name) || actions.needsFlag(name));
+}
+
+/** True for an action that is meant to stay idle with any constants. */
+function isNeverMeant(machine: Machine, action: string): boolean {
+  const own = machine.instances.filter(({ transition }) => machine.transitions[transition]?.name === action);
+  if (own.length === 0) return false;
+  // The last disjunct of a translation only stutters. Older translators give it no name.
+  if (!hasPrime(machine, action) && hasEndlessProcess(machine)) return true;
+  return own.every(({ term }) => raisesAlarm(term, machine));
 }
 
 function hasPrime({ instances, transitions }: Machine, action: string): boolean {
