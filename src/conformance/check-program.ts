@@ -125,7 +125,9 @@ async function testAll(driver: ProgramDriver, options: ProgramOptions, isLate: (
   const failed = await follow(subject, plan, false, progressOf(tour, begin)).catch((error) => {
     if (!(driver.isInterrupted && error instanceof Undetermined)) throw error;
   });
-  if (failed && !driver.isInterrupted) return explainFailure(driver, failed, options, begin);
+  // An interrupt can cause an error or a timeout, but no wrong state.
+  if (failed && (!driver.isInterrupted || failed.failure?.kind === "mismatch"))
+    return explainFailure(driver, failed, options, begin);
   await driver.close(true);
   tour.endPath();
   return resultOfTour(driver, driver.isInterrupted ? coverageOf(tour) : refuseVacuous(subject, tour));

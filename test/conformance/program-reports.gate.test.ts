@@ -1,7 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { checkProgram, type ProgramOptions } from "../../src/conformance/check-program.js";
+import { Child } from "../../src/conformance/child.js";
 import { notStarted } from "../../src/conformance/errors.js";
 import { temporaryFolder } from "../support/files.js";
 import { textOf } from "../support/models.js";
@@ -125,6 +126,20 @@ Bad == ${guard} /\\ isOn' = FALSE\nNext == ${next}`,
     );
     expect(await reportOn(model, [], options)).toMatch(report);
   });
+});
+
+it("an interrupt does not hide the wrong answer that arrives with it", async () => {
+  let stop = (): void => {};
+  const { ask } = Child.prototype;
+  const spy = vi.spyOn(Child.prototype, "ask").mockImplementation(async function (this: Child, members) {
+    const answer = await ask.call(this, members);
+    if (members.includes("Up")) stop();
+    return answer;
+  });
+  onTestFinished(() => spy.mockRestore());
+  const script = `read line; echo '{"id":1,"state":{"n":0}}'; read line; echo '{"id":2,"state":{"n":0}}'; read line; :`;
+  const report = await reportOn(dial, [], { command: ["sh", "-c", script], onBegin: (given) => (stop = given) });
+  expect(report).toMatch(/^fails\n.*after 1 step.*interrupted, so the path was not shortened/s);
 });
 
 it("a program can open its streams by name", async () => {
