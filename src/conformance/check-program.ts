@@ -32,7 +32,6 @@ export interface ProgramOptions extends Omit<TourOptions, "attempts"> {
   readonly maxStates?: number | undefined;
   /** Seconds after which no further step is taken. Long paths use up this and `maxSteps`. */
   readonly time?: number | undefined;
-  readonly seed?: number | undefined;
   /** Is called before the program starts. `stop` ends the test with a result, and `kill` ends the program at once. */
   readonly onBegin?: (stop: () => void, kill: () => void) => void;
 }

@@ -18,7 +18,7 @@ import { foreignFile, pathsTooLong } from "./errors.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { Tour, type TourOptions } from "./tour.js";
 
-export interface PathOptions extends Omit<TourOptions, "attempts"> {
+export interface PathOptions extends Omit<TourOptions, "attempts" | "seed"> {
   readonly maxStates?: number | undefined;
   /** The files of the model, which no path replaces. */
   readonly inputs?: readonly string[];

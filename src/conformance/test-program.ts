@@ -29,8 +29,6 @@ export interface TestOptions
   readonly maxStates?: number | undefined;
   /** The time after which no further step is taken. */
   readonly seconds?: number | undefined;
-  /** Chooses the long paths. Default 1. */
-  readonly seed?: number | undefined;
   /** Milliseconds for each call of the driver, or `Infinity`. Default 1000. */
   readonly timeout?: number | undefined;
   /** Returns true to leave out a call from a state, for example because of a known bug. */

@@ -11,6 +11,8 @@ export interface TourOptions {
   readonly pairs?: boolean | undefined;
   /** How often a call is repeated for an outcome that the program does not choose. Default 10. */
   readonly attempts?: number | undefined;
+  /** Chooses the long paths. Default 1. */
+  readonly seed?: number | undefined;
 }
 
 /** Why a step is not covered. */
@@ -76,11 +78,7 @@ export class Tour {
    *
    * @param isFilled true if they use up `maxSteps`, or go on until `isLate` returns true
    */
-  *planTest(
-    options: TourOptions & { readonly seed?: number | undefined },
-    isLate: () => boolean,
-    isFilled = false,
-  ): Plan {
+  *planTest(options: TourOptions, isLate: () => boolean, isFilled = false): Plan {
     const { maxSteps = Infinity, pairs, seed = SEED } = options;
     const isSpent = (): boolean => this.steps >= maxSteps || isLate();
     yield* this.plan(options, isLate);
