@@ -6,7 +6,7 @@
  * point. This is done twice: with the switches as they are, and with all of them open. A step is switched off if only
  * the second enables it. So a misspelt or contradictory guard, which is the same in both, is still reported.
  *
- * The result is a guess. It only removes findings and notes, and excuses a step that a test of a program has not called.
+ * The result is a guess. It only removes findings and notes, and excuses steps in a test of a program.
  */
 import { type Datum, partsOf } from "../../engine/datum.js";
 
