@@ -197,6 +197,11 @@ const counting = (test: string, bound = "0") =>
 
 it.each<[test: string, bound?: string]>([
   ["h \\in Bad"],
+  ["h \\in {k \\in Nat : <<1, 2, 3>>[k + 1] > 0}"],
+  ["h \\in {k \\in Nat : (CHOOSE j \\in 0..3 : j > k) > 0}"],
+  ["h \\in {k \\in Nat : Assert(k < 3, 0)}"],
+  ["h \\in {k \\in Nat : CASE k < 3 -> TRUE}"],
+  ["h \\in {k \\in Nat : Head(IF k < 3 THEN <<1>> ELSE <<>>) > 0}"],
   ["h \\notin Bad \\ {9}"],
   ["h \\in Sieve(Nat \\ {x + 9})"],
   ["h \\in Sieve(0..9)"],
@@ -240,6 +245,10 @@ it.each<[test: string, bound?: string]>([
 
 it.each<[test: string, bound?: string]>([
   ["h \\in Nat"],
+  ["h \\in {k \\in Nat : \\E j \\in 1..3 : k = 2 * j}"],
+  ["[a |-> h] \\in {r \\in [a : Nat] : r.a % 2 = 1}"],
+  ["<<h>> \\in {s \\in Seq(Nat) : \\A i \\in 1..Len(s) : s[i] < 3}"],
+  ["{h} \\in {s \\in SUBSET (0..3) : \\A e \\in s : e * 2 > 1}"],
   ["h \\in {k \\in Nat : k > x /\\ k * k < 9}"],
   ["h \\in {k \\in {0, 1} : <<1, 2>>[k + 1] > x}"],
   ["<<h>> \\in {s \\in Seq(Nat) : Len(s) < 3}"],

@@ -50,6 +50,7 @@ const TOTAL: ReadonlySet<string> = new Set([
   ...["+", "-", "-.", "<", ">", "<=", ">=", "Append", "\\o", "Len", ":>", "@@"],
   ...["..", "\\oplus"],
 ]);
+const PARTIAL: readonly string[] = ["%", "\\div", "choose", "case", "Assert", "Head", "Tail", "SubSeq"];
 const COMPARISONS: readonly string[] = ["<", ">", "<=", ">=", "equal", "unequal"];
 /** The forms that test single elements against their last operand, without building it. */
 const SET_TESTS: readonly string[] = ["in", "notIn", "subsetEq", "difference"];
@@ -222,11 +223,31 @@ export class HiddenReads {
     for (const root of [set, ...others]) {
       evaluator.traverse(root, (term, mayEnter) => {
         if (!mayEnter) this.#report(test, MAY_FAIL);
-        if (is(term, "filter") && mayTestFail(term, context))
-          this.#visitNewValue(present(childTermsOf(term).at(-1)), test);
+        if (is(term, "filter") && mayTestFail(term, context)) this.#visitCondition(term, test);
         return this.first === undefined;
       });
     }
+  }
+
+  /** Only a partial operator counts, or a table that is read at the tested element. `r.a` and `s[i]` do not. */
+  #visitCondition(filter: TermOf<"filter">, test: Term): void {
+    const { names } = filter.expr.binder;
+    const isElement = ({ expr }: Term) => expr.kind === "call" && names.some((name) => name === expr.target);
+    const failing = this.#find(present(childTermsOf(filter).at(-1)), (term) =>
+      is(term, "apply")
+        ? this.#find(part(term, term.expr.key), isElement) !== undefined
+        : PARTIAL.includes(formOf(term.expr)) && !this.#isTotal(term, test),
+    );
+    if (failing !== undefined) this.#report(test, MAY_FAIL, failing.expr.span);
+  }
+
+  #find(root: Term, isSought: (term: Term) => boolean): Term | undefined {
+    let found: Term | undefined;
+    this.#evaluator.traverse(root, (term) => {
+      found ??= isSought(term) ? term : undefined;
+      return found === undefined;
+    });
+    return found;
   }
 
   /** True if hidden variables cannot decide whether the node itself fails. */
