@@ -96,6 +96,8 @@ describe("the test of a spec that wraps late", () => {
     ["n' = (n + 1) % 2 ^ 30", "open"],
     ["LET Day == 24 * 60 * 60000 IN n' = IF n + 1 = Day THEN 0 ELSE n + 1", "open"],
     ["n' = Min(n + 1, Hours(9000))", "open"],
+    ["\\E day \\in {86400000} : n + 1 < day /\\ n' = n + 1", "open"],
+    ["\\E ms \\in {10, 20} : n' = n + IF ms > 90000000 THEN 2 ELSE 1", "endless"],
   ])("judges the step %s of TLA+", async (next, outlook) => {
     const text = `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nMin(a, b) == IF a < b THEN a ELSE b
 Hours(h) == h * 60 * 60\nInit == n = 0\nNext == ${next}\n====`;
@@ -125,6 +127,7 @@ it("a test that finds its deadlock before memory is full leaves errors undecided
 });
 
 describe("a long random run", () => {
+  const LOG = "var log: seq of bool = []  ";
   const isEndless = (text: string): Promise<boolean> =>
     finish(
       seekEndlessRun(
@@ -144,6 +147,12 @@ describe("a long random run", () => {
     "action Up { n += 1 }  action Big { when n > 3000  skip }",
     "var turn: 0..2 = 0  action Up { turn := (turn + 1) mod 3  if turn == 0 { n -= 1 } }",
     "channel c of bool  action Send { send true to c }  action Hear { receive _ from c  n := 1 }",
+    "var hash: 0..9 = 0  action Up { n += 1  hash := (n * 7919 + 4729) mod 10 }",
+    `${LOG}action Up(v in 0..1) { n := (n * 31 + v) mod 97  log := append(log, true) }`,
+    `${LOG}action Up(ms in {10, 9000}) { let timeout = 5000  when len(log) >= 0  log := append(log, ms > timeout) }`,
+    `${LOG}action Up(amount in {100, 500}) { n += amount  log := append(log, n + amount > 1000) }`,
+    `${LOG}action Up { when n == len(log)  n += 1 }  action Log { when len(log) < n  log := append(log, true) }`,
+    "def Down(i: int): int = if i == 0 then n else Down(0)  action Up { n := Down(1) + 1 }",
   ])("shows that there is no end: %s", async (text) => {
     expect(await isEndless(text)).toBe(true);
   });
@@ -171,6 +180,15 @@ describe("a long random run", () => {
     "var i: int = 0  var j: int = 0  action Up { when i < 900  n += 1  j := (j + 1) mod 900  if j == 0 { i += 1 } }",
     "action Up { n += 1 }  constraint Few: n < 60000",
     "channel c of bool  action Send { when n < 40  n += 1  send true to c }  action Hear { receive _ from c  n -= 1 }",
+    `${LOG}action Up { when n < 1200 and n == len(log)  n += 1 }  action Log { when len(log) < n  log := append(log, true) }`,
+    "var times: seq of int = []  action Up { when len(times) < 2500  n += 10  times := append(times, n) }",
+    `${LOG}var most: 0..9999 = 2500  def Full(s, m) = len(s) >= m  action Up { when not Full(log, most)  log := append(log, true) }`,
+    "action Up(day in {86400000}) { n := (n + 1000) mod day }",
+    "action Up { let hours = 240  when n < hours * 3600  n += 1 }",
+    "action Up { var day = 86400000  n := (n + 1000) mod day }",
+    "action Up { n := if (n div 3600) mod 240 == 239 then 0 else n + 1 }",
+    "channel c of int max 1  action Offer { send 86400000 to c }  action Up { receive day from c  n := (n + 1000) mod day }",
+    "var hour: 0..23 = 0  action Up { n += 1  hour := n div 3600 }",
   ])("does not say so of a finite spec: %s", async (text) => {
     expect(await isEndless(text)).toBe(false);
   });

@@ -1,6 +1,7 @@
+import { closureOf } from "../../base/closure.js";
 import { present } from "../../base/present.js";
 import { sizeOfPart } from "../../check/growth/growth.js";
-import { limitsOf } from "../../check/growth/limits.js";
+import { type Limit, limitsOf } from "../../check/growth/limits.js";
 import { lastNameOf, listParts, type VariablePart, valuesOfPart } from "../../check/growth/parts.js";
 import { valuesOfWalker } from "../../check/growth/survey.js";
 import type { Datum } from "../../engine/datum.js";
@@ -38,9 +39,8 @@ const SHARE_OF_RUN = 1 / 4;
 
 type State = readonly Datum[];
 
-interface Size {
+interface Size extends ReturnType<typeof sizeOfPart> {
   readonly part: Pick<VariablePart, "name" | "path" | "initial">;
-  readonly magnitude: number;
 }
 
 interface Run {
@@ -125,16 +125,28 @@ function* growsForEver(run: Run, { model, engine }: Walkers): TimeSliced<boolean
   if (growing.every(({ part }) => typeof part.initial === "number"))
     others.push(numbers.reduce((most, each) => (each > most && each <= MAX_REACHABLE ? each : most), 0));
   const held = [...resting, ...measureFinite(values(), parts, engine.variables)];
-  const isUnbounded = ({ part, magnitude }: Size): boolean => {
-    const own = limits.filter(({ names, hasBound }) => hasBound || names.has(lastNameOf(part)));
-    const compared = held.filter((each) => own.some(({ names }) => names.has(lastNameOf(each.part))));
-    const bounds = [SIZE.least, ...own.map(({ reach }) => reach), ...compared.map((each) => each.magnitude)];
-    return [...bounds, ...(typeof part.initial === "number" ? others : [])].every((bound) => magnitude > bound);
-  };
-  const rising = growing.filter(isUnbounded).map(({ part }) => part);
+  const rising = listUnlimited(growing, held, limits).flatMap(({ part, magnitude }) =>
+    magnitude > Math.max(SIZE.least, ...(typeof part.initial === "number" ? others : [])) ? part : [],
+  );
   if (rising.length === 0) return false;
   const window = Array.from({ length: WINDOW }, () => (advance(1) ? [values()] : [])).flat();
   return window.length === WINDOW && hasPump(window, parts, rising);
+}
+
+/** Returns the growing parts that have passed their limits, and are compared with no growing part that has not. */
+function listUnlimited<S extends Size>(growing: readonly S[], held: readonly Size[], limits: readonly Limit[]): S[] {
+  const reads = ({ names }: Limit, { part }: Size): boolean => names.has(lastNameOf(part));
+  const limitsOn = (size: Size) => limits.filter((limit) => limit.mayReadAny || reads(limit, size));
+  const isWithin = (limit: Limit, size: Size): boolean => {
+    // The numbers in a long list say nothing about a limit on its length.
+    const reached = size.elements > SIZE.least && !limit.mayReadAny ? size.extent : size.magnitude;
+    return reached <= Math.max(limit.reach, ...held.flatMap((each) => (reads(limit, each) ? each.magnitude : [])));
+  };
+  const limited = closureOf(
+    growing.filter((size) => limitsOn(size).some((limit) => isWithin(limit, size))),
+    (size) => growing.filter((other) => limitsOn(other).some((limit) => reads(limit, size))),
+  );
+  return growing.filter((size) => !limited.has(size));
 }
 
 /** Measures the variables that have no parts. They may hold a limit too. */

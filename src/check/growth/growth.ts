@@ -222,9 +222,9 @@ function measureSample<S>(engine: Engine<S>, sample: Sample) {
 export function sizeOfPart(
   part: Pick<VariablePart, "slot" | "path">,
   state: readonly Datum[],
-): { magnitude: number; elements: number } {
-  const { number, elements, characters } = sizeOf(valuesOfPart(part, state), true);
-  return { magnitude: Math.max(number, elements, characters), elements };
+): { magnitude: number; elements: number; extent: number } {
+  const { number, elements, characters, extent } = sizeOf(valuesOfPart(part, state), true);
+  return { magnitude: Math.max(number, elements, characters), elements, extent };
 }
 
 function sizeOf(values: readonly Datum[], hasKeys: boolean): Measured {

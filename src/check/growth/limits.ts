@@ -1,26 +1,33 @@
 import { cached } from "../../base/cached.js";
-import type { StepTerms } from "../../engine/language.js";
+import type { StepTerms, TermKind } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { languageOf } from "../../languages.js";
 import { numberOf } from "./parts.js";
 
 /*
  * Finds the constants that may wrap, cap or guard a number. In `n := (n + 1) mod (24 * 60 * 60)`, the `mod` is a limit
- * on `n`, with a reach of at least 86,400. Constants multiply, so `n div 100 < 90` has a reach of over 9,000. A reach
- * may be too large, but never too small for the operators of the languages.
+ * on `n`, with a reach of at least 86,400. Constants multiply, so `n div 100 < 90` has a reach of over 9,000. A limit
+ * also reaches each constant that its bound names range over, or that a step stores in its variables.
  */
 
 export interface Limit {
   /** The variables and fields that it reads. */
   readonly names: ReadonlySet<string>;
-  /** True if it reads a parameter or a `let`, which may stand for any variable. */
-  readonly hasBound: boolean;
+  /** True if it reads a bound name that does not range over constants, and so may stand for any variable. */
+  readonly mayReadAny: boolean;
   readonly reach: number;
 }
 
 interface Summary extends Limit {
   readonly hasVariable: boolean;
+  readonly hasBound: boolean;
+  /** The greatest constant in it, or in the source of a bound name. */
+  readonly greatest: number;
+  /** The product of its constant divisors. */
+  readonly divisor: number;
 }
+
+type Sizes = "reach" | "greatest" | "divisor";
 
 export interface Limits {
   readonly limits: readonly Limit[];
@@ -28,7 +35,10 @@ export interface Limits {
   readonly numbers: readonly number[];
 }
 
-const NOTHING: Summary = { names: new Set(), hasBound: false, hasVariable: false, reach: 0 };
+const NOTHING: Summary = {
+  ...{ names: new Set(), mayReadAny: false, hasBound: false, hasVariable: false },
+  ...{ reach: 0, greatest: 0, divisor: 0 },
+};
 
 const known = new WeakMap<Outline, Limits>();
 
@@ -58,20 +68,47 @@ function collectLimits<T>(terms: StepTerms<T>, model: Outline): Limits {
       const [value] = typeof constant === "string" ? numberOf(constant, model) : [constant];
       if (value !== undefined) {
         numbers.push(Math.abs(value));
-        return { ...NOTHING, reach: Math.abs(value) };
+        return { ...NOTHING, reach: Math.abs(value), greatest: Math.abs(value) };
       }
-      // A definition may use its argument as a limit: `Wrap(n + 1, 86400)`.
-      const isLimit =
-        kind === "limit" || (kind === undefined && body !== undefined && given.some(({ reach }) => reach));
-      const reaches = all.map(({ reach }) => reach);
-      const reach = isLimit || kind === "arithmetic" ? productOf(reaches) : reaches.reduce((a, b) => Math.max(a, b), 0);
-      const names = new Set([...(name === undefined ? [] : [name]), ...all.flatMap((each) => [...each.names])]);
-      const summary = { names, hasBound, hasVariable, reach };
-      if (isLimit && !isConstant) limits.push(summary);
-      return summary;
+      const isOpen = kind === "bound" && (hasVariable || given.length === 0);
+      const mayReadAny = isOpen || given.some((each) => each.mayReadAny);
+      const names = new Set([...(name === undefined ? [] : [name]), ...namesIn(all)]);
+      // A definition may use its argument as a limit: `Wrap(n + 1, 86400)`, `Wrap(n + 1, day)`.
+      const isCall = kind === undefined && body !== undefined;
+      const isLimit = kind === "limit" || (isCall && given.some(({ reach }) => reach));
+      const sizes = sizesOf(isLimit ? "limit" : kind, all);
+      if (!isConstant && (isLimit || kind === "mod"))
+        limits.push({ names, mayReadAny, reach: Math.max(sizes.reach, sizes.greatest) });
+      else if (!isConstant && isCall)
+        limits.push({ names: new Set(namesIn(given)), mayReadAny, reach: sizesOf(kind, given).greatest });
+      return { names, mayReadAny, hasBound, hasVariable, ...sizes };
     });
   for (const root of terms.roots) summarise(root);
-  return { limits, numbers };
+  const stored = terms.stores.flatMap(({ name, value }) => {
+    const { names, greatest } = summarise(value);
+    // `n += 1000` stores no limit.
+    const readers = names.has(name) ? [] : limits.filter((limit) => limit.names.has(name));
+    return readers.map((limit) => ({ ...limit, mayReadAny: false, reach: greatest }));
+  });
+  return { limits: [...limits, ...stored], numbers };
+}
+
+function namesIn(parts: readonly Summary[]): string[] {
+  return parts.flatMap(({ names }) => [...names]);
+}
+
+function sizesOf(kind: TermKind | undefined, parts: readonly Summary[]): Pick<Summary, Sizes> {
+  const most = (which: Sizes): number => parts.reduce((max, each) => Math.max(max, each[which]), 0);
+  const sizes = { reach: most("reach"), greatest: most("greatest"), divisor: most("divisor") };
+  const factors = parts.map(({ reach, greatest }) => Math.max(reach, greatest));
+  const [, right = 0] = factors;
+  // `(31 * n + 7) mod 10` repeats after 10 values of `n`, and `(n div 100) mod 10` after 1,000.
+  if (kind === "mod") return { ...sizes, reach: productOf([sizes.divisor, right]), greatest: right };
+  if (kind === "div") return { ...sizes, reach: productOf(factors), divisor: productOf([sizes.divisor, right]) };
+  if (kind === "*") return { ...sizes, reach: productOf(factors) };
+  if (kind === "limit" || kind === "arithmetic") return { ...sizes, reach: productOf(parts.map(({ reach }) => reach)) };
+  // In a product with all other constants, `amount` would make `balance + amount > 1000` reach too far.
+  return kind === "bound" ? { ...sizes, reach: 0, greatest: Math.max(0, ...factors) } : sizes;
 }
 
 /** Is at least their sum, and their product. */

@@ -1,32 +1,51 @@
+import { present } from "../../base/present.js";
 import type { StepTerms } from "../../engine/language.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
-import { componentsOf, type Expr, type Pattern, type Statement, type Type } from "../../typed/ir/ir.js";
+import {
+  type Binder,
+  type Binding,
+  componentsOf,
+  type Expr,
+  type Pattern,
+  type Statement,
+  type Type,
+} from "../../typed/ir/ir.js";
 import { allStatements } from "../../typed/ir/steps.js";
-import { childrenOf, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
+import { childrenOf, hasPart, namesOfBinders, ownExpressions, subpatternsOf, unchecked } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 
 /** The interpreter's work for one constant. A more costly one counts by its operands. */
 const MAX_WORK = 100_000;
 
 const LIMITS: readonly string[] = ["compare", "equal", "member", "subset", "interval"];
+const OPERATORS = ["mod", "div", "*"] as const;
 const CAPS: readonly string[] = ["min", "max", "least", "greatest", "slice"];
 
 export function stepTermsOf(model: Model): StepTerms<Expr> {
-  const sets = model.actions.flatMap(({ parameters }) => parameters.map(({ set }) => set));
+  const statements = allStatements(model);
+  const parameters = model.actions.flatMap((action) => action.parameters);
+  const sources = new Map<Binding, readonly Expr[]>();
+  for (const binder of [...parameters, ...statements.flatMap((each) => bindersOf(each, model))])
+    for (const name of namesOfBinders([binder])) sources.set(name, [...(sources.get(name) ?? []), binder.set]);
+  const nameOf = (slot: number): string => present(present(model.variables[slot]).name.split(".").at(-1));
+  const stores = statements.flatMap((each) => {
+    if (each.kind === "send") return { name: nameOf(present(model.channels[each.channel]).slot), value: each.message };
+    return each.kind === "assign" ? { name: nameOf(each.slot), value: each.value } : [];
+  });
   const describe: StepTerms<Expr>["describe"] = (expr) => {
     const operands = childrenOf(expr);
     switch (expr.kind) {
       case "variable":
-        return { kind: "variable", name: model.variables[expr.slot]?.name.split(".").at(-1), operands };
+        return { kind: "variable", name: nameOf(expr.slot), operands };
       case "at":
       case "enabled":
         return { kind: "variable", operands };
       case "binding":
-        return { kind: "bound", operands };
+        return { kind: "bound", operands: sources.get(expr.binding) ?? [] };
       case "field":
         return { name: expr.target.type.kind === "record" ? expr.target.type.fields[expr.field]?.name : "", operands };
       case "apply":
@@ -42,7 +61,7 @@ export function stepTermsOf(model: Model): StepTerms<Expr> {
       case "match":
         return { operands: [...operands, ...testsOf(expr.subject, expr.arms)] };
       case "arithmetic":
-        return { kind: expr.operator === "mod" ? "limit" : "arithmetic", operands };
+        return { kind: OPERATORS.find((each) => each === expr.operator) ?? "arithmetic", operands };
       case "builtin":
         return { kind: CAPS.includes(expr.name) ? "limit" : undefined, operands };
       default:
@@ -51,19 +70,33 @@ export function stepTermsOf(model: Model): StepTerms<Expr> {
   };
   const numberOf = (expr: Expr): number | undefined => {
     if (expr.type.kind !== "int" && expr.type.kind !== "range") return undefined;
+    // Within a recursion, the caller cannot know yet that a definition reads the state.
+    if (hasPart(expr, model.definitions, (part) => describe(part).kind === "variable")) return undefined;
     const value = resultOrFault(() => withinWork(MAX_WORK, () => evaluate(expr, new Frame(programOf(model)))));
     return typeof value === "number" ? value : undefined;
   };
-  return { roots: [...sets, ...allStatements(model).flatMap(termsOf)], describe, numberOf };
+  const roots = [...parameters.map(({ set }) => set), ...statements.flatMap((each) => termsOf(each, model))];
+  return { roots, stores, describe, numberOf };
 }
 
-function termsOf(statement: Statement): readonly Expr[] {
+/** Returns the patterns of a statement, each with the expression that its values come from. */
+function bindersOf(statement: Statement, { channels, variables }: Model): readonly Binder[] {
+  if (statement.kind === "let") return [{ patterns: [statement.pattern], set: statement.value }];
+  if (statement.kind !== "receive") return "binders" in statement ? statement.binders : [];
+  const { slot } = present(channels[statement.channel]);
+  const set: Expr = { kind: "variable", slot, type: present(variables[slot]).type, span: statement.span };
+  return [{ patterns: [statement.pattern], set }];
+}
+
+function termsOf(statement: Statement, { variables }: Model): readonly Expr[] {
   const own = ownExpressions(statement);
   if (statement.kind === "match") return [...own, ...testsOf(statement.subject, statement.arms)];
-  // A limit may read this name in place of the constant.
-  if (statement.kind !== "let" || statement.pattern.kind !== "binding") return own;
-  const { value, pattern } = statement;
-  return [equal({ ...value, kind: "binding", binding: pattern.binding }, value)];
+  if (statement.kind !== "assign") return own;
+  // `hour := n div 3600` ends in an error when the quotient leaves its range.
+  const value = unchecked(statement.value);
+  const { type } = present(variables[statement.slot]);
+  const ends = value.kind === "arithmetic" && value.operator === "div" ? endsOf(type) : [];
+  return [...own, ...ends.map((end) => equal(value, literal(end, value)))];
 }
 
 /** Returns a comparison for each number in the patterns. */

@@ -1,15 +1,20 @@
-import type { StepTerms } from "../../../engine/language.js";
-import type { Expr, Spec } from "../../core.js";
-import { bodyOf, childrenOf, isAboutNextState, nativeNameOf, reachedFrom } from "../../expressions.js";
+import type { StepTerms, TermKind } from "../../../engine/language.js";
+import type { Expr, Parameter, Spec } from "../../core.js";
+import { bindersOf, bodyOf, childrenOf, isAboutNextState, nativeNameOf, reachedFrom } from "../../expressions.js";
 
-const LIMITS = /^([<>]=?|%|\.\.)$/;
+const LIMITS = /^([<>]=?|\.\.)$/;
+const KINDS: Readonly<Record<string, TermKind>> = { "%": "mod", "\\div": "div", "*": "*" };
 const ARITHMETIC = /^(Naturals|Integers)$/;
 const RELATIONS: readonly string[] = ["equal", "unequal", "in", "notIn", "subsetEq"];
 
 export function stepTermsOf({ specification, next, source }: Spec): StepTerms<Expr> {
+  const roots = [specification, next].flatMap((each) => each?.expr ?? []);
+  const binders = [...reachedFrom(roots)].flatMap(bindersOf);
+  const sets = new Map(binders.flatMap(({ names, set }) => names.map((name) => [name, set] as const)));
   return {
-    roots: [specification, next].flatMap((each) => each?.expr ?? []),
-    describe,
+    roots,
+    stores: [],
+    describe: (expr) => describe(expr, sets),
     numberOf: (expr) => {
       if (expr.kind === "integer") return expr.value;
       return expr.kind === "call" && expr.args.length > 0 && isArithmetic(expr) ? source.slice(expr.span) : undefined;
@@ -23,7 +28,7 @@ function isArithmetic(expr: Expr): boolean {
   return ![...reachedFrom([expr])].some(isOther);
 }
 
-function describe(expr: Expr): ReturnType<StepTerms<Expr>["describe"]> {
+function describe(expr: Expr, sets: ReadonlyMap<Parameter, Expr | undefined>): ReturnType<StepTerms<Expr>["describe"]> {
   const operands = childrenOf(expr);
   if (expr.kind === "apply")
     return { name: expr.key.kind === "string" ? expr.key.value : "", operands: [expr.function] };
@@ -34,8 +39,8 @@ function describe(expr: Expr): ReturnType<StepTerms<Expr>["describe"]> {
   const { target } = expr;
   const [body, native] = [bodyOf(expr), nativeNameOf(expr)];
   if (target.kind === "variable") return { kind: "variable", name: target.name, operands };
-  if (target.kind === "parameter") return { kind: "bound", operands };
-  if (native !== undefined) return { kind: LIMITS.test(native) ? "limit" : "arithmetic", operands };
+  if (target.kind === "parameter") return { kind: "bound", operands: [...operands, sets.get(target) ?? []].flat() };
+  if (native !== undefined) return { kind: LIMITS.test(native) ? "limit" : (KINDS[native] ?? "arithmetic"), operands };
   // Such a definition can read the parameters around it.
   const isLocal = body !== undefined && target.kind === "definition" && target.isInLet && operands.length === 0;
   return isLocal ? { operands: [body] } : { operands, body };
