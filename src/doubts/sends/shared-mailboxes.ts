@@ -1,6 +1,7 @@
 /* Finds the `fifo` mailboxes that have several senders. Such a queue orders more messages than FIFO links do. */
 import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
+import { endNamedBy } from "../../base/words.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import {
@@ -15,7 +16,7 @@ import {
   type Type,
   typeName,
 } from "../../typed/ir/ir.js";
-import { eachStatement } from "../../typed/ir/visit.js";
+import { bindingsOf, childrenOf, eachStatement } from "../../typed/ir/visit.js";
 import { toDatum } from "../../typed/values/datum.js";
 import type { Value } from "../../typed/values/value.js";
 import { hasSend, type KnownValues } from "./known-values.js";
@@ -95,13 +96,43 @@ function textOf(value: Value | undefined): string | undefined {
 }
 
 /** The first parameter of an action is a node if the state has an entry for each of its values. */
-function nodeOf({ parameters }: Action, { variables }: Model): Binding | undefined {
+function nodeOf({ parameters, body }: Action, { variables }: Model): Binding | undefined {
   const first = parameters[0]?.patterns[0];
   if (first?.kind !== "binding") return undefined;
   const isNode = (type: Type): boolean => typeName(type) === typeName(first.binding.type);
   const hasEntries = (type: Type): boolean =>
     (type.kind === "function" && isNode(type.key)) || (type.kind === "set" && isNode(type.of));
-  return variables.some(({ type }) => hasEntries(type)) ? first.binding : undefined;
+  if (!variables.some(({ type }) => hasEntries(type))) return undefined;
+  // With a second node, it names a link: `Send(i, j)`.
+  const nodes = parameters
+    .flatMap(({ patterns }) => patterns)
+    .flatMap(bindingsOf)
+    .filter(({ type }) => isNode(type));
+  return nodes.length === 1 && isOnlyContent(first.binding, body) ? undefined : first.binding;
+}
+
+/** True if the parameter is sent, and has no other use. */
+function isOnlyContent({ number }: Binding, body: Block): boolean {
+  const content: Expr[] = [];
+  const uses: Expr[] = [];
+  eachStatement(body, {
+    statement: (each) => each.kind === "send" && content.push(...contentOf(each.message)),
+    expr: (part) => part.kind === "binding" && part.binding.number === number && uses.push(part),
+  });
+  return uses.length > 0 && uses.every((use) => content.includes(use));
+}
+
+/** Returns the values that a message is built from, or none if it has a field for its sender. */
+function contentOf(message: Expr): readonly Expr[] {
+  if (!["check", "variant", "record", "tuple"].includes(message.kind)) return [message];
+  return namesSender(message) ? [] : childrenOf(message).flatMap(contentOf);
+}
+
+function namesSender(message: Expr): boolean {
+  const { type } = message;
+  const variant = type.kind === "variants" && message.kind === "variant" ? type.variants[message.variant] : undefined;
+  const fields = type.kind === "record" ? type.fields : (variant?.fields ?? []);
+  return fields.some(({ name }) => endNamedBy(name) === "sender");
 }
 
 function mayMeet({ key }: Send, { key: other }: Send): boolean {

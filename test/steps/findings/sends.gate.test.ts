@@ -90,6 +90,10 @@ describe("a `fifo` mailbox", () => {
     "process P(i in Node) { a: for j in Node \\ {i} { b: send i to c[j] } }",
     "procedure tell(j: Node) { t: send 1 to c[j] }  process P(i in Node) { a: tell(1) }",
     "action Send(i in Node, j in Node) { send i to c[j] }",
+    "action Tell(i in Node) { for j in Node \\ {i} { send i to c[j] } }",
+    "var own: Node -> 0..3 = [_: 0]  action Report(i in Node) { send own[i] to q }",
+    "channel d of {from: Node}, fifo  action Hello(i in Node) { send {from: i} to d }",
+    "type M = Hi(sender: Node) | Boss(b: Node)  channel d of M, fifo  action Hello(i in Node) { send Hi(i) to d }",
     "action Ask { send n to c[3]  send n to c[2] }  action Answer { receive m from c[2]  send m to c[3] }",
   ])("has several senders: %s", async (text) => {
     expect(await codesOf(HEAD + text)).toEqual([FIFO]);
@@ -107,6 +111,8 @@ describe("a `fifo` mailbox", () => {
     "process P(i in Node) { a: if i == 1 { b: send i to q } }",
     "procedure tell(j: Node) { t: send 1 to c[j] }  process P(i in Node) { a: tell(i mod 3 + 1) }",
     "action Start(i in Node) { send i to c[i] }  action Pass(i in Node, m in Node) { send m to c[i] }",
+    "action Appoint(b in Node) { for x in Node { send b to c[x] } }",
+    "type M = Hi(sender: Node) | Boss(b: Node)  channel d of M, fifo  action Appoint(b in Node) { send Boss(b) to d }",
     "action Send(v in 0..1) { n := 2  send v to q }  action Resend { send n to q }",
   ])("has one sender: %s", async (text) => {
     expect(await codesOf(HEAD + text)).toEqual([]);
