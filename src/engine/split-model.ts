@@ -19,9 +19,18 @@ export interface SplitModel {
   readonly claims: readonly number[];
   /** See `CompileModelOptions.parts`. They are in the order of `BRANCH_KINDS`. */
   readonly parts: readonly number[];
-  /** For each transition of compiled code, the name of its step in the text. */
-  readonly transitions: readonly { readonly name: string; readonly part: BranchKind; readonly isLoss: boolean }[];
+  /** One for each transition of compiled code. */
+  readonly transitions: readonly SplitTransition[];
   readonly channels: readonly SplitChannel[];
+}
+
+interface SplitTransition {
+  /** That of its step in the text. */
+  readonly name: string;
+  readonly part: BranchKind;
+  readonly isLoss: boolean;
+  /** The names of its branches that can receive nothing, like `P.wait (timeout)`. Without a `receive`, only `name`. */
+  readonly events: readonly string[];
 }
 
 export interface SplitChannel {

@@ -22,7 +22,7 @@ export function describeCovered(
   );
   return {
     byEvents: [...covered].map(([late, coverage]) => rungOf(prepared, late, coverage, reached)),
-    events: [...new Set(events.map(({ name }) => name))],
+    events: [...new Set(events.flatMap((each) => each.events))],
     ...(transitions.some(({ part }) => part === "copies") && { hasCopies: true }),
   };
 }

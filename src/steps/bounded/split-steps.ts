@@ -8,6 +8,7 @@ import { hasStatement, statementsIn, withParts } from "../../typed/ir/visit.js";
 import { type AddedVariable, Builder } from "../memory/terms.js";
 import { type Model, withTree } from "../model.js";
 import { mayRead, obstacleInClaim, obstacleToSet } from "../stamps/sets/reads.js";
+import { receives } from "./marks.js";
 
 /*
  * Sorts the branches of a spec for the search by events (docs/internals/events.md). Each step gets a copy for each
@@ -56,11 +57,11 @@ export function splitSteps(written: Model, searched: Model, claims: readonly num
     model,
     claims: claims.filter((claim) => !isSought(claim) || isBlind(claim)),
     parts: parts.map(({ length }) => length),
-    transitions: transitionSources(model).map(({ stepper, transition: { name, copyOf = name } }) => ({
-      name: copier.crashes.get(stepper) ?? copyOf,
-      part: partOf(stepper),
-      isLoss: stepper.kind === "lose",
-    })),
+    transitions: transitionSources(model).map(({ stepper, body, transition: { name: own, copyOf = own } }) => {
+      const name = copier.crashes.get(stepper) ?? copyOf;
+      const events = receives(body) ? listEventBranches(body).map((branch) => `${name} (${branch})`) : [name];
+      return { name, part: partOf(stepper), isLoss: stepper.kind === "lose", events };
+    }),
     channels: written.channels.map(({ slot, key }, at) => ({
       name: present(written.variables[slot]).name,
       slot,
@@ -68,6 +69,18 @@ export function splitSteps(written: Model, searched: Model, claims: readonly num
       isForgettable: forgettable.includes(at),
     })),
   };
+}
+
+/** Names the branches that can pass a block without its `receive`. One phrase stands for those without a name. */
+function listEventBranches(block: Block): readonly string[] {
+  const unnamed = "if it receives nothing";
+  const at = block.findIndex((each) => hasStatement([each], ({ kind }) => kind === "receive" || kind === "goto"));
+  const first = present(block[at]);
+  if (isReceive(first)) return [];
+  if (first.kind !== "either" || receives(block.slice(at + 1))) return [unnamed];
+  return first.branches.flatMap((branch, index) =>
+    receives(branch) ? listEventBranches(branch) : (first.names?.[index]?.name ?? unnamed),
+  );
 }
 
 class Copier {

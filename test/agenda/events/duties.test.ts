@@ -135,6 +135,18 @@ describe("it reports", () => {
     expect(bounded).toMatchObject({ events: ["Begin", "Tick", "a crash of P"], hasCopies: true });
   });
 
+  it.each([
+    ["either reply { receive _ from wire } or timeout { skip }", ["timeout"]],
+    ["either a { either b { receive _ from wire } or c { skip } } or d { skip }", ["c", "d"]],
+    ["either { receive _ from wire } or { skip }", ["if it receives nothing"]],
+    ["if begun { either reply { receive _ from wire } or timeout { skip } }", ["if it receives nothing"]],
+    ["either a { goto wait } or b { skip }  if begun { receive _ from wire }", ["if it receives nothing"]],
+  ])("the branches that are events: %s", async (body, branches) => {
+    const { bounded } = await search(`${LOCK} channel wire of 1..1
+      process P { wait: ${body}  goto wait  on crash { goto done } }`);
+    expect(bounded?.events).toEqual(["Begin", "Tick", ...branches.map((each) => `P.wait (${each})`), "a crash of P"]);
+  });
+
   it("the limit on deliveries if handlers answer each other for ever", async () => {
     const ring = `spec S  channel ring of int, fifo  init { send 0 to ring }
       action Pass { receive n from ring  send n + 1 to ring }`;
