@@ -18,7 +18,9 @@ export function parseCount(text: string): number {
 export function parseBounds(text: string): Bounds {
   const pairs = text
     .split(",")
-    .map((each) => /^(messages|lists|events|late|deliveries|numbers(?:\.[^\s=]+)?)=(\d{1,9})$/.exec(each.trim()) ?? []);
+    .map(
+      (each) => /^(messages|lists|events|late|deliveries|numbers(?:\.[^\s=]+)?)=(\d{1,10})$/.exec(each.trim()) ?? [],
+    );
   const names = new Set(pairs.map(([, name]) => name));
   if (!names.has(undefined) && names.size === pairs.length)
     return pairs.reduce<Bounds>(

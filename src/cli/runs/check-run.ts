@@ -1,5 +1,8 @@
+import { present } from "../../base/present.js";
 import { languageOfFile } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
 import { toReleasedCheck } from "../../engine/remarks/released-fields.js";
+import type { CheckResult } from "../../engine/result.js";
 import { filesOf } from "../../node/compile-file.js";
 import { CallError, onlyForSteps } from "../../node/errors.js";
 import { refuseOutput, SAVED_RUN } from "../../node/outputs.js";
@@ -21,6 +24,7 @@ import { termination } from "../supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
 import { testsIn } from "../test-cases.js";
 import { followRun } from "./follow-run.js";
+import { listLeastBounds } from "./least-bounds.js";
 
 /** Runs `everystep check FILE --run NAME`: follows one run, and shows it in any format. */
 export async function checkRun(file: string, given: CheckCommand & { readonly run: string }): Promise<ExitStatus> {
@@ -39,11 +43,12 @@ export async function checkRun(file: string, given: CheckCommand & { readonly ru
   if (command.model !== undefined && command.model !== (declared.model ?? compilation.models[0]))
     throw new CallError(runOfOtherModel(name, command.model));
   const interrupt = new Interrupt();
-  const result = await followRun(name, model, command, interrupt.signal).finally(() => interrupt.release());
-  if ("diagnostics" in result) {
-    printDiagnostics({ diagnostics: result.diagnostics, source }, format);
+  const followed = await followRun(name, model, command, interrupt.signal).finally(() => interrupt.release());
+  if ("diagnostics" in followed) {
+    printDiagnostics({ diagnostics: followed.diagnostics, source }, format);
     return status.wrong;
   }
+  const result = withBounds(followed, model);
   if (!isOfKind(format, "result")) writeError(`${formatVerdictLines(result, styleFor(process.stderr)).join("\n")}\n`);
   const options = { ...command, style: styleFor(process.stdout), source, warnings, ...selectionOf(model, undefined) };
   let hasRightColumns = true;
@@ -54,6 +59,13 @@ export async function checkRun(file: string, given: CheckCommand & { readonly ru
   if (!hasRightColumns) return status.wrong;
   if (result.run?.misfit === undefined) return status.holds;
   return result.cut === undefined ? status.fails : status.incomplete;
+}
+
+function withBounds(result: CheckResult, model: Outline): CheckResult {
+  const run = present(result.run);
+  // The last claim of a walk has all its steps.
+  const bounds = run.misfit ? undefined : listLeastBounds(model, present(result.claims.at(-1)?.trace));
+  return bounds ? { ...result, run: { ...run, bounds } } : result;
 }
 
 function stopped(name: string): ExitStatus {

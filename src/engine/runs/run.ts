@@ -1,3 +1,4 @@
+import type { Bounds } from "../../base/bounds.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { WantedCall } from "../calls.js";
@@ -78,6 +79,11 @@ export type MisfitReason = "step" | "until" | "expect" | "refused" | "fails" | "
 export interface RunVerdict {
   readonly name: string;
   readonly doc?: string | undefined;
+  /**
+   * The least values of `--bounded` that contain a fitting run: of a rung, and of a search by events if there is one.
+   * Empty if the run goes on outside a constraint. Missing if the spec has nothing to bound.
+   */
+  readonly bounds?: readonly Bounds[] | undefined;
   /** Missing if the run fits. */
   readonly misfit?:
     | {

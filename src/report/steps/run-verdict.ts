@@ -1,3 +1,4 @@
+import { type Bounds, formatBounds, isByEvents } from "../../base/bounds.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { RunVerdict } from "../../engine/runs/run.js";
 import { formatClaimName } from "../claims.js";
@@ -10,7 +11,11 @@ import type { Style } from "../style.js";
 import { firstTraceOf } from "../titled-traces.js";
 
 /** Returns the last lines of the report of a `run`. */
-export function formatRunVerdictLines({ name, misfit }: RunVerdict, result: CheckResult, style: Style): string[] {
+export function formatRunVerdictLines(
+  { name, misfit, bounds }: RunVerdict,
+  result: CheckResult,
+  style: Style,
+): string[] {
   if (misfit !== undefined) {
     const verdict = result.cut === undefined ? style.bad("Fails:") : style.caution("Incomplete:");
     const why = misfit.reason !== "limit" ? "does not fit" : result.cut ? "is not decided" : "exceeds a limit";
@@ -18,11 +23,20 @@ export function formatRunVerdictLines({ name, misfit }: RunVerdict, result: Chec
   }
   const failed = result.claims.filter(({ status }) => status === "fails");
   const broken = failed.filter(({ kind }) => kind !== "deadlock").map(formatClaimName);
+  const hasDeadlock = broken.length < failed.length;
   return [
     `${style.good("Fits:")} the run ${sanitize(name)}, with ${pluralize(result.counts.steps, "step")}.`,
     ...(broken.length === 0 ? [] : [`It breaks ${joinWords(broken)}.`]),
-    ...(broken.length === failed.length ? [] : ["It ends in a deadlock."]),
+    ...(hasDeadlock ? ["It ends in a deadlock."] : []),
+    ...(bounds === undefined ? [] : [describeBounds(bounds, hasDeadlock)]),
   ];
+}
+
+function describeBounds(bounds: readonly Bounds[], hasDeadlock: boolean): string {
+  if (bounds.length === 0) return "It goes on outside a constraint, where a search stops.";
+  const options = bounds.map((each) => `\`--bounded=${sanitize(formatBounds(each))}\``);
+  const caveat = hasDeadlock && bounds.some(isByEvents) ? ", which checks no deadlock" : "";
+  return `It lies within ${joinWords(options)}${caveat}.`;
 }
 
 /** The most steps that `test` lists. */
