@@ -83,7 +83,9 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
   });
 
   it("a higher limit gives the verdict", async () => {
-    const model = modelOf(`spec S  var n: 0..9 = 0  action Up { n := (n + 1) mod ${isFaulty ? 10 : 9} }  invariant Low: n < 9`);
+    const model = modelOf(
+      `spec S  var n: 0..9 = 0  action Up { n := (n + 1) mod ${isFaulty ? 10 : 9} }  invariant Low: n < 9`,
+    );
     expect(await nextAfter(model, { maxStates: 3 })).toMatch(/^Next: Raise `--max-states`\./);
     expect((await check(model, { maxStates: 30 })).status).toBe(verdict);
   });
@@ -97,7 +99,9 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
 
   it("rising bounds give no *holds*", async () => {
     const model = modelOf(rounds(isFaulty));
-    expect(await nextAfter(model, interruptAt(3000))).toMatch(/^Next: Check all runs within rising bounds: .* --bounded`/);
+    expect(await nextAfter(model, interruptAt(3000))).toMatch(
+      /^Next: Check all runs within rising bounds: .* --bounded`/,
+    );
     expect((await check(model, { bounded: true, maxStates: 3000 })).status).toBe("incomplete");
   });
 
