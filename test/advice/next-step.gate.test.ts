@@ -86,7 +86,8 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
     const model = modelOf(
       `spec S  var n: 0..9 = 0  action Up { n := (n + 1) mod ${isFaulty ? 10 : 9} }  invariant Low: n < 9`,
     );
-    expect(await nextAfter(model, { maxStates: 3 })).toMatch(/^Next: Raise `--max-states`\./);
+    expect(await nextAfter(model, { maxStates: 3 })).toMatch(/^Next: Raise `--max-states` to cover more\.$/);
+    expect(await nextAfter(model, { maxDepth: 3 })).toBe("Next: Raise `--max-depth` to cover more.");
     expect((await check(model, { maxStates: 30 })).status).toBe(verdict);
   });
 
@@ -110,7 +111,8 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
     const next = await nextAfter(model, { bounded: true, maxStates: 3000 });
     const result = await check(model, { bounded: boundsIn(next) });
     expect([result.status, result.cut]).toEqual(["incomplete", undefined]);
-    expect(adviseOnSize(result, model)).toEqual(["Next: Raise a bound to cover more."]);
+    expect(await nextAfter(model, { bounded: boundsIn(next) })).toBe("Next: Raise a bound to cover more.");
+    expect(await nextAfter(model, { bounded: { events: 5, late: 1 } })).toBe("Next: Raise a bound to cover more.");
   });
 
   it("a `CONSTRAINT` gives no plain *holds*", async () => {
