@@ -132,7 +132,7 @@ const SUBJECT = /^(?:(?:len|size|Len|Cardinality)\()?(?:\w+(?:\(\w+\))?'?\.)*(\w
 /** Returns the greatest constant that a guard compares with a part or its size, or -Infinity. Goes by the last name. */
 function greatestCompared(part: VariablePart, model: Outline): number {
   const isOwn = ({ subject }: Comparison): boolean => SUBJECT.exec(withoutKeys(subject))?.[1] === lastNameOf(part);
-  const own = startOf(model).comparisons.filter((each) => each.isOrder && each.isInStep && isOwn(each));
+  const own = startOf(model).comparisons.filter(isOwn);
   return Math.max(...own.flatMap(({ constant }) => numberOf(constant, model)));
 }
 

@@ -9,28 +9,24 @@ export function isConstant(expr: Expr, { definitions }: Model): boolean {
 }
 
 export function listComparisons(model: Model): readonly Comparison[] {
-  const { claims, definitions, source } = model;
+  const { definitions, source } = model;
   const ofSteps = new Set<Expr>();
   for (const { body } of allSteps(model)) eachStatement(body, { expr: (expr) => ofSteps.add(expr) });
   for (const expr of ofSteps) {
     const called = expr.kind === "call" ? definitions[expr.definition] : undefined;
     if (called) eachExpr(called.body, (part) => ofSteps.add(part));
   }
-  const all = new Set(ofSteps);
-  for (const root of [...claims.map(({ predicate }) => predicate), ...definitions.map(({ body }) => body)])
-    if (root) eachExpr(root, (part) => all.add(part));
-  return [...all].flatMap((expr) => {
+  return [...ofSteps].flatMap((expr) => {
     const [left, right] = sidesOf(expr);
     if (left === undefined || right === undefined) return [];
     const [subject, constant] = isConstant(left, model) ? [right, left] : [left, right];
     if (!isConstant(constant, model)) return [];
-    const texts = { subject: source.slice(subject.span), constant: source.slice(constant.span) };
-    return { ...texts, isOrder: expr.kind !== "equal", isInStep: ofSteps.has(expr) };
+    return { subject: source.slice(subject.span), constant: source.slice(constant.span) };
   });
 }
 
 /** `n in 0..9` compares `n` with 9. */
 function sidesOf(expr: Expr): readonly Expr[] {
   if (expr.kind === "member" && expr.set.kind === "interval") return [expr.element, expr.set.high];
-  return expr.kind === "compare" || expr.kind === "equal" ? [expr.left, expr.right] : [];
+  return expr.kind === "compare" ? [expr.left, expr.right] : [];
 }

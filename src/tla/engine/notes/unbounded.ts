@@ -25,22 +25,16 @@ function wholeVariablesIn(tuple: Expr): readonly Declaration[] {
   return [...parts].flatMap((part) => variableOf(part) ?? []);
 }
 
-export function listComparisons({ specification, next, invariants, properties, source }: Spec): readonly Comparison[] {
+export function listComparisons({ specification, next, source }: Spec): readonly Comparison[] {
   const ofSteps = reachedFrom([specification, next].flatMap((each) => each?.expr ?? []));
-  const ofClaims = reachedFrom([...invariants, ...properties].map(({ expr }) => expr));
   const isConstant = (side: Expr): boolean => ![...reachedFrom([side])].some(variableOf);
-  return [...new Set([...ofSteps, ...ofClaims])].flatMap((expr) => {
-    const ordered = orderedSidesOf(expr);
-    const isOrder = ordered !== undefined;
-    const isEquality = expr.kind === "binary" && expr.operator.endsWith("equal");
-    const [left, right] = ordered ?? (isEquality ? [expr.left, expr.right] : []);
-    // `x' = 1` is an assignment.
-    if (!left || !right || (isEquality && left.kind === "unary")) return [];
+  return [...ofSteps].flatMap((expr) => {
+    const [left, right] = orderedSidesOf(expr) ?? [];
+    if (!left || !right) return [];
     // The parameter in `m.term < Max` reads no variable either.
     const [subject, constant] = isConstant(right) ? [left, right] : [right, left];
     if (!isConstant(constant)) return [];
-    const texts = { subject: source.slice(subject.span), constant: source.slice(constant.span) };
-    return { ...texts, isOrder, isInStep: ofSteps.has(expr) };
+    return { subject: source.slice(subject.span), constant: source.slice(constant.span) };
   });
 }
 
