@@ -397,7 +397,9 @@ async function runSearch(
   const shown =
     end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
   const remarks = listTestRemarks(asSeenByModel(shown, chosen), model.source, warnings);
-  const boundLines = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
+  const ofMemory = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
+  const isWithinBounds = result.bounded?.isAlone && result.status === "incomplete" && failures.length === 0;
+  const boundLines = [...ofMemory, ...(isWithinBounds ? ["Only the runs within its bounds were checked."] : [])];
   const counts = shownCountsOf(result);
   const isOpen = (name: string): boolean => name !== "deadlock" || languageOf(model).mayDeadlock?.(model) !== false;
   const undecided = "undecided" in compared ? compared.undecided.filter(isOpen) : undefined;

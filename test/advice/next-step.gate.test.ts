@@ -99,7 +99,8 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
   });
 
   it("rising bounds give no *holds*", async () => {
-    const model = modelOf(rounds(isFaulty));
+    // `mod` prevents renumbering.
+    const model = modelOf(`${rounds(isFaulty)}  action Even { when round mod 2 == 0  skip }`);
     expect(await nextAfter(model, interruptAt(3000))).toMatch(
       /^Next: Check all runs within rising bounds: .* --bounded`/,
     );

@@ -99,7 +99,9 @@ describe("walks after a cut-off", () => {
   it("name the claims that they have not checked", async () => {
     const result = await checkThenWalk(specWith("invariant Other: n >= 0\nreachable Far: n == 4000"), LIMIT);
     expect(result.walks?.checked).toEqual(["Other"]);
-    expect(formatVerdictLines(result, plain).join()).toContain("found no violation. Not checked: Far.");
+    expect(formatVerdictLines(result, plain).join()).toContain(
+      "random runs. Other runs may have a bug. Far is not covered.",
+    );
   });
 
   it.each([
@@ -135,7 +137,8 @@ describe("walks after a cut-off", () => {
     const model = modelOf(text, "deep");
     const result = await checkThenWalk(model, LIMIT);
     expect(formatReport(toReleasedCheck(result), { model })).not.toContain("The story.");
-    expect(formatReport(toReleasedCheck({ ...result, walks: undefined }), { model })).toContain("The story.");
+    const claims = result.claims.map(({ finder, ...claim }) => claim);
+    expect(formatReport(toReleasedCheck({ ...result, claims, walks: undefined }), { model })).toContain("The story.");
   });
 
   it("stop at an interrupt, with the result of the search", async () => {

@@ -248,7 +248,7 @@ describe("a brief report of TLA+", () => {
 
   it("has one line for all variables that grow", async () => {
     const [brief, full] = await reportsOf("VARIABLES x, y Init == x = 0 & y = 0 Next == x' = x + 1 & y' = y + 2", "");
-    expect(brief).toMatch(/x keeps growing.*Also growing: y\n\n/);
+    expect(brief).toMatch(/\nStill growing: `x` \(now \d+\) and `y`\.\n/);
     expect(full).toContain("y keeps growing");
   });
 

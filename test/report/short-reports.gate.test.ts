@@ -32,7 +32,7 @@ it.each(["invariant I: x >= 0", "reachable R: x < 0"])(
   "a growing number with `%s` gets a note, and leaves advice to the list",
   async (claim) => {
     const report = await reportOf(`var x: int = 0  action Up { x += 1 }  ${claim}`, { maxStates: 100 });
-    expect(report).toMatch(/x keeps growing.*That\s+may\s+be\s+a\s+bug/s);
+    expect(report).toMatch(/Still growing: `x`/);
     expect(report).not.toMatch(/`constraint`|everystep\s+prove/);
   },
 );

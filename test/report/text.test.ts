@@ -206,7 +206,9 @@ Symmetry reduction of RM is off, because F follows too many values at once: the 
     [{ kind: "disk", reason: "ENOSPC" }, "cut off by a disk error (ENOSPC)"],
     [{ kind: "interrupted" }, "interrupted"],
   ] as const)("names the cut %j in its first line", (cut, words) => {
-    const text = formatCheck(result({ status: "incomplete", exact: false, cut, unexplored: 2000 }), options);
+    const incomplete = result({ status: "incomplete", exact: false, cut, unexplored: 2000 });
+    expect(formatCheck(incomplete, options)).toContain(`\nIncomplete: ${words}`);
+    const text = formatCheck(incomplete, { ...options, full: true });
     expect(text).toContain(`\nIncomplete: ${words}, with 2,000 states found but not explored.\n`);
     expect(text).toContain(", depth 35 so far, in 421 ms.\n");
     const failing = claim("I", "fails");
@@ -219,7 +221,10 @@ Symmetry reduction of RM is off, because F follows too many values at once: the 
 
   it("counts no unexplored states if there are none", () => {
     const cut: Cut = { kind: "time", seconds: 10 };
-    const text = formatCheck(result({ status: "incomplete", exact: false, cut, unexplored: 0 }), options);
+    const text = formatCheck(result({ status: "incomplete", exact: false, cut, unexplored: 0 }), {
+      ...options,
+      full: true,
+    });
     expect(text).toContain("\nIncomplete: cut off after 10 s.\n");
   });
 
@@ -249,7 +254,7 @@ Symmetry reduction of RM is off, because F follows too many values at once: the 
       "68.4 KiB were written to disk.",
       "To write to another folder, use --spill. To write less, use more --memory.",
     ]);
-    expect(lines({ kind: "interrupted" }, 0).at(-1)).toBe(found);
+    expect(lines({ kind: "max-states", limit: 9 }, 0).at(-1)).toBe(found);
   });
 
   it("names what is not checked yet", () => {

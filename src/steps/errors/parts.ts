@@ -37,13 +37,6 @@ export function notASpec({ text, span }: File, spec: string): Diagnostic {
   });
 }
 
-/** Stands for the syntax errors of a file such as `.env`, which would quote it. */
-export function lacksSpecLine({ text, span }: File): Diagnostic {
-  return error("E0103", span, `\`${text}\` is not a spec: it does not begin with \`spec Name\``, {
-    hint: "name a `.steps` file here, or add that line to the file. Only comments are allowed before it",
-  });
-}
-
 export function wrongSpecOfPart({ text, span }: File, reason: string): Diagnostic {
   return error("E0242", span, `this file is no part of \`${text}\`: ${reason}`, {
     hint: "name the file that begins with `spec`, and add an `include` of this file there",

@@ -4,8 +4,9 @@ import { type GraphFile, importGraph, type Reference } from "../../base/sources/
 import { normalizePath, resolvePath } from "../../base/sources/paths.js";
 import { type Read, ReadLog } from "../../base/sources/read-log.js";
 import { importCycle, importedTwice, unreadableImport } from "../errors/imports.js";
-import { lacksSpecLine, notASpec } from "../errors/parts.js";
+import { notASpec } from "../errors/parts.js";
 import type * as ast from "../syntax/ast.js";
+import { lacksSpecLine } from "../syntax/errors.js";
 import { type Parsed, parse } from "../syntax/parse.js";
 import { isForeignText } from "../syntax/references.js";
 import { includeParts } from "./parts.js";

@@ -12,10 +12,11 @@ import {
   unreadableAbstract,
 } from "../errors/claims.js";
 import { stepArguments } from "../errors/names.js";
-import { lacksSpecLine, notASpec } from "../errors/parts.js";
+import { notASpec } from "../errors/parts.js";
 import { processUse } from "../errors/suggested-uses.js";
 import { parseOnce } from "../modules/load.js";
 import type * as ast from "../syntax/ast.js";
+import { lacksSpecLine } from "../syntax/errors.js";
 import { isForeignText } from "../syntax/references.js";
 import { resolveExpression } from "./expressions.js";
 import { withCondition, withPattern } from "./patterns.js";

@@ -29,6 +29,13 @@ export function missingSpecLine(span: Span): Diagnostic {
   });
 }
 
+/** Stands for the syntax errors of a file such as `.env`, which would quote it. */
+export function lacksSpecLine({ text, span }: { readonly text: string; readonly span: Span }): Diagnostic {
+  return error("E0103", span, `\`${text}\` is not a spec: it does not begin with \`spec Name\``, {
+    hint: "name a `.steps` file here, or add that line to the file. Only comments are allowed before it",
+  });
+}
+
 /** The file is written in another language, so nothing after its first line is reported. */
 export function foreignModule(span: Span, language: string): Diagnostic {
   if (language === "TLA+") {

@@ -169,7 +169,7 @@ describe("interned code", () => {
     onAttempt = () => {};
     const countsOf = ({ steps }: Profile) => steps.map(({ name, tried, taken }) => [name, tried, taken]);
     expect(countsOf(profile)).toEqual(countsOf((await move(letters())).profile));
-    expect(profile.lowering).toEqual({ before: expect.any(Number), lowering: expect.any(Number) });
+    expect(profile.lowering).toEqual({ before: expect.any(Number), lowering: expect.any(Number), code: "interned" });
   });
 
   test.each([

@@ -120,5 +120,5 @@ constraint Few: ${constraint} < 100`);
       .join();
   };
   expect(await advice("both")).not.toContain("growing");
-  expect(await advice("x")).toMatch(/^y keeps growing/);
+  expect(await advice("x")).toMatch(/^Still growing: `y` \(now \d+\)\./);
 });
