@@ -3,6 +3,7 @@ import type { InternalOptions, Pause, PausedSearch } from "../check/options.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
 import { type Clock, startClock } from "../check/progress.js";
+import { undecidedResult } from "../check/undecided-result.js";
 import type { Outline } from "../engine/outline.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
@@ -11,7 +12,7 @@ import { type Find, withFinder, withNewFailures } from "./finds.js";
 import { yieldingToWalks } from "./runs/yielding.js";
 import type { Facts, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
-import { COSTS, LONG, SEEMING_BUDGET, SHARES, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
+import { COSTS, LASTING, LONG, SEEMING_BUDGET, SHARES, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
 
 /*
  * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
@@ -82,6 +83,10 @@ export class Agenda {
     return (resident?.() ?? 0) <= SHARE_OF_MEMORY * memory;
   }
 
+  get isLasting(): boolean {
+    return this.work.first >= LASTING[languageOf(this.model).name] * (this.options.workers ?? 1);
+  }
+
   /** Returns the pause for the first search. */
   schedule(rows: readonly Row[]): Pause {
     this.#entries = rows.flatMap((row) => (row.task ? this.#entryOf(row, row.task) : []));
@@ -112,11 +117,15 @@ export class Agenda {
     return done;
   }
 
-  /** See `Turn.found`. */
-  found(find: Find, finder: string): void {
+  /** See `Turn.found`. A deferred find changes no share, and only counts if the first search is cut off. */
+  found(find: Find, finder: string, isDeferred = false): void {
+    const { model, options } = this;
     this.#finds.push(withFinder(find, finder));
     this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
-    this.facts.hasFailure = true;
+    this.facts.hasFailure ||= !isDeferred;
+    if (!isDeferred || this.#closing.signal.aborted) return;
+    const open = undecidedResult(model, options.claims, { kind: "interrupted" }, 0);
+    options.onInterim?.(this.#amend(open, true), model, true);
   }
 
   /** Returns the result of the whole check, and reports its profile. */
@@ -145,9 +154,9 @@ export class Agenda {
 
   /** Returns the work of the first search since its last pause. */
   #count(first: PausedSearch): number {
-    const { counts, engine, hasGraph } = first;
+    const { counts, hasGraph } = first;
     const { from } = this.options;
-    const weight = weightOfEngine(languageOf(this.model).name, engine) * (hasGraph ? WEIGHTS.withGraph : 1);
+    const weight = weightOfEngine(languageOf(this.model).name, first) * (hasGraph ? WEIGHTS.withGraph : 1);
     // A search may start again.
     if (counts.states < this.#counted.states) this.#counted = { states: 0, steps: 0 };
     const work = workOf(counts, weight) - workOf(this.#counted, weight);
@@ -175,6 +184,7 @@ export class Agenda {
     if (this.#total < SHORT) return 0;
     if (isEndless) return SHARES.endless;
     if (seemsEndless) return this.work.finding < SEEMING_BUDGET ? SHARES.endless : SHARES.seeming;
+    if (this.isLasting && languageOf(this.model).name === "tla") return SHARES.lasting;
     return this.#reach >= longAt ? SHARES.long : 0;
   }
 

@@ -12,12 +12,13 @@ import { checkByEvents } from "./events/check-by-events.js";
 import { searchByEvents } from "./events/task.js";
 import { Ladder } from "./ladder/ladder.js";
 import { climbLadder } from "./ladder/task.js";
+import { RarityTask } from "./rarity/task.js";
 import { Attempts } from "./renumbering/attempts.js";
 import { withRenumbering } from "./renumbering/check-renumbered.js";
 import { renumber } from "./renumbering/task.js";
 import { RandomRuns, RUNS } from "./runs/random-runs.js";
 import { watchGrowth } from "./runs/watch-growth.js";
-import type { Row } from "./task.js";
+import type { Row, Task } from "./task.js";
 
 /*
  * One search visits the states of the spec: checkClaims → checkAsItIs → checkWith → explore → runSearch. The tasks of
@@ -26,13 +27,15 @@ import type { Row } from "./task.js";
 
 const RENUMBERING = "renumbering";
 const EVENTS = "the search by events";
+const RARITY = "the search by rarity";
 const LADDER = "the ladder of bounds";
 
-function listTasks(agenda: Agenda, attempts: Attempts, runs: RandomRuns): readonly Row[] {
+function listTasks(agenda: Agenda, attempts: Attempts, runs: RandomRuns, rarity: Task): readonly Row[] {
   return [
     { name: "watching what grows", task: watchGrowth(agenda, runs), role: "watching" },
     { name: RUNS, task: runs, role: "finding" },
     { name: "calm runs", task: runs.calmRuns, role: "finding" },
+    { name: RARITY, task: rarity, role: "finding" },
     { name: EVENTS, task: searchByEvents(agenda), role: "finding" },
     { name: LADDER, task: climbLadder(agenda), role: "finding" },
     { name: RENUMBERING, task: renumber(attempts), role: "proving" },
@@ -56,7 +59,8 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
 
   const attempts = new Attempts(model, options, clock);
   const runs = new RandomRuns(agenda);
-  const pause = agenda.schedule(listTasks(agenda, attempts, runs));
+  const rarity = new RarityTask(agenda);
+  const pause = agenda.schedule(listTasks(agenda, attempts, runs, rarity));
   const ofFirst = withPause(optionsOfFirst(model, options), pause);
   const searched = await checkClaims(model, ofFirst).finally(() => agenda.close());
   await agenda.prepareReport(searched);
@@ -68,7 +72,9 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
   const pastDeadlock = await agenda.time("searching past a deadlock", () =>
     decideAfterDeadlock(renumbered, model, options, clock),
   );
-  return agenda.conclude(await agenda.time(RUNS, () => runs.walkAfterCut(pastDeadlock)));
+  const walked = await agenda.time(RUNS, () => runs.walkAfterCut(pastDeadlock));
+  await agenda.time(RARITY, () => rarity.searchAfterCut(walked));
+  return agenda.conclude(walked);
 }
 
 /** Returns undefined if the spec needs no bounds. */

@@ -1,3 +1,4 @@
+import type { PausedSearch } from "../check/options.js";
 import type { CheckResult, Counts } from "../engine/result.js";
 
 /*
@@ -13,16 +14,19 @@ export const WEIGHTS = {
   evaluated: 8,
   /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
   withGraph: 3,
+  interned: 4,
   rung: 2,
   events: 3,
   renumbered: 6,
   covering: 20,
   run: { steps: 3, tla: 32 },
   calmRun: 4,
+  /** For a successor, by the kind of code. */
+  rarity: { compiled: 12, interned: 25, evaluated: 60 },
 };
 
 /** The work of compiling a model, and of a proof of endlessness for each unit of effort. */
-export const COSTS = { compiling: 250_000, proof: 400_000 };
+export const COSTS = { compiling: 250_000, interning: 1_000_000, proof: 400_000 };
 
 /** A turn has about this much work, which takes a tenth of a second. */
 export const TURN = 250_000;
@@ -34,7 +38,10 @@ export const SHORT = 1_500_000;
 export const LONG = { generated: 2_000_000, reference: 100_000 };
 
 /** For each unit of the first search, the work of all searches for bugs together, and that of renumbering. */
-export const SHARES = { endless: 16, seeming: 1, long: 1 / 25, proving: 20, afterFind: 1 / 2 };
+export const SHARES = { endless: 16, seeming: 1, long: 1 / 25, lasting: 1 / 10, proving: 20, afterFind: 1 / 2 };
+
+/** A first search is *lasting* after this much work, which takes about 5 s. Many steps of `.steps` are very cheap. */
+export const LASTING = { steps: 80_000_000, tla: 15_000_000 };
 
 /** A long run is no proof. It gives the searches for bugs the share of an endless spec only for this much work. */
 export const SEEMING_BUDGET = 100_000_000;
@@ -46,7 +53,8 @@ export function workOf({ states, steps }: Pick<Counts, "states" | "steps">, weig
   return weight * (states + steps);
 }
 
-export function weightOfEngine(language: CheckResult["language"], { name, isLowered }: CheckResult["engine"]): number {
-  if (name === "reference") return WEIGHTS.interpreted;
-  return language === "tla" && !isLowered ? WEIGHTS.evaluated : WEIGHTS.compiled;
+export function weightOfEngine(language: CheckResult["language"], { engine, code }: PausedSearch): number {
+  if (engine.name === "reference") return WEIGHTS.interpreted;
+  if (code === "interned") return WEIGHTS.interned;
+  return language === "tla" && !engine.isLowered ? WEIGHTS.evaluated : WEIGHTS.compiled;
 }

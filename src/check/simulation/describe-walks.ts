@@ -13,6 +13,7 @@ import type { Simulation, WalkSummary } from "../../search/walk/simulation.js";
 import { claimResult, type Outcome } from "../outcome/claim-outcome.js";
 import { faultResult, traceStateOf } from "../outcome/trace.js";
 import { shortenWalk } from "./shorten-walk.js";
+import type { CompiledRun } from "./shortening/by-likeness.js";
 import { Grace } from "./shortening/grace.js";
 
 /** The most steps in the sample, which are the first of its walk, and in a counterexample, which are the last. */
@@ -81,10 +82,11 @@ export function* describeRun<S>(
   engine: Engine<S>,
   walker: InterpretedWalker<S>,
   grace = new Grace(undefined),
+  compiled?: CompiledRun,
 ): TimeSliced<Pick<SimulationResult, "claims" | "faults">> {
   const failures = new Failures(engine);
   engine.setReplaying?.(true);
-  yield* failures.add(yield* shortenWalk(engine, walker, grace), 0);
+  yield* failures.add(yield* shortenWalk(engine, walker, grace, compiled), 0);
   engine.setReplaying?.(false);
   return failures.results;
 }

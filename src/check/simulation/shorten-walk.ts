@@ -2,9 +2,11 @@ import { present } from "../../base/present.js";
 import { ALL_ACTIONS, type Draw, PLAIN_DRAW } from "../../engine/draws.js";
 import type { Engine } from "../../engine/engine.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
+import { languageOf } from "../../languages.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { expandUntilCertain } from "../../search/walk/random-walk.js";
 import { type Trial, trialsOf } from "../../search/walk/shorten.js";
+import { type CompiledRun, compileWalk, shortenByLikeness } from "./shortening/by-likeness.js";
 import { CausalReplay } from "./shortening/causal-replay.js";
 import type { Grace } from "./shortening/grace.js";
 import { type Move, Moves } from "./shortening/moves.js";
@@ -20,15 +22,28 @@ const MAX_OTHER_CHOICES = 4;
 /** The seconds of grace after which each phase ends. The main thread waits 10 s for the report of an interrupt. */
 const GRACE_ENDS = { trials: 4, replay: 7 };
 
-/** Returns a walker at the end of a walk that has the same violations, and is no longer. */
+/** A shorter walk of TLA+ is not worth compiling the spec. */
+const MIN_STEPS_BY_LIKENESS = 12;
+
+/**
+ * Returns a walker at the end of a walk that has the same violations, and is no longer.
+ *
+ * @param compiled the same run in compiled code. The trials by likeness then come first, and in TLA+ they suffice.
+ */
 export function* shortenWalk<S>(
   engine: Engine<S>,
-  walker: InterpretedWalker<S>,
+  found: InterpretedWalker<S>,
   grace: Grace,
+  compiled?: CompiledRun,
 ): TimeSliced<InterpretedWalker<S>> {
-  if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
+  if (engine.system.hasEffects || found.path.length < 3 || found.path.length > MAX_STEPS) return found;
   // Describing the branches of such a state would take most of the budget, and could not be stopped.
-  if (walker.mostBranches > MAX_BRANCHES_OF_STATE) return walker;
+  if (found.mostBranches > MAX_BRANCHES_OF_STATE) return found;
+  const isTla = languageOf(engine.model).name === "tla";
+  const run = compiled ?? (isTla && found.path.length > MIN_STEPS_BY_LIKENESS ? compileWalk(engine, found) : undefined);
+  const alike = run && (yield* shortenByLikeness(engine, found, run, grace));
+  if (alike && isTla) return alike;
+  const walker = alike ?? found;
   const trials = new Trials(engine, walker);
   yield* grace.allow(trials.run(), GRACE_ENDS.trials);
   if (trials.moves.length >= walker.path.length - 1) return walker;

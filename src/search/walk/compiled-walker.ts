@@ -84,14 +84,26 @@ export class CompiledWalker implements Walker {
     return new Uint32Array(this.#loaded.instance.views.words.buffer, address, this.code.plan.state / 4).slice();
   }
 
+  /** Copies a packed successor. */
+  copyTo(branch: number, target: Uint32Array): void {
+    const from = this.#addressOf(branch) >>> 2;
+    const { words } = this.#loaded.instance.views;
+    for (let at = 0; at < target.length; at++) target[at] = words[from + at] as number;
+  }
+
   /** Returns a copy of an interned value. */
   wordsOfNode(node: number): Uint32Array {
+    return this.viewOfNode(node).slice();
+  }
+
+  /** The result is valid until the next evaluation. */
+  viewOfNode(node: number): Uint32Array {
     const { views, store } = this.#loaded.instance;
     if (store !== undefined) {
-      const [words, at] = [new Uint32Array(store.words.buffer), UNIT_WORDS * node];
-      return words.slice(at + NODE_WORDS, at + NODE_WORDS + (words[at + NODE_LENGTH] ?? 0));
+      const [{ words }, at] = [store, UNIT_WORDS * node];
+      return new Uint32Array(words.buffer, 4 * (at + NODE_WORDS), words[at + NODE_LENGTH]);
     }
-    return new Uint32Array(views.words.buffer, 4 * node + NODE_HEADER, views.get(4 * node + WORD_COUNT)).slice();
+    return new Uint32Array(views.words.buffer, 4 * node + NODE_HEADER, views.get(4 * node + WORD_COUNT));
   }
 
   originOf(branch: number): BranchOrigin {
@@ -180,13 +192,13 @@ export class CompiledWalker implements Walker {
     return instance.evaluator?.flatForm() ?? new FlatState(instance, this.code.layout, true);
   }
 
-  get #internedBytes(): number {
+  get internedBytes(): number {
     const { instance } = this.#loaded;
     return this.code.hasHeap ? instance.heapEnd - this.code.end : instance.storeBytes;
   }
 
   #maintainHeap(): void {
-    const bytes = this.#internedBytes;
+    const bytes = this.internedBytes;
     this.#stepBytes = Math.max(this.#stepBytes, bytes - this.#heapBytes);
     const garbage = this.code.isCalm && this.code.hosted === undefined ? CALM_GARBAGE_BYTES : GARBAGE_BYTES;
     if (bytes > garbage + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
@@ -194,7 +206,7 @@ export class CompiledWalker implements Walker {
       const iterations = this.takeIterations();
       this.#loaded.instance.rehash();
       this.#loaded.instance.views.put(this.code.plan.iterations, iterations);
-      this.#heapBytes = this.#internedBytes;
+      this.#heapBytes = this.internedBytes;
     }
   }
 

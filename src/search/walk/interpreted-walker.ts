@@ -91,6 +91,11 @@ export class InterpretedWalker<S> implements Walker {
     return present(this.#successors[branch]);
   }
 
+  /** Returns the first branch that leads to a state, or -1. */
+  branchTo(state: S): number {
+    return this.#successors.findIndex((each) => this.#system.equals(each.state, state));
+  }
+
   isStuttering(branch: number): boolean {
     return this.#system.equals(this.state, present(this.#successors[branch]).state);
   }

@@ -1,11 +1,12 @@
 import { MIN_KEYED_WORDS, type StateStorage } from "../../engine/abi/abi.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import { type Nodes, type StoredLayout, Unreadable } from "../../engine/abi/stored-layout.js";
+import { type WordValue, wordReaders } from "../../engine/abi/value-tree.js";
 import type { Spec } from "../core.js";
 import { hasKeys } from "../engine/identity.js";
 import type { MachineOptions } from "../engine/machine.js";
 import { Heap, toDatum, type Value } from "../values/index.js";
-import { FUNCTION, SET, TAG, TRUE } from "../values/nodes.js";
+import { FUNCTION, IS_TUPLE, MODEL, SET, STRING, TAG, TRUE } from "../values/nodes.js";
 
 /*
  * A packed state is 32-bit words. For the meaning of those that are no variables, see engine/identity.ts.
@@ -52,6 +53,7 @@ export function storageOf(spec: Spec, { words, isKeyed, values }: Layout): State
         for (const at of ids) fresh[at] = copy((old[at] ?? 0) | 0);
       };
     },
+    trees: (nodes, initial) => wordReaders((word) => describeWord(word, nodes), ids.slice(Number(isKeyed)), initial),
     values(state, nodes) {
       heap ??= Heap.create(spec.order);
       const own = heap;
@@ -63,6 +65,18 @@ export function storageOf(spec: Spec, { words, isKeyed, values }: Layout): State
       return variables.map((_, at) => toDatum(own, copy((state[values + at] ?? 0) | 0)));
     },
   };
+}
+
+function describeWord(word: number, nodes: Nodes): WordValue {
+  if (word & 1) return word >> 1;
+  if (word <= TRUE) return "atom";
+  const node = nodes.words(word >>> 1);
+  const header = node[0] ?? 0;
+  const tag = header & TAG;
+  if (tag === SET) return { kind: "set", items: node.subarray(1) };
+  if (tag !== FUNCTION) return tag === MODEL ? "token" : tag === STRING ? "string" : "atom";
+  const items = node.subarray(2);
+  return header & IS_TUPLE ? { kind: "list", items } : { kind: "function", items, domain: node[1] ?? 0 };
 }
 
 const MAX_REMEMBERED = 1 << 20;

@@ -29,6 +29,15 @@ export function resetDeadLocals(
   return { ...model, spec, machine, ...mark, reduction: { original: model, locals: resets } };
 }
 
+/** See `Language.apart`. */
+export function copyApart(model: TlaModel): TlaModel {
+  const options = { ...model.machine.options, ignoresView: true };
+  const spec = specWithResets(model.spec.input, options);
+  const machine = new Machine(spec, Heap.create(spec.order), options);
+  for (const offset of model.machine.randomCalls.offsets) machine.randomCalls.onDraw(offset);
+  return { ...model, spec, machine };
+}
+
 /** See `Language.maySearchAgain`. */
 export function maySearchAgain({ machine }: TlaModel): boolean {
   return !mayObserveSearch(machine) && effectsInSearch(machine).length === 0;

@@ -20,9 +20,9 @@ import { dropUnreadWrites } from "./unread-registers.js";
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
 export function specWithResets(
   input: SpecInput,
-  { resets: names = [], hasNewResets, isUntimed }: MachineOptions,
+  { resets: names = [], hasNewResets, isUntimed, ignoresView }: MachineOptions,
 ): Spec {
-  const loaded = specOf(input);
+  const loaded = ignoresView ? { ...specOf(input), view: undefined } : specOf(input);
   dropUnreadWrites(loaded);
   const spec = isUntimed ? splitTimeBounds(loaded).spec : loaded;
   if (names.length === 0) return spec;

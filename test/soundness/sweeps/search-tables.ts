@@ -26,6 +26,7 @@ function storageOf({ hasView }: Graph, words: number): StateStorage {
   return {
     layout,
     firstLayout: () => layout,
+    trees: () => [],
     values: (state) => [read(state, own) ^ ZERO_NODE],
     recoder({ packed }) {
       const saved = placesOf(packed, hasView);

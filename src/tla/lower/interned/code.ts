@@ -2,6 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { FAULT, type StateStorage } from "../../../engine/abi/abi.js";
 import type { Nodes } from "../../../engine/abi/stored-layout.js";
+import { wordReaders } from "../../../engine/abi/value-tree.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import { storageOf, unpack } from "../../../typed/compiler/layout/decode-states.js";
 import { packChunks } from "../../../typed/compiler/layout/state-layout.js";
@@ -19,7 +20,7 @@ import { Keys } from "../expressions/keys.js";
 import { writeInitial } from "../initial.js";
 import { ALWAYS, Writer } from "../terms/index.js";
 import { action, enabled, type Goal, isSolved, marking, successors } from "./actions.js";
-import { decode, resolved } from "./constants.js";
+import { decode, describeWord, resolved } from "./constants.js";
 import { Frame, type Translation, Unit } from "./frame.js";
 import { depth } from "./procedures.js";
 import { FAILED, fail, halt, STOPPED, smallInteger, top } from "./runtime/nodes.js";
@@ -194,6 +195,7 @@ function storageOfWords({ machine: { heap, spec }, program, layout }: TypedSpec)
       const words = unpack(state, storage.layout, nodes);
       return spec.variables.map((_, at) => toDatum(heap, decode(heap, tokens, nodes, present(words[at]))));
     },
+    trees: (nodes, initial) => wordReaders((word) => describeWord(word, nodes), [...spec.variables.keys()], initial),
     recoder: (stored, oldNodes, newNodes) => {
       const move = mover(oldNodes, newNodes);
       return (from, to) =>

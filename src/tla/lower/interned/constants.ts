@@ -2,6 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Nodes } from "../../../engine/abi/stored-layout.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
+import type { WordValue } from "../../../engine/abi/value-tree.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import {
@@ -150,4 +151,14 @@ export function decode(heap: Heap, tokens: readonly string[], nodes: Nodes, word
   const values = items.map((item) => decode(heap, tokens, nodes, item));
   if (mark === SET_MARK) return sortedSetOf(heap, values);
   return mark === TUPLE_MARK ? tupleOf(heap, values) : functionOf(heap, decode(heap, tokens, nodes, mark), values);
+}
+
+export function describeWord(word: number, nodes: Nodes): WordValue {
+  const tag = word >>> TAG_SHIFT;
+  if (word & 1) return word >> 1;
+  if (word & 2) return tag === Tag.MODEL ? "token" : tag === Tag.STRING ? "string" : "atom";
+  const node = nodes.words(word >>> 2);
+  const [mark, items] = [node[0] ?? 0, node.subarray(1)];
+  if (mark === SET_MARK || mark === TUPLE_MARK) return { kind: mark === SET_MARK ? "set" : "list", items };
+  return { kind: "function", items, domain: mark };
 }

@@ -30,6 +30,7 @@ import {
   rowOf,
   widthOf,
 } from "./value-encoding.js";
+import { treeReaders } from "./value-trees.js";
 
 /*
  * Reads stored states by the description of their layout (engine/abi/stored-layout.ts), and converts them to the
@@ -44,6 +45,7 @@ export function storageOf(program: Program, layout: Layout): StateStorage {
     firstLayout: () => describeLayout(layoutOf(program, withDenseMaps), program),
     recoder: (before, oldNodes, newNodes) => createRecoder({ program, layout }, before, oldNodes, newNodes),
     values: (state, nodes) => unpackValues(state, layout, stored, program, nodes).map(toDatum),
+    trees: (nodes) => treeReaders(stored, program.model, nodes),
   };
 }
 

@@ -1,0 +1,111 @@
+import { monitor, restateFailures } from "../../check/monitor/monitored.js";
+import type { InternalOptions } from "../../check/options.js";
+import { claimOf } from "../../check/outcome/claim-outcome.js";
+import { selectClaims } from "../../check/select-claims.js";
+import { describeRun } from "../../check/simulation/describe-walks.js";
+import { restateProperties, withAlwaysInvariants } from "../../check/simulation/properties.js";
+import { attempt, confirmRun, groundOf } from "../../check/simulation/shortening/by-likeness.js";
+import { Grace } from "../../check/simulation/shortening/grace.js";
+import { finish, SIMULATED, simulatedClaims } from "../../check/simulation/simulate.js";
+import { mix } from "../../engine/draws.js";
+import type { Outline } from "../../engine/outline.js";
+import { engineFactoryOf, languageOf } from "../../languages.js";
+import type { Ground } from "../../search/rarity/ground.js";
+import { Round } from "../../search/rarity/round.js";
+import type { Find } from "../finds.js";
+import { COSTS, WEIGHTS } from "../work.js";
+
+/*
+ * Runs the rounds of the search by rarity on one model, and confirms what they find. TLA+ begins on interned code. It
+ * goes on with the evaluator if that code is refused, fails, must sample a wide step, or has a run that is not real.
+ */
+
+/** One call of `advance` does this much `Ground.work`, which takes a few milliseconds. */
+const SLICE = 500;
+
+type Code = keyof typeof WEIGHTS.rarity;
+
+export class RaritySearch {
+  /** In the unit of agenda/work.ts. */
+  work = 0;
+  isOver = false;
+  readonly #given: Outline;
+  readonly #options: InternalOptions;
+  readonly #seed: number;
+  #claims: readonly string[] | undefined;
+  #code: Code;
+  #rounds = 0;
+  #running: { readonly prepared: Prepared; readonly ground: Ground; round: Round } | undefined;
+
+  constructor(given: Outline, options: InternalOptions) {
+    this.#given = given;
+    this.#options = options;
+    // A resumed check has other seeds.
+    this.#seed = mix(options.seed ?? 0, options.from?.head.search.counts.states ?? 0);
+    this.#claims = options.claims;
+    this.#code = languageOf(given).lowering ? "interned" : "compiled";
+  }
+
+  async advance(): Promise<Find | undefined> {
+    const running = this.#running;
+    if (running === undefined) return void this.#start();
+    const { prepared, ground, round } = running;
+    const before = ground.work;
+    let end: ReturnType<Round["advance"]> | "failed";
+    while (end === undefined && ground.work < before + SLICE) end = attempt(ground, () => round.advance(), "failed");
+    if (end === "spent") running.round = this.#nextRound(ground);
+    this.work += WEIGHTS.rarity[this.#code] * (ground.work - before);
+    if (end === "found") return this.#describe(prepared, ground, round);
+    if (end === "failed" || (round.isSampling && this.#code === "interned")) this.#giveUpCode();
+    else this.isOver = end === "empty";
+    return undefined;
+  }
+
+  #start(): void {
+    const prepared = prepare(this.#given, this.#claims);
+    const ground = groundOf(prepared.model, prepared.claims, this.#code === "interned");
+    this.work += this.#code === "interned" ? COSTS.interning : COSTS.compiling;
+    if (ground === undefined) this.#giveUpCode();
+    else this.#running = { prepared, ground, round: this.#nextRound(ground) };
+  }
+
+  #nextRound(ground: Ground): Round {
+    const number = this.#rounds++;
+    return new Round(ground, mix(this.#seed, number), number, this.#options.maxDepth ?? Infinity);
+  }
+
+  #giveUpCode(): void {
+    this.#running = undefined;
+    this.isOver = this.#code !== "interned";
+    this.#code = "evaluated";
+  }
+
+  async #describe({ walked, monitored, model, claims }: Prepared, ground: Ground, { run }: Round) {
+    const { signal, seconds, engine: name } = this.#options;
+    const engine = engineFactoryOf(model, name)(model, claims);
+    const walker = await finish(confirmRun(engine, ground, run));
+    if (walker === undefined) return void this.#giveUpCode();
+    const described = await finish(describeRun(engine, walker, new Grace(signal, seconds), { ground, run }));
+    const restated = restateProperties(described, this.#given, walked);
+    const find = monitored ? restateFailures(restated, monitored) : restated;
+    this.#goOnAfter(find);
+    return { ...find, remarks: find.claims.flatMap((claim) => monitored?.remarksOn(claim.name, true) ?? []) };
+  }
+
+  /** Leaves out the claims that have failed. A deadlock or an error would end each further round. */
+  #goOnAfter({ claims, faults }: Pick<Find, "claims" | "faults">): void {
+    const names = selectClaims(this.#given, this.#claims).map((claim) => claimOf(claim, this.#given).name);
+    this.#claims = names.filter((name) => claims.every((each) => each.name !== name));
+    this.#running = undefined;
+    this.isOver = !this.#options.continue || faults.length > 0 || claims.some(({ kind }) => kind === "deadlock");
+  }
+}
+
+type Prepared = ReturnType<typeof prepare>;
+
+function prepare(given: Outline, names: readonly string[] | undefined) {
+  const { model: walked } = withAlwaysInvariants(given, selectClaims(given, names));
+  const monitored = monitor(walked, names, SIMULATED);
+  const model = monitored?.model ?? walked;
+  return { walked, monitored, model, claims: simulatedClaims(model, selectClaims(model, names)) };
+}

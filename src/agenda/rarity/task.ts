@@ -1,0 +1,79 @@
+import { withoutLinearizable } from "../../check/monitor/monitored.js";
+import { selectClaims } from "../../check/select-claims.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
+import { pacer } from "../../engine/time-slices.js";
+import { languageOf } from "../../languages.js";
+import type { Agenda } from "../agenda.js";
+import { hasEffects } from "../runs/yielding.js";
+import type { Task, Turn } from "../task.js";
+import { SHARES, TURN } from "../work.js";
+import { RaritySearch } from "./rarity-search.js";
+
+const FINDER = "the search by rarity";
+
+/** Searches by rarity beside the first search, or after it if that has a limit on states. */
+export class RarityTask implements Task {
+  readonly #agenda: Agenda;
+  readonly #isAllowed: boolean;
+  #searches: readonly RaritySearch[] | undefined;
+
+  constructor(agenda: Agenda) {
+    const { options } = agenda;
+    this.#agenda = agenda;
+    this.#isAllowed = options.maySeekBugs === true && options.induct === undefined;
+  }
+
+  async run(turn: Turn): Promise<undefined> {
+    const { facts, signal } = turn;
+    const agenda = this.#agenda;
+    const { maxStates, continue: mayContinue } = agenda.options;
+    if (!this.#isAllowed || Number.isFinite(maxStates)) return;
+    // Its code is costly to start, so a finite search of a few seconds goes without.
+    if (!(await turn.until(() => facts.isEndless || facts.seemsEndless || agenda.isLasting))) return;
+    const isWanted = (): boolean => !signal.aborted && agenda.hasSpareMemory && (mayContinue || !facts.hasFailure);
+    while (isWanted()) {
+      const work = await this.#search(TURN, isWanted);
+      if (work === 0) break;
+      await turn.spend(work);
+    }
+    this.#searches = [];
+  }
+
+  /** Gives the search its share of a first search that `maxStates` has cut off. */
+  async searchAfterCut({ cut, status, exact }: CheckResult): Promise<void> {
+    const { options, clock, work, isLasting, facts } = this.#agenda;
+    const isCut = Number.isFinite(options.maxStates) && cut?.kind === "max-states" && !exact;
+    if (!this.#isAllowed || !isCut || status !== "incomplete" || !isLasting || facts.hasFailure) return;
+    await this.#search(SHARES.lasting * work.first, () => !options.signal?.aborted && clock.secondsLeft() !== 0);
+  }
+
+  /** Does about this much work, and returns how much. */
+  async #search(most: number, isWanted: () => boolean): Promise<number> {
+    const agenda = this.#agenda;
+    const { model, options } = agenda;
+    this.#searches ??= listModels(model, options.claims).map((each) => new RaritySearch(each, options));
+    // A `VIEW` may hide the run from the first search, whose verdict has to stay.
+    const isDeferred = languageOf(model).maySearchAgain?.(model) === false;
+    const pace = pacer();
+    let done = 0;
+    while (done < most && isWanted()) {
+      const [search] = this.#searches.filter(({ isOver }) => !isOver).sort((one, other) => one.work - other.work);
+      if (search === undefined) break;
+      const { work } = search;
+      const find = await search.advance();
+      if (find !== undefined) agenda.found(find, FINDER, isDeferred);
+      done += search.work - work;
+      await pace();
+    }
+    return done;
+  }
+}
+
+/** The bounds of a monitor end runs early, so other claims get a search without it. */
+function listModels(model: Outline, names: readonly string[] | undefined): readonly Outline[] {
+  if (hasEffects(model)) return [];
+  const apart = languageOf(model).apart?.(model) ?? model;
+  const claims = selectClaims(model, names).map((claim) => model.claims[claim]?.linearizable !== undefined);
+  return claims.includes(true) && claims.includes(false) ? [apart, withoutLinearizable(apart)] : [apart];
+}

@@ -1,0 +1,116 @@
+import { OutOfWork, withinUnits } from "../../../base/meter.js";
+import type { CompiledModel } from "../../../engine/abi/abi.js";
+import { asUnsupported } from "../../../engine/abi/unsupported.js";
+import type { Draw } from "../../../engine/draws.js";
+import type { Engine } from "../../../engine/engine.js";
+import type { Outline } from "../../../engine/outline.js";
+import type { TimeSliced } from "../../../engine/time-slices.js";
+import { languageOf } from "../../../languages.js";
+import { Ground, type Stop } from "../../../search/rarity/ground.js";
+import { Shortener } from "../../../search/rarity/shorten.js";
+import { walkerIfSupported } from "../../../search/walk/compiled-walker.js";
+import { InterpretedWalker } from "../../../search/walk/interpreted-walker.js";
+import { expandUntilCertain } from "../../../search/walk/random-walk.js";
+import { walkCode } from "../../../search/walk/walk-code.js";
+import type { Grace } from "./grace.js";
+
+/* Carries runs between compiled code and the interpreter, for search/rarity/. Only the interpreter makes a failure. */
+
+/** The iterations of loops, and the units of base/meter.ts, in one piece of work. More end it with an error. */
+export const STEP_LIMITS = { iterations: 1 << 26, units: 1 << 23 };
+
+/** The seconds of grace after which the trials end. */
+const GRACE_SECONDS = 3;
+
+/** Returns undefined if the compiled engine does not support the model. `isInterned`: see `LoweringLimits`. */
+export function groundOf(model: Outline, claims: readonly number[], isInterned = false): Ground | undefined {
+  const language = languageOf(model);
+  const limits = { isInterned, maxNodes: Infinity, isOver: () => false };
+  let code: CompiledModel | undefined;
+  const walker = walkerIfSupported(() => {
+    const lower = () => language.lowering?.(model, claims, limits).lower().compiled;
+    code =
+      (isInterned ? withinUnits(STEP_LIMITS.units, lower) : undefined) ??
+      language.compile(model, claims, { effects: "thrown" });
+    // Interned code lists each branch of a wide choice.
+    return walkCode(code, !isInterned, true, STEP_LIMITS.iterations);
+  });
+  return walker && code?.storage && new Ground(walker, code.storage(), code.stepInvariants > 0);
+}
+
+/** Runs a piece of work on a ground. Returns `otherwise` after an effect, or if it needs too much work or memory. */
+export function attempt<T>({ walker }: Ground, work: () => T, otherwise: T): T {
+  try {
+    return withinUnits(STEP_LIMITS.units, work);
+  } catch (error) {
+    if (!(error instanceof OutOfWork) && asUnsupported(error) === undefined) walker.recoverFrom(error);
+    return otherwise;
+  }
+}
+
+/** Takes a run in the interpreter, up to its first violation. Returns undefined if it has none, or is no run. */
+export function* confirmRun<S>(
+  engine: Engine<S>,
+  ground: Ground,
+  run: readonly Stop[],
+): TimeSliced<InterpretedWalker<S> | undefined> {
+  const walker = new InterpretedWalker(engine.system, run.length);
+  let isInside = true;
+  for (const [at, { draw }] of run.entries()) {
+    if (!isInside) return undefined;
+    walker.draws.set(draw);
+    const branches = expandUntilCertain(walker);
+    const mayBeStuck = at > 0 && (branches === 0 || walker.hasCrashes);
+    if (mayBeStuck && walker.violations.length === 0) walker.checkDeadlock();
+    if (walker.violations.length > 0) return walker;
+    const words = run[at + 1]?.words;
+    const branch = words ? walker.branchTo(engine.stateOf(ground.valuesOf(words))) : -1;
+    if (branch < 0) return undefined;
+    isInside = walker.check(branch);
+    walker.move(branch);
+    if (walker.violations.length > 0) return walker;
+    yield undefined;
+  }
+  return undefined;
+}
+
+export interface CompiledRun {
+  readonly ground: Ground;
+  readonly run: readonly Stop[];
+}
+
+/** Takes the branches of a walk in compiled code, which numbers them as the interpreter does. */
+export function compileWalk<S>(engine: Engine<S>, { path, draws }: InterpretedWalker<S>): CompiledRun | undefined {
+  const ground = groundOf(engine.model, [...engine.invariants, ...engine.stepInvariants]);
+  if (ground === undefined) return undefined;
+  const drawAfter = (at: number): Draw => path[at + 1]?.draw ?? draws.last;
+  const run: Stop[] = [{ words: undefined, draw: drawAfter(-1) }];
+  for (const [at, { branch }] of path.entries()) {
+    if (branch >= attempt(ground, () => ground.expand(run[at] as Stop), 0)) return undefined;
+    run.push({ words: ground.walker.wordsOf(branch), draw: drawAfter(at) });
+  }
+  return { ground, run };
+}
+
+/** Returns a walker with the violations of `found`, and a path that is no longer. Undefined if that has not worked. */
+export function* shortenByLikeness<S>(
+  engine: Engine<S>,
+  found: InterpretedWalker<S>,
+  { ground, run }: CompiledRun,
+  grace: Grace,
+): TimeSliced<InterpretedWalker<S> | undefined> {
+  const shortener = new Shortener(ground);
+  const trials = shortener.shorten(run);
+  let isIntact = true;
+  const metered = function* (): TimeSliced<void> {
+    for (let isDone = false; !isDone; yield undefined) {
+      const next = attempt(ground, () => trials.next(), undefined);
+      isIntact = next !== undefined;
+      isDone = next?.done ?? true;
+    }
+  };
+  yield* grace.allow(metered(), GRACE_SECONDS);
+  const short = isIntact && shortener.run ? yield* confirmRun(engine, ground, shortener.run) : undefined;
+  const isAlike = short?.violations.join() === found.violations.join();
+  return isAlike && short.path.length <= found.path.length ? short : undefined;
+}
