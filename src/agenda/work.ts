@@ -22,7 +22,7 @@ export const WEIGHTS = {
   run: { steps: 3, tla: 32 },
   calmRun: 4,
   /** For a successor, by the kind of code. */
-  rarity: { compiled: 12, interned: 25, evaluated: 60 },
+  rarity: { compiled: 12, interned: 16, evaluated: 48 },
 };
 
 /** The work of compiling a model, and of a proof of endlessness for each unit of effort. */
@@ -41,7 +41,7 @@ export const LONG = { generated: 2_000_000, reference: 100_000 };
 export const SHARES = { endless: 16, seeming: 1, long: 1 / 25, lasting: 1 / 10, proving: 20, afterFind: 1 / 2 };
 
 /** A first search is *lasting* after this much work, which takes about 5 s. Many steps of `.steps` are very cheap. */
-export const LASTING = { steps: 80_000_000, tla: 15_000_000 };
+export const LASTING = { steps: 80_000_000, tla: 20_000_000 };
 
 /** A long run is no proof. It gives the searches for bugs the share of an endless spec only for this much work. */
 export const SEEMING_BUDGET = 100_000_000;
