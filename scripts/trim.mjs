@@ -6,7 +6,13 @@ import { minifySync } from "rolldown/utils";
 const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
 
 /** The library starts the threads by their URLs. site.mjs and bench/conformance.mjs import the others. */
-const OTHER_ENTRIES = ["node/search-thread.js", "node/proof-thread.js", "node/z3-files.js", "conformance/itf-paths.js"];
+const OTHER_ENTRIES = [
+  "node/search-thread.js",
+  "node/hunt-thread.js",
+  "node/proof-thread.js",
+  "node/z3-files.js",
+  "conformance/itf-paths.js",
+];
 /** Stands for the `#` of private names, which the minifier would shorten even in methods. */
 const HASH = "$hash$";
 

@@ -43,7 +43,7 @@ const CHECK: Known<CheckOptions> = {
   ...{ claims: "both", continue: "both", why: "both", symmetry: "both", reduce: "both", induct: "both" },
   ...{ maxStates: "both", maxDepth: "both", seconds: "both", onProfile: "both", onProgress: "both", onRestart: "both" },
   ...{ memory: "compiled", resident: "compiled", available: "compiled", disk: "compiled" },
-  seed: "both",
+  ...{ seed: "both", hunt: "both" },
   ...{ keeper: "compiled", from: "compiled" },
 };
 
@@ -82,6 +82,8 @@ export function compile(text: string, options: CompileOptions & WarningOptions =
  */
 export function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<ReleasedCheck> {
   warnAbout(options, CHECK);
+  if (options.hunt && options.threads)
+    warnNoEffect(options, "threads", "only `checkFile` of everystep/node hunts with several workers");
   return checkModel(model, options).then(toReleasedCheck);
 }
 

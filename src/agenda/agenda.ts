@@ -87,6 +87,10 @@ export class Agenda {
     return this.work.first >= LASTING[languageOf(this.model).name] * (this.options.workers ?? 1);
   }
 
+  get isOver(): boolean {
+    return this.#entries.every(({ turns }) => turns.isOver);
+  }
+
   /** Returns the pause for the first search. */
   schedule(rows: readonly Row[]): Pause {
     this.#entries = rows.flatMap((row) => (row.task ? this.#entryOf(row, row.task) : []));
@@ -169,8 +173,9 @@ export class Agenda {
   }
 
   /** Returns the work of a task for each unit of the first search. */
-  #shareOf({ role }: Entry): number {
+  #shareOf({ role, share }: Entry): number {
     const { isEndless, isDeciding, hasFailure, isShortened } = this.facts;
+    if (share !== undefined) return hasFailure ? 0 : share;
     if (role === "watching") return Infinity;
     if (hasFailure && !this.options.continue) return role === "proving" || !isShortened ? SHARES.afterFind : 0;
     if (role === "proving" && (isDeciding || !isEndless || this.#total < SHORT)) return SHARES.proving;

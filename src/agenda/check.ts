@@ -10,6 +10,7 @@ import { Agenda } from "./agenda.js";
 import { endAtAnswer, endAtFailure } from "./ending/end-search.js";
 import { checkByEvents } from "./events/check-by-events.js";
 import { searchByEvents } from "./events/task.js";
+import { hunt } from "./hunt.js";
 import { Ladder } from "./ladder/ladder.js";
 import { climbLadder } from "./ladder/task.js";
 import { RarityTask } from "./rarity/task.js";
@@ -51,6 +52,7 @@ function listTasks(agenda: Agenda, attempts: Attempts, runs: RandomRuns, rarity:
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function check(model: Outline, given: InternalOptions = {}): Promise<CheckResult> {
+  if (given.hunt) return hunt(model, given);
   const agenda = new Agenda(model, { maySeekBugs: given.seed !== undefined, ...given });
   const { options, clock } = agenda;
   const { bounded = model.chosen?.bounds } = given;

@@ -57,4 +57,6 @@ export interface Row {
   readonly task: Task | undefined;
   /** A task that is `watching` runs whenever it is due. One that is `proving` can only say *holds*. */
   readonly role: "watching" | "finding" | "proving";
+  /** In a hunt: its work for each pause, in place of the rule. */
+  readonly share?: number;
 }

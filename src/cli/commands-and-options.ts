@@ -145,6 +145,7 @@ function check(): Command {
     .option("--strict", "fail on findings and some warnings; `holds within` exits 3")
     .option("--no-symmetry", "visit every state, without symmetry reduction")
     .option("--reduce", "visit fewer states, with the same verdicts")
+    .option("--hunt", "only look for a bug, in a model that is too large to check")
     .addOption(
       new Option("--bounded [bounds]", "search within rising bounds, messages=3 or events=7,late=0")
         .argParser(parseBounds)
@@ -187,7 +188,7 @@ function check(): Command {
     )
     .action((file: string | undefined, flags) => {
       if (file === undefined && flags.resume === undefined) command.error("error: missing required argument 'file'");
-      if (file !== undefined && flags.run !== undefined)
+      if (file !== undefined && flags.run !== undefined && !flags.hunt)
         return run(async () => (await import("./runs/check-run.js")).checkRun)(file, flags);
       return run(async () => (await import("./check.js")).runCheck)(file, { ...flags, claims: flags.claim });
     });

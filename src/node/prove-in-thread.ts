@@ -4,16 +4,14 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import { Source } from "../base/source.js";
 import type { Outline } from "../engine/outline.js";
 import type { Cut } from "../engine/result.js";
-import { isStepsModel } from "../languages.js";
 import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../prove/options.js";
 import { cutShort, emptyResult } from "../prove/report/partial-result.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
-import { choiceOf } from "../steps/model.js";
-import type { Spec } from "../tla/core.js";
 import { SpecError } from "./check-file.js";
 import { refuseUnknownClaims, type SpecOptions } from "./compile-file.js";
 import { isOutOfMemory, solverMissing } from "./errors.js";
 import { measureFreeMemory, readAddressLimit } from "./free-memory.js";
+import { inputOf } from "./model-input.js";
 import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
 
 /* A call of the solver blocks its thread. Only the end of that thread stops a proof at any moment. */
@@ -59,9 +57,7 @@ export async function proveInThread(
   refuseUnknownClaims(model, options.claims ?? []);
   if (model.dataError !== undefined) throw model.dataError;
   const { source } = model;
-  const input = isStepsModel(model)
-    ? { text: source.text, name: source.name, files: model.tree.files, ...choiceOf(model) }
-    : (model as Outline & { readonly spec: Spec }).spec.input;
+  const input = inputOf(model);
   const start = performance.now();
   let known = emptyResult(model, options.claims);
   const spareSeconds = why ? Number.POSITIVE_INFINITY : undefined;

@@ -1,3 +1,4 @@
+import { hasEffects } from "../../check/effects.js";
 import { withoutLinearizable } from "../../check/monitor/monitored.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Outline } from "../../engine/outline.js";
@@ -5,7 +6,6 @@ import type { CheckResult } from "../../engine/result.js";
 import { pacer } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
-import { hasEffects } from "../runs/yielding.js";
 import type { Task, Turn } from "../task.js";
 import { SHARES, TURN } from "../work.js";
 import { RaritySearch } from "./rarity-search.js";
@@ -27,10 +27,10 @@ export class RarityTask implements Task {
   async run(turn: Turn): Promise<undefined> {
     const { facts, signal } = turn;
     const agenda = this.#agenda;
-    const { maxStates, continue: mayContinue } = agenda.options;
+    const { maxStates, continue: mayContinue, hunt } = agenda.options;
     if (!this.#isAllowed || Number.isFinite(maxStates)) return;
     // Its code is costly to start, so a finite search of a few seconds goes without.
-    if (!(await turn.until(() => facts.isEndless || facts.seemsEndless || agenda.isLasting))) return;
+    if (!(await turn.until(() => hunt || facts.isEndless || facts.seemsEndless || agenda.isLasting))) return;
     const isWanted = (): boolean => !signal.aborted && agenda.hasSpareMemory && (mayContinue || !facts.hasFailure);
     while (isWanted()) {
       const work = await this.#search(TURN, isWanted);
@@ -54,7 +54,7 @@ export class RarityTask implements Task {
     const { model, options } = agenda;
     this.#searches ??= listModels(model, options.claims).map((each) => new RaritySearch(each, options));
     // A `VIEW` may hide the run from the first search, whose verdict has to stay.
-    const isDeferred = languageOf(model).maySearchAgain?.(model) === false;
+    const isDeferred = !options.hunt && languageOf(model).maySearchAgain?.(model) === false;
     const pace = pacer();
     let done = 0;
     while (done < most && isWanted()) {

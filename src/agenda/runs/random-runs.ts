@@ -1,3 +1,4 @@
+import { hasEffects } from "../../check/effects.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import { optionsBeside } from "../../check/further/search-beside.js";
 import { type Walked, withSurvey } from "../../check/growth/survey.js";
@@ -15,7 +16,7 @@ import type { Agenda } from "../agenda.js";
 import type { Task, Turn } from "../task.js";
 import { TURN, WEIGHTS } from "../work.js";
 import { GRACE_SECONDS, type Walkers, walk, walkAll } from "./walks.js";
-import { hasEffects, MIN_STATES } from "./yielding.js";
+import { MIN_STATES } from "./yielding.js";
 
 /*
  * A breadth-first search sees only the shallow states. So random runs take turns with it, and follow it if it is cut
@@ -54,7 +55,9 @@ export class RandomRuns implements Task {
     this.#agenda = agenda;
     this.#claims = options.claims;
     // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
-    this.#isOver = !options.maySeekBugs || languageOf(model).maySearchAgain?.(model) === false;
+    this.#isOver = !options.maySeekBugs || (!options.hunt && languageOf(model).maySearchAgain?.(model) === false);
+    // A hunt reports no growth, so it skips the survey.
+    if (options.hunt) this.#mixed.batches = 1;
     if (languageOf(model).hasChannels?.(model)) this.calmRuns = { run: (turn) => this.#takeBatches(turn, this.#calm) };
   }
 

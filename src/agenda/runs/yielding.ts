@@ -1,3 +1,4 @@
+import { hasEffects } from "../../check/effects.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import type { InternalOptions } from "../../check/options.js";
 import type { Clock } from "../../check/progress.js";
@@ -5,7 +6,6 @@ import { selectClaims } from "../../check/select-claims.js";
 import { MAX_LOOK_MS } from "../../check/temporal/check-temporal.js";
 import { refutable } from "../../check/temporal/early-refutation.js";
 import type { Outline } from "../../engine/outline.js";
-import { languageOf } from "../../languages.js";
 
 /** A smaller search that is cut off was probably meant as a quick look. */
 export const MIN_STATES = 100_000;
@@ -24,10 +24,4 @@ export function yieldingToWalks(model: Outline, options: InternalOptions, clock:
   const searchSeconds =
     (1 - RUNS_AFTER_CUT) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, RUNS_AFTER_CUT * seconds) : 0);
   return { mustYield: (states) => states > MIN_STATES && clock.elapsed() >= searchSeconds };
-}
-
-/** True if a step may use registers, counters or random values, or write a file. Mere output is muted. */
-export function hasEffects(model: Outline): boolean {
-  const language = languageOf(model);
-  return language.maySearchAgain?.(model) === false && language.engine(model, []).system.hasEffects === true;
 }

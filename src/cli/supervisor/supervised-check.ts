@@ -26,6 +26,7 @@ export async function checkSupervised(
         ? { kind: ended.cut, seconds: options.seconds ?? 0 }
         : { kind: ended.cut, limit: ended.limit };
     const lost = undecidedResult(model, options.claims, cut, ended.seconds, ended.progress);
+    if (options.hunt) return { ...lost, isHunt: true };
     if (ended.known === undefined) return lost;
     const { initial, outside } = ended.known.counts;
     return {

@@ -1,0 +1,60 @@
+import { Worker } from "node:worker_threads";
+import { hunt } from "../agenda/hunt.js";
+import { MAX_STACK_ROOM } from "../base/limits.js";
+import { switchVariables } from "../base/shortcuts.js";
+import type { InternalOptions } from "../check/options.js";
+import { shortestFailureIn } from "../check/outcome/trace.js";
+import type { Outline } from "../engine/outline.js";
+import type { CheckResult } from "../engine/result.js";
+import { isOutOfMemory } from "./errors.js";
+import { inputOf, type ModelInput } from "./model-input.js";
+
+/* Each worker hunts alone, with a seed of its own. The first find ends them all. */
+
+export interface HuntJob {
+  readonly input: ModelInput;
+  readonly checksDeadlock: boolean;
+  readonly options: Pick<InternalOptions, "claims" | "engine" | "maxDepth" | "memory" | "seed">;
+}
+
+/** The path also leads from the bundled command to the library. A thread of a search has no compiler. */
+const SCRIPT = "../node/hunt-thread.js";
+
+export async function huntInThreads(model: Outline, options: InternalOptions): Promise<CheckResult> {
+  const { claims, engine, maxDepth, memory, signal, workers = 1 } = options;
+  const ending = new AbortController();
+  const finds: CheckResult[] = [];
+  let failure: unknown;
+  const threads = Array.from({ length: workers - 1 }, (_, index) => {
+    const workerData: HuntJob = {
+      input: inputOf(model),
+      checksDeadlock: !model.isDeadlockAllowed,
+      options: { claims, engine, maxDepth, memory, seed: index + 1 },
+    };
+    const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
+    const settings = { workerData, env: switchVariables(), execArgv: [], resourceLimits };
+    return new Worker(new URL(SCRIPT, import.meta.url), settings)
+      .on("message", (find: CheckResult) => {
+        finds.push(find);
+        ending.abort();
+      })
+      .on("error", (error) => {
+        if (isOutOfMemory(error)) return;
+        failure ??= error;
+        ending.abort();
+      });
+  });
+  try {
+    const own = await hunt(model, {
+      ...options,
+      signal: AbortSignal.any([ending.signal, ...(signal ? [signal] : [])]),
+    });
+    if (own.status === "fails") finds.push(own);
+    const [shortest] = finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
+    if (shortest === undefined && failure !== undefined) throw failure;
+    const { status, claims, faults, remarks, cut } = shortest ?? own;
+    return { ...own, status, claims, faults, remarks, cut };
+  } finally {
+    for (const thread of threads) void thread.terminate();
+  }
+}

@@ -1,0 +1,19 @@
+import { parentPort, workerData } from "node:worker_threads";
+import { hunt } from "../agenda/hunt.js";
+import { present } from "../base/present.js";
+import { storedReader } from "../base/sources/read-log.js";
+import type { Outline } from "../engine/outline.js";
+import { compile } from "../steps/compile.js";
+import type { HuntJob } from "./hunt-in-threads.js";
+
+/* The script of each worker of a hunt but the first. It sends its result only if that has a violation. */
+
+async function compileJob({ input, checksDeadlock }: HuntJob): Promise<Outline | undefined> {
+  if ("config" in input) return (await (await import("./tla-files.js")).compileTlaInput(input)).model;
+  return compile(input.text, { ...input, read: storedReader(input.files), checksDeadlock }).model;
+}
+
+const job: HuntJob = workerData;
+const options = { ...job.options, hunt: true, isFurtherWorker: true, resident: process.memoryUsage.rss };
+const result = await hunt(present(await compileJob(job)), options);
+if (result.status === "fails") parentPort?.postMessage(result);

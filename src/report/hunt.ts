@@ -1,0 +1,21 @@
+import type { CheckResult } from "../engine/result.js";
+import { formatCutReason, formatDuration } from "./phrases.js";
+import type { Style } from "./style.js";
+
+/** Returns the verdict of a hunt without a find. It has no count, which would suggest that something is covered. */
+export function formatEmptyHuntLines({ cut, seconds }: CheckResult, style: Style): string[] {
+  const interrupted = `interrupted after ${formatDuration(seconds)}`;
+  const end = cut
+    ? `was ${cut.kind === "interrupted" ? interrupted : formatCutReason(cut)}`
+    : "has nothing left to try";
+  return [
+    `${style.caution(style.strong("Incomplete"))}: the hunt found no violation, and ${end}.`,
+    "That means nothing: a hunt skips states, and checks no liveness.",
+  ];
+}
+
+export function adviseAfterHunt({ status, cut }: CheckResult): string[] {
+  if (status === "fails") return [];
+  const next = cut ? "Hunt for longer, or check a smaller model" : "Check the model";
+  return [`Next: ${next} without \`--hunt\`. Only that gives a verdict.`];
+}
