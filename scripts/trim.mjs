@@ -8,7 +8,7 @@ const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.
 /** The library starts the threads by their URLs. site.mjs and bench/conformance.mjs import the others. */
 const OTHER_ENTRIES = [
   "node/search-thread.js",
-  "node/hunt-thread.js",
+  "node/hunt/thread.js",
   "node/proof-thread.js",
   "node/z3-files.js",
   "conformance/itf-paths.js",

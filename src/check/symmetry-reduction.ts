@@ -4,7 +4,7 @@ import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine
 import type { ClaimOutline } from "../engine/outline.js";
 import { excerptOf } from "../engine/outline.js";
 import { Permutations, USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
-import type { SymmetryUsed } from "../engine/result.js";
+import type { SymmetryUsed } from "../engine/reduction.js";
 import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
 import { TooManyCases } from "../engine/temporal.js";
 import { EvaluationFault, type Fault, type TransitionSystem, type Truth } from "../engine/transition-system.js";

@@ -10,7 +10,8 @@ import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
 import { isStepsModel } from "../languages.js";
 import { type Compilation, createCompiler, findMissingSpecs } from "../steps/compile.js";
-import type { SpecInput } from "../tla/core.js";
+import { choiceOf } from "../steps/model.js";
+import type { Spec, SpecInput } from "../tla/core.js";
 import type { DataOptions } from "./data-files.js";
 import {
   CallError,
@@ -159,4 +160,12 @@ export function refuseUnknownClaims(model: Outline, names: readonly string[]): v
   if (model.isDeadlockAllowed && names.includes("deadlock")) throw deadlockNotChecked();
   const known = [...new Set(model.claims.map(({ name }) => name)), "deadlock"];
   for (const name of names) if (!known.includes(name)) throw unknownClaim(name, known);
+}
+
+/** Returns the data from which another thread can compile a model again. */
+export function cloneableInputOf(model: Outline) {
+  const { source } = model;
+  return isStepsModel(model)
+    ? { text: source.text, name: source.name, files: model.tree.files, ...choiceOf(model) }
+    : (model as Outline & { readonly spec: Spec }).spec.input;
 }

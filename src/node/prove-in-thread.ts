@@ -8,10 +8,9 @@ import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../prove/options.js";
 import { cutShort, emptyResult } from "../prove/report/partial-result.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
 import { SpecError } from "./check-file.js";
-import { refuseUnknownClaims, type SpecOptions } from "./compile-file.js";
+import { cloneableInputOf, refuseUnknownClaims, type SpecOptions } from "./compile-file.js";
 import { isOutOfMemory, solverMissing } from "./errors.js";
 import { measureFreeMemory, readAddressLimit } from "./free-memory.js";
-import { inputOf } from "./model-input.js";
 import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
 
 /* A call of the solver blocks its thread. Only the end of that thread stops a proof at any moment. */
@@ -57,7 +56,7 @@ export async function proveInThread(
   refuseUnknownClaims(model, options.claims ?? []);
   if (model.dataError !== undefined) throw model.dataError;
   const { source } = model;
-  const input = inputOf(model);
+  const input = cloneableInputOf(model);
   const start = performance.now();
   let known = emptyResult(model, options.claims);
   const spareSeconds = why ? Number.POSITIVE_INFINITY : undefined;

@@ -1,39 +1,37 @@
 import { Worker } from "node:worker_threads";
-import { hunt } from "../agenda/hunt.js";
-import { MAX_STACK_ROOM } from "../base/limits.js";
-import { switchVariables } from "../base/shortcuts.js";
-import type { InternalOptions } from "../check/options.js";
-import { shortestFailureIn } from "../check/outcome/trace.js";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
-import { isOutOfMemory } from "./errors.js";
-import { inputOf, type ModelInput } from "./model-input.js";
+import { hunt } from "../../agenda/hunt.js";
+import { MAX_STACK_ROOM } from "../../base/limits.js";
+import { switchVariables } from "../../base/shortcuts.js";
+import type { InternalOptions } from "../../check/options.js";
+import { shortestFailureIn } from "../../check/outcome/trace.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
+import { cloneableInputOf } from "../compile-file.js";
+import { isOutOfMemory } from "../errors.js";
 
 /* Each worker hunts alone, with a seed of its own. The first find ends them all. */
 
 export interface HuntJob {
-  readonly input: ModelInput;
+  readonly input: ReturnType<typeof cloneableInputOf>;
   readonly checksDeadlock: boolean;
   readonly options: Pick<InternalOptions, "claims" | "engine" | "maxDepth" | "memory" | "seed">;
 }
 
-/** The path also leads from the bundled command to the library. A thread of a search has no compiler. */
-const SCRIPT = "../node/hunt-thread.js";
-
-export async function huntInThreads(model: Outline, options: InternalOptions): Promise<CheckResult> {
+/** @param script that of thread.ts. The thread of a search has no compiler. */
+export async function huntInThreads(model: Outline, options: InternalOptions, script: URL): Promise<CheckResult> {
   const { claims, engine, maxDepth, memory, signal, workers = 1 } = options;
   const ending = new AbortController();
   const finds: CheckResult[] = [];
   let failure: unknown;
   const threads = Array.from({ length: workers - 1 }, (_, index) => {
     const workerData: HuntJob = {
-      input: inputOf(model),
+      input: cloneableInputOf(model),
       checksDeadlock: !model.isDeadlockAllowed,
       options: { claims, engine, maxDepth, memory, seed: index + 1 },
     };
     const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
     const settings = { workerData, env: switchVariables(), execArgv: [], resourceLimits };
-    return new Worker(new URL(SCRIPT, import.meta.url), settings)
+    return new Worker(script, settings)
       .on("message", (find: CheckResult) => {
         finds.push(find);
         ending.abort();

@@ -1,15 +1,15 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { hunt } from "../agenda/hunt.js";
-import { present } from "../base/present.js";
-import { storedReader } from "../base/sources/read-log.js";
-import type { Outline } from "../engine/outline.js";
-import { compile } from "../steps/compile.js";
-import type { HuntJob } from "./hunt-in-threads.js";
+import { hunt } from "../../agenda/hunt.js";
+import { present } from "../../base/present.js";
+import { storedReader } from "../../base/sources/read-log.js";
+import type { Outline } from "../../engine/outline.js";
+import { compile } from "../../steps/compile.js";
+import type { HuntJob } from "./in-threads.js";
 
 /* The script of each worker of a hunt but the first. It sends its result only if that has a violation. */
 
 async function compileJob({ input, checksDeadlock }: HuntJob): Promise<Outline | undefined> {
-  if ("config" in input) return (await (await import("./tla-files.js")).compileTlaInput(input)).model;
+  if ("config" in input) return (await (await import("../tla-files.js")).compileTlaInput(input)).model;
   return compile(input.text, { ...input, read: storedReader(input.files), checksDeadlock }).model;
 }
 

@@ -1,6 +1,6 @@
-import type { CheckResult } from "../engine/result.js";
-import { formatCutReason, formatDuration } from "./phrases.js";
-import type { Style } from "./style.js";
+import type { CheckResult } from "../../engine/result.js";
+import { formatCutReason, formatDuration } from "../phrases.js";
+import type { Style } from "../style.js";
 
 /** Returns the verdict of a hunt without a find. It has no count, which would suggest that something is covered. */
 export function formatEmptyHuntLines({ cut, seconds }: CheckResult, style: Style): string[] {

@@ -1,0 +1,136 @@
+import { once } from "node:events";
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import { beforeEach, describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { cloneableInputOf, compileFile } from "../../src/node/compile-file.js";
+import { readSpec } from "../../src/node/files.js";
+import type { HuntJob } from "../../src/node/hunt/in-threads.js";
+import { compileTlaFile } from "../../src/node/tla-files.js";
+import { everystep, needs, root } from "../support/command.js";
+import { violations } from "../support/schema.js";
+import { folderWith } from "./specs.js";
+
+const ROUNDS = "examples/tla/large/Rounds.tla";
+
+const clock = (next: string, config = "") => ({
+  "A.tla": `---- MODULE A ----
+EXTENDS Naturals, TLC
+VARIABLE x
+Init == x = 0
+Next == ${next}
+Low == x < 9
+Parity == x % 2
+====`,
+  "A.cfg": `INIT Init NEXT Next INVARIANT Low ${config}`,
+});
+
+const files = {
+  ...clock("x' = x + 1", "VIEW Parity"),
+  "small.steps": "spec S  var x: 0..2 = 0  action Up { x := (x + 1) mod 3 }  property Never: eventually x == 3",
+  "endless.steps": "spec S  var x: 0.. = 0  action Up { x := x + 1 }  invariant Natural: x >= 0",
+  "bounded.steps": `spec S  const Top = 3  var x: 0.. = 0  action Up { x := x + 1 }  invariant Low: x < Top
+    model few with Top = 9 { bounded numbers 2 }`,
+};
+
+let cwd: string;
+beforeEach(() => {
+  cwd = folderWith(files);
+});
+
+const hunt = (line: string, folder = cwd) =>
+  everystep(["check", "--hunt", "--workers", "1", ...line.split(" ")], { cwd: folder });
+
+describe("check --hunt", () => {
+  it("finds a deep bug, and the same trace each time", () => {
+    const [first, second] = [1, 2].map(() => hunt(`${ROUNDS} --format json`, root));
+    const [one, other] = [first, second].map((each) => ({ ...JSON.parse(each?.stdout ?? ""), seconds: 0 }));
+    expect(first?.status).toBe(1);
+    expect(one).toMatchObject({ status: "fails", isHunt: true, counts: { states: 0 } });
+    expect(one.claims[1]).toMatchObject({ name: "Agreement", finder: "the search by rarity" });
+    expect(other).toEqual(one);
+    expect(violations(one)).toEqual([]);
+  });
+
+  it("ends all workers at a find", () => {
+    const { status, stdout } = hunt(`${ROUNDS} --workers 2`, root);
+    expect(stdout).toContain("Fails: Agreement.");
+    expect(status).toBe(1);
+  });
+
+  it("ends by itself on a small spec, without a verdict or a count, also in a saved run", () => {
+    const { status, stdout } = hunt("small.steps --workers 2 --out small.run");
+    const verdict = `Incomplete: the hunt found no violation, and has nothing left to try.
+That means nothing: a hunt skips states, and checks no liveness.
+`;
+    expect(stdout).toBe(`S
+
+Claims
+  ? undecided: no deadlock, Never
+
+${verdict}Next: Check the model without \`--hunt\`. Only that gives a verdict.
+`);
+    expect(status).toBe(3);
+    expect(everystep(["trace", "small.run"], { cwd }).stdout).toContain(verdict);
+  });
+
+  it("ends at its time limit", () => {
+    const { status, stdout } = hunt("endless.steps --time 0.2s");
+    expect(stdout).toContain("the hunt found no violation, and was cut off after 0.2 s.\nThat means nothing");
+    expect(status).toBe(3);
+  });
+
+  it("ignores a view, and obeys --max-depth", () => {
+    expect(everystep(["check", "A.tla", "--workers", "1"], { cwd }).status).toBe(0);
+    expect(hunt("A.tla")).toMatchObject({ status: 1, stdout: expect.stringContaining("fails after 9 steps") });
+    expect(hunt("A.tla --max-depth 9").status).toBe(3);
+    expect(hunt("A.tla --max-depth 10").status).toBe(1);
+  });
+
+  it("ignores the bounds of a model, and says so", () => {
+    expect(hunt("bounded.steps")).toMatchObject({ status: 1, stderr: expect.stringContaining("which a hunt ignores") });
+  });
+
+  it.each(["--bounded", "--checkpoint a", "--resume a", "--max-states 9", "--continue", "--run a", "--store a"])(
+    "refuses %s",
+    (option) => {
+      const { status, stderr } = hunt(`small.steps ${option}`);
+      expect(stderr).toContain(`E0768: a hunt does not support \`${option.split(" ")[0]}\``);
+      expect(status).toBe(2);
+    },
+  );
+
+  it("refuses a module whose steps depend on the search", () => {
+    const { status, stderr } = hunt("A.tla", folderWith(clock(`x' = TLCGet("level")`)));
+    expect(stderr).toMatch(/E0768.*\n.*everystep simulate/);
+    expect(status).toBe(2);
+  });
+
+  it("is named after a search that the clock has cut off", () => {
+    const { stdout } = everystep([
+      "check",
+      "specs/conformance/dij.steps",
+      "-c",
+      "N=5",
+      "--time",
+      "1s",
+      "--workers",
+      "1",
+    ]);
+    expect(stdout.replace(/\s+/g, " ")).toMatch(/Next: .* To look only for bugs, use `--hunt`\./);
+  });
+});
+
+it.each([
+  [".steps", async () => compileFile(join(cwd, "bounded.steps"), { constants: { Top: "7" } }), 8],
+  ["TLA+", () => compileTlaFile(join(cwd, "A.tla"), {}, readSpec), 10],
+])("a further worker compiles the same model of %s, and sends its find", async (_, compile, states) => {
+  needs("library");
+  const input = cloneableInputOf(present((await compile()).model));
+  const workerData: HuntJob = { input, checksDeadlock: true, options: { seed: 1 } };
+  const [find] = await once(
+    new Worker(join(root, "dist/node/hunt/thread.js"), { workerData, execArgv: [] }),
+    "message",
+  );
+  expect(find.claims[1].trace.states).toHaveLength(states);
+});
