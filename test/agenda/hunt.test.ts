@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
+import { check as checkModel } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { check, compile } from "../../src/index.js";
+import { adviseOnSize } from "../../src/report/advice/large-search.js";
 
 const modelOf = (text: string) => present(compile(`spec S  ${text}`).model);
 const COUNTER = "var x: 0.. = 0  action Up { x := x + 1 }";
@@ -34,4 +36,12 @@ it("a hunt reports its progress, and ends at its signal", async () => {
 
 it("a hunt refuses the options of a complete search", async () => {
   await expect(check(modelOf(COUNTER), { hunt: true, maxStates: 5 })).rejects.toThrow("does not support `maxStates`");
+});
+
+it("the advice after a long search names the hunt, after symmetry", async () => {
+  const model = modelOf("type P = 1..3  var x: P -> 0..9 = [_: 0]  action Up(p in P) { x[p] := (x[p] + 1) mod 10 }");
+  const short = await checkModel(model, { maxStates: 50 });
+  const long = { ...short, cut: { kind: "time", seconds: 60 } } as const;
+  expect(adviseOnSize(long, model).at(-1)).toMatch(/^Next: Write .* symmetric .* use `--hunt`\.$/);
+  expect(adviseOnSize(short, model).join()).not.toContain("--hunt");
 });

@@ -49,7 +49,7 @@ describe("check --hunt", () => {
     expect(one).toMatchObject({ status: "fails", isHunt: true, counts: { states: 0 } });
     expect(one.claims[1]).toMatchObject({ name: "Agreement", finder: "the search by rarity" });
     expect(other).toEqual(one);
-    expect(violations(one)).toEqual([]);
+    expect(violations("check", one)).toEqual([]);
   });
 
   it("ends all workers at a find", () => {
@@ -104,20 +104,6 @@ ${verdict}Next: Check the model without \`--hunt\`. Only that gives a verdict.
     const { status, stderr } = hunt("A.tla", folderWith(clock(`x' = TLCGet("level")`)));
     expect(stderr).toMatch(/E0768.*\n.*everystep simulate/);
     expect(status).toBe(2);
-  });
-
-  it("is named after a search that the clock has cut off", () => {
-    const { stdout } = everystep([
-      "check",
-      "specs/conformance/dij.steps",
-      "-c",
-      "N=5",
-      "--time",
-      "1s",
-      "--workers",
-      "1",
-    ]);
-    expect(stdout.replace(/\s+/g, " ")).toMatch(/Next: .* To look only for bugs, use `--hunt`\./);
   });
 });
 
