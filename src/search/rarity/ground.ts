@@ -1,7 +1,6 @@
 import type { StateStorage } from "../../engine/abi/abi.js";
 import { type Nodes, noNodes } from "../../engine/abi/stored-layout.js";
 import { combine, type Tree, type TreeReader } from "../../engine/abi/value-tree.js";
-import type { Datum } from "../../engine/datum.js";
 import { type Draw, PLAIN_DRAW } from "../../engine/draws.js";
 import type { CompiledWalker } from "../walk/compiled-walker.js";
 
@@ -85,7 +84,7 @@ export class Ground {
     return (this.#readers[variable] as TreeReader)(this.#whole);
   }
 
-  valuesOf(words: Uint32Array): readonly Datum[] {
+  valuesOf(words: Uint32Array): ReturnType<StateStorage["values"]> {
     return this.storage.values(words, this.#nodes);
   }
 }
