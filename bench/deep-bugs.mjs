@@ -15,6 +15,11 @@ const BUGS = [
   ...["any_log", "forgets_vote", "figure8"].map((model) => `${RAFT}:${model}`),
   "bench/models/endless/late_ack.steps",
   ...[2, 3, 4].map((bug) => `bench/models/endless/paxos.steps:Bug=${bug}`),
+  // A deadlock, a failed assertion, a bug of shared memory, and a TLA+ module.
+  "bench/models/runs/diners.steps",
+  "bench/models/endless/fencing.steps",
+  "bench/models/deep/rcu.steps",
+  "bench/models/endless/Streak.tla",
 ];
 
 function processorSeconds() {
@@ -22,15 +27,27 @@ function processorSeconds() {
   return (user + system) / 1e6;
 }
 
-/** Returns the seconds until the find and until its trace is shown, and the steps of that trace. */
+/** A TLA+ module has its configuration beside it. */
+async function modelOf(bug) {
+  const [file, choice = ""] = bug.split(":");
+  const text = readFileSync(file, "utf8");
+  if (file.endsWith(".tla")) {
+    const { compileTla } = await import("../dist/languages/tla/index.js");
+    const name = file.replace(/tla$/, "cfg");
+    return compileTla(text, { name: file, config: { name, text: readFileSync(name, "utf8") } }).model;
+  }
+  const { compile } = await import("../dist/index.js");
+  const [name, value] = choice.split("=");
+  const chosen = value === undefined ? { model: name || undefined } : { constants: { [name]: value } };
+  return compile(text, { name: file, ...chosen }).model;
+}
+
+/** Returns the seconds until the find and until its trace is shown, and the steps and the finder of that trace. */
 async function seek(bug, seed, patience) {
   // With the flags of the command, V8 spends less time on optimising. The library still starts more slowly.
   (await import("../.modules/cli/supervisor/optimiser.js")).optimiseJavaScriptLater();
-  const { check, compile } = await import("../dist/index.js");
-  const [file, choice = ""] = bug.split(":");
-  const [name, value] = choice.split("=");
-  const chosen = value === undefined ? { model: name || undefined } : { constants: { [name]: value } };
-  const { model } = compile(readFileSync(file, "utf8"), { name: file, ...chosen });
+  const { check } = await import("../dist/index.js");
+  const model = await modelOf(bug);
   const interrupt = new AbortController();
   let found;
   const { status, claims, faults } = await check(model, {
@@ -44,8 +61,8 @@ async function seek(bug, seed, patience) {
     onGoingOn: () => interrupt.abort(),
   });
   if (status !== "fails") return [];
-  const [{ trace }] = [...claims.filter((claim) => claim.status === "fails"), ...faults];
-  return [found ?? processorSeconds(), processorSeconds(), trace.states.length - 1];
+  const [{ trace, finder = "the first search" }] = [...claims.filter((claim) => claim.status === "fails"), ...faults];
+  return [found ?? processorSeconds(), processorSeconds(), trace.states.length - 1, finder];
 }
 
 async function rowOf(bug, { seeds, patience }) {
@@ -64,6 +81,7 @@ async function rowOf(bug, { seeds, patience }) {
     seconds(shown),
     steps < Infinity ? `${steps}` : "",
     runs.map(([each]) => seconds(each)).join(" "),
+    [...new Set(runs.flatMap((run) => run[3] ?? []))].join(", "),
   ];
 }
 
@@ -76,5 +94,6 @@ if (values.seed !== undefined) {
   const rows = [];
   for (const bug of positionals.length > 0 ? positionals : BUGS)
     if (new RegExp(values.only).test(bug)) rows.push(await rowOf(bug, values));
-  console.log(markdown(["bug", "processor s until the find", "until its trace", "steps", "by seed"], rows, 1));
+  const head = ["bug", "processor s until the find", "until its trace", "steps", "by seed", "found by"];
+  console.log(markdown(head, rows, 1));
 }
