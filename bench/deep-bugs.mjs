@@ -18,7 +18,7 @@ const BUGS = [
   // A deadlock, a failed assertion, a bug of shared memory, and a TLA+ module.
   "bench/models/runs/diners.steps",
   "bench/models/endless/fencing.steps",
-  "bench/models/deep/rcu.steps",
+  "bench/models/runs/filter.steps:weak",
   "bench/models/endless/Streak.tla",
 ];
 
