@@ -112,7 +112,7 @@ export class EventSearch {
     this.work += COSTS.compiling;
     this.isOver = typeof prepared === "string";
     if (typeof prepared === "string") this.refusal = prepared;
-    else this.#running = { prepared, portfolio: new Portfolio(prepared.module, options.seed ?? 0, only) };
+    else this.#running = { prepared, portfolio: new Portfolio(prepared.module, only) };
   }
 
   #addWitness(claim: number, { path, state }: InterpretedWalker<unknown>, prepared: PreparedEvents): void {

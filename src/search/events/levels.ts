@@ -1,10 +1,8 @@
 import { present } from "../../base/present.js";
 import type { Counts } from "../../engine/result.js";
 import type { BranchKind } from "../../engine/split-model.js";
-import type { Random } from "../walk/random-walk.js";
 import { EventCode, type EventModule, TooWide } from "./event-code.js";
 import { Mailboxes } from "./mailboxes.js";
-import { Rarity } from "./rarity.js";
 import { StateTable } from "./state-table.js";
 
 /*
@@ -27,14 +25,6 @@ export interface Plan {
   readonly events: number;
   /** The most steps of a burst. What lies deeper goes on in the next level. */
   readonly deliveries: number;
-  readonly beam?: Beam;
-}
-
-/** Makes a search incomplete. A level takes its most promising quiet states first, and ends after `width` states. */
-export interface Beam {
-  readonly width: number;
-  readonly hasCopies: boolean;
-  readonly random: Random;
 }
 
 /** What is true of the complete levels. */
@@ -109,10 +99,9 @@ export class Levels {
   *run(): Generator<void> {
     const { states, plan } = this;
     const quiet = this.#quiet;
-    const rarity = plan.beam && new Rarity(this.code);
     this.#expand("initial", states, 0, INITIAL);
     [this.#initial, this.#steps] = [states.size, 0];
-    yield* this.#burst(Infinity);
+    yield* this.#burst();
     for (let level = 0, first = 0; this.failure === undefined; level++) {
       this.#cover(first === states.size ? Infinity : level);
       if (first === states.size || level === plan.events) return;
@@ -122,8 +111,7 @@ export class Levels {
         for (let isFirst = true; this.#addQuiet(first, isFirst); isFirst = false) if (this.#isDue) yield* this.#pause();
         if (this.#isDue) yield* this.#pause();
       }
-      if (rarity) yield* this.#takeSome(rarity, firstQuiet);
-      else yield* this.#takeAll(firstQuiet);
+      yield* this.#takeEvents(firstQuiet);
     }
   }
 
@@ -149,33 +137,17 @@ export class Levels {
   }
 
   /** Only in breadth-first order is a state as deep in its burst as it seems. */
-  *#takeAll(first: number): Generator<void> {
+  *#takeEvents(first: number): Generator<void> {
     for (let number = first; number < this.#quiet.size && this.failure === undefined; number++) {
-      this.#takeEvents(number, true);
+      this.#expand("events", this.#quiet, number, ~number);
+      this.#expand("copies", this.#quiet, number, ~number);
       if (this.#isDue) yield* this.#pause();
     }
-    yield* this.#burst(Infinity);
+    yield* this.#burst();
   }
 
-  *#takeSome(rarity: Rarity, first: number): Generator<void> {
-    const { width, hasCopies, random } = present(this.plan.beam);
-    const end = this.states.size + width;
-    this.work += 3 * (this.#quiet.size - first);
-    for (const number of rarity.order(this.#quiet, first, random)) {
-      if (this.states.size >= end || this.failure !== undefined) return;
-      this.#takeEvents(number, hasCopies);
-      yield* this.#burst(end + width);
-      if (this.#isDue) yield* this.#pause();
-    }
-  }
-
-  #takeEvents(number: number, hasCopies: boolean): void {
-    this.#expand("events", this.#quiet, number, ~number);
-    if (hasCopies) this.#expand("copies", this.#quiet, number, ~number);
-  }
-
-  /** Checks and expands the new states. Once there are `end` states, it only checks them. */
-  *#burst(end: number): Generator<void> {
+  /** Checks and expands the new states. */
+  *#burst(): Generator<void> {
     const { states, plan } = this;
     for (let depth = 0; this.#next < states.size; depth++) {
       if (depth > plan.deliveries) {
@@ -184,7 +156,7 @@ export class Levels {
       }
       for (const last = states.size; this.#next < last; this.#next++) {
         if (this.failure !== undefined) return;
-        if (this.#check(this.#next) && states.size < end) this.#deliver(this.#next);
+        if (this.#check(this.#next)) this.#deliver(this.#next);
         if (this.#isDue) yield* this.#pause();
       }
     }
@@ -235,12 +207,11 @@ export class Levels {
       }
       this.#isLateCut = true;
       if (room < 0) return false;
-      if (plan.beam) mailboxes.keepAny(room, plan.beam.random);
-      else mailboxes.keepFirst(room);
+      mailboxes.keepFirst(room);
     }
     const packed = mailboxes.forget();
     this.#quiet.add(code.words, packed, number);
-    return plan.beam === undefined && mailboxes.keepNext();
+    return mailboxes.keepNext();
   }
 
   #cover(events: number): void {

@@ -1,6 +1,5 @@
 import { present } from "../../base/present.js";
 import type { Form } from "../../engine/abi/stored-layout.js";
-import type { Random } from "../walk/random-walk.js";
 import { type EventCode, type EventModule, MAX_INTERNED, NODE, TooWide } from "./event-code.js";
 
 /* Counts and forgets the messages of an unpacked state. */
@@ -82,13 +81,6 @@ export class Mailboxes {
     if (at < 0) return false;
     for (let next = (kept[at] as number) + 1; at < kept.length; at++) kept[at] = next++;
     return true;
-  }
-
-  keepAny(count: number, random: Random): void {
-    const kept = this.#kept;
-    kept.length = 0;
-    for (let at = 0; kept.length < count; at++)
-      if (random.below(this.forgettable - at) < count - kept.length) kept.push(at);
   }
 
   /** Forgets all messages but the chosen ones. Returns the word of the packed state. */
