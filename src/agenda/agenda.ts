@@ -180,7 +180,8 @@ export class Agenda {
     if (hasFailure && !this.options.continue) return role === "proving" || !isShortened ? SHARES.afterFind : 0;
     if (role === "proving" && (isDeciding || !isEndless || this.#total < SHORT)) return SHARES.proving;
     const finders = this.#entries.filter((each) => each.role === "finding" && !each.turns.isOver);
-    return this.#shareOfFinders / Math.max(1, finders.length);
+    const due = finders.filter((each) => each.isDue?.() !== false);
+    return this.#shareOfFinders / Math.max(1, due.length);
   }
 
   /** The rule: the work of all searches for bugs together. They divide it equally. */

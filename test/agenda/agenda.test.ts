@@ -90,6 +90,13 @@ describe("the searches for bugs", () => {
     expect(task.work / WORK).toBeCloseTo(16, 0);
   });
 
+  it("get the share of one that waits", async () => {
+    const task = busy();
+    const waiting: Task = { run: async (turn) => void (await turn.until(() => false)) };
+    await schedule([task, waiting].map(finding), { facts: { isEndless: true } });
+    expect(task.work / WORK).toBeCloseTo(16, 0);
+  });
+
   it("begin after a short check", async () => {
     const begun: number[] = [];
     const task: Task = { run: async ({ work }) => void begun.push(work) };
