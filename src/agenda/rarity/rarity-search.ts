@@ -4,11 +4,13 @@ import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeRun } from "../../check/simulation/describe-walks.js";
 import { restateProperties, withAlwaysInvariants } from "../../check/simulation/properties.js";
-import { attempt, confirmRun, groundOf } from "../../check/simulation/shortening/by-likeness.js";
+import { MAX_STEPS } from "../../check/simulation/shorten-walk.js";
+import { attempt, confirmRun, groundOf, metered } from "../../check/simulation/shortening/by-likeness.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish, SIMULATED, simulatedClaims } from "../../check/simulation/simulate.js";
 import { mix } from "../../engine/draws.js";
 import type { Outline } from "../../engine/outline.js";
+import { isExhaustion } from "../../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
 import type { Ground } from "../../search/rarity/ground.js";
 import { Round } from "../../search/rarity/round.js";
@@ -46,7 +48,19 @@ export class RaritySearch {
     this.#code = languageOf(given).lowering ? "interned" : "compiled";
   }
 
-  async advance(): Promise<Find | undefined> {
+  /** Does a slice of work. If memory or the stack runs out, the search is over. */
+  async advance(secondsLeft = Infinity): Promise<Find | undefined> {
+    try {
+      return await this.#advance(secondsLeft);
+    } catch (error) {
+      if (!isExhaustion(error)) throw error;
+      this.#running = undefined;
+      this.isOver = true;
+      return undefined;
+    }
+  }
+
+  async #advance(secondsLeft: number): Promise<Find | undefined> {
     const running = this.#running;
     if (running === undefined) return void this.#start();
     const { prepared, ground, round } = running;
@@ -54,8 +68,10 @@ export class RaritySearch {
     let end: ReturnType<Round["advance"]> | "failed";
     while (end === undefined && ground.work < before + SLICE) end = attempt(ground, () => round.advance(), "failed");
     if (end === "spent") running.round = this.#nextRound(ground);
-    this.work += WEIGHTS.rarity[this.#code] * (ground.work - before);
-    if (end === "found") return this.#describe(prepared, ground, round);
+    const weight = WEIGHTS.rarity[this.#code];
+    const find = end === "found" ? await this.#describe(prepared, ground, round, secondsLeft) : undefined;
+    this.work += weight * (ground.work - before);
+    if (end === "found") return find;
     if (end === "failed" || (round.isSampling && this.#code === "interned")) this.#giveUpCode();
     else this.isOver = end === "empty";
     return undefined;
@@ -71,7 +87,9 @@ export class RaritySearch {
 
   #nextRound(ground: Ground): Round {
     const number = this.#rounds++;
-    return new Round(ground, mix(this.#seed, number), number, this.#options.maxDepth ?? Infinity);
+    // A longer run could not be shortened, and its replay would take unbounded memory.
+    const maxDepth = Math.min(MAX_STEPS, this.#options.maxDepth ?? Infinity);
+    return new Round(ground, mix(this.#seed, number), number, maxDepth);
   }
 
   #giveUpCode(): void {
@@ -80,11 +98,11 @@ export class RaritySearch {
     this.#code = "evaluated";
   }
 
-  async #describe({ walked, monitored, model, claims }: Prepared, ground: Ground, { run }: Round) {
-    const { signal, seconds, engine: name } = this.#options;
+  async #describe({ walked, monitored, model, claims }: Prepared, ground: Ground, { run }: Round, seconds: number) {
+    const { signal, engine: name } = this.#options;
     const engine = engineFactoryOf(model, name)(model, claims);
-    const walker = await finish(confirmRun(engine, ground, run));
-    if (walker === undefined) return void this.#giveUpCode();
+    const walker = await finish(metered(ground, confirmRun(engine, ground, run)));
+    if (!walker) return void this.#giveUpCode();
     const described = await finish(describeRun(engine, walker, new Grace(signal, seconds), { ground, run }));
     const restated = restateProperties(described, this.#given, walked);
     const find = monitored ? restateFailures(restated, monitored) : restated;

@@ -61,7 +61,7 @@ export class RarityTask implements Task {
       const [search] = this.#searches.filter(({ isOver }) => !isOver).sort((one, other) => one.work - other.work);
       if (search === undefined) break;
       const { work } = search;
-      const find = await search.advance();
+      const find = await search.advance(agenda.clock.secondsLeft());
       if (find !== undefined) agenda.found(find, FINDER, isDeferred);
       done += search.work - work;
       await pace();

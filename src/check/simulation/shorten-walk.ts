@@ -14,7 +14,7 @@ import { type Move, Moves } from "./shortening/moves.js";
 /** The work is counted in branches, so that a seed always gives the same trace. */
 const MAX_BRANCHES = 60_000;
 const MAX_BRANCHES_OF_STATE = 50_000;
-const MAX_STEPS = 10_000;
+export const MAX_STEPS = 10_000;
 /** Of the moves that a trial only copies. */
 const MOVES_PER_BRANCH = 64;
 const MAX_BLOCKS = 16;

@@ -21,6 +21,8 @@ export interface Tree {
   /** The length of its longest list, and the count of the structures in its sets and bags. */
   readonly length: number;
   readonly bulk: number;
+  /** Counts its values at all depths, also the shared ones. */
+  readonly size: number;
   readonly parts: readonly Tree[];
   /** Only of a map. */
   readonly keys: readonly Tree[];
@@ -43,7 +45,7 @@ export function combine(hash: number, other: number): number {
 function leafOf(kind: Tree["kind"], exact: number, shape: number, leaf: number): Tree {
   const numbers = kind === KIND.number ? 1 << leaf : 0;
   const caches = { leaves: undefined, outline: undefined };
-  return { kind, exact, shape, leaf, numbers, length: 0, bulk: 0, parts: NONE, keys: NONE, ...caches };
+  return { kind, exact, shape, leaf, numbers, length: 0, bulk: 0, size: 1, parts: NONE, keys: NONE, ...caches };
 }
 
 export function atomTree(hash: number): Tree {
@@ -71,6 +73,9 @@ export function isInBag(key: Tree | undefined, part: Tree): key is Tree {
   return key !== undefined && key.kind > KIND.number && part.kind === KIND.number;
 }
 
+/** A larger value is an atom. Shared parts could otherwise make each pass over a tree exponential. */
+const MAX_SIZE = 1 << 13;
+
 /** @param tag tells records with different fields apart */
 export function compoundTree(kind: Tree["kind"], parts: readonly Tree[], keys = NONE, tag = 0): Tree {
   let exact = (kind + tag) | 0;
@@ -78,6 +83,7 @@ export function compoundTree(kind: Tree["kind"], parts: readonly Tree[], keys = 
   let length = kind === KIND.list ? parts.length : 0;
   let numbers = 0;
   let bulk = 0;
+  let size = 1;
   for (let at = 0; at < parts.length; at++) {
     const part = parts[at] as Tree;
     const key = kind === KIND.map ? keys[at] : undefined;
@@ -85,6 +91,7 @@ export function compoundTree(kind: Tree["kind"], parts: readonly Tree[], keys = 
     const copies = isBag ? part.leaf - 1 : 1;
     const element = isBag ? key : part;
     exact = combine(exact, key ? combine(key.exact, part.exact) : part.exact);
+    size += part.size + (key?.size ?? 0);
     if (copies <= 0) continue;
     const place = kind === KIND.record ? at : isBag ? 0 : (keys[at]?.shape ?? 0);
     shape = (shape + Math.imul(copies, combine(place, element.shape))) | 0;
@@ -92,7 +99,9 @@ export function compoundTree(kind: Tree["kind"], parts: readonly Tree[], keys = 
     length = Math.max(length, element.length);
     bulk += element.bulk + (kind >= KIND.set && (key ?? part).kind > KIND.number ? copies : 0);
   }
-  return { kind, exact, shape, leaf: 0, numbers, length, bulk, parts, keys, leaves: undefined, outline: undefined };
+  if (size > MAX_SIZE) return leafOf(KIND.atom, exact, KIND.atom, 0);
+  const [leaves, outline] = [undefined, undefined];
+  return { kind, exact, shape, leaf: 0, numbers, length, bulk, size, parts, keys, leaves, outline };
 }
 
 /** Returns a function that remembers one result of `make` for each of 2 ** `bits` classes of 32-bit keys. */

@@ -91,9 +91,9 @@ export class InterpretedWalker<S> implements Walker {
     return present(this.#successors[branch]);
   }
 
-  /** Returns the first branch that leads to a state, or -1. */
-  branchTo(state: S): number {
-    return this.#successors.findIndex((each) => this.#system.equals(each.state, state));
+  /** Returns the first branch that leads to a state, or -1. It compares each successor after `convert`. */
+  branchTo(state: S, convert = (successor: S) => successor): number {
+    return this.#successors.findIndex((each) => this.#system.equals(convert(each.state), state));
   }
 
   isStuttering(branch: number): boolean {

@@ -46,7 +46,8 @@ export class EffectGate {
     this.#evaluator = evaluator;
     this.#origin = origin;
     this.#printed = new Set(origin?.evaluatedConstants);
-    this.isSilent = plan.mode === "silent";
+    // A copy without the view is searched beside the spec itself, which has all the output.
+    this.isSilent = plan.mode === "silent" || host.machine.options.ignoresView === true;
     host.machine.effects.onPrint = origin?.onPrint;
     host.machine.evaluator.gate = this;
   }

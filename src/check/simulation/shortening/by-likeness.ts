@@ -48,6 +48,15 @@ export function attempt<T>({ walker }: Ground, work: () => T, otherwise: T): T {
   }
 }
 
+/** Does each slice of the work as an `attempt`. Returns false if one fails. */
+export function* metered<T>(ground: Ground, work: TimeSliced<T>): TimeSliced<T | false> {
+  for (; ; yield undefined) {
+    const next = attempt(ground, () => work.next(), undefined);
+    if (next === undefined) return false;
+    if (next.done) return next.value;
+  }
+}
+
 /** Takes a run in the interpreter, up to its first violation. Returns undefined if it has none, or is no run. */
 export function* confirmRun<S>(
   engine: Engine<S>,
@@ -64,7 +73,11 @@ export function* confirmRun<S>(
     if (mayBeStuck && walker.violations.length === 0) walker.checkDeadlock();
     if (walker.violations.length > 0) return walker;
     const words = run[at + 1]?.words;
-    const branch = words ? walker.branchTo(engine.stateOf(ground.valuesOf(words))) : -1;
+    if (words === undefined) return undefined;
+    const wanted = engine.stateOf(ground.valuesOf(words));
+    let branch = walker.branchTo(wanted);
+    // A step that a constraint forbids marks its state, which then differs from one with the same values.
+    if (branch < 0) branch = walker.branchTo(wanted, (state) => engine.stateOf(engine.values(state)));
     if (branch < 0) return undefined;
     isInside = walker.check(branch);
     walker.move(branch);
@@ -100,16 +113,7 @@ export function* shortenByLikeness<S>(
   grace: Grace,
 ): TimeSliced<InterpretedWalker<S> | undefined> {
   const shortener = new Shortener(ground);
-  const trials = shortener.shorten(run);
-  let isIntact = true;
-  const metered = function* (): TimeSliced<void> {
-    for (let isDone = false; !isDone; yield undefined) {
-      const next = attempt(ground, () => trials.next(), undefined);
-      isIntact = next !== undefined;
-      isDone = next?.done ?? true;
-    }
-  };
-  yield* grace.allow(metered(), GRACE_SECONDS);
+  const isIntact = (yield* grace.allow(metered(ground, shortener.shorten(run)), GRACE_SECONDS)) !== false;
   const short = isIntact && shortener.run ? yield* confirmRun(engine, ground, shortener.run) : undefined;
   const isAlike = short?.violations.join() === found.violations.join();
   return isAlike && short.path.length <= found.path.length ? short : undefined;

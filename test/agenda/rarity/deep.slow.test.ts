@@ -1,0 +1,54 @@
+import { expect, it } from "vitest";
+import { RaritySearch } from "../../../src/agenda/rarity/rarity-search.js";
+import { inputOf, searchByRarity } from "./support.js";
+
+const WORK = 60_000_000;
+
+/** The last column is the most steps of the shortened trace. */
+it.each([
+  ["stuck.steps", "deadlock", 24],
+  ["wide.steps", "Safe", 6],
+  ["Starts.cfg", "Safe", 12],
+  ["stack.steps", "OneOwner", 36],
+  ["filter.steps short", "Mutex", 111],
+  ["Ring_values.cfg", "OneWriter", 23],
+  ["Ring_strings.cfg", "OneWriter", 23],
+  ["Ring_integers.cfg", "OneWriter", 23],
+  ["Bounded.cfg", "Complete", 45],
+])(
+  "%s violates %s",
+  async (name, claim, steps) => {
+    const { finds, failures } = await searchByRarity(inputOf(name), WORK);
+    expect(failures).toEqual([claim]);
+    expect(finds[0]?.claims[0]?.trace?.states.length).toBeLessThanOrEqual(steps + 1);
+  },
+  60_000,
+);
+
+it("a `linearizable` claim gets a history, and its trace has no variable of the monitor", async () => {
+  const model = inputOf("counter.steps");
+  const { finds } = await searchByRarity(model, WORK);
+  expect(finds).toMatchObject([{ claims: [{ name: "Atomic", history: expect.anything() }] }]);
+}, 60_000);
+
+it("strings as names need about the work of model values", async () => {
+  const workOf = async (name: string): Promise<number> => {
+    let sum = 0;
+    for (const seed of [1, 2, 3]) {
+      const { failures, work } = await searchByRarity(inputOf(name), WORK, { seed });
+      expect(failures).toEqual(["Complete"]);
+      sum += work;
+    }
+    return sum;
+  };
+  expect(await workOf("Leaders_strings.cfg")).toBeLessThan(3 * (await workOf("Leaders_values.cfg")));
+}, 120_000);
+
+it.each(["Leaders_right.cfg", "Bounded.cfg"])(
+  "%s has no violation within 10 states",
+  async (name) => {
+    const search = new RaritySearch(inputOf(name), { maxDepth: 10 });
+    while (!search.isOver && search.work < 4_000_000) expect(await search.advance()).toBeUndefined();
+  },
+  60_000,
+);
