@@ -104,15 +104,23 @@ export function compoundTree(kind: Tree["kind"], parts: readonly Tree[], keys = 
   return { kind, exact, shape, leaf: 0, numbers, length, bulk, size, parts, keys, leaves, outline };
 }
 
+/** A cache keeps only the latest of its large values, so that its memory does not follow their size. */
+const LARGE = { size: 256, kept: 256 };
+
 /** Returns a function that remembers one result of `make` for each of 2 ** `bits` classes of 32-bit keys. */
-export function lossyCache<T>(bits: number): (key: number, make: (key: number) => T) => T {
+export function lossyCache<T>(
+  bits: number,
+  isLarge?: (value: T) => boolean,
+): (key: number, make: (key: number) => T) => T {
   const keys = new Int32Array(1 << bits);
   const values = new Array<T | undefined>(1 << bits).fill(undefined);
+  const large: number[] = [];
   return (key, make) => {
     const at = Math.imul(key, 0x9e3779b1) >>> (32 - bits);
     const known = values[at];
     if (known !== undefined && keys[at] === (key | 0)) return known;
     const value = make(key);
+    if (isLarge?.(value) && large.push(at) > LARGE.kept) values[large.shift() as number] = undefined;
     keys[at] = key;
     values[at] = value;
     return value;
@@ -155,7 +163,7 @@ export function wordReaders(
   const recordDomains = new Map<number, boolean>();
   const hasFields = (domain: number): boolean =>
     itemsOf(domain).every((key) => describe(key) === "string" && !names.has(key));
-  const cache = lossyCache<Tree>(15);
+  const cache = lossyCache<Tree>(15, ({ size }) => size > LARGE.size);
   const treeOf = (word: number): Tree => cache(word, make);
   const make = (word: number): Tree => {
     const value = describe(word);

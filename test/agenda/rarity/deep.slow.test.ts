@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
 import { RaritySearch } from "../../../src/agenda/rarity/rarity-search.js";
-import { inputOf, searchByRarity } from "./support.js";
+import { inputOf, listFailures, moduleOf, searchByRarity } from "./support.js";
 
 const WORK = 60_000_000;
 
@@ -51,4 +52,33 @@ it.each(["Leaders_right.cfg", "Bounded.cfg"])(
     while (!search.isOver && search.work < 4_000_000) expect(await search.advance()).toBeUndefined();
   },
   60_000,
+);
+
+it("takes no run that is too long to shorten", async () => {
+  const model = moduleOf("VARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSafe == x < 20000");
+  expect(await searchByRarity(model, WORK)).toMatchObject({ failures: [], isOver: true });
+});
+
+it("gives up a replay that needs too much work", async () => {
+  const costly = "x * 1000000000 > 0 /\\ \\A i, j, k \\in 1..2000 : i + j + k > x - 2";
+  const model = moduleOf(`VARIABLE x\nInit == x = 0\nNext == (x < 2 \\/ (x = 2 /\\ ${costly})) /\\ x' = x + 1`, "");
+  expect(await searchByRarity(model, WORK)).toMatchObject({ failures: [], isOver: true });
+});
+
+it.each(["Fence_edge.cfg", "steps.steps", "range.steps", "Errors_assert.cfg", "Loop_step.cfg"])(
+  "%s fails at the same limit on depth as in the complete search",
+  async (name) => {
+    const [whole] = (await searchByRarity(inputOf(name), WORK)).finds.flatMap(({ claims, faults }) => [
+      ...claims,
+      ...faults,
+    ]);
+    const length = whole?.trace?.states.length ?? 0;
+    const both = [];
+    for (const maxDepth of [length - 1, length, length + 1]) {
+      const { failures } = await searchByRarity(inputOf(name), WORK, { maxDepth });
+      expect(failures, `depth ${maxDepth}`).toEqual(listFailures(await check(inputOf(name), { maxDepth })));
+      both.push(failures.length);
+    }
+    expect([both[0], both[2]]).toEqual([0, 1]);
+  },
 );

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
+import { lossyCache } from "../../../src/engine/abi/value-tree.js";
 import { inputOf, listFailures, moduleOf, searchByRarity } from "./support.js";
 
 const WORK = 20_000_000;
@@ -53,24 +54,6 @@ it("searches a spec that prints, without output", async () => {
   expect(lines).toEqual([]);
 });
 
-it.each(["Fence_edge.cfg", "steps.steps", "range.steps", "Errors_assert.cfg", "Loop_step.cfg"])(
-  "%s fails at the same limit on depth as in the complete search",
-  async (name) => {
-    const [whole] = (await searchByRarity(inputOf(name), WORK)).finds.flatMap(({ claims, faults }) => [
-      ...claims,
-      ...faults,
-    ]);
-    const length = whole?.trace?.states.length ?? 0;
-    const both = [];
-    for (const maxDepth of [length - 1, length, length + 1]) {
-      const { failures } = await searchByRarity(inputOf(name), WORK, { maxDepth });
-      expect(failures, `depth ${maxDepth}`).toEqual(listFailures(await check(inputOf(name), { maxDepth })));
-      both.push(failures.length);
-    }
-    expect([both[0], both[2]]).toEqual([0, 1]);
-  },
-);
-
 const COUNTER = "VARIABLE x\nInit == x = 0\nNext == x < 9 /\\ x' = x + 1\nLow == x < 3\nHigh == x < 6";
 
 it.each([
@@ -88,13 +71,11 @@ it("reads a value whose parts are shared in a time that follows its nodes", asyn
   expect(await searchByRarity(moduleOf(body, ""), WORK)).toMatchObject({ failures: [], isOver: true });
 });
 
-it("takes no run that is too long to shorten", async () => {
-  const model = moduleOf("VARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSafe == x < 20000");
-  expect(await searchByRarity(model, WORK)).toMatchObject({ failures: [], isOver: true });
-});
-
-it("gives up a replay that needs too much work", async () => {
-  const costly = "x * 1000000000 > 0 /\\ \\A i, j, k \\in 1..2000 : i + j + k > x - 2";
-  const model = moduleOf(`VARIABLE x\nInit == x = 0\nNext == (x < 2 \\/ (x = 2 /\\ ${costly})) /\\ x' = x + 1`, "");
-  expect(await searchByRarity(model, WORK)).toMatchObject({ failures: [], isOver: true });
+it("the cache of values keeps few large ones", () => {
+  const cache = lossyCache<number>(15, (value) => value % 2 === 1);
+  const keys = Array.from({ length: 2000 }, (_, key) => key);
+  for (const key of keys) cache(key, () => key);
+  const kept = keys.filter((key) => cache(key, () => -2) === key);
+  expect(kept.filter((key) => key % 2 === 0)).toHaveLength(1000);
+  expect(kept.filter((key) => key % 2 === 1)).toHaveLength(256);
 });

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check-claims.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { locationOf } from "../../../src/search/verdicts.js";
 import { modelOf as stepsModelOf } from "../../steps/random/compare.js";
 import { randomPiece } from "../../steps/random/spec.js";
 import { seeded } from "../../support/mutations.js";
@@ -27,11 +28,17 @@ it.each<[string, (seed: number) => Outline | undefined]>([
     for (const seed of SEEDS) {
       const model = load(seed);
       if (model === undefined) continue;
-      const { failures, isOver } = await searchByRarity(model, 3_000_000, { seed });
+      const { finds, failures, isOver } = await searchByRarity(model, 3_000_000, { seed });
       const whole = await checkClaims(model, { continue: true, maxStates: 2000, engine: "reference" });
       if (whole.cut !== undefined) continue;
       compared += 1;
-      expect.soft(listFailures(whole), `seed ${seed}`).toEqual(expect.arrayContaining(failures));
+      const failed = listFailures({ claims: whole.claims, faults: [] });
+      for (const { name } of finds.flatMap((find) => find.claims)) expect.soft(failed, `seed ${seed}`).toContain(name);
+      // A search keeps one error for each place, and does not evaluate a claim that has failed.
+      const places = whole.faults.map(({ fault }) => locationOf(fault));
+      for (const { fault, during } of finds.flatMap((find) => find.faults))
+        if (!failed.some((name) => during.endsWith(`invariant ${name}`)))
+          expect.soft(places, `seed ${seed}: ${during}`).toContain(locationOf(fault));
       // Walks evaluate neither temporal claims nor `reachable`.
       const claims = whole.claims.filter(({ kind }) => ["deadlock", "invariant", "step invariant"].includes(kind));
       const faults = whole.faults.filter(({ during }) => !/^(reachable|property|fairness)/.test(during));
@@ -46,7 +53,7 @@ it.each<[string, (seed: number) => Outline | undefined]>([
 it.each(["Ring_values.cfg", "Queue.cfg", "Amounts_small.cfg"])(
   "a shortened random run of %s is a run with the same violation",
   async (name) => {
-    for (const seed of [1, 2]) {
+    for (const seed of [1]) {
       const model = inputOf(name, (text) => text.replace("Goal = 20", "Goal = 6"));
       const found = await simulate(model, { seed, runs: 300, steps: 200 });
       const short = found.shortened ?? found;

@@ -24,7 +24,7 @@ async function checkWithRarity(model: Outline, options: InternalOptions = {}, is
       this,
       rows.filter(({ name }) => name === FINDER || name === "seeking an end"),
     );
-    return (first) => pause({ ...first, counts: { ...first.counts, steps: first.counts.steps + 1_000_000 } });
+    return (first) => pause({ ...first, counts: { ...first.counts, steps: first.counts.steps + 100_000 } });
   });
   const advance = vi.spyOn(RaritySearch.prototype, "advance");
   const found = vi.spyOn(Agenda.prototype, "found");
