@@ -73,8 +73,8 @@ export function isInBag(key: Tree | undefined, part: Tree): key is Tree {
   return key !== undefined && key.kind > KIND.number && part.kind === KIND.number;
 }
 
-/** A larger value is an atom. Shared parts could otherwise make each pass over a tree exponential. */
-const MAX_SIZE = 1 << 13;
+/** A larger value is an atom. That bounds the memory of a tree, and each pass over one whose parts are shared. */
+const MAX_SIZE = 1 << 11;
 
 /** @param tag tells records with different fields apart */
 export function compoundTree(kind: Tree["kind"], parts: readonly Tree[], keys = NONE, tag = 0): Tree {
