@@ -107,6 +107,10 @@ export function compoundTree(kind: Tree["kind"], parts: readonly Tree[], keys = 
 /** A cache keeps only the latest of its large values, so that its memory does not follow their size. */
 const LARGE = { size: 256, kept: 256 };
 
+export function isLargeTree({ size }: Tree): boolean {
+  return size > LARGE.size;
+}
+
 /** Returns a function that remembers one result of `make` for each of 2 ** `bits` classes of 32-bit keys. */
 export function lossyCache<T>(
   bits: number,
@@ -163,7 +167,7 @@ export function wordReaders(
   const recordDomains = new Map<number, boolean>();
   const hasFields = (domain: number): boolean =>
     itemsOf(domain).every((key) => describe(key) === "string" && !names.has(key));
-  const cache = lossyCache<Tree>(15, ({ size }) => size > LARGE.size);
+  const cache = lossyCache<Tree>(15, isLargeTree);
   const treeOf = (word: number): Tree => cache(word, make);
   const make = (word: number): Tree => {
     const value = describe(word);

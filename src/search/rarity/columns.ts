@@ -1,4 +1,4 @@
-import { combine, isInBag, KIND, lossyCache, type Tree } from "../../engine/abi/value-tree.js";
+import { combine, isInBag, isLargeTree, KIND, lossyCache, type Tree } from "../../engine/abi/value-tree.js";
 import type { Ground } from "./ground.js";
 
 /*
@@ -53,7 +53,9 @@ export class Columns {
       const first = this.all.length;
       this.#split(variable, ground.treeOf(variable), [], undefined, ground.variables - variable);
       const own = this.all.slice(first);
-      const cache = lossyCache<readonly ColumnValue[]>(11);
+      const cache = lossyCache<readonly ColumnValue[]>(11, (values) =>
+        values.some(({ cells }) => cells.some(isLargeTree)),
+      );
       const make = (): readonly ColumnValue[] => {
         const whole = ground.treeOf(variable);
         return own.map((column) => columnValueOf(column, whole));
@@ -166,7 +168,7 @@ function leavesOf(value: Tree): readonly number[] {
     if (kind === KIND.list) leaves.push(place, 0);
     if (key?.kind === KIND.name) leaves.push(place, key.leaf);
   }
-  value.leaves = leaves;
+  if (!isLargeTree(value)) value.leaves = leaves;
   return leaves;
 }
 
