@@ -22,6 +22,7 @@ export type { SimulateOptions } from "./check/simulation/simulate.js";
 export { Unsupported } from "./engine/abi/unsupported.js";
 export type { Datum } from "./engine/datum.js";
 export type { History, HistoryCall, Linearizable } from "./engine/history.js";
+export type { SymmetryUsed } from "./engine/reduction.js";
 export type { Remark, RemarkEvidence } from "./engine/remark.js";
 export type {
   ReleasedCheck as CheckResult,
