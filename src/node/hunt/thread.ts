@@ -9,8 +9,10 @@ import type { HuntJob } from "./in-threads.js";
 /* The script of each worker of a hunt but the first. It sends its result only if that has a violation. */
 
 async function compileJob({ input, checksDeadlock }: HuntJob): Promise<Outline | undefined> {
-  if ("config" in input) return (await (await import("../tla-files.js")).compileTlaInput(input)).model;
-  return compile(input.text, { ...input, read: storedReader(input.files), checksDeadlock }).model;
+  if (!("config" in input))
+    return compile(input.text, { ...input, read: storedReader(input.files), checksDeadlock }).model;
+  const { compileTlaInput } = await import("../tla-files.js");
+  return (await compileTlaInput({ ...input, checksDeadlock })).model;
 }
 
 const job: HuntJob = workerData;
