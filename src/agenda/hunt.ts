@@ -62,7 +62,8 @@ export async function hunt(model: Outline, given: InternalOptions): Promise<Chec
   } finally {
     await agenda.close();
   }
-  const open = { ...openWith({ kind: "interrupted" }), ...headOf(languageOf(model).engine(model, [])) };
+  const head = { ...headOf(languageOf(model).engine(model, [])), ...(model.pluscal && { pluscal: model.pluscal }) };
+  const open = { ...openWith({ kind: "interrupted" }), ...head };
   if (!facts.hasFailure) return { ...open, isHunt: true, cut };
   const { status, claims, faults, remarks } = agenda.conclude(open);
   return { ...open, isHunt: true, cut: undefined, status, claims, faults, remarks };

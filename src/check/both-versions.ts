@@ -31,7 +31,9 @@ export async function checkBothVersions<C extends { readonly renewed?: Renewed<C
   const { renewed } = compilation;
   if (renewed === undefined) return { compilation, result: ofFile };
   const isStopped = ofFile.cut?.kind === "time" || ofFile.cut?.kind === "interrupted";
-  if (isStopped || !(await mayContinue(ofFile))) {
+  // A hunt in the algorithm might never end.
+  const hasFind = ofFile.isHunt && ofFile.status === "fails";
+  if (isStopped || hasFind || !(await mayContinue(ofFile))) {
     const status = ofFile.status === "holds" ? "incomplete" : ofFile.status;
     return { compilation, result: withVerdicts({ ...ofFile, status }, renewed, ofFile.status, "incomplete") };
   }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { beforeEach, describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { cloneableInputOf, compileFile } from "../../src/node/compile-file.js";
+import { cloneableInputOf, compileAnyFile, compileFile } from "../../src/node/compile-file.js";
 import { readSpec } from "../../src/node/files.js";
 import type { HuntJob } from "../../src/node/hunt/in-threads.js";
 import { compileTlaFile } from "../../src/node/tla-files.js";
@@ -23,6 +23,21 @@ Low == x < 9
 Parity == x % 2
 ====`,
   "A.cfg": `INIT Init NEXT Next INVARIANT Low ${config}`,
+});
+
+/** The algorithm adds `step`, and its translation adds `translated`. */
+const stale = (step: number, translated: number) => ({
+  "P.tla": `---- MODULE P ----
+EXTENDS Naturals
+(* --algorithm P { variable x = 0; { a: while (TRUE) { x := x + ${step} } } } *)
+\\* BEGIN TRANSLATION
+VARIABLE x
+Init == x = 0
+Next == x' = x + ${translated}
+\\* END TRANSLATION
+Even == x % 2 = 0
+====`,
+  "P.cfg": "INIT Init NEXT Next INVARIANT Even",
 });
 
 const files = {
@@ -91,6 +106,18 @@ ${verdict}Next: Check the model without \`--hunt\`. Only that gives a verdict.
     expect(hunt("bounded.steps")).toMatchObject({ status: 1, stderr: expect.stringContaining("which a hunt ignores") });
   });
 
+  it("ends at a find in a translation that differs from its algorithm", () => {
+    const { status, stdout } = hunt("P.tla", folderWith(stale(2, 1)));
+    expect(stdout).toContain("The algorithm in P.tla is undecided; its translation differs, and fails.");
+    expect(status).toBe(1);
+  });
+
+  it("says how to hunt in the algorithm", () => {
+    const folder = folderWith(stale(1, 2));
+    expect(hunt("P.tla --time 0.2s", folder).stderr).toContain("`--pluscal algorithm` skips it");
+    expect(hunt("P.tla --pluscal algorithm", folder).status).toBe(1);
+  });
+
   it.each(["--bounded", "--checkpoint a", "--resume a", "--max-states 9", "--continue", "--run a", "--store a"])(
     "refuses %s",
     (option) => {
@@ -119,4 +146,23 @@ it.each([
     "message",
   );
   expect(find.claims[1].trace.states).toHaveLength(states);
+});
+
+it.each([
+  ["S.steps", { "S.steps": "spec S  var x: 0..2 = 0  action Up { when x < 2  x := x + 1 }" }],
+  ["A.tla", clock("x < 2 /\\ x' = x + 1")],
+])("a further worker obeys --no-deadlock in %s", async (name, texts) => {
+  needs("library");
+  const countFinds = async (deadlock: boolean): Promise<number> => {
+    const model = present((await compileAnyFile(join(folderWith(texts), name), { deadlock })).model);
+    // The time limit only ends a hunt that has nothing to find.
+    const options = { seed: 1, ...(!deadlock && { seconds: 0.5 }) };
+    const workerData: HuntJob = { input: cloneableInputOf(model), checksDeadlock: !model.isDeadlockAllowed, options };
+    const worker = new Worker(join(root, "dist/node/hunt/thread.js"), { workerData, execArgv: [] });
+    let finds = 0;
+    worker.on("message", () => finds++);
+    await once(worker, "exit");
+    return finds;
+  };
+  expect([await countFinds(true), await countFinds(false)]).toEqual([1, 0]);
 });
