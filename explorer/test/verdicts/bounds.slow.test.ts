@@ -18,7 +18,7 @@ describe.skipIf(chromium === undefined)("a check that does not end", () => {
     await page.getByRole("button", { name: "Check within bounds" }).click({ timeout: 120_000 });
     await expectText(page, "body").toContain("Within bounds: no violation in any run with");
     await page.getByRole("button", { name: "Cancel" }).click();
-    await expectText(page, ".verdict.warn").toContain("There is no violation of Behind, no deadlock and no error");
-    await expectText(page, ".verdict.warn").toContain("A bug that needs more is not ruled out.");
+    await expectText(page, ".verdict.warn").toContain("No violation of Behind and no deadlock in any run with at most");
+    await expectText(page, ".verdict.warn").toContain("Other runs may have a bug.");
   });
 });
