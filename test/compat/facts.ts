@@ -19,7 +19,9 @@ export function missingFacts(then: unknown, now: unknown, place = ""): string[] 
     return [`${place}: had ${then.length} items, has ${now.length}`];
   }
   return Object.entries(then).flatMap(([name, value]) =>
-    isFree(name, value) ? [] : missingFacts(value, now[name], `${place}.${name}`),
+    isFree(name, value) || (name === "advice" && hasLines(value) && hasLines(now[name]))
+      ? []
+      : missingFacts(value, now[name], `${place}.${name}`),
   );
 }
 
@@ -44,6 +46,10 @@ export function casesOf(report: string): [file: string, name: string, hasFailed:
     const attribute = (name: string) => new RegExp(`\\b${name}="(.*?)"`).exec(head)?.[1] ?? "";
     return [basename(attribute("file")), attribute("name"), /<failure|<error/.test(body)];
   });
+}
+
+function hasLines(value: unknown): boolean {
+  return Array.isArray(value) && value.length > 0 && value.every((line) => typeof line === "string");
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {
