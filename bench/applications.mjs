@@ -23,6 +23,21 @@ const sample = [
 
 /** These were chosen because Everystep was slow on them. The last two have their configurations in models/. */
 const hard = [
+  {
+    name: "Oxia",
+    folder: "oxia/tlaplus",
+    module: "OxiaReplication",
+    constants: {
+      Coordinators: "{coordinator1}",
+      Nodes: "{node1, node2, node3}",
+      Values: "{v0}",
+      MaxTerms: 2,
+      MaxCoordinatorStops: 0,
+    },
+    without: "SPECIFICATION",
+    added: "INIT Init\nNEXT Next",
+    states: 46_247,
+  },
   { folder: "emilia-protocol/formal", module: "ep_consequence_attempt", states: 93_724 },
   { folder: "bookkeeper-tlaplus", module: "BookKeeperProtocol", maxStates: 226_600, states: 226_600 },
   {

@@ -14,6 +14,7 @@ const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url))
  * @property {Record<string, number | string>} [constants] replace those of the configuration, or are added
  * @property {string} [constraint] is added to the configuration
  * @property {string} [without] a keyword whose line is removed from the configuration, with the indented ones below
+ * @property {string} [added] further lines of the configuration
  * @property {string} [property] is checked under `LivenessSpec`, without view and symmetry
  * @property {() => string} [steps] returns a `.steps` spec, in place of a module
  * @property {number} [states] those of a complete search
@@ -148,7 +149,7 @@ export function inFolderOf(source, clones, use) {
   });
 }
 
-function patched(original, { constants = {}, constraint, property, without }) {
+function patched(original, { constants = {}, constraint, property, without, added }) {
   let text = `${original}\n`;
   for (const [name, value] of Object.entries(constants)) {
     const line = new RegExp(String.raw`^(\s*(?:CONSTANTS?\s+)?${name}\s*=).*`, "m");
@@ -160,5 +161,6 @@ function patched(original, { constants = {}, constraint, property, without }) {
   }
   if (without !== undefined) text = text.replace(new RegExp(String.raw`^${without}\b.*(\n+ .*)*`, "m"), "");
   if (constraint !== undefined) text += `CONSTRAINT ${constraint}\n`;
+  if (added !== undefined) text += `${added}\n`;
   return /^\s*CHECK_DEADLOCK/m.test(text) ? text : `${text}CHECK_DEADLOCK FALSE\n`;
 }
