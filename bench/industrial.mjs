@@ -22,7 +22,7 @@ const groups = {
   search: { models: searches, contenders: searchRuns, tables: searchTables },
   application: applications,
   "held-out": heldOut,
-  "set-aside": setAside,
+  ...setAside,
   heavy,
   cliff: cliffs,
   memory: { models: limits, contenders: limitRuns, tables: limitTables },

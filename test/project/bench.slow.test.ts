@@ -186,6 +186,25 @@ describe("the benchmark", () => {
     expect(readFileSync(join(folder, "Raft.cfg"), "utf8")).toBe(config);
   });
 
+  it("gives each size of the set-aside models its own mean", async () => {
+    const { industrial, industrialTables } = await import(new URL("../../bench/industrial.mjs", import.meta.url).href);
+    const models: { name: string }[] = industrial.filter(({ name }: { name: string }) => name.startsWith("JGroups "));
+    expect(models).toMatchObject([
+      { name: "JGroups set-aside 3 s", constants: { ADD: 2, N: 4 } },
+      { name: "JGroups set-aside 15 s", constants: { ADD: 2, N: 7 } },
+      { name: "JGroups set-aside 2 min", constants: { ADD: 2, N: 8 } },
+    ]);
+    const results = models.map((model, at) => ({
+      model,
+      outcomes: [1, at + 2].map((processor) => ({ processor, allProcessor: [processor] })),
+    }));
+    expect(industrialTables(results).match(/set-aside [\w ]+ models: .*/g)).toEqual([
+      "set-aside 3 s models: 2.0 ×. The lowest is 2.0 ×.",
+      "set-aside 15 s models: 3.0 ×. The lowest is 3.0 ×.",
+      "set-aside 2 min models: 4.0 ×. The lowest is 4.0 ×.",
+    ]);
+  });
+
   it("finds the heavy modules without a clone", async () => {
     const { heavy } = await import(new URL("../../bench/heavy.mjs", import.meta.url).href);
     const { inFolderOf, missingSource } = await import(
