@@ -39,6 +39,7 @@ import {
   declare,
   differs,
   exit,
+  inPlace,
   instruction,
   inTurn,
   later,
@@ -95,7 +96,7 @@ const ofGroup = (member: keyof Group): Word => later((module) => present(groups.
 const ofAtom = (table: keyof Group, atom: Word): Word => load(plus(ofGroup(table), bitAnd(atom, (1 << TAG_SHIFT) - 4)));
 
 /** Like `pair`. */
-const paired = routine((first: Local, second: Local) => {
+const paired = inPlace((first: Local, second: Local) => {
   const mixed = (word: Word, shift: number): Word => named(word, (each) => bitXor(each, shiftRight(each, shift)));
   const sum = plus(plus(times(first, 0x9e37_79b1), second), 0x632b_e5ab);
   return mixed(times(mixed(times(mixed(sum, 16), 0x85eb_ca6b), 13), 0xc2b2_ae35), 16);
@@ -122,6 +123,7 @@ const hashOf: (value: Word) => Word = routine((value: Local) =>
 
 /** The hash of the image of a value that has model values. */
 const imageHash: (value: Word, permutation: Word) => Word = routine((value: Local, permutation: Local) => {
+  const ofPart = (part: Word): Word => choice(hasModelValues(part), imageHash(part, permutation), hashOf(part));
   const ofEntry = (key: Word, part: Word): Word =>
     choice(
       hasModelValues(key),
@@ -130,12 +132,12 @@ const imageHash: (value: Word, permutation: Word) => Word = routine((value: Loca
         paired(imageHash(key, permutation), imageHash(part, permutation)),
         paired(hashOf(part), imageHash(key, permutation)),
       ),
-      paired(hashOf(key), choice(hasModelValues(part), imageHash(part, permutation), hashOf(part))),
+      paired(hashOf(key), ofPart(part)),
     );
   const ofNode = allNamed([tagOf(value), choice(isSet(value), 0, domainOf(value))], (sum, keys) =>
     inTurn(
       eachItem(value, (item, at) =>
-        named(choice(keys, itemOf(keys, at), TRUE), (key) => assign(sum, plus(sum, ofEntry(key, item)))),
+        assign(sum, plus(sum, choice(keys, ofEntry(itemOf(keys, at), item), paired(Tag.TRUE, ofPart(item))))),
       ),
       sum,
     ),

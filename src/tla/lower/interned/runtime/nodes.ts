@@ -12,6 +12,7 @@ import {
   count,
   differs,
   exit,
+  inPlace,
   instruction,
   inTurn,
   later,
@@ -76,14 +77,14 @@ export const isTuple = (value: Local): Word => all([isNode(value), same(markOf(v
 export const isFunction = (value: Local): Word => all([isNode(value), differs(markOf(value), SET_MARK)]);
 
 function checked(test: (value: Local) => Word): (value: Word) => Word {
-  return routine((value: Local) => choice(test(value), value, failed));
+  return inPlace((value: Local) => choice(test(value), value, failed));
 }
 
 export const asSet = checked(isSet);
 export const asTuple = checked(isTuple);
 export const asFunction = checked(isFunction);
 
-export const tagOf = routine((value: Local) => {
+export const tagOf = inPlace((value: Local) => {
   const ofNode = choice(same(markOf(value), SET_MARK), Tag.SET, Tag.FUNCTION);
   return choice(bitAnd(value, 1), Tag.INTEGER, choice(bitAnd(value, 2), shiftRight(value, TAG_SHIFT), ofNode));
 });

@@ -1,4 +1,5 @@
 import { cached } from "../../../../base/cached.js";
+import { isSwitchedOff } from "../../../../base/shortcuts.js";
 import type { ModuleContext } from "../../../../typed/compiler/context/module-context.js";
 import type { Callee, Code, Local } from "../../../../wasm/function-builder.js";
 import type { Plain } from "../../../../wasm/opcodes.js";
@@ -201,4 +202,18 @@ export function routine<Operands extends Local[]>(body: (...operands: Operands) 
   };
   return (...operands: { [At in keyof Operands]: Word }): Word =>
     later((context) => call(calleeOf(context), ...operands));
+}
+
+const callsAll = onceInModule(() => isSwitchedOff("interned-in-place"));
+
+/**
+ * A small `routine` without `exit` or recursion, which is written in place of each call. With calls, MCLamportMutex
+ * takes 1.1 times as long, and FastPaxos 1.5 times.
+ */
+export function inPlace<Operands extends Local[]>(body: (...operands: Operands) => Word) {
+  const called = routine(body);
+  return (...operands: { [At in keyof Operands]: Word }): Word =>
+    later((context) =>
+      callsAll(context) ? called(...operands) : allNamed(operands, body as (...locals: Local[]) => Word),
+    );
 }
