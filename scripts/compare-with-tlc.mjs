@@ -1,4 +1,4 @@
-// Compares both engines with TLC on the random modules of the tests. Needs Java and a built dist/.
+// Compares both engines, and interned code, with TLC on the random modules of the tests. Needs Java and a built dist/.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -37,18 +37,25 @@ const [{ code }] = (await bundle.generate()).output;
 const generator = await import(`data:text/javascript,${encodeURIComponent(code)}`);
 
 const counts = {};
+/** The number of modules for each way in which a search with forced interning has ended. */
+const interning = {};
 for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
   const { model, twin } = make(generator, seed);
   const expected = runTlc(model);
   // Compiled code hands most effects over to the interpreter.
   const compiled = kind === "effects" ? undefined : "generated";
-  const results = [await runEverystep(model, "reference"), await runEverystep(model, compiled)];
-  const outcome = hasHazards ? outcomeWithHazards(results, expected) : outcomeOf(results, expected, twin);
+  const interned = await runInterned(model, compiled);
+  const results = [await runEverystep(model, "reference"), await runEverystep(model, compiled), interned];
+  const compared = hasHazards ? outcomeWithHazards(results, expected) : outcomeOf(results, expected, twin);
+  // After a fault of interned code, the evaluator still has the right result.
+  const outcome = interned.ending.includes("internal error") ? "different" : compared;
+  interning[interned.ending] = (interning[interned.ending] ?? 0) + 1;
   counts[outcome] = (counts[outcome] ?? 0) + 1;
   if (!outcome.startsWith("equal")) console.log(`seed ${seed}: ${outcome}`, JSON.stringify({ expected, results }));
   if (outcome === "different") console.log(Object.values(model).join("\n"));
 }
 console.log(counts);
+console.log("With forced interning:", interning);
 process.exitCode = counts.different === undefined ? 0 : 1;
 
 /** If TLC has no result or another one, its result for the twin decides. The twin has no names to substitute. */
@@ -94,7 +101,20 @@ function runTlc(files) {
   }
 }
 
-async function runEverystep(files, engine) {
+async function runInterned(files, engine) {
+  let ending = "no compiled search";
+  const onProfile = ({ lowering, notLowered }) => {
+    if (lowering?.code === "interned") ending = "interned code has the result";
+    else if (notLowered !== undefined) ending = `the evaluator has it, because ${notLowered.replace(/ \(\S+\)$/, "")}`;
+  };
+  const { EVERYSTEP_FORCE = "" } = process.env;
+  process.env.EVERYSTEP_FORCE = `${EVERYSTEP_FORCE},interning`;
+  const result = await runEverystep(files, engine, onProfile);
+  process.env.EVERYSTEP_FORCE = EVERYSTEP_FORCE;
+  return { ...result, ending };
+}
+
+async function runEverystep(files, engine, onProfile) {
   const file = (name) => files[name] && { name, text: files[name] };
   const findModule = (name) => file(`${name}.tla`);
   const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
@@ -102,7 +122,7 @@ async function runEverystep(files, engine) {
   const asTlc = hasHazards && { countsWitnesses: true, onPrint: (text) => printed.push(text) };
   const { model, diagnostics } = compileTla(files["M.tla"], { ...options, ...asTlc });
   if (model === undefined) return { status: "error", reason: diagnostics[0].message };
-  const { status, faults, counts, claims } = await check(model, { engine, continue: !hasHazards });
+  const { status, faults, counts, claims } = await check(model, { engine, continue: !hasHazards, onProfile });
   if (faults.length > 0) return { status: "error", reason: faults[0].fault.message };
   const violated = claims.filter((claim) => claim.status === "fails").map(({ name }) => name);
   return { status, states: counts.states, violated, printed };
