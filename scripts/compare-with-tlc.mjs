@@ -102,14 +102,15 @@ function runTlc(files) {
 }
 
 async function runInterned(files, engine) {
-  let ending = "no compiled search";
-  const onProfile = ({ lowering, notLowered }) => {
-    if (lowering?.code === "interned") ending = "interned code has the result";
-    else if (notLowered !== undefined) ending = `the evaluator has it, because ${notLowered.replace(/ \(\S+\)$/, "")}`;
-  };
   const { EVERYSTEP_FORCE = "" } = process.env;
   process.env.EVERYSTEP_FORCE = `${EVERYSTEP_FORCE},interning`;
-  const result = await runEverystep(files, engine, onProfile);
+  const result = await runEverystep(files, engine);
+  let ending = result.isLowered ? "interned code has the result" : "the compiled engine has no result";
+  const onProfile = ({ notLowered }) => {
+    if (notLowered !== undefined) ending = `the evaluator has it, because ${notLowered.replace(/ \(\S+\)$/, "")}`;
+  };
+  // Only a profile has the reason, but it changes the code.
+  if (!result.isLowered) await runEverystep(files, engine, onProfile);
   process.env.EVERYSTEP_FORCE = EVERYSTEP_FORCE;
   return { ...result, ending };
 }
@@ -122,8 +123,10 @@ async function runEverystep(files, engine, onProfile) {
   const asTlc = hasHazards && { countsWitnesses: true, onPrint: (text) => printed.push(text) };
   const { model, diagnostics } = compileTla(files["M.tla"], { ...options, ...asTlc });
   if (model === undefined) return { status: "error", reason: diagnostics[0].message };
-  const { status, faults, counts, claims } = await check(model, { engine, continue: !hasHazards, onProfile });
-  if (faults.length > 0) return { status: "error", reason: faults[0].fault.message };
+  const result = await check(model, { engine, continue: !hasHazards, onProfile });
+  const { status, faults, counts, claims } = result;
+  const { isLowered } = result.engine;
+  if (faults.length > 0) return { status: "error", reason: faults[0].fault.message, isLowered };
   const violated = claims.filter((claim) => claim.status === "fails").map(({ name }) => name);
-  return { status, states: counts.states, violated, printed };
+  return { status, states: counts.states, violated, printed, isLowered };
 }

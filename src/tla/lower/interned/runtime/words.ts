@@ -208,7 +208,7 @@ const callsAll = onceInModule(() => isSwitchedOff("interned-in-place"));
 
 /**
  * A small `routine` without `exit` or recursion, which is written in place of each call. With calls, MCLamportMutex
- * takes 1.1 times as long, and FastPaxos 1.5 times.
+ * takes 1.08 times as long, and FastPaxos 1.3 times.
  */
 export function inPlace<Operands extends Local[]>(body: (...operands: Operands) => Word) {
   const called = routine(body);
