@@ -206,10 +206,7 @@ export function routine<Operands extends Local[]>(body: (...operands: Operands) 
 
 const callsAll = onceInModule(() => isSwitchedOff("interned-in-place"));
 
-/**
- * A small `routine` without `exit` or recursion, which is written in place of each call. With calls, MCLamportMutex
- * takes 1.08 times as long, and FastPaxos 1.3 times.
- */
+/** A `routine` without `exit` or recursion, written in place. With calls, FastPaxos takes 1.3 times as long. */
 export function inPlace<Operands extends Local[]>(body: (...operands: Operands) => Word) {
   const called = routine(body);
   return (...operands: { [At in keyof Operands]: Word }): Word =>
