@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { startStopwatch } from "../check/lowered/pace.js";
 import type { InternalOptions, Pause, PausedSearch } from "../check/options.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
@@ -12,7 +13,7 @@ import { type Find, withFinder, withNewFailures } from "./finds.js";
 import { yieldingToWalks } from "./runs/yielding.js";
 import type { Facts, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
-import { COSTS, LASTING, LONG, SEEMING_BUDGET, SHARES, SHORT, WEIGHTS, weightOfEngine, workOf } from "./work.js";
+import { COSTS, LASTING, LONG, SEEMING_BUDGET, SHARES, SHORT, WEIGHTS, workOf } from "./work.js";
 
 /*
  * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
@@ -24,6 +25,9 @@ const SHARE_OF_MEMORY = 1 / 2;
 
 /** `onKnown` is first called after these seconds. Then it follows each find, and each growth of the time. */
 const KNOWN = { seconds: 0.5, growth: 2 };
+
+/** Its notes on growth measure the whole sample, which only a check of this many processor milliseconds affords. */
+const MEASURED_AFTER = 5000;
 
 interface Entry extends Row {
   readonly task: Task;
@@ -48,6 +52,7 @@ export class Agenda {
   readonly #finds: Find[] = [];
   #ending: CheckResult | undefined;
   #known = { seconds: 0, found: 0 };
+  readonly #used = startStopwatch();
   #profile: Profile | undefined;
   readonly #seconds = new Map<string, number>();
   #booked = 0;
@@ -160,7 +165,7 @@ export class Agenda {
   #count(first: PausedSearch): number {
     const { counts, hasGraph } = first;
     const { from } = this.options;
-    const weight = weightOfEngine(languageOf(this.model).name, first) * (hasGraph ? WEIGHTS.withGraph : 1);
+    const weight = this.#weightOf(first) * (hasGraph ? WEIGHTS.withGraph : 1);
     // A search may start again.
     if (counts.states < this.#counted.states) this.#counted = { states: 0, steps: 0 };
     const work = workOf(counts, weight) - workOf(this.#counted, weight);
@@ -170,6 +175,20 @@ export class Agenda {
     this.work.first += work;
     // The tasks have had their share of the work in a checkpoint.
     return isRestored ? Math.min(work, SHORT) : Math.max(1, work);
+  }
+
+  /**
+   * The clock chooses the code for TLA+, and with it when another search shows a find. The first search goes on after
+   * that, so its trace stays the same. But the work before a cut at `maxStates` can decide a status.
+   */
+  #weightOf({ engine, code }: PausedSearch): number {
+    if (engine.name === "reference") return WEIGHTS.interpreted;
+    if (languageOf(this.model).name === "steps") return WEIGHTS.compiled;
+    if (Number.isFinite(this.options.maxStates)) return WEIGHTS.interned;
+    if (code === undefined) return WEIGHTS.evaluated;
+    // The searches for the bugs of an endless spec must not wait for many cheap steps.
+    const mayBeEndless = this.work.first < SHORT || this.facts.seemsEndless;
+    return code === "interned" || mayBeEndless ? WEIGHTS.interned : WEIGHTS.unrolled;
   }
 
   /** Returns the work of a task for each unit of the first search. */
@@ -276,6 +295,6 @@ export class Agenda {
     const seconds = this.clock.elapsed();
     if (seconds < KNOWN.seconds || (found === last.found && seconds < KNOWN.growth * last.seconds)) return;
     this.#known = { seconds, found };
-    onKnown(this.#amend(withRemarks(result(), findGrowth()), false));
+    onKnown(this.#amend(withRemarks(result(), this.#used() < MEASURED_AFTER ? [] : findGrowth()), false));
   }
 }

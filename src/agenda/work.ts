@@ -1,5 +1,4 @@
-import type { PausedSearch } from "../check/options.js";
-import type { CheckResult, Counts } from "../engine/result.js";
+import type { Counts } from "../engine/result.js";
 
 /*
  * All searches of a check count their work in one unit: a state or a step of the compiled search of a `.steps` spec.
@@ -10,11 +9,12 @@ import type { CheckResult, Counts } from "../engine/result.js";
 export const WEIGHTS = {
   compiled: 1,
   interpreted: 20,
-  /** TLA+ that is not lowered. */
+  /** TLA+, by its code. Most steps that can be unrolled are very cheap. */
   evaluated: 8,
+  interned: 2,
+  unrolled: 1 / 8,
   /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
   withGraph: 3,
-  interned: 4,
   rung: 2,
   events: 3,
   renumbered: 6,
@@ -51,10 +51,4 @@ export const SHORTENING = { budget: 1_000_000, steps: 20 };
 
 export function workOf({ states, steps }: Pick<Counts, "states" | "steps">, weight: number): number {
   return weight * (states + steps);
-}
-
-export function weightOfEngine(language: CheckResult["language"], { engine, code }: PausedSearch): number {
-  if (engine.name === "reference") return WEIGHTS.interpreted;
-  if (code === "interned") return WEIGHTS.interned;
-  return language === "tla" && !engine.isLowered ? WEIGHTS.evaluated : WEIGHTS.compiled;
 }

@@ -36,6 +36,8 @@ export interface StartedSearch<S> {
 
 export interface Lowerable<S> {
   readonly growth: TeamGrowth;
+  /** See `MoveOptions`. */
+  readonly isSmallCopy: boolean;
   lowering(limits: LoweringLimits): Lowering<S>;
   /** Starts the same search with lowered code. */
   start(lowered: LoweredModel, changes: Pick<SearchOptions, "from" | "stop">): StartedSearch<S>;

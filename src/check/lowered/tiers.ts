@@ -1,13 +1,11 @@
 import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
 import type { Work } from "../../engine/time-slices.js";
 import type { LoweringProfile } from "../outcome/profile.js";
-import { isLongByTime, loweringBudget } from "./budget.js";
 import { HAS_ERROR, type MoveOptions, MovingSearch, type Run } from "./move.js";
-import type { Pace } from "./pace.js";
 
 /*
- * Unrolled code is the fastest, so it is tried first. If that attempt fails, the first search moves to interned code.
- * To any later attempt, these two are one first search.
+ * Interned code is cheap to write, so the first search moves there almost at once. Unrolled code is faster, but only a
+ * longer search repays it. To that attempt, the other two are one first search.
  */
 
 export interface LoweringSearch<R> extends Work {
@@ -26,12 +24,7 @@ export function loweringSearch<S, R extends Run<S>>(
   const options = { ...given, isInterned, isForced: isInterned || isForced("lowering") };
   if (options.isForced || options.from !== undefined || isSwitchedOff("interning"))
     return new MovingSearch(first, options);
-  const inner: MovingSearch<S, R> = new MovingSearch(first, {
-    ...given,
-    isInterned: true,
-    isForced: false,
-    mayTry: ({ time, cost }) => outer.hasFailed && (cost >= loweringBudget.costly || isLongByTime(time)),
-  });
+  const inner = new MovingSearch(first, { ...given, isInterned: true, isForced: false });
   const both: Run<S> = {
     get search() {
       return inner.leader.search;
@@ -39,8 +32,7 @@ export function loweringSearch<S, R extends Run<S>>(
     advance: (pieces) => inner.advance(pieces),
     abandon: () => inner.abandon(),
   };
-  const mayTry = ({ time }: Pace): boolean => inner.notLowered !== undefined || isLongByTime(time);
-  const outer = new MovingSearch<S, Run<S>>(both, { ...options, mayTry });
+  const outer = new MovingSearch<S, Run<S>>(both, { ...options, inner });
   const isUnrolled = (): boolean => outer.leader !== both;
   return {
     advance: (pieces) => outer.advance(pieces),

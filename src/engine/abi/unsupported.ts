@@ -25,7 +25,3 @@ export function withSpan<T>(span: Span, body: () => T): T {
 
 /** The construct of a lowering that has exceeded its counted limits. */
 export const TOO_LARGE = "a spec that is so large when it is unrolled";
-/** The same if it exceeds only its `Allowance`. */
-export const TOO_EARLY = "a spec that is so costly to unroll";
-/** The same if it may fit the limits, but only a long search would repay the attempt. */
-export const TOO_DOUBTFUL = "a spec that may be costly to unroll";

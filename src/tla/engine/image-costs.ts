@@ -1,5 +1,6 @@
 import type { Span } from "../../base/source.js";
 import type { Machine } from "./machine.js";
+import { specsWithEvents } from "./orbits.js";
 
 /** Less work on images, in expanded states, takes no noticeable time. */
 const MIN_WORK = 20_000;
@@ -24,6 +25,7 @@ export class ImageCosts {
 
   /** @param work in expanded states */
   add(name: string, cause: Span | undefined, work: number): void {
+    specsWithEvents.add(this.#machine.spec);
     if (cause !== undefined) this.#causes.set(name, cause);
     this.#latest = cause ?? this.#latest;
     this.#work += work;

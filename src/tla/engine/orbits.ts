@@ -27,6 +27,9 @@ const MAX_ORDER_WORDS = 1 << 18;
 
 const known = new WeakMap<Heap, Orbits>();
 
+/** A search of these has met an event (evaluate/asymmetry.ts), at which lowered code would fail. */
+export const specsWithEvents = new WeakSet<Spec>();
+
 function refuseEffect(): never {
   throw new ValueError("type", "all threads need the same permutations, so they cannot be random or use registers");
 }

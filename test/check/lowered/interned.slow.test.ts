@@ -92,7 +92,7 @@ describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search
   }
 
   test("has threads of its own after a move", async () => {
-    Object.assign(loweringBudget, { costly: 0, work: 1000, wait: Infinity, time: Infinity, trial: 0 });
+    Object.assign(loweringBudget, { work: 4000, wait: Infinity, time: Infinity, trial: 0 });
     let first: Pace | undefined;
     vi.spyOn(Pace.prototype, "cost", "get").mockImplementation(function (this: Pace) {
       first ??= this;
@@ -140,7 +140,7 @@ test.each([false, true])(
     // The rest of a resumed search has to be long enough for a measurement.
     const config = isResumed ? "" : "SYMMETRY Perms";
     const from = isResumed ? restored(await save(config, CONTINUE)) : undefined;
-    Object.assign(loweringBudget, { costly: 0, work: 1000, wait: Infinity, time: Infinity, trial: Infinity });
+    Object.assign(loweringBudget, { work: 4000, wait: Infinity, time: Infinity, trial: Infinity });
     watchLowering();
     // The budget measures the memory at intervals.
     useCountingClock(5);

@@ -5,7 +5,7 @@ import { loweringBudget } from "../../../src/check/lowered/budget.js";
 import { LoweredFailure } from "../../../src/check/lowered/guard.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { TOO_DOUBTFUL, TOO_LARGE, Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { TOO_LARGE } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import { formatJson } from "../../../src/report/formats/json.js";
@@ -43,12 +43,15 @@ const GRID = `CONSTANT N VARIABLES x, y, z
 const OPEN = "CHECK_DEADLOCK FALSE";
 const grid = (config = OPEN, size = 9, body = GRID) => modelOf(body, `CONSTANT N = ${size} ${config}`);
 
-const AMPLE = { searched: 1000, expansions: Infinity, unrolling: Infinity };
+const AMPLE = { searched: 1000, expansions: Infinity };
 const defaults = { ...loweringBudget };
 const lowering = present(tla.lowering);
 
 // These tests are about unrolled code. Those of interned code are in tiers.gate.test.ts.
-beforeEach(() => void vi.stubEnv("EVERYSTEP_OFF", "interning"));
+beforeEach(() => {
+  vi.stubEnv("EVERYSTEP_OFF", "interning");
+  loweringBudget.patience = 0;
+});
 
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -81,7 +84,7 @@ describe("a search", () => {
 
   test("goes on if the attempt exceeds its budget", async () => {
     expect(await move(OPEN, { time: -1 })).toContain("took too long");
-    expect(await move(OPEN, { nodes: 3, attempts: 1 })).toContain("does not support");
+    expect(await move(OPEN, { nodes: 3 })).toContain("does not support");
     expect(await move(OPEN, {}, { memory: 2 ** 26 })).toContain("no memory");
   });
 
@@ -95,19 +98,11 @@ describe("a search", () => {
     expect(isOver.mock.calls.length).toBeLessThan(2000);
   });
 
-  test("repeats an attempt that was too large, once it has run much longer", async () => {
-    const scales: number[] = [];
-    vi.spyOn(tla, "lowering").mockImplementation((...given) => {
-      const real = lowering(...given);
-      const lower = real.lower.bind(real);
-      return Object.assign(real, { lower: (scale: number) => lower(scales.push(scale) > 1 ? scale : 0) });
-    });
-    expect(await move()).toContain("too large when it is unrolled");
-    expect(scales.splice(0)).toEqual([1]);
-    expect(await move(OPEN, { work: 4 })).toBeUndefined();
-    expect(scales.splice(0)).toEqual([1, 2]);
-    expect(await move(OPEN, { work: 4 }, { memory: 1.5 * defaults.memory })).toContain("so large");
-    expect(scales).toEqual([1 / 2]);
+  test("has half the nodes if memory is tight", async () => {
+    const spy = vi.spyOn(tla, "lowering");
+    await move();
+    await move(OPEN, {}, { memory: 1.5 * defaults.memory });
+    expect(spy.mock.calls.map(([, , { maxNodes }]) => maxNodes)).toEqual([defaults.nodes, defaults.nodes / 2]);
   });
 
   test("gives up a costly attempt after little work", () => {
@@ -125,78 +120,55 @@ describe("a search", () => {
     expect(attempt(4)).not.toThrow();
   });
 
-  test("leaves a large spec to a later attempt, unless its estimate is cheap", () => {
-    const attempt = (size: number, padding: number) => {
+  test("lets the estimate of a large spec take the work of a draft", () => {
+    const attempt = (padding: number) => {
       const body = `VARIABLES s, t
-        Init == s \\in {{}, 1..${size}} /\\ t = 1..300 /\\ 0 \\in {${Array(padding).fill(0)}}
-        Next == s' = {a \\in s : \\E b, c \\in s : a = b + c} /\\ UNCHANGED t`;
-      const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: defaults.nodes, isOver: () => false });
+        Init == s \\in 0..3 /\\ t = 1..300 /\\ 0 \\in {${Array(padding).fill(0)}}
+        Next == (\\A a, b \\in 1..45 : s + a + b > 0) /\\ UNCHANGED <<s, t>>`;
+      const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: 5000, isOver: () => false });
       begun.learn([], AMPLE);
       return () => begun.lower();
     };
-    const doubtful = attempt(14, 600);
-    expect(doubtful).toThrow(TOO_DOUBTFUL);
-    expect(doubtful).not.toThrow();
-    expect(attempt(14, 1)).not.toThrow();
-    expect(attempt(4, 600)).not.toThrow();
+    expect(attempt(1)).toThrow(TOO_LARGE);
+    expect(attempt(800)).not.toThrow();
   });
 
-  test("lets a later estimate take the work of a draft", () => {
-    const body = `VARIABLE s
-      Init == s \\in 0..3
-      Next == (\\A a, b \\in 1..45 : s + a + b > 0) /\\ s' = s`;
-    const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: 5000, isOver: () => false });
-    begun.learn([], AMPLE);
-    expect(() => begun.lower()).toThrow(TOO_LARGE);
-    expect(() => begun.lower()).not.toThrow();
-  });
-
-  /** Searches a tree, whose queue is long, and refuses the first attempt. Returns why it was not lowered. */
-  async function refuseOnce(construct: string, work: number, maxStates?: number) {
+  /** Searches a tree, whose queue is long. Returns why it was not lowered, and how often code was written. */
+  async function searchTree(work: number, padding = 1) {
     Object.assign(loweringBudget, { work, wait: Infinity, time: Infinity, trial: Infinity });
-    const lower = vi.spyOn(TlaLowering.prototype, "lower");
-    lower.mockClear().mockImplementationOnce(() => {
-      throw new Unsupported(construct, undefined);
-    });
+    const lower = vi.spyOn(TlaLowering.prototype, "lower").mockClear();
     const body = `VARIABLES f, n
-      Init == f = [at \\in 1..15 |-> 0] /\\ n = 1
+      Init == f = [at \\in 1..15 |-> 0] /\\ n = 1 /\\ 0 \\in {${Array(padding).fill(0)}}
       Next == n <= 15 /\\ n' = n + 1 /\\ \\E bit \\in 0..1 : f' = [f EXCEPT ![n] = bit]`;
     let reason: string | undefined;
-    const options: CheckOptions = { maxStates, onProfile: ({ notLowered }) => (reason = notLowered) };
+    const options: CheckOptions = { onProfile: ({ notLowered }) => (reason = notLowered) };
     expect((await check(modelOf(body, OPEN), options)).counts.states).toBe(2 ** 16 - 1);
-    return { reason, scales: lower.mock.calls.flat() };
+    return { reason, written: lower.mock.calls.length };
   }
 
-  test("repeats a doubtful attempt with the same limits, long before one that was too large", async () => {
-    expect((await refuseOnce(TOO_DOUBTFUL, 15_000)).reason).toContain("for a search of this length");
-    expect((await refuseOnce(TOO_LARGE, 6000)).reason).toContain("for a search of this length");
-    expect(await refuseOnce(TOO_DOUBTFUL, 6000)).toEqual({ reason: undefined, scales: [1, 1] });
-  });
-
-  test("repeats no doubtful attempt early if its queue or its limit on states is small", async () => {
-    expect((await refuseOnce(TOO_DOUBTFUL, 6000, 160_000)).scales).toEqual([1]);
-    vi.mocked(TlaLowering.prototype.lower).mockImplementationOnce(() => {
-      throw new Unsupported(TOO_DOUBTFUL, undefined);
-    });
-    expect(await move(OPEN, { work: 30 })).toContain("for a search of this length");
+  test("unrolls a large spec only if it is very long", async () => {
+    expect(await searchTree(6000)).toEqual({ reason: undefined, written: 1 });
+    expect(await searchTree(6000, 15_000)).toEqual({ reason: expect.stringContaining("too short"), written: 0 });
+    expect(await searchTree(500, 15_000)).toEqual({ reason: undefined, written: 1 });
   });
 
   test.each([
-    ["at once if it has lost little", 6000, 1, [1, 1, 1], undefined],
-    ["not in a short search if it has lost much", 6000, 20_000, [1, 1], "its values keep taking new shapes"],
-    ["later in a long search", 2000, 8000, [1, 1, 1], undefined],
-  ])("restarts a doubtful attempt %s", async (_, work, loss, scales, reason) => {
-    const widen = vi.spyOn(TlaLowering.prototype, "widen").mockReturnValue(true);
-    // The first lowered search fails after the work `loss`.
-    let [first, left]: [Pace | undefined, number] = [undefined, loss];
+    ["at once if it was far ahead", 1000, Infinity, 2, undefined],
+    ["not before the first search has had its time", 0, Infinity, 1, "its values keep taking new shapes"],
+    ["once the first search has had its time", 0, 0, 2, undefined],
+  ])("restarts failed code %s", async (_, cost, patience, written, reason) => {
+    loweringBudget.patience = patience;
+    vi.spyOn(TlaLowering.prototype, "widen").mockReturnValue(true);
+    vi.spyOn(Pace.prototype, "cost", "get").mockReturnValue(cost);
+    // The first lowered search fails after this work.
+    let [first, left]: [Pace | undefined, number] = [undefined, 20_000];
     vi.spyOn(Pace.prototype, "add").mockImplementation(function (this: Pace, done) {
       first ??= this;
       if (this === first || left <= 0) return;
       left -= done;
       if (left <= 0) throw new LoweredFailure(undefined);
     });
-    expect(await refuseOnce(TOO_DOUBTFUL, work)).toEqual({ reason, scales });
-    expect(widen).toHaveBeenCalledTimes(scales.length - 2);
+    expect(await searchTree(6000)).toEqual({ reason, written });
   });
 
   test("makes no attempt near its limit on states", async () => {
@@ -278,7 +250,7 @@ describe("a history", () => {
   ])("is lowered only if it has a bound: %s", async (_, initial, next) => {
     const lower = vi.spyOn(TlaLowering.prototype, "lower");
     expect(await checkHistory(initial, next)).toBeDefined();
-    expect(lower.mock.results.map(({ value }) => value.construct)).toEqual([TOO_DOUBTFUL, TOO_LARGE]);
+    expect(lower.mock.results.map(({ value }) => value.construct)).toEqual([TOO_LARGE]);
     expect(await checkHistory(initial, next, "n < 12")).toBeUndefined();
   });
 
@@ -334,18 +306,6 @@ describe("a search that is long after little work", () => {
     const expand = vi.spyOn(Sample.prototype, "expand");
     expect(await checkRows(5, 300)).toBeUndefined();
     expect(expand.mock.calls.length).toBeLessThan(60);
-  });
-
-  test.each([
-    ["an action", "\\A a, b \\in 1..45 : x + a + b > 0", "TRUE"],
-    ["a claim", "TRUE", "\\A a, b \\in 1..80 : x + a + b > 0"],
-  ])("postpones the attempt if %s is costly to unroll", async (_, action, invariant) => {
-    const lower = vi.spyOn(TlaLowering.prototype, "lower");
-    expect(await checkRows(10, 70, action, invariant)).toContain("for a search of this length");
-    expect(lower.mock.calls).toEqual([[1]]);
-    lower.mockClear();
-    expect(await checkRows(10, 100, action, invariant)).toBeUndefined();
-    expect(lower.mock.calls).toEqual([[1], [1]]);
   });
 });
 

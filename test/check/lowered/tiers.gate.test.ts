@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { allowanceOf, loweringBudget } from "../../../src/check/lowered/budget.js";
+import { loweringBudget } from "../../../src/check/lowered/budget.js";
+import { Pace } from "../../../src/check/lowered/pace.js";
 import type { CheckOptions, InternalOptions, PausedSearch } from "../../../src/check/options.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
-import { TOO_EARLY, Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
-import type { SearchCounters } from "../../../src/engine/search-counters.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { useSmallBatches } from "../../support/small-batches.js";
@@ -45,15 +45,15 @@ function refuseUnrolling(isInterned: boolean): void {
 
 beforeEach(() => {
   // A search moves after a little work, whatever the clock says.
-  Object.assign(loweringBudget, { costly: 0, work: 20, wait: Infinity, time: Infinity, trial: Infinity });
+  Object.assign(loweringBudget, { work: 80, wait: Infinity, time: Infinity, trial: Infinity, patience: 0 });
   written = [];
   onAttempt = refuseUnrolling;
   vi.spyOn(tla, "lowering").mockImplementation((model, claims, options) => {
     const real = lowering(model, claims, options);
     const lowerReally = real.lower.bind(real);
-    const lower = (scale?: number) => {
+    const lower = () => {
       onAttempt(options.isInterned === true);
-      const lowered = lowerReally(scale);
+      const lowered = lowerReally();
       written.push(JSON.parse(lowered.shapes).isInterned ? "interned" : "unrolled");
       return lowered;
     };
@@ -80,7 +80,7 @@ async function move(body: string, config = OPEN, options: CheckOptions = {}) {
 describe("a search that is not unrolled", () => {
   test("moves to interned code if a set of records grows without a bound", async () => {
     onAttempt = () => {};
-    loweringBudget.work = 300;
+    loweringBudget.work = 1200;
     const body = String.raw`VARIABLES sent, n
       Init == sent = {} /\ n = 0
       Next == \E c \in 1..3 : sent' = sent \cup {[by |-> c, at |-> n]} /\ n' = n + 1
@@ -104,27 +104,77 @@ describe("a search that is not unrolled", () => {
     expect((await move(letters('ToString(n) # ""'))).engine).toContain("does not support `ToString` (M.tla:6)");
   });
 
-  test("is unrolled by a later attempt, once interned code has run for long", async () => {
-    onAttempt = (isInterned) => {
-      if (isInterned) loweringBudget.wait = Number.MIN_VALUE;
-      else if (written.length === 0) throw new Unsupported(TOO_EARLY, undefined);
-    };
-    expect(await move(letters(), `${OPEN} INVARIANT Mixed`)).toMatchObject({ status: "fails", engine: "unrolled" });
-    expect(written[0]).toBe("interned");
-  });
-
-  test("is not unrolled for the work of interned code alone", async () => {
-    onAttempt = (isInterned) => {
-      if (!isInterned && written.length === 0) throw new Unsupported(TOO_EARLY, undefined);
-    };
-    expect((await move(letters())).engine).toBe("interned");
+  test("makes no attempt once the evaluator has told symmetric values apart", async () => {
+    const body = String.raw`CONSTANT P VARIABLES n, last
+      Perms == Permutations(P)
+      Init == n \in [P -> {0}] /\ last = 0
+      Next == \E p \in P : n[p] < 9 /\ n' = [n EXCEPT ![p] = @ + 1] /\ last' = 0 * n[CHOOSE q \in P : TRUE]`;
+    onAttempt = vi.fn();
+    const { engine } = await move(body, `${OPEN} CONSTANT P = {a, b, c} SYMMETRY Perms`);
+    expect(engine).toContain("names or orders the values");
+    expect(onAttempt).not.toHaveBeenCalled();
   });
 });
 
-test("an unrolled search is never interned", async () => {
-  onAttempt = () => {};
-  expect((await move(letters())).engine).toBe("unrolled");
-  expect(written).not.toContain("interned");
+/** Ends each trial at once, with a clear gain for the later search. */
+function winTrials(): void {
+  const paces: Pace[] = [];
+  const { add } = Pace.prototype;
+  loweringBudget.trial = 0;
+  vi.spyOn(Pace.prototype, "add").mockImplementation(function (this: Pace, ...given) {
+    if (!paces.includes(this)) paces.push(this);
+    add.apply(this, given);
+  });
+  vi.spyOn(Pace.prototype, "cost", "get").mockImplementation(function (this: Pace) {
+    return 0.01 ** paces.indexOf(this);
+  });
+}
+
+describe("the order of the engines", () => {
+  beforeEach(() => {
+    onAttempt = vi.fn();
+    winTrials();
+  });
+
+  test("is the evaluator, interned code, and unrolled code", async () => {
+    expect(await move(letters(), `${OPEN} INVARIANT Mixed`)).toMatchObject({ status: "fails", engine: "unrolled" });
+    expect([...new Set(written)]).toEqual(["interned", "unrolled"]);
+  });
+
+  test("has one attempt to unroll", async () => {
+    loweringBudget.work = 4;
+    onAttempt = vi.fn(refuseUnrolling);
+    expect((await move(letters())).engine).toBe("interned");
+    expect(vi.mocked(onAttempt).mock.calls).toEqual([[true], [false]]);
+  });
+
+  test("goes on to unrolled code if interned code is refused", async () => {
+    expect((await move(letters('ToString(n) # ""'))).engine).toBe("unrolled");
+  });
+
+  test("does not move the pauses", async () => {
+    const listPauses = async () => {
+      const seen: number[][] = [];
+      const note = async ({ counts }: PausedSearch): Promise<undefined> =>
+        void seen.push([counts.states, counts.steps]);
+      const options: InternalOptions = { pauses: [note], stepsPerTurn: 30 };
+      await check(modelOf(letters(), OPEN), options);
+      return seen;
+    };
+    const moved = await listPauses();
+    expect(written).toContain("unrolled");
+    vi.stubEnv("EVERYSTEP_OFF", "lowering");
+    expect(moved).toEqual(await listPauses());
+    expect(moved.length).toBeGreaterThan(10);
+  });
+
+  test("ends with the evaluator in a copy that tests a small verdict", async () => {
+    loweringBudget.work = 400;
+    const isLowered = async (options: InternalOptions) =>
+      (await check(modelOf(letters(), OPEN), options)).engine.isLowered === true;
+    expect(await isLowered({ isVariant: true, maxStates: 260_000 })).toBe(false);
+    expect(await isLowered({ isVariant: true, maxStates: 1_000_000 })).toBe(true);
+  });
 });
 
 describe("interned code", () => {
@@ -180,11 +230,4 @@ describe("interned code", () => {
     expect((await move(letters(extra), OPEN, { continue: true })).engine).toContain(reason);
     expect(written).toEqual(["interned"]);
   });
-});
-
-test("the time of a search earns an allowance for unrolling, like its work", () => {
-  Object.assign(loweringBudget, defaults);
-  const counters = { states: 100, steps: 100, expanded: 50, unexplored: 50 } as SearchCounters;
-  const [early, later, mature] = [0, 1000, 10_000].map((time) => allowanceOf(counters, time).unrolling);
-  expect([early, later, mature]).toEqual([8000, 80_000, Infinity]);
 });

@@ -34,7 +34,7 @@ export class UnrolledSpec {
     readonly machine: Machine,
     readonly shapes: readonly Shape[],
     depth: number,
-    poll: (work: number) => void,
+    poll: () => void,
     maxWork?: number,
   ) {
     const { heap, evaluator, spec, options } = machine;

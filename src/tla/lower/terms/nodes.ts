@@ -90,7 +90,7 @@ export class Graph {
 
   /** @param poll is called now and then, and may throw to end the lowering */
   constructor(
-    private readonly poll: (work: number) => void = () => {},
+    private readonly poll: () => void = () => {},
     private readonly maxWork = 20_000_000,
   ) {}
 
@@ -102,7 +102,7 @@ export class Graph {
   tick(): void {
     if (++this.#work % POLL_INTERVAL !== 0) return;
     if (this.#work > this.maxWork) throw new Unsupported(TOO_LARGE, undefined);
-    this.poll(this.#work);
+    this.poll();
   }
 
   /** @param isNext true for the cell in the state after a step */
