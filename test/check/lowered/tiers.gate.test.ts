@@ -177,6 +177,30 @@ describe("the order of the engines", () => {
   });
 });
 
+test("the first search does not wait at a pause for lowered code that examines its graph there", async () => {
+  // Each of the first states has two steps. The pauses double, so one is at the first examination.
+  const workAtExamination = 3 * 2 ** 16;
+  const body = String.raw`VARIABLE x
+    Init == x = 1
+    Next == x < 70000 /\ x' \in {2 * x, 2 * x + 1}
+    Live == []<>(x > 0)`;
+  // The third pace is that of interned code. Its trial ends at the examination, with too small a gain to be chosen.
+  const works = new Map<Pace, number>();
+  const isThird = (pace: Pace): boolean => [...works.keys()][2] === pace;
+  loweringBudget.trial = 1;
+  vi.spyOn(Pace.prototype, "add").mockImplementation(function (this: Pace, work) {
+    works.set(this, (works.get(this) ?? 0) + work);
+    if (isThird(this) && present(works.get(this)) >= workAtExamination) this.time = 1000;
+  });
+  vi.spyOn(Pace.prototype, "cost", "get").mockImplementation(function (this: Pace) {
+    return isThird(this) ? 1 : 2;
+  });
+  const options: InternalOptions = { pauses: [async () => undefined], stepsPerTurn: Infinity };
+  const result = await check(modelOf(body, `${OPEN} PROPERTY Live`), options);
+  expect(written).toEqual(["interned"]);
+  expect(result).toMatchObject({ status: "holds", counts: { states: 139_999 } });
+});
+
 describe("interned code", () => {
   test.each<[string, CheckOptions, string]>([
     [OPEN, {}, "holds"],
