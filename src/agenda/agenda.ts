@@ -1,5 +1,5 @@
 import { present } from "../base/present.js";
-import { startStopwatch } from "../check/lowered/pace.js";
+import { processorTime } from "../base/processor-time.js";
 import type { InternalOptions, Pause, PausedSearch } from "../check/options.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
@@ -52,7 +52,6 @@ export class Agenda {
   readonly #finds: Find[] = [];
   #ending: CheckResult | undefined;
   #known = { seconds: 0, found: 0 };
-  readonly #used = startStopwatch();
   #profile: Profile | undefined;
   readonly #seconds = new Map<string, number>();
   #booked = 0;
@@ -295,6 +294,7 @@ export class Agenda {
     const seconds = this.clock.elapsed();
     if (seconds < KNOWN.seconds || (found === last.found && seconds < KNOWN.growth * last.seconds)) return;
     this.#known = { seconds, found };
-    onKnown(this.#amend(withRemarks(result(), this.#used() < MEASURED_AFTER ? [] : findGrowth()), false));
+    const isLong = Math.min(1000 * seconds, processorTime() ?? Infinity) >= MEASURED_AFTER;
+    onKnown(this.#amend(withRemarks(result(), isLong ? findGrowth() : []), false));
   }
 }

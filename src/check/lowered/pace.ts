@@ -30,6 +30,8 @@ const MAX_PIECES = 1 << 10;
 export class Pace {
   /** Milliseconds of all pieces. */
   time = 0;
+  /** Milliseconds of listing the initial states, which is no piece. */
+  initialTime = 0;
   readonly #pieces: { readonly work: number; readonly time: number }[] = [];
 
   add(work: number, time: number): void {

@@ -1,6 +1,7 @@
 import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
 import type { Work } from "../../engine/time-slices.js";
 import type { LoweringProfile } from "../outcome/profile.js";
+import { loweringBudget } from "./budget.js";
 import { HAS_ERROR, type MoveOptions, MovingSearch, type Run } from "./move.js";
 
 /*
@@ -22,9 +23,12 @@ export function loweringSearch<S, R extends Run<S>>(
 ): LoweringSearch<R> {
   const isInterned = isForced("interning");
   const options = { ...given, isInterned, isForced: isInterned || isForced("lowering") };
-  if (options.isForced || options.from !== undefined || isSwitchedOff("interning"))
-    return new MovingSearch(first, options);
+  if (options.isForced || isSwitchedOff("interning")) return new MovingSearch(first, options);
   const inner = new MovingSearch(first, { ...given, isInterned: true, isForced: false });
+  // Interned code that was saved early has not had its attempt to unroll.
+  const { from } = given;
+  if (from !== undefined && (1000 * from.seconds > loweringBudget.resumed || inner.times.code !== "interned"))
+    return inner;
   const both: Run<S> = {
     get search() {
       return inner.leader.search;
@@ -32,7 +36,7 @@ export function loweringSearch<S, R extends Run<S>>(
     advance: (pieces) => inner.advance(pieces),
     abandon: () => inner.abandon(),
   };
-  const outer = new MovingSearch<S, Run<S>>(both, { ...options, inner });
+  const outer = new MovingSearch<S, Run<S>>(both, { ...options, from: undefined, inner });
   const isUnrolled = (): boolean => outer.leader !== both;
   return {
     advance: (pieces) => outer.advance(pieces),

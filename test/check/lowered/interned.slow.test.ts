@@ -80,6 +80,9 @@ async function save(config: string, options: CheckOptions): Promise<Saved> {
   return present(saved);
 }
 
+/** Such a search makes no attempt to unroll. */
+const savedLate = (saved: Saved) => ({ ...restored(saved), seconds: 2 });
+
 describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search: %s", (config) => {
   let expected: unknown;
 
@@ -112,7 +115,7 @@ describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search
   ])("is saved with %i workers, and resumed with %i", async (before, after) => {
     const optionsFor = (workers: number) => (workers === 1 ? {} : twoWorkers().options);
     const saved = await save(config, { ...CONTINUE, ...optionsFor(before) });
-    await expectResult({ ...optionsFor(after), from: restored(saved) });
+    await expectResult({ ...optionsFor(after), from: savedLate(saved) });
   });
 
   test("is resumed by other code, with other addresses of values", async () => {
@@ -122,16 +125,28 @@ describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search
     const onRecoder = watchLowering();
     // Without `arms`, the saved heap is not loaded as it is.
     const head = { ...saved.head, sum: undefined, search: { ...saved.head.search, arms: undefined } };
-    await expectResult({ from: restored({ head, bytes: saved.bytes.subarray(0, -8) }) });
+    await expectResult({ from: savedLate({ head, bytes: saved.bytes.subarray(0, -8) }) });
     expect(onRecoder).toHaveBeenCalled();
   });
 });
 
 test("the profile of a resumed search names interned code", async () => {
   let code: string | undefined;
-  const from = restored(await save("", CONTINUE));
+  const from = savedLate(await save("", CONTINUE));
   await check(letters(), { ...CONTINUE, from, onProfile: ({ lowering }) => (code = lowering?.code) });
   expect(code).toBe("interned");
+});
+
+test.each([
+  [1, [true, false]],
+  [2, [true]],
+])("a search that was saved after %i s gets the code %j", async (seconds, kinds) => {
+  const from = { ...restored(await save("", CONTINUE)), seconds };
+  Object.assign(loweringBudget, { work: 4000, wait: Infinity, time: Infinity, trial: Infinity });
+  const spy = vi.spyOn(tla, "lowering");
+  const result = await check(letters(), { ...CONTINUE, from });
+  expect(spy.mock.results.map(({ value }) => value.isInterned)).toEqual(kinds);
+  expect(comparable(result)).toEqual(comparable(await checkSwitched("OFF", letters(), CONTINUE)));
 });
 
 test.each([false, true])(
@@ -139,7 +154,7 @@ test.each([false, true])(
   async (isResumed) => {
     // The rest of a resumed search has to be long enough for a measurement.
     const config = isResumed ? "" : "SYMMETRY Perms";
-    const from = isResumed ? restored(await save(config, CONTINUE)) : undefined;
+    const from = isResumed ? savedLate(await save(config, CONTINUE)) : undefined;
     Object.assign(loweringBudget, { work: 4000, wait: Infinity, time: Infinity, trial: Infinity });
     watchLowering();
     // The budget measures the memory at intervals.

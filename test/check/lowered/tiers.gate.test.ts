@@ -1,12 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { loweringBudget } from "../../../src/check/lowered/budget.js";
+import { isAttemptDue, loweringBudget } from "../../../src/check/lowered/budget.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
 import type { CheckOptions, InternalOptions, PausedSearch } from "../../../src/check/options.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
+import type { SearchCounters } from "../../../src/engine/search-counters.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { useSmallBatches } from "../../support/small-batches.js";
@@ -254,4 +255,12 @@ describe("interned code", () => {
     expect((await move(letters(extra), OPEN, { continue: true })).engine).toContain(reason);
     expect(written).toEqual(["interned"]);
   });
+});
+
+test("no attempt begins before the search has taken as long as its initial states", () => {
+  Object.assign(loweringBudget, defaults);
+  const counters = { states: 9000, initial: 10, steps: 9000, expanded: 3000, unexplored: 6000, level: 5 };
+  const isDue = (initialTime: number) =>
+    isAttemptDue("interned", counters as SearchCounters, Object.assign(new Pace(), { time: 100, initialTime }));
+  expect([isDue(50), isDue(500)]).toEqual([true, false]);
 });
