@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { FairChoices, Property, TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt, type Truth } from "../../engine/transition-system.js";
@@ -56,9 +57,7 @@ class CachedPredicates<S> implements PredicateTable {
   }
 
   #tableOf(tables: Map<number, Uint8Array>, atom: number, size: number): Uint8Array {
-    const table = tables.get(atom) ?? new Uint8Array(size);
-    tables.set(atom, table);
-    return table;
+    return cached(tables, atom, () => new Uint8Array(size));
   }
 
   #evaluate(atom: number, from: number, to: number | undefined): boolean {

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { FAULT, type LabelDecoder, labelWords, TRUE } from "../../engine/abi/abi.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
@@ -141,8 +142,6 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
   #numberOf(label: Label): number {
     const { groups, transfers, permutation, truths, isStuttering } = label;
     const key = `${groups} ${transfers.lost} ${transfers.received} ${permutation} ${truths} ${isStuttering}`;
-    const number = this.#numbers.get(key) ?? this.#labels.push(label) - 1;
-    this.#numbers.set(key, number);
-    return number;
+    return cached(this.#numbers, key, () => this.#labels.push(label) - 1);
   }
 }

@@ -3,6 +3,8 @@
  * rest of the library.
  */
 
+import { closureOf } from "../../base/closure.js";
+
 /** Each event with the indices of those directly before it, as `causality` returns them. */
 interface Events {
   readonly events: readonly { readonly after: readonly number[] }[];
@@ -10,10 +12,7 @@ interface Events {
 
 /** Returns the events that are before this one. */
 export function causalPast({ events }: Events, event: number): ReadonlySet<number> {
-  const past = new Set(events[event]?.after);
-  // Iteration over a set includes the elements added meanwhile.
-  for (const each of past) for (const other of events[each]?.after ?? []) past.add(other);
-  return past;
+  return closureOf(events[event]?.after ?? [], (each) => events[each]?.after);
 }
 
 /** Returns the events that this one is before. */

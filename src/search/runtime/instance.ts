@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../engine/abi/heap-layout.js";
 import { createEvaluator, type HostEvaluator, type HostedCode } from "../../engine/abi/hosted.js";
 import { bytesIn, createStore, endOf, type NodeStore, rehash, reopen } from "../../engine/abi/node-store.js";
@@ -144,12 +145,7 @@ export class Instance {
   #growTo(end: number): boolean {
     if (end > MAX_ADDRESS) return false;
     const missing = Math.ceil((end - this.#memory.buffer.byteLength) / PAGE);
-    try {
-      if (missing > 0) this.#memory.grow(missing);
-    } catch (error) {
-      if (error instanceof RangeError) return false;
-      throw error;
-    }
+    if (missing > 0 && unlessThrown([RangeError], () => this.#memory.grow(missing)) === undefined) return false;
     return true;
   }
 }

@@ -372,9 +372,7 @@ export class Context {
   }
 
   #namedType(declaration: ast.TypeDeclaration): ir.Type {
-    const type = this.#named.get(declaration) ?? this.#declarationType(declaration);
-    this.#named.set(declaration, type);
-    return type;
+    return cached(this.#named, declaration, () => this.#declarationType(declaration));
   }
 
   #declarationType(declaration: ast.TypeDeclaration): ir.Type {

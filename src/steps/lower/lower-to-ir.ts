@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { withReceivers } from "../../typed/ir/receivers.js";
 import type { MemorySettings } from "../memory/settings.js";
@@ -95,12 +96,8 @@ function lowerUnusedConditions(context: Context): void {
   for (const [symbol, { parametric, result }] of signature) {
     if (symbol.kind !== "definition" || result.kind !== "bool" || parametric.length > 0) continue;
     if (resolved.imported.has(symbol.declaration) || resolved.recursion.has(symbol.declaration)) continue;
-    try {
-      lowerDefinition(symbol, undefined, context);
-    } catch (error) {
-      // The spec is valid without the hint.
-      if (!(error instanceof ConstantError)) throw error;
-    }
+    // The spec is valid without the hint.
+    unlessThrown([ConstantError], () => lowerDefinition(symbol, undefined, context));
   }
 }
 

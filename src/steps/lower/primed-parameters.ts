@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { isInside } from "../../base/source.js";
 import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
 import type * as ir from "../../typed/ir/ir.js";
@@ -108,9 +109,7 @@ function readsState(expr: ir.Expr): boolean {
 }
 
 function usesOf(definition: ir.Definition, definitions: readonly ir.Definition[]): Uses {
-  const uses = usesByDefinition.get(definition) ?? usesIn(definition.body, definitions);
-  usesByDefinition.set(definition, uses);
-  return uses;
+  return cached(usesByDefinition, definition, () => usesIn(definition.body, definitions));
 }
 
 /** Adds to `later` the names from which the others there are computed. */

@@ -1,3 +1,4 @@
+import { closureOf } from "../../base/closure.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { isInside, isOverlapping, type Span } from "../../base/source.js";
 import { UNKNOWN_NAME } from "../errors/names.js";
@@ -49,13 +50,11 @@ function unknownCallees(found: readonly Diagnostic[], { declarations }: ast.Spec
 /** Returns the declarations with these places, and all that call them, directly or not. */
 function declarationsAbove(places: readonly Span[], { spec, symbolOf }: ResolvedSpec): readonly ast.Declaration[] {
   const around = (place: Span) => spec.declarations.filter(({ span }) => isOverlapping(place, span));
-  const all = new Set(places.flatMap(around));
-  // Iteration over a set includes the elements added meanwhile.
-  for (const callee of all) {
-    if (!["procedure", "macro", "def"].includes(callee.kind)) continue;
+  const all = closureOf(places.flatMap(around), (callee) => {
+    if (!["procedure", "macro", "def"].includes(callee.kind)) return [];
     const uses = [...symbolOf].filter(([, symbol]) => "declaration" in symbol && symbol.declaration === callee);
-    for (const caller of uses.flatMap(([use]) => around(use.span))) all.add(caller);
-  }
+    return uses.flatMap(([use]) => around(use.span));
+  });
   return [...all];
 }
 

@@ -1,3 +1,4 @@
+import { closureOf } from "../../base/closure.js";
 import type * as ast from "./ast.js";
 import { declarationsOf, isClaim } from "./visit.js";
 
@@ -13,10 +14,7 @@ export function basesOf(
 ): readonly ast.ModelDeclaration[] {
   if (model.base === undefined) return [];
   const byName = new Map(declarationsOf(declarations, "model").map((each) => [each.name.text, each]));
-  const chain = new Set([model]);
-  // Iteration over a set includes the elements added meanwhile.
-  for (const { base } of chain) chain.add((base && byName.get(base.text)) ?? model);
-  return [...chain].slice(1);
+  return [...closureOf([model], ({ base }) => [(base && byName.get(base.text)) ?? model])].slice(1);
 }
 
 /** Returns a model with all that it inherits written out, and without a base. */

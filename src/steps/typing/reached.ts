@@ -1,3 +1,4 @@
+import { closureOf } from "../../base/closure.js";
 import { isInside } from "../../base/source.js";
 import type { ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -9,8 +10,5 @@ export function reachedFrom(resolved: ResolvedSpec, roots: readonly ast.Node[]):
       ? [{ node, used: symbol.declaration }]
       : [],
   );
-  const reached = new Set(roots);
-  for (const outer of reached)
-    for (const { node, used } of uses) if (isInside(node.span, outer.span)) reached.add(used);
-  return reached;
+  return closureOf(roots, (outer) => uses.flatMap(({ node, used }) => (isInside(node.span, outer.span) ? used : [])));
 }

@@ -1,5 +1,6 @@
 /* The labels of an algorithm under the names that its translation has, and the text that a step from each runs. */
 import type { Span } from "../../base/source.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { renameClashes } from "./names.js";
 import { readProgram } from "./read.js";
 import {
@@ -22,17 +23,15 @@ export interface Label {
 
 /** Returns the labels in the order of the text; none if the text has no algorithm that can be read. */
 export function findLabels(text: string, start: number): readonly Label[] {
-  try {
+  const labels = unlessThrown([Unreadable], () => {
     const { program } = readProgram(text, start, { label: true });
     renameClashes(program);
     return [...program.procedures, ...program.threads].flatMap((own) => {
       const routine = { ...own, name: own.name || program.name };
       return labelsOf(own).map(({ name, span }) => ({ name, routine, span }));
     });
-  } catch (thrown) {
-    if (thrown instanceof Unreadable) return [];
-    throw thrown;
-  }
+  });
+  return labels ?? [];
 }
 
 /**

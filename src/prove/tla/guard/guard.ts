@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Trace } from "../../../engine/result.js";
 import { Random } from "../../../search/walk/random-walk.js";
 import type { Spec } from "../../../tla/core.js";
@@ -83,11 +84,9 @@ export class Guard {
     const comparers: Comparer[] = [];
     while (starts.length > 0 && comparers.length < SET_VALUES)
       for (const start of starts.splice(random.below(starts.length), 1)) {
-        try {
-          comparers.push(new Comparer(this.spec, this.translation, model, start, coverage));
-        } catch (error) {
-          if (!(error instanceof NoImage)) throw error;
-        }
+        unlessThrown([NoImage], () =>
+          comparers.push(new Comparer(this.spec, this.translation, model, start, coverage)),
+        );
       }
     return comparers;
   }
@@ -126,17 +125,14 @@ export class Guard {
     claim: string | undefined,
     strays: Strays,
   ): CounterexampleToInduction | undefined {
-    try {
+    return unlessThrown([NotReplayed], () => {
       const replay = this.#follow(given, strays);
       const { fault, step } = given.error ? replay.error(given.error.step) : {};
       const why = claim && !given.error ? replay.violation(claim, given.why).why : undefined;
       const ids = given.relevant.map((slot) => given.trace.variables[slot]?.name);
       const relevant = this.translation.variables.flatMap(({ id }, at) => (ids.includes(id) ? at : []));
       return { trace: replay.trace, relevant, why, error: fault && step && { fault, step }, ...constantsOf(replay) };
-    } catch (error) {
-      if (!(error instanceof NotReplayed)) throw error;
-      return undefined;
-    }
+    });
   }
 
   #follow(

@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { Expr } from "../../ir/ir.js";
@@ -21,12 +22,8 @@ export class InformativeParts {
     if (this.list.length >= MAX_PARTS || this.list.some((part) => part.text === text)) return;
     // Such a part may fail in the same way, and would then be explained in turn.
     if (frame.activation !== undefined && frame.summaryOf(expr).hasRecursion) return;
-    try {
-      const value = withinWork(PART_WORK, () => toDatum(evaluate(expr, frame)));
-      if (value !== undefined && expressionText(value) !== text) this.list.push({ text, value });
-    } catch (error) {
-      if (!(error instanceof EvaluationFault)) throw error;
-    }
+    const value = unlessThrown([EvaluationFault], () => withinWork(PART_WORK, () => toDatum(evaluate(expr, frame))));
+    if (value !== undefined && expressionText(value) !== text) this.list.push({ text, value });
   }
 
   /** Adds the informative parts of expressions: names, look-ups and calls, but not literals. */
