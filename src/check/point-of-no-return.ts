@@ -1,6 +1,6 @@
 import type { Engine } from "../engine/engine.js";
 import type { Avoidable, Choices, OtherChoice, StateChoices, TraceStep } from "../engine/result.js";
-import { inTimeSlices } from "../engine/time-slices.js";
+import { runSliced } from "../engine/time-slices.js";
 import type { Fault, TransitionSystem } from "../engine/transition-system.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import type { PathState } from "../search/path.js";
@@ -90,12 +90,7 @@ function forbiddenError<S>({ system }: Engine<S>, fault: Fault, during: During):
 }
 
 async function analyse<S>(choosing: ChoiceAnalysis<S>, stop: () => boolean): Promise<Choices> {
-  const work = choosing.advance();
-  const advance = (pieces: number): boolean => {
-    for (let left = pieces; left > 0; left--) if (work.next().done) return false;
-    return !stop();
-  };
-  await inTimeSlices({ advance }, () => {});
+  await runSliced(choosing.advance(), stop);
   return choosing.choices;
 }
 

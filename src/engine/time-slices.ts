@@ -26,6 +26,18 @@ export async function inTimeSlices(work: Work, between: () => unknown): Promise<
   }
 }
 
+/** Runs a generator in time slices. Returns false if `stop` has ended it early. */
+export async function runSliced(work: TimeSliced<unknown>, stop: () => boolean, between = () => {}): Promise<boolean> {
+  let isStopped = false;
+  const advance = (pieces: number): boolean => {
+    for (let left = pieces; left > 0; left--) if (work.next().done) return false;
+    isStopped = stop();
+    return !isStopped;
+  };
+  await inTimeSlices({ advance }, between);
+  return !isStopped;
+}
+
 /** Returns a function for a loop to await in each round. It lets the event loop run once in each slice. */
 export function pacer(): () => Promise<void> {
   let end = performance.now() + SLICE_MS;

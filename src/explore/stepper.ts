@@ -20,7 +20,7 @@ import type {
   Wait,
 } from "../engine/result.js";
 import type { CompiledRun, DeclaredRun, MisfitReason } from "../engine/runs/run.js";
-import { inTimeSlices, type Signal } from "../engine/time-slices.js";
+import { runSliced, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
 import { formatBlocked } from "../report/blocked-steps.js";
@@ -320,12 +320,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const { maxStates = MAX_STATES, signal } = options;
     const avoidance = new Avoidance(this.#engine.system, this.#forbidden(invariant), maxStates);
     const from = this.#stateOf(state);
-    const work = avoidance.advance(from);
-    const advance = (pieces: number): boolean => {
-      for (let left = pieces; left > 0; left--) if (work.next().done) return false;
-      return signal?.aborted !== true;
-    };
-    await inTimeSlices({ advance }, () => {});
+    await runSliced(avoidance.advance(from), () => signal?.aborted === true);
     return avoidance.of(from);
   }
 

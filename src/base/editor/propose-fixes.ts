@@ -168,7 +168,7 @@ function closeBracket({ code: closer, noted: [gap], ...opener }: Task, source: S
   return [insertion(`Insert \`}\` after line ${line}`, start + after.length, text)];
 }
 
-function lineBreakOf({ text }: Source): string {
+export function lineBreakOf({ text }: Source): string {
   return text.includes("\r\n") ? "\r\n" : "\n";
 }
 

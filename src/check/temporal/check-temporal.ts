@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline } from "../../engine/outline.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
-import { inTimeSlices, isExhaustion, type TimeSliced } from "../../engine/time-slices.js";
+import { inTimeSlices, isExhaustion, runSliced, type TimeSliced } from "../../engine/time-slices.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
 import { cuttingConstraints } from "../outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "../outcome/search-result.js";
@@ -138,17 +138,10 @@ export async function runToEnd(
   stop: (() => boolean) | undefined,
   between: () => void,
 ): Promise<TemporalOutcomes["cut"]> {
-  let isStopped = false;
-  const advance = (pieces: number): boolean => {
-    for (let left = pieces; left > 0; left--) if (work.next().done) return false;
-    isStopped = stop?.() === true;
-    return !isStopped;
-  };
   try {
-    await inTimeSlices({ advance }, between);
+    return (await runSliced(work, () => stop?.() === true, between)) ? undefined : "stopped";
   } catch (error) {
     if (!isExhaustion(error)) throw error;
     return "memory";
   }
-  return isStopped ? "stopped" : undefined;
 }

@@ -4,6 +4,7 @@ import type { Engine } from "../../engine/engine.js";
 import type { Counts, Trace } from "../../engine/result.js";
 import type { TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../../search/path.js";
+import { isInConstraints } from "../../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../../search/visited-set.js";
 import { Random } from "../../search/walk/random-walk.js";
 
@@ -33,7 +34,7 @@ export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): 
   let left = SPARE_BRANCHES + steps / STEPS_PER_BRANCH;
   const movesOf = (from: S): PathState<S>[] => {
     const all: PathState<S>[] = [];
-    if (isInside(system, from))
+    if (isInConstraints(from, system))
       system.successors(from, { step: (state) => all.push({ state, branch: all.length }) < left, fault: () => false });
     left -= 1 + all.length;
     return all.filter(({ state }) => !system.equals(state, from));
@@ -41,7 +42,7 @@ export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): 
   let examined = 0;
   const isStalled = (state: S): boolean => {
     examined += 1;
-    return isInside(system, state) && semantics.holdsIn(0, state) === false;
+    return isInConstraints(state, system) && semantics.holdsIn(0, state) === false;
   };
   while (left > 0 && examined < MAX_EXAMINED_STATES && initial.length > 0) {
     let last = draw(initial);
@@ -59,11 +60,6 @@ export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): 
     if (staysStalled(system, isStalled, last.state)) return traceOf(engine, path);
   }
   return undefined;
-}
-
-function isInside<S>(system: TransitionSystem<S>, state: S): boolean {
-  for (let index = 0; index < system.constraints; index++) if (system.constraint(index, state) !== true) return false;
-  return true;
 }
 
 /** True only if all states that can follow without a crash are stalled, and have steps but no errors. */

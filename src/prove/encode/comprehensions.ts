@@ -4,6 +4,7 @@ import type { Binder, Binding, Expr, ExprNode } from "../../typed/ir/ir.js";
 import { eachChild, hasPart, namesBoundBy } from "../../typed/ir/visit.js";
 import { isLazy } from "../../typed/values/evaluation-rules.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
+import { hasFunction } from "../../typed/values/maps.js";
 import { all, and, eq, not, type Term } from "../terms/term.js";
 import { equal } from "./compare.js";
 import { refuse } from "./errors.js";
@@ -37,7 +38,7 @@ import {
   unlistedSet,
 } from "./sets.js";
 import { unlessRefused } from "./system.js";
-import { hasFunction, isFiniteType, type TypeOf } from "./types.js";
+import { isFiniteType, type TypeOf } from "./types.js";
 import type { Guarded, Member, SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
 import { asKind, asOption, firstOf, identityOf, isConstant, itemsOf, merge, NONE, variant } from "./values.js";
 

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { AccessWalk, type Facts, isChange, type StateAccess } from "../../typed/ir/analysis/accesses.js";
 import { temporariesWithin } from "../../typed/ir/analysis/scopes.js";
 import type { Block, Expr, Model, Pattern, StatementNode } from "../../typed/ir/ir.js";
-import { statementsIn } from "../../typed/ir/visit.js";
+import { statementsIn, unchecked } from "../../typed/ir/visit.js";
 
 /* Decides from the text of a loop how its iterations share each variable that they change. */
 
@@ -32,10 +32,6 @@ export function sharingOf(pattern: Pattern, body: Block, model: Model) {
   for (const slot of temporariesWithin(body, model)) uses.delete(slot);
   const changed = [...uses].filter(([, own]) => own.some(isChange));
   return new Map(changed.map(([slot, own]) => [slot, divisionOf(own, 0) ?? accumulationOf(slot, own, body)]));
-}
-
-function unchecked(expr: Expr): Expr {
-  return expr.kind === "check" ? unchecked(expr.operand) : expr;
 }
 
 function isElement(expr: Expr, names: Facts<boolean>): boolean {

@@ -6,6 +6,7 @@ import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
+import { hasFunction } from "../../typed/values/maps.js";
 import { add, and, not, or, some, type Term, variablesOf } from "../terms/term.js";
 import { equal, equalLists } from "./compare.js";
 import { locate, refuse } from "./errors.js";
@@ -26,7 +27,6 @@ import {
 import type { Spec } from "./spec.js";
 import { type Flow, firstState, lose, pick, pickAll, type RequiredArguments, runBlock } from "./statements.js";
 import type { Branches, SymbolicStep, Unknown } from "./system.js";
-import { hasFunction } from "./types.js";
 import { asKind, isConstant, type SymbolicValue } from "./values.js";
 
 export function newFlow(scope: Scope): Flow {

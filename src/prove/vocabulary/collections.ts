@@ -1,7 +1,7 @@
+import { callText } from "../../steps/errors/suggested-uses.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { bindersText, sizeOfText } from "./atom.js";
 import { Sort } from "./flow.js";
-import { variantText } from "./places.js";
 import type { Survey } from "./survey.js";
 import {
   type Bound,
@@ -95,7 +95,7 @@ function messagesIn(collection: Term, values: readonly Term[], survey: Survey): 
     const write = (fields: readonly string[]): string =>
       type.kind === "record"
         ? `{${type.fields.map((field, at) => `${field.name}: ${fields[at]}`).join(", ")}}`
-        : variantText(name, fields);
+        : callText(name, fields);
     const choices = types.map((item, at) => {
       const sort = collection.sort.element.field(at, variant);
       const related = values.filter((value) => isScalar(value) && value.sort.is(sort));

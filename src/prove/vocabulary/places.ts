@@ -1,6 +1,7 @@
 import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
+import { callText } from "../../steps/errors/suggested-uses.js";
 import type { Process, Type } from "../../typed/ir/ir.js";
 import { targetsIn } from "../../typed/ir/visit.js";
 import { itemTypes } from "../../typed/values/value.js";
@@ -43,11 +44,6 @@ export function placesOf(binders: readonly Bound[], survey: Survey): Term[] {
     .map((term) => ({ ...term, cost: INDIRECTION }));
   const indirect = new Places(distinct([...names, ...pointers]), survey).all(binders);
   return cheapest(distinct([...direct, ...indirect.filter(({ cost }) => cost < 2 * INDIRECTION)]), MAX_PLACES);
-}
-
-/** Returns a variant with its fields. */
-export function variantText(name: string, fields: readonly string[]): string {
-  return fields.length === 0 ? name : `${name}(${fields.join(", ")})`;
 }
 
 /** Returns the first label, and those that a step goes to. */
@@ -164,7 +160,7 @@ class Places {
       return [{ ...conditionOf(`${term.text} == ${variant}`, `${term.text} != ${variant}`, [term]), group }];
     }
     const match = (patterns: readonly string[], value: string, otherwise: string): string =>
-      `(match ${term.text} { ${variantText(variant, patterns)}: ${value}${isOnly ? "" : `, _: ${otherwise}`} })`;
+      `(match ${term.text} { ${callText(variant, patterns)}: ${value}${isOnly ? "" : `, _: ${otherwise}`} })`;
     const tests = isOnly ? [] : [match(this.#selector(types, -1).patterns, "true", "false")];
     const fields = types.map((type, at) => {
       const { name, patterns } = this.#selector(types, at);

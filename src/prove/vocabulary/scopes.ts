@@ -1,9 +1,10 @@
 import { present } from "../../base/present.js";
+import { callText } from "../../steps/errors/suggested-uses.js";
 import type { Type } from "../../typed/ir/ir.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { bindersText } from "./atom.js";
 import type { Sort } from "./flow.js";
-import { placesOf, variantText } from "./places.js";
+import { placesOf } from "./places.js";
 import type { Survey } from "./survey.js";
 import { type Bound, distinct, INT, type Index, isScalar, pairsOf, type Term, termOf } from "./term.js";
 
@@ -127,7 +128,7 @@ function patternsOf(type: Type, sort: Sort, taken: readonly string[], survey: Su
       names.push(name);
       return termOf(name, item, sort.field(at, variant));
     });
-    return { name: variantText(prefix, names), terms };
+    return { name: callText(prefix, names), terms };
   };
   if (type.kind === "tuple") return [withFields("", 0, [])];
   if (type.kind === "variants" && !isScalar({ type }))

@@ -1,12 +1,12 @@
 import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
+import { callText } from "../../steps/errors/suggested-uses.js";
 import type { Binding, Expr } from "../../typed/ir/ir.js";
 import { childrenOf, hasPart } from "../../typed/ir/visit.js";
 import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { sizeOfText } from "./atom.js";
 import { Sort } from "./flow.js";
 import { localName } from "./names.js";
-import { variantText } from "./places.js";
 import { namesIn } from "./scopes.js";
 import type { Survey } from "./survey.js";
 import {
@@ -89,7 +89,7 @@ function hintsOf(bound: readonly Term[], survey: Survey): Term[] {
     const choices = parameters.map((parameter) => valuesFor(parameter, bound, survey));
     return combinations(choices, MAX_INSTANCES).map((values) => {
       const texts = values.map(({ text }) => text);
-      return conditionOf(variantText(name, texts), `not ${variantText(name, texts)}`, values, -0.1);
+      return conditionOf(callText(name, texts), `not ${callText(name, texts)}`, values, -0.1);
     });
   });
 }
@@ -212,7 +212,7 @@ class Instance {
     if (variable === undefined || process === undefined || (target !== name && process.parameter === undefined))
       return this.#argumentOf(name);
     const member = process.parameter && this.#given.get(process.parameter.number);
-    return `${variantText(process.name, member ? [member.text] : [])}.${localName(variable, process)}`;
+    return `${callText(process.name, member ? [member.text] : [])}.${localName(variable, process)}`;
   }
 
   /** Returns the part of a variable that a `var` parameter stands for. */

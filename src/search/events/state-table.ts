@@ -1,3 +1,5 @@
+import { doubled } from "../rarity/columns.js";
+
 /** Numbers packed states in the order in which they are added. Each has a note: where it came from. */
 export class StateTable {
   size = 0;
@@ -43,11 +45,6 @@ export class StateTable {
   }
 
   #grow(): void {
-    const doubled = (old: Int32Array): Int32Array => {
-      const larger = new Int32Array(2 * old.length);
-      larger.set(old);
-      return larger;
-    };
     this.states = doubled(this.states);
     this.notes = doubled(this.notes);
     const old = this.#slots;

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { lineBreakOf } from "../../base/editor/propose-fixes.js";
 import type { Source } from "../../base/source.js";
 import type { CrashEdit } from "../../engine/crash-caveat.js";
 import type * as ast from "../syntax/ast.js";
@@ -42,10 +43,6 @@ function lineBefore(inTable: number, table: Source): string {
   const { source, start } = table.fileAt(inTable);
   const [{ text }, offset] = [source, inTable - start];
   return text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
-}
-
-function lineBreakOf({ text }: Source): string {
-  return text.includes("\r\n") ? "\r\n" : "\n";
 }
 
 /** Returns the space between a statement and a new neighbour: a line break, if only a label precedes it in its line. */

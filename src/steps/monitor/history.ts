@@ -9,6 +9,7 @@ import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Expr, Model } from "../../typed/ir/ir.js";
 import { membersOf } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
+import { isSame } from "../runs/actors.js";
 import type { Calls, OpenCall } from "./calls.js";
 import type { MonitorParts } from "./steps.js";
 
@@ -82,7 +83,7 @@ function endOf(step: TraceStep, call: OpenCall, calls: Calls, before: Evaluate):
   const { result } = event;
   if (result === undefined) return { status: "returned" };
   const pending = calls.pendingResults(call);
-  const isPending = pending !== undefined && elementsOf(before(pending)).some((each) => isEqual(each, result));
+  const isPending = pending !== undefined && elementsOf(before(pending)).some((each) => isSame(each, result));
   return { status: isPending ? "pending" : "returned", result };
 }
 
@@ -103,14 +104,10 @@ function valueBefore(at: number, expr: Expr, { states }: Trace, model: Model): D
   const process = model.processes.findIndex(({ name }) => name === step.name);
   const { parameter } = present(model.processes[process]);
   for (const member of membersOf(process, program))
-    if (isEqual([toDatum(member)], step.arguments)) frame.bind(present(parameter), member);
+    if (isSame([toDatum(member)], step.arguments)) frame.bind(present(parameter), member);
   return toDatum(evaluate(expr, frame));
 }
 
 function elementsOf(set: Datum): readonly Datum[] {
   return typeof set === "object" && set !== null && "set" in set ? set.set : [];
-}
-
-function isEqual(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
 }
