@@ -186,7 +186,6 @@ export interface SpecInput {
 
 export interface Spec {
   readonly name: string;
-  readonly doc: string | undefined;
   readonly input: SpecInput;
   readonly pluscal: readonly PlusCalUsed[];
   /** True if it has a new translation that corrects a fault of `pcal.trans`. */

@@ -95,7 +95,7 @@ function growsFaster([first, second]: readonly Size[], main: string, problem: Pr
 
 /** Returns by how much the ranges of keys and of elements grow from one size to another, for those that do. */
 function gainsOfKeys(first: Size, second: Size, problem: Problem): number[] {
-  const countsAt = (size: Size) => keyRangesOf(problem.at(size).model.variables, true).map(sizeOf);
+  const countsAt = (size: Size) => keyRangesOf(problem.at(size).model.variables).map(sizeOf);
   const before = countsAt(first);
   return countsAt(second)
     .map((count, at) => count - (before[at] ?? count))

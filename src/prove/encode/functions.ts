@@ -26,7 +26,7 @@ export function tableOn(keys: SymbolicSet, table: readonly SymbolicValue[]): Sym
     firstOf(members.map(({ value }, at) => ({ guard: equal(value, key), value: present(table[at]) }))),
   );
   const at = (key: SymbolicValue) => (isConstant(key) ? table[positions.get(identityOf(key)) ?? -1] : search(key));
-  return { kind: "function", keys, support: keys, table, at: (key) => at(key) ?? NONE };
+  return { kind: "function", keys, support: keys, at: (key) => at(key) ?? NONE };
 }
 
 export function valueOrNone(map: SymbolicFunction, key: SymbolicValue): SymbolicValue {

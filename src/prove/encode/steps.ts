@@ -74,7 +74,6 @@ export function stepsFrom(scope: Scope, only?: StepReference, required: Required
           next: withOldTemporaries(branches.next, scope),
           transition,
           name,
-          span,
           arguments: values,
         };
       }),

@@ -90,8 +90,6 @@ export interface SymbolicFunction {
   readonly support: SymbolicSet;
   /** The result is arbitrary for a value that is no key. */
   at(key: SymbolicValue): SymbolicValue;
-  /** The values in the order of `keys.members()`, if the keys are constant. */
-  readonly table?: readonly SymbolicValue[];
 }
 
 export const NONE: SymbolicOption = { kind: "option", isSome: false, content: undefined };

@@ -31,7 +31,7 @@ const WINDOW = 1 / 8;
 
 /** Returns the keys of which an explorer chooses only a few. A violation may need a step of each such process. */
 export function membersOf(model: Model): number[] {
-  const members = keyRangesOf(model.variables, true).flatMap((type) =>
+  const members = keyRangesOf(model.variables).flatMap((type) =>
     type.kind === "range" && sizeOf(type) > MAX_LISTED && sizeOf(type) <= MAX_MEMBERS
       ? [...eachInteger(type.low, type.high)]
       : [],

@@ -171,7 +171,6 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
 
   const spec: Spec = {
     name: root.name,
-    doc: undefined,
     input: {
       name,
       text,

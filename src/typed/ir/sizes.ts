@@ -61,12 +61,12 @@ export function mayBeSparse(type: Type): boolean {
   return isSparse(type) || (type.kind === "function" && type.value.kind === "option" && hasSymbolicBound(type.key));
 }
 
-/** Returns the ranges of the keys of all variables, like processes. Elements of sets are keys only `withElements`. */
-export function keyRangesOf(variables: readonly { readonly type: Type }[], withElements: boolean): Type[] {
+/** Returns the ranges of the keys of all variables, like processes. Elements of sets count as keys. */
+export function keyRangesOf(variables: readonly { readonly type: Type }[]): Type[] {
   const rangesIn = (type: Type, isKey = false): Type[] => {
     if (type.kind === "range" || type.kind === "symmetric") return isKey ? [type] : [];
     if (type.kind === "function") return [...rangesIn(type.key, true), ...rangesIn(type.value, isKey)];
-    return componentsOf(type).flatMap((part) => rangesIn(part, isKey || (withElements && type.kind === "set")));
+    return componentsOf(type).flatMap((part) => rangesIn(part, isKey || type.kind === "set"));
   };
   return variables.flatMap(({ type }) => rangesIn(type));
 }
