@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { FairChoices, Property, TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt, type Truth } from "../../engine/transition-system.js";
@@ -57,7 +56,9 @@ class CachedPredicates<S> implements PredicateTable {
   }
 
   #tableOf(tables: Map<number, Uint8Array>, atom: number, size: number): Uint8Array {
-    return cached(tables, atom, () => new Uint8Array(size));
+    const table = tables.get(atom) ?? new Uint8Array(size);
+    tables.set(atom, table);
+    return table;
   }
 
   #evaluate(atom: number, from: number, to: number | undefined): boolean {

@@ -1,4 +1,3 @@
-import { unlessThrown } from "../../../base/unless-thrown.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import { type Value, ValueError } from "../../values/index.js";
 import type { AsymmetryWatch } from "../asymmetry.js";
@@ -8,7 +7,12 @@ const MAX_REPEATS = 20_000;
 
 /** False also if the test has an error. */
 export function succeeds(test: () => boolean): boolean {
-  return unlessThrown([EvaluationFault, ValueError], test) ?? false;
+  try {
+    return test();
+  } catch (error) {
+    if (error instanceof EvaluationFault || error instanceof ValueError) return false;
+    throw error;
+  }
 }
 
 /** Like `succeeds`, for a test that repeats an evaluation this many times. False if these are too many. */
