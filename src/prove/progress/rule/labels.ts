@@ -1,4 +1,3 @@
-import { closureOf } from "../../../base/closure.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Expr, Model, Process } from "../../../typed/ir/ir.js";
@@ -7,7 +6,9 @@ import { BOOL, binderOf, not, quantified, read } from "./formulas.js";
 
 /** Returns the labels to which the `goto`s lead from some, with those of crashes. No path enters an avoided label. */
 export function labelsAfter({ labels }: Process, first: readonly number[], avoided: readonly number[] = []): number[] {
-  const reached = closureOf(first, (at) => targetsIn(present(labels[at]).body).filter((to) => !avoided.includes(to)));
+  const reached = new Set(first);
+  for (const label of reached)
+    for (const target of targetsIn(present(labels[label]).body)) if (!avoided.includes(target)) reached.add(target);
   return [...labels.keys()].filter((label) => reached.has(label));
 }
 
