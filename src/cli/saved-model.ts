@@ -35,8 +35,3 @@ export function savedSpec({ text, others }: Source): { text: string; constants: 
   const pairs = lines.map((line) => [line.slice(0, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]);
   return { text: text.slice(0, text.length - added.length), constants: Object.fromEntries(pairs) };
 }
-
-/** Joins the texts of a file table. A run of 0.2.0 has the values of `--const` in this form. */
-export function wholeText({ text, others }: Source): string {
-  return [text, ...others.map(({ source }) => source.text)].join("\n");
-}

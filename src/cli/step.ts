@@ -20,7 +20,7 @@ import type { Style } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
 import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { compileAnySaved, wholeText } from "./saved-model.js";
+import { compileAnySaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {
@@ -118,7 +118,8 @@ async function loadWalk(
   if (replayed === undefined) throw runOfOtherSpec(path, stepper.about.file);
   const after = replayed.steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
   const visits = [{ state: replayed.start, step: undefined }, ...after];
-  const isSameModel = wholeText(source) === wholeText(stepper.model.source) && result.model === stepper.about.model;
+  // A run of 0.2.0 has the values of `--const` in the form of `allText`.
+  const isSameModel = source.allText === stepper.model.source.allText && result.model === stepper.about.model;
   // A walk may be continued in its own file.
   const inputs = isWalkResult(result) ? [] : [path];
   if (isSameModel && replayed.isIdentical) return { visits, report: "", inputs };
