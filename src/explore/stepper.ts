@@ -304,16 +304,10 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const { maxStates = MAX_STATES, signal } = options;
     const found = await findNearest(this.#engine.system, [this.#stateOf(from)], query, maxStates, signal);
     if (found.kind !== "found") return found;
-    let state = from;
-    const steps = found.path.slice(1).map(({ branch }) => {
-      const before = this.#stateOf(state);
-      const step = this.#format(() =>
-        this.#describeStep(state, before, present(this.#engine.branches(before)[branch])),
-      );
-      state = present(step.state);
-      return step;
-    });
-    return { kind: "found", steps };
+    const branches = found.path
+      .slice(1)
+      .map(({ branch }, at) => present(this.#engine.branches(present(found.path[at]).state)[branch]));
+    return { kind: "found", steps: this.#describePath({ start: this.#stateOf(from), branches, refused: [] }).steps };
   }
 
   async avoidable(state: StepperState, invariant: string, options: FindOptions = {}): Promise<Avoidable> {
