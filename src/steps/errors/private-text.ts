@@ -1,6 +1,7 @@
+import { closureOf } from "../../base/closure.js";
 import { type AnySymbol, isVarParameter, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { allExpressions, blockExpressions, rootOf, statementsIn } from "../syntax/visit.js";
+import { blockExpressions, rootOf, statementsIn, subexpressions } from "../syntax/visit.js";
 import { type Body, levelsAround, restOfStep } from "./repairs.js";
 
 /* Predicts the decision of lower/calls/private-code.ts, for hints about a spec that cannot be lowered yet. */
@@ -46,24 +47,17 @@ function symbolsBehind(roots: readonly ast.Expr[], resolved: ResolvedSpec): read
 
 /** Returns all parts of the roots, of the definitions that they use, and of the arguments of their `var` parameters. */
 function expressionsBehind(roots: readonly ast.Expr[], resolved: ResolvedSpec): readonly ast.Expr[] {
-  const found = new Set(allExpressions(roots));
-  const visited = new Set<AnySymbol>();
-  for (const e of found) {
-    const symbol = symbolAt(e, resolved);
-    if (symbol === undefined || visited.has(symbol)) continue;
-    visited.add(symbol);
-    const meanings = symbol.kind === "definition" ? [symbol.declaration.body] : argumentsFor(symbol, resolved);
-    for (const part of allExpressions(meanings)) found.add(part);
-  }
-  return [...found];
+  const meaningsOf = (symbol: AnySymbol | undefined): readonly ast.Expr[] =>
+    symbol?.kind === "definition" ? [symbol.declaration.body] : argumentsFor(symbol, resolved);
+  return [...closureOf(roots, (e) => [...subexpressions(e), ...meaningsOf(symbolAt(e, resolved))])];
 }
 
 function symbolAt(e: ast.Expr, { symbolOf }: ResolvedSpec): AnySymbol | undefined {
   return symbolOf.get(e.kind === "call" ? e.callee : e);
 }
 
-function argumentsFor(symbol: AnySymbol, { calls, nestedCalls }: ResolvedSpec): readonly ast.Expr[] {
-  if (symbol.kind !== "binding" || !isVarParameter(symbol)) return [];
+function argumentsFor(symbol: AnySymbol | undefined, { calls, nestedCalls }: ResolvedSpec): readonly ast.Expr[] {
+  if (symbol?.kind !== "binding" || !isVarParameter(symbol)) return [];
   const nested = [...nestedCalls].flatMap(([use, procedure]) => (use.kind === "call" ? { use, procedure } : []));
   return [...calls.values(), ...nested].flatMap(({ use, procedure }) =>
     use.arguments.filter((_, at) => procedure.declaration.parameters[at] === symbol.node),
