@@ -1,5 +1,6 @@
 import { rangeOf } from "../../base/editor/positions.js";
 import type { CompletionItem } from "../../base/editor/protocol.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { lineStart } from "../syntax/tokens.js";
 import { resolveUri, type SpecDocument } from "./document.js";
 
@@ -42,13 +43,6 @@ function relativePath(from: string, to: string): string | undefined {
   const common = different < 0 ? folders.length : different;
   if (different === 0 && to.includes(":")) return undefined;
   const path = [...folders.slice(common).map(() => ".."), ...parts.slice(common)].join("/");
-  return [decoded(path), path].find((each) => !/["\\\n{}]/.test(each) && resolveUri(from, each) === to);
-}
-
-function decoded(path: string): string {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return path;
-  }
+  const decoded = unlessThrown([URIError], () => decodeURIComponent(path)) ?? path;
+  return [decoded, path].find((each) => !/["\\\n{}]/.test(each) && resolveUri(from, each) === to);
 }
