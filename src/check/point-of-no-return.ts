@@ -1,10 +1,9 @@
 import type { Engine } from "../engine/engine.js";
 import type { Avoidable, Choices, OtherChoice, StateChoices, TraceStep } from "../engine/result.js";
 import { runSliced } from "../engine/time-slices.js";
-import type { Fault, TransitionSystem } from "../engine/transition-system.js";
+import { type Fault, type TransitionSystem, visitBranches } from "../engine/transition-system.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
-import type { PathState } from "../search/path.js";
-import { stepTo } from "../search/path.js";
+import { type PathState, stepTo } from "../search/path.js";
 import { type During, locationOf } from "../search/verdicts.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -181,13 +180,9 @@ class ChoiceAnalysis<S> {
   #alternativesTo(taken: number, state: S): readonly Alternative<S>[] {
     const { system } = this.#engine;
     const others: Alternative<S>[] = [];
-    let branch = 0;
-    system.successors(state, {
-      step: (after) => {
-        if (branch !== taken && !system.equals(state, after)) others.push({ branch, after });
-        return branch++ >= 0;
-      },
-      fault: () => branch++ >= 0,
+    visitBranches(system, state, (after, branch) => {
+      if (branch !== taken && !system.equals(state, after)) others.push({ branch, after });
+      return true;
     });
     return others;
   }

@@ -7,7 +7,13 @@ import { Permutations, USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
 import type { SymmetryUsed } from "../engine/reduction.js";
 import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
 import { TooManyCases } from "../engine/temporal.js";
-import { EvaluationFault, type Fault, type TransitionSystem, type Truth } from "../engine/transition-system.js";
+import {
+  EvaluationFault,
+  type Fault,
+  type TransitionSystem,
+  type Truth,
+  visitBranches,
+} from "../engine/transition-system.js";
 import { findStep, OrbitMismatch, OrbitSystem, unpermuted } from "../search/orbit-system.js";
 import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
@@ -325,20 +331,13 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     during: Extract<FoundFault<number>["during"], { kind: "step" }>,
   ): Pick<FoundFault<number>, "fault" | "during"> {
     let found: Pick<FoundFault<number>, "fault" | "during"> | undefined;
-    let branch = 0;
-    this.#system.successors(state, {
-      step: () => {
-        branch += 1;
-        return true;
-      },
-      fault: (fault, transition) => {
-        const isIt = transition === during.transition && fault.span.start === span.start && fault.span.end === span.end;
-        if (isIt || (transition === during.transition && found === undefined))
-          found = { fault, during: { ...during, branch } };
-        branch += 1;
-        return !isIt;
-      },
-    });
+    const onFault = (fault: Fault, branch: number, transition: number): boolean => {
+      const isIt = transition === during.transition && fault.span.start === span.start && fault.span.end === span.end;
+      if (isIt || (transition === during.transition && found === undefined))
+        found = { fault, during: { ...during, branch } };
+      return !isIt;
+    };
+    visitBranches(this.#system, state, () => true, onFault);
     if (found === undefined) throw orbitMismatch();
     return found;
   }

@@ -161,3 +161,20 @@ export interface StateList<S> {
   /** Compares like `TransitionSystem.equals`, but makes no object. */
   isAt?(index: number, state: S): boolean;
 }
+
+/** Receives the end of a branch with its index and its transition. Returns false to stop. */
+type OnEnd<End> = (end: End, branch: number, transition: number) => boolean;
+
+/** Numbers the branches of `from`. If that is undefined, those of the initial states. */
+export function visitBranches<S>(
+  system: TransitionSystem<S>,
+  from: S | undefined,
+  onState: OnEnd<S>,
+  onFault: OnEnd<Fault> = () => true,
+): void {
+  let branch = 0;
+  const state = (reached: S, transition = 0): boolean => onState(reached, branch++, transition);
+  const fault = (error: Fault, transition = 0): boolean => onFault(error, branch++, transition);
+  if (from === undefined) system.initial({ state, fault });
+  else system.successors(from, { step: state, fault });
+}

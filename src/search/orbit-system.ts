@@ -1,4 +1,10 @@
-import type { StepVisitor, Transition, TransitionSystem, Truth } from "../engine/transition-system.js";
+import {
+  type StepVisitor,
+  type Transition,
+  type TransitionSystem,
+  type Truth,
+  visitBranches,
+} from "../engine/transition-system.js";
 import type { PathState } from "./path.js";
 
 /** Thrown if what a search of orbits has found is not so in the original system. */
@@ -99,17 +105,9 @@ export function findStep<S>(
   wanted: (state: S) => boolean,
 ): PathState<S> | undefined {
   let found: PathState<S> | undefined;
-  let branch = 0;
-  const state = (reached: S): boolean => {
-    if (wanted(reached)) found = { state: reached, branch };
-    branch += 1;
+  visitBranches(system, from, (state, branch) => {
+    if (wanted(state)) found = { state, branch };
     return found === undefined;
-  };
-  const fault = (): boolean => {
-    branch += 1;
-    return true;
-  };
-  if (from === undefined) system.initial({ state, fault });
-  else system.successors(from, { step: state, fault });
+  });
   return found;
 }

@@ -1,4 +1,4 @@
-import type { Fault, TransitionSystem } from "../engine/transition-system.js";
+import { type Fault, type TransitionSystem, visitBranches } from "../engine/transition-system.js";
 import { NOWHERE, type VisitedSet } from "./visited-set.js";
 
 /** A state of a path, and the index of the branch to it. The first branch counts initial states. */
@@ -150,7 +150,6 @@ export function stepTo<S>(
   };
   const state = (reached: S): boolean => onEnd({ state: reached });
   const fault = (error: Fault): boolean => onEnd({ fault: error });
-  if (from === undefined) system.initial({ state, fault });
-  else system.successors(from, { step: state, fault });
+  visitBranches(system, from, state, fault);
   return found;
 }

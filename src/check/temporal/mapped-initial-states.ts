@@ -1,5 +1,6 @@
 import type { Engine } from "../../engine/engine.js";
 import { isExhaustion, NODES_PER_SLICE, type Work } from "../../engine/time-slices.js";
+import { visitBranches } from "../../engine/transition-system.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import type { PausableSearch } from "./early-refutation.js";
@@ -51,15 +52,11 @@ export class MappedInitialStates<S> {
     const isInitial = check.findInitialStates(mayContinue);
     if (isStopped) return "stopped";
     let found: Outcome | FoundError<S> | undefined;
-    let branch = 0;
-    this.#engine.system.initial({
-      state: (state) => {
-        if (!isInitial(state)) found = check.explain([{ state, branch }]);
-        branch += 1;
-        return (found === undefined || "fault" in found) && mayContinue();
-      },
-      fault: () => branch++ >= 0 && mayContinue(),
-    });
+    const onState = (state: S, branch: number): boolean => {
+      if (!isInitial(state)) found = check.explain([{ state, branch }]);
+      return (found === undefined || "fault" in found) && mayContinue();
+    };
+    visitBranches(this.#engine.system, undefined, onState, mayContinue);
     return found ?? (isStopped ? "stopped" : "right");
   }
 }

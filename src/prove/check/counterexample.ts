@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { traceOf } from "../../check/outcome/trace.js";
 import { isInternal } from "../../engine/scopes.js";
-import type { Fault } from "../../engine/transition-system.js";
+import { type Fault, visitBranches } from "../../engine/transition-system.js";
 import { type InterpretedEngine, interpret } from "../../steps/engine.js";
 import { withTree } from "../../steps/model.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
@@ -157,20 +157,15 @@ function replay(
     return successor?.equals(next) ?? false;
   };
   const ends: { branch: number; next?: State; fault?: Fault }[] = [];
-  let branch = -1;
-  system.successors(state, {
-    step: (next, transition) => {
-      branch += 1;
-      if (transition !== step?.transition || !isBreaking(next)) return !deadline.isOver;
-      ends.push({ branch, next });
-      return !successor?.equals(next) && !deadline.isOver;
-    },
-    fault: (fault, transition) => {
-      branch += 1;
-      if (goal !== "errors" || transition !== step?.transition) return !deadline.isOver;
-      ends.push({ branch, fault });
-      return false;
-    },
+  const onStep = (next: State, branch: number, transition: number): boolean => {
+    if (transition !== step?.transition || !isBreaking(next)) return !deadline.isOver;
+    ends.push({ branch, next });
+    return !successor?.equals(next) && !deadline.isOver;
+  };
+  visitBranches(system, state, onStep, (fault, branch, transition) => {
+    if (goal !== "errors" || transition !== step?.transition) return !deadline.isOver;
+    ends.push({ branch, fault });
+    return false;
   });
   const end = ends.at(-1);
   if (end === undefined) return undefined;

@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { faultIn, faultResult, traceOf } from "../../check/outcome/trace.js";
 import { RefinementCheck } from "../../check/temporal/refinement.js";
 import type { CheckResult, FaultResult, Trace } from "../../engine/result.js";
-import type { Fault } from "../../engine/transition-system.js";
+import { type Fault, visitBranches } from "../../engine/transition-system.js";
 import type { PathState } from "../../search/path.js";
 import { interpret } from "../../steps/engine.js";
 import type { Model } from "../../steps/model.js";
@@ -89,17 +89,12 @@ function pathThrough(states: readonly State[], runner: Runner): Path | undefined
 function findBranch<End>(runner: Runner, from: State | undefined, select: (end: State | Fault) => End | undefined) {
   const { system } = runner.engine;
   let found: { readonly end: End; readonly branch: number; readonly transition: number } | undefined;
-  let branch = 0;
-  const visit = (result: State | Fault, transition = 0): boolean => {
+  const visit = (result: State | Fault, branch: number, transition: number): boolean => {
     const end = select(result);
     if (end !== undefined) found = { end, branch, transition };
-    branch += 1;
-    return found === undefined && branch < MAX_STEP_WORK / 10;
+    return found === undefined && branch + 1 < MAX_STEP_WORK / 10;
   };
-  withinWork(MAX_STEP_WORK, () => {
-    if (from === undefined) system.initial({ state: visit, fault: visit });
-    else system.successors(from, { step: visit, fault: visit });
-  });
+  withinWork(MAX_STEP_WORK, () => visitBranches(system, from, visit, visit));
   return found;
 }
 

@@ -5,6 +5,7 @@ import { type Draw, PLAIN_DRAW, withDraw } from "../../../engine/draws.js";
 import type { Engine } from "../../../engine/engine.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import type { TimeSliced } from "../../../engine/time-slices.js";
+import { findStep } from "../../../search/orbit-system.js";
 import { type Identity, NOWHERE, VisitedSet } from "../../../search/visited-set.js";
 import type { WalkState } from "../../../search/walk/interpreted-walker.js";
 
@@ -119,14 +120,8 @@ export class Moves<S> {
   /** Returns the step of a walk from `state` to the successor of a move, if there is one. */
   stepTo(state: S, { next, draw }: Move<S>): WalkState<S> | undefined {
     const { system } = this.#engine;
-    let branch = 0;
-    let found: WalkState<S> | undefined;
-    const step = (successor: S): boolean => {
-      if (this.#identity.equals(successor, next)) found ??= { state: successor, branch, draw };
-      return ++branch > 0;
-    };
-    withDraw(system, draw, () => system.successors(state, { step, fault: () => ++branch > 0 }));
-    return found;
+    const found = withDraw(system, draw, () => findStep(system, state, (each) => this.#identity.equals(each, next)));
+    return found && { ...found, draw };
   }
 
   #fixedArguments(step: TraceStep): readonly Datum[] {
