@@ -178,3 +178,14 @@ export function visitBranches<S>(
   if (from === undefined) system.initial({ state, fault });
   else system.successors(from, { step: state, fault });
 }
+
+/** A crash does not prevent a deadlock. */
+export function hasStep<S>(system: TransitionSystem<S>, state: S): boolean {
+  let isFound = false;
+  const stop = (): boolean => {
+    isFound = true;
+    return false;
+  };
+  system.successors(state, { omitsCrashes: true, step: stop, fault: stop });
+  return isFound;
+}

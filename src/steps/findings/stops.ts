@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Ending } from "../../engine/ending.js";
 import type { Engine } from "../../engine/engine.js";
-import type { TransitionSystem } from "../../engine/transition-system.js";
+import { hasStep } from "../../engine/transition-system.js";
 import { isUnboundedInt } from "../../engine/types.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { Block, Expr } from "../../typed/ir/ir.js";
@@ -50,17 +50,6 @@ export function findStops<S>({ system }: Engine<S>, start: S, knownDepth: number
     }
   });
   return stops;
-}
-
-/** A crash does not prevent a deadlock. */
-function hasStep<S>(system: TransitionSystem<S>, state: S): boolean {
-  let isFound = false;
-  const stop = (): boolean => {
-    isFound = true;
-    return false;
-  };
-  system.successors(state, { omitsCrashes: true, step: stop, fault: stop });
-  return isFound;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { hasStep } from "../../../engine/transition-system.js";
 import { Runner } from "../../concrete/runner.js";
 import type { ProofVerdict } from "../../result.js";
 import { instanceOf, type Scope } from "./instances.js";
@@ -10,12 +11,6 @@ export function confirmDeadlock(broken: ProofVerdict, scope: Scope): ProofVerdic
   const { size } = instanceOf(broken, scope);
   const { engine } = new Runner((size ? scope.problem.at(size) : scope.problem).model);
   const state = engine.stateOf(last.values);
-  let hasBranch = false;
-  const visit = (): boolean => {
-    hasBranch = true;
-    return false;
-  };
-  engine.system.successors(state, { omitsCrashes: true, step: visit, fault: visit });
-  if (hasBranch || engine.system.mayTerminate(state) !== false) return undefined;
+  if (hasStep(engine.system, state) || engine.system.mayTerminate(state) !== false) return undefined;
   return { status, trace, waits: engine.blocked(state), size: broken.size, ...(constants && { constants }) };
 }
