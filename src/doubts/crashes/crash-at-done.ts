@@ -5,7 +5,7 @@ import type { Block, Expr, Process, Type } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
 import { overMembers } from "../../typed/ir/steps.js";
 import { BOOL, readBinding } from "../../typed/ir/terms.js";
-import { hasPart, withParts } from "../../typed/ir/visit.js";
+import { hasPart, replaceStatements } from "../../typed/ir/visit.js";
 import { findEndingProcesses } from "./exits.js";
 import { lastLabelRepair } from "./repairs.js";
 import type { CrashVariant } from "./variants.js";
@@ -80,10 +80,8 @@ function withSecondDone(type: Type): Type {
 function crashingAtDone(process: Process): Process {
   const done = process.labels.length - 1;
   const stopping = (block: Block): Block =>
-    block.map((each) =>
-      each.kind === "goto" && each.label === done
-        ? { ...each, label: done + 1 }
-        : withParts(each, (expr) => expr, stopping),
+    replaceStatements(block, (each) =>
+      each.kind === "goto" && each.label === done ? [{ ...each, label: done + 1 }] : undefined,
     );
   const { labels } = withCrashChanged(process, stopping);
   const stopped = present(labels[done]);

@@ -9,7 +9,7 @@ import { joined } from "../../steps/partial-order/conditions.js";
 import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Statement, StatementNode, StepReference } from "../../typed/ir/ir.js";
 import { allSteps, withBodies } from "../../typed/ir/steps.js";
-import { blocksOf, ownExpressions, statementsIn, unchecked, withParts } from "../../typed/ir/visit.js";
+import { blocksOf, ownExpressions, replaceStatements, statementsIn, unchecked } from "../../typed/ir/visit.js";
 import { keepsValue } from "../shared/steps/frozen-variables.js";
 import { isOverlapping, isWithin, type Place, placeOf } from "./places.js";
 
@@ -220,20 +220,19 @@ function withKeptClaim(name: string, operand: Expr, exempt: readonly Block[], mo
 function withKeptAssertions(pairs: readonly Pair[], model: Model): Model {
   let { bindings } = model;
   const byFirst = new Map<Statement, Pair>(pairs.map((pair) => [pair.first, pair]));
-  const probe = (block: Block): Block =>
-    block.flatMap((statement): Block => {
-      const pair = byFirst.get(statement);
-      if (pair === undefined) return [withParts(statement, (expr) => expr, probe)];
-      const { span } = pair.first;
-      const value = pair.place.expr;
-      const binding = { number: bindings++, name: "before", type: value.type };
-      const condition = equalityOf({ kind: "binding", binding, type: value.type, span }, value);
-      return [
-        { kind: "let", pattern: { kind: "binding", binding }, value, span },
-        statement,
-        { kind: "assert", condition, span },
-      ];
-    });
-  const probed = withBodies(model, probe);
+  const probe = (statement: Statement): Block | undefined => {
+    const pair = byFirst.get(statement);
+    if (pair === undefined) return undefined;
+    const { span } = pair.first;
+    const value = pair.place.expr;
+    const binding = { number: bindings++, name: "before", type: value.type };
+    const condition = equalityOf({ kind: "binding", binding, type: value.type, span }, value);
+    return [
+      { kind: "let", pattern: { kind: "binding", binding }, value, span },
+      statement,
+      { kind: "assert", condition, span },
+    ];
+  };
+  const probed = withBodies(model, (body) => replaceStatements(body, probe));
   return withDeadlockAllowed({ ...probed, bindings });
 }

@@ -4,7 +4,7 @@ import { transitionSources } from "../../typed/interpreter/semantics/successors.
 import { crashIn, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, Claim, Process, Statement, StatementNode, Stepper } from "../../typed/ir/ir.js";
 import { BOOL } from "../../typed/ir/terms.js";
-import { hasStatement, statementsIn, withParts } from "../../typed/ir/visit.js";
+import { hasStatement, replaceStatements, statementsIn } from "../../typed/ir/visit.js";
 import { type AddedVariable, Builder } from "../memory/terms.js";
 import { type Model, withTree } from "../model.js";
 import { mayRead, obstacleInClaim, obstacleToSet } from "../stamps/sets/reads.js";
@@ -146,12 +146,11 @@ class Copier {
   #inBody(body: Block, part: BranchKind): Block {
     const isRepeated = (each: Statement): boolean => each.kind === "for" && hasStatement(each.body, isReceive);
     const hasOneReceive = statementsIn(body).filter(isReceive).length === 1 && !hasStatement(body, isRepeated);
-    const inBlock = (block: Block): Block =>
-      block.flatMap((each) => {
-        if (each.kind === "goto") return [...this.#atEnd(part), each];
-        return isReceive(each) ? this.#receive(each, part, hasOneReceive) : withParts(each, (expr) => expr, inBlock);
-      });
-    return [this.#flag.put(this.#t.truth(false)), ...inBlock(body)];
+    const rewritten = replaceStatements(body, (each) => {
+      if (each.kind === "goto") return [...this.#atEnd(part), each];
+      return isReceive(each) ? this.#receive(each, part, hasOneReceive) : undefined;
+    });
+    return [this.#flag.put(this.#t.truth(false)), ...rewritten];
   }
 
   #receive(receive: StatementNode<"receive">, part: BranchKind, isAlone: boolean): Block {

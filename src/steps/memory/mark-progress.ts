@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, Statement } from "../../typed/ir/ir.js";
 import { BOOL } from "../../typed/ir/terms.js";
-import { statementsIn, withParts } from "../../typed/ir/visit.js";
+import { replaceStatements, statementsIn } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
 import { labelAt, stepNameOf } from "./refusals/steps.js";
 import type { LabelPlace } from "./settings.js";
@@ -48,9 +48,8 @@ export function markProgress(model: Model, original: Model, splitSteps: readonly
 }
 
 function withArm(block: Block, arm: number, isMarked: (statement: Statement) => boolean): Block {
-  const inBlock = (inner: Block): Block => withArm(inner, arm, isMarked);
-  return block.flatMap((statement): Block => {
-    if (!isMarked(statement)) return [withParts(statement, (expr) => expr, inBlock)];
+  return replaceStatements(block, (statement) => {
+    if (!isMarked(statement)) return undefined;
     const { span } = statement;
     const condition = { kind: "literal", type: BOOL, span, value: true } as const;
     return [{ kind: "if", span, condition, then: [], else: [], marks: [[arm], []] }, statement];

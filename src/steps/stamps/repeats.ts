@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import type { Block, Channel, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
 import { withBodies } from "../../typed/ir/steps.js";
 import { BOOL, setOf } from "../../typed/ir/terms.js";
-import { statementsIn, withParts } from "../../typed/ir/visit.js";
+import { replaceStatements, statementsIn } from "../../typed/ir/visit.js";
 import type { Place } from "../memory/cells.js";
 import { type AddedVariable, Builder, blockOf } from "../memory/terms.js";
 import type { Model } from "../model.js";
@@ -38,11 +38,7 @@ function withRepeats(model: Model, { filling }: Given, limit: Limit): Model | un
     return blockOf((out) => {
       // Each transfer assigns the same value, so two of them do not cancel.
       const flip = tick.put(t.not(t.bind(tick.get(), out)));
-      const replace = (block: Block): Block =>
-        block.flatMap((each) =>
-          isMerged(each) ? [flip, ...merged(each, limit, t)] : withParts(each, (expr) => expr, replace),
-        );
-      out.push(...replace(body));
+      out.push(...replaceStatements(body, (each) => (isMerged(each) ? [flip, ...merged(each, limit, t)] : undefined)));
     });
   };
   const channels = model.channels.map((channel, at) =>

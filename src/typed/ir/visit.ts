@@ -144,6 +144,12 @@ export function withParts(statement: Statement, change: Change, block: (block: B
   }
 }
 
+/** Replaces statements at any depth. Where `replace` returns undefined, it enters the blocks of the statement. */
+export function replaceStatements(block: Block, replace: (statement: Statement) => Block | undefined): Block {
+  const inBlock = (inner: Block): Block => replaceStatements(inner, replace);
+  return block.flatMap((each) => replace(each) ?? withParts(each, (expr) => expr, inBlock));
+}
+
 export function withHoles(template: Template | undefined, change: Change): Template | undefined {
   if (template === undefined) return undefined;
   return {

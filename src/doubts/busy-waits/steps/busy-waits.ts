@@ -16,7 +16,7 @@ import { withoutCrash } from "../../../typed/ir/crashes.js";
 import type { Block, Claim, Expr, Process, Statement, StepReference } from "../../../typed/ir/ir.js";
 import { overMembers } from "../../../typed/ir/steps.js";
 import { readBinding } from "../../../typed/ir/terms.js";
-import { blocksOf, hasPart, statementsIn, withParts } from "../../../typed/ir/visit.js";
+import { blocksOf, hasPart, replaceStatements, statementsIn } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { BOOL } from "../../../typed/values/bounded-types.js";
 import type { BusyWaitVariant, WaitLoop } from "../variant.js";
@@ -251,9 +251,7 @@ function maySpin({ labels }: Process, shared: ReadonlySet<number>, model: Model,
 
 /** A `for` ends, so each cycle remains one if it keeps only the last iteration. */
 function withOneIteration(block: Block): Block {
-  return block
-    .filter((each) => !(each.kind === "if" && each.isNextIteration))
-    .map((each) => withParts(each, (expr) => expr, withOneIteration));
+  return replaceStatements(block, (each) => (each.kind === "if" && each.isNextIteration ? [] : undefined));
 }
 
 interface ConstantWrite {
@@ -419,15 +417,11 @@ function targetsOf(block: Block, isExcluded?: (statement: Statement) => boolean)
 
 /** Replaces each `if` that the constants decide by its chosen block. */
 function withoutConstantTests(block: Block, model: Model): Block {
-  const simplify = (inner: Block): Block => withoutConstantTests(inner, model);
   const mayVary = (part: Expr): boolean => part.kind === "binding" || ownLevelOf(part) !== "constant";
-  return block.flatMap((statement): Block => {
-    if (statement.kind === "if" && !hasPart(statement.condition, model.definitions, mayVary)) {
-      const { condition } = statement;
-      const truth = resultOrFault(() => holds(condition, new Frame(programOf(model), [])));
-      if (typeof truth === "boolean") return simplify(truth ? statement.then : statement.else);
-    }
-    return [withParts(statement, (expr) => expr, simplify)];
+  return replaceStatements(block, (each) => {
+    if (each.kind !== "if" || hasPart(each.condition, model.definitions, mayVary)) return undefined;
+    const truth = resultOrFault(() => holds(each.condition, new Frame(programOf(model), [])));
+    return typeof truth === "boolean" ? withoutConstantTests(truth ? each.then : each.else, model) : undefined;
   });
 }
 

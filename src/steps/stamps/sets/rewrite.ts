@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Action, Block, Expr, Statement } from "../../../typed/ir/ir.js";
 import { withBodies } from "../../../typed/ir/steps.js";
-import { withParts } from "../../../typed/ir/visit.js";
+import { replaceStatements } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { type AddedVariable, Builder, blockOf } from "../../memory/terms.js";
 import type { Model } from "../../model.js";
@@ -35,15 +35,11 @@ export function withSets(model: Model, sets: readonly number[], hasQuiet: boolea
 
 /** Returns the block with `isOfSet` in the statements of these kinds and channels. */
 export function withTransfersOfSets(block: Block, sets: readonly number[], kinds: readonly Statement["kind"][]): Block {
-  return block.map((each) => {
-    if ("channel" in each && kinds.includes(each.kind) && sets.includes(each.channel))
-      return { ...each, isOfSet: true };
-    return withParts(
-      each,
-      (expr) => expr,
-      (inner) => withTransfersOfSets(inner, sets, kinds),
-    );
-  });
+  return replaceStatements(block, (each) =>
+    "channel" in each && kinds.includes(each.kind) && sets.includes(each.channel)
+      ? [{ ...each, isOfSet: true }]
+      : undefined,
+  );
 }
 
 /** Has the branches of the body, but each restores the state. `label` is undefined in an action. */
@@ -55,11 +51,9 @@ function withoutEffect(body: Block, label: number | undefined, sets: readonly nu
       if (set !== undefined) return emptied(set, t);
       return t.statement("assign", { slot, path: [], value: t.bind(t.place({ slot, path: [] }), out) });
     });
-    const stay = (block: Block): Block =>
-      block.flatMap((each) =>
-        each.kind === "goto" ? [...restore, { ...each, label: present(label) }] : withParts(each, (expr) => expr, stay),
-      );
-    out.push(...(label === undefined ? [...body, ...restore] : stay(body)));
+    const stay = (each: Statement) =>
+      each.kind === "goto" ? [...restore, { ...each, label: present(label) }] : undefined;
+    out.push(...(label === undefined ? [...body, ...restore] : replaceStatements(body, stay)));
   });
 }
 
