@@ -47,7 +47,7 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
     claims: open.claims.map((claim) => (claim.status === "undecided" ? { ...claim, reason } : claim)),
     symmetry: prepared.reduction.describe(),
   });
-  const result = withNewFailures(witnessed, search.find, model);
+  const result = withNewFailures(witnessed, search.failures, model);
   const hasRung = result.faults.length === 0 && (isComplete || !search.hasFailed);
   const idle = isComplete && hasRung ? listIdle(result, rung, prepared, present(search.latest).code) : [];
   return { ...withRemarks(result, idle), bounded: { ...named, ...(hasRung && { byEvents }), isAlone: true } };

@@ -1,14 +1,12 @@
 import { present } from "../../base/present.js";
-import { type Failures, restateFailures } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
 import { claimOf, claimResult, witnessOutcome } from "../../check/outcome/claim-outcome.js";
 import { confirmTruth, unconfirmed } from "../../check/outcome/confirm.js";
 import { describeRun } from "../../check/simulation/describe-walks.js";
-import { restateProperties } from "../../check/simulation/properties.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish } from "../../check/simulation/simulate.js";
 import type { Outline } from "../../engine/outline.js";
-import type { Bounded, CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
+import type { Bounded, CheckResult, ClaimResult } from "../../engine/result.js";
 import type { Levels, Plan } from "../../search/events/levels.js";
 import { Portfolio } from "../../search/events/portfolio.js";
 import type { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
@@ -31,7 +29,7 @@ export class EventSearch {
   isOver = false;
   /** Why the spec cannot be searched, as a clause. */
   refusal: string | undefined;
-  failures: Failures = { claims: [], faults: [] };
+  failures: Find = { claims: [], faults: [], remarks: [] };
   /** The search that has had the last turn. */
   latest: Levels | undefined;
   #running: { readonly prepared: PreparedEvents; readonly portfolio: Portfolio } | undefined;
@@ -92,12 +90,6 @@ export class EventSearch {
     return describeCovered(prepared, portfolio.covered, reached);
   }
 
-  get find(): Find {
-    const { monitored } = this.#running?.prepared ?? {};
-    const remarks = this.failures.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
-    return { ...this.failures, remarks };
-  }
-
   /** Adds the witnesses that it has found to the open claims of a result. */
   withWitnesses(result: CheckResult): CheckResult {
     const withWitness = (claim: ClaimResult): ClaimResult =>
@@ -121,19 +113,16 @@ export class EventSearch {
     const truth = engine.system.reachable(engine.reachables.indexOf(claim), state);
     if (!reduction.isDecidedByLevel) confirmTruth(true, truth, `the witness of ${outline.name}`);
     const claims = truth === true ? [claimResult(outline, witnessOutcome(claim, engine, path))] : [];
-    this.#witnesses.set(outline.name, restate({ claims, faults: [] }, prepared).claims[0]);
+    this.#witnesses.set(outline.name, prepared.restate({ claims, faults: [] }).claims[0]);
   }
 
   async #addFailure(walker: InterpretedWalker<unknown>, prepared: PreparedEvents): Promise<void> {
-    const found = restate(await finish(describeRun(prepared.engine, walker, this.#grace)), prepared);
-    const faults: readonly FaultResult[] = found.faults;
-    this.failures = { claims: [...this.failures.claims, ...found.claims], faults };
+    const { claims, faults, remarks } = prepared.restate(
+      await finish(describeRun(prepared.engine, walker, this.#grace)),
+    );
+    const earlier = this.failures;
+    this.failures = { claims: [...earlier.claims, ...claims], faults, remarks: [...earlier.remarks, ...remarks] };
     this.isOver = true;
     if (this.options.continue && faults.length === 0) this.#start();
   }
-}
-
-function restate(found: Failures, { given, walked, monitored }: PreparedEvents): Failures {
-  const ofGiven = restateProperties(found, given, walked);
-  return monitored ? restateFailures(ofGiven, monitored) : ofGiven;
 }

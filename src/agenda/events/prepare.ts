@@ -1,8 +1,7 @@
-import { monitor } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { searchedClaims, selectClaims } from "../../check/select-claims.js";
-import { withAlwaysInvariants } from "../../check/simulation/properties.js";
+import { walkedModelOf } from "../../check/simulation/properties.js";
 import { SIMULATED } from "../../check/simulation/simulate.js";
 import { reductionOf } from "../../check/symmetry-reduction.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
@@ -22,9 +21,7 @@ export type PreparedEvents = Exclude<ReturnType<typeof prepareEvents>, string>;
  */
 export function prepareEvents(given: Outline, options: InternalOptions, decided: readonly string[] = []) {
   const language = languageOf(given);
-  const { model: walked, partial } = withAlwaysInvariants(given, selectClaims(given, options.claims));
-  const monitored = monitor(walked, options.claims, MONITORED);
-  const model = monitored?.model ?? walked;
+  const { model, partial, restate } = walkedModelOf(given, options.claims, MONITORED);
   const isOpen = (claim: number): boolean => !decided.includes(claimOf(claim, model).name);
   const selected = searchedClaims(model, selectClaims(model, options.claims)).filter(isOpen);
   const engine = language.engine(model, selected);
@@ -42,7 +39,7 @@ export function prepareEvents(given: Outline, options: InternalOptions, decided:
     const compiled = language.compile(split.model, split.claims, { isReduced, labellingLimit, parts: split.parts });
     const module = writeEventModule(split, compiled);
     if (listMailboxes(module) === undefined) return "a channel has too many mailboxes";
-    return { given, walked, partial, monitored, engine, reduction, module };
+    return { partial, restate, engine, reduction, module };
   } catch (error) {
     const refused = asUnsupported(error);
     if (refused === undefined) throw error;

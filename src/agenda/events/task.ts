@@ -25,7 +25,7 @@ export function searchByEvents(agenda: Agenda): Task | undefined {
     for (let counted = 0, reported = 0; !search.isOver && !turn.signal.aborted && agenda.hasSpareMemory; ) {
       const { failures } = search;
       await search.advance();
-      if (search.failures !== failures) turn.found(search.find, FINDER);
+      if (search.failures !== failures) turn.found(search.failures, FINDER);
       await pace();
       if (search.work < counted + TURN) continue;
       if (!search.hasFailed && search.work >= NEWS_GROWTH * reported) {

@@ -1,9 +1,8 @@
-import { monitor, restateFailures } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeRun } from "../../check/simulation/describe-walks.js";
-import { restateProperties, withAlwaysInvariants } from "../../check/simulation/properties.js";
+import { walkedModelOf } from "../../check/simulation/properties.js";
 import { MAX_STEPS } from "../../check/simulation/shorten-walk.js";
 import { attempt, confirmRun, groundOf, metered } from "../../check/simulation/shortening/by-likeness.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
@@ -98,16 +97,15 @@ export class RaritySearch {
     this.#code = "evaluated";
   }
 
-  async #describe({ walked, monitored, model, claims }: Prepared, ground: Ground, { run }: Round, seconds: number) {
+  async #describe({ model, claims, restate }: Prepared, ground: Ground, { run }: Round, seconds: number) {
     const { signal, engine: name } = this.#options;
     const engine = engineFactoryOf(model, name)(model, claims);
     const walker = await finish(metered(ground, confirmRun(engine, ground, run)));
     if (!walker) return void this.#giveUpCode();
     const described = await finish(describeRun(engine, walker, new Grace(signal, seconds), { ground, run }));
-    const restated = restateProperties(described, this.#given, walked);
-    const find = monitored ? restateFailures(restated, monitored) : restated;
+    const find = restate(described);
     this.#goOnAfter(find);
-    return { ...find, remarks: find.claims.flatMap((claim) => monitored?.remarksOn(claim.name, true) ?? []) };
+    return find;
   }
 
   /** Leaves out the claims that have failed. A deadlock or an error would end each further round. */
@@ -122,8 +120,6 @@ export class RaritySearch {
 type Prepared = ReturnType<typeof prepare>;
 
 function prepare(given: Outline, names: readonly string[] | undefined) {
-  const { model: walked } = withAlwaysInvariants(given, selectClaims(given, names));
-  const monitored = monitor(walked, names, SIMULATED);
-  const model = monitored?.model ?? walked;
-  return { walked, monitored, model, claims: simulatedClaims(model, selectClaims(model, names)) };
+  const { model, restate } = walkedModelOf(given, names, SIMULATED);
+  return { model, restate, claims: simulatedClaims(model, selectClaims(model, names)) };
 }

@@ -3,13 +3,13 @@ import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import { type Round, surveyRuns, type Walked } from "../../check/growth/survey.js";
-import { monitor, restateFailures, withoutLinearizable } from "../../check/monitor/monitored.js";
+import { withoutLinearizable } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { startClock } from "../../check/progress.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeWalks } from "../../check/simulation/describe-walks.js";
-import { restateProperties, withAlwaysInvariants } from "../../check/simulation/properties.js";
+import { walkedModelOf } from "../../check/simulation/properties.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish, SIMULATED, simulatedClaims } from "../../check/simulation/simulate.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
@@ -125,9 +125,7 @@ function modelsToWalk(model: Outline, { claims }: CheckResult): readonly Outline
 }
 
 export function prepareWalkers(given: Outline, options: WalkOptions) {
-  const { model: walked, partial } = withAlwaysInvariants(given, selectClaims(given, options.claims));
-  const monitored = monitor(walked, options.claims, SIMULATED);
-  const model = monitored?.model ?? walked;
+  const { model, partial, restate } = walkedModelOf(given, options.claims, SIMULATED);
   const claims = simulatedClaims(model, selectClaims(model, options.claims));
   const engine = engineFactoryOf(model, options.engine)(model, claims);
   let code: CompiledModel | undefined;
@@ -136,7 +134,7 @@ export function prepareWalkers(given: Outline, options: WalkOptions) {
     code = languageOf(model).compile(model, claims, {});
     return walkCode(code, true, true, MAX_ITERATIONS, options.isCalm);
   });
-  return { walked, partial, monitored, model, claims, engine, code, compiled };
+  return { partial, restate, model, claims, engine, code, compiled };
 }
 
 export async function walk(given: Outline, result: CheckResult, options: WalkOptions): Promise<Walked> {
@@ -144,7 +142,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   const clock = startClock({});
   const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
   const prepared = cached(walkers, given, () => prepareWalkers(given, options));
-  const { walked, partial, monitored, model, claims, engine, code, compiled } = prepared;
+  const { partial, restate, model, claims, engine, code, compiled } = prepared;
   const guard = Math.max(MIN_GUARD_SECONDS, RUNS_AFTER_CUT * result.seconds);
   const isGuarded = compiled === undefined && result.language !== "tla";
   const limit = isGuarded ? Math.min(seconds, guard) : seconds;
@@ -191,10 +189,8 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
     options.onMemoryLimit?.(options.memory);
     const grace = new Grace(signal, seconds - clock.elapsed());
     const described = describeWalks(engine, simulation, replayed, grace, "failures");
-    const found = restateProperties(await finish(described, report("shortening a trace")), given, walked);
-    const failed = withFailures(result, monitored ? restateFailures(found, monitored) : found, given);
-    const remarks = found.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
-    return { result: { ...withRemarks(failed, remarks), walks } };
+    const found = restate(await finish(described, report("shortening a trace")));
+    return { result: { ...withRemarks(withFailures(result, found, given), found.remarks), walks } };
   }
   if (walks.steps === (result.walks?.steps ?? 0)) return { result };
   if (options.isCalm || (batch !== undefined && batch.key > 1)) return { result: { ...result, walks } };

@@ -1,8 +1,10 @@
+import type { ClaimKind } from "../../base/claims.js";
 import type { AlwaysInvariants } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
-import { type Remark, remarkOn } from "../../engine/remark.js";
+import { type HasRemarks, type Remark, remarkOn } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
-import type { Failures } from "../monitor/monitored.js";
+import { type Failures, monitor, restateFailures } from "../monitor/monitored.js";
+import { selectClaims } from "../select-claims.js";
 
 /* Walks check `always p` as an invariant, and report it as the property that it is. */
 
@@ -30,4 +32,21 @@ export function restateProperties({ claims, faults }: Failures, original: Outlin
       return name === undefined ? fault : { ...fault, during: `property ${name}` };
     }),
   };
+}
+
+/**
+ * Returns the model that a search for bugs runs on: with `always p` as an invariant, and with the monitors.
+ *
+ * @param kinds of the claims that stay beside a monitor
+ */
+export function walkedModelOf(given: Outline, names: readonly string[] | undefined, kinds: ReadonlySet<ClaimKind>) {
+  const { model: walked, partial } = withAlwaysInvariants(given, selectClaims(given, names));
+  const monitored = monitor(walked, names, kinds);
+  /** Returns what was found in terms of the given model. */
+  const restate = (found: Failures): Failures & HasRemarks => {
+    const ofGiven = restateProperties(found, given, walked);
+    const remarks = found.claims.flatMap(({ name }) => monitored?.remarksOn(name, true) ?? []);
+    return { ...(monitored ? restateFailures(ofGiven, monitored) : ofGiven), remarks };
+  };
+  return { model: monitored?.model ?? walked, partial, restate };
 }
