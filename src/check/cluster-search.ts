@@ -13,7 +13,7 @@ import type { ClusterEvent, Manifest, Place, SearchFiles } from "../search/clust
 import { StoreError } from "../search/cluster/store.js";
 import { Tracer } from "../search/cluster/trace.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
-import type { Arrival, PathState } from "../search/path.js";
+import type { Arrival } from "../search/path.js";
 import { withCaveats } from "./caveats.js";
 import { checkClaims } from "./check-claims.js";
 import { checkWith } from "./check-once.js";
@@ -113,7 +113,6 @@ const SAMPLED_PATHS = 4;
 class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
   readonly counters = new SearchCounters();
   readonly withoutGraph = WITHOUT_GRAPH;
-  readonly #engine: Engine<S>;
   readonly #options: SearchOptions;
   readonly #expander: Expander;
   readonly #begin: () => Promise<RemoteSearch>;
@@ -126,7 +125,6 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
 
   constructor(engine: Engine<S>, options: SearchOptions, expander: Expander, begin: () => Promise<RemoteSearch>) {
     super(engine, { ...options, refinements: refinementChecks(engine, options.selected).map(({ claim }) => claim) });
-    this.#engine = engine;
     this.#options = options;
     this.#expander = expander;
     this.#begin = begin;
@@ -145,10 +143,6 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
     const { tried = [], evaluated = [], witnessed = [], arms } = this.#manifest?.flags ?? {};
     const counts = (flags: readonly number[]): Float64Array => Float64Array.from(flags);
     return { tried: counts(tried), evaluated: counts(evaluated), witnessed: counts(witnessed), arms };
-  }
-
-  get symmetry() {
-    return this.#engine.reducedBy;
   }
 
   get spilled(): number {
@@ -182,13 +176,6 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
       if (!(error instanceof StoreError)) throw error;
       this.#fail(error.message);
     }
-  }
-
-  path(number: number): PathState<S>[] {
-    const branches: number[] = [];
-    for (let at: number | undefined = number; at !== undefined; at = this.arrival(at).from)
-      branches.push(this.arrival(at).branch);
-    return this.replay.path(branches.reverse());
   }
 
   sample(isByNumber?: boolean): readonly (() => S)[] {

@@ -43,7 +43,6 @@ export interface CompiledSearchOptions extends PackedOptions, EventOptions {
 
 /** Adapts a compiled search to `SearchResult`. Packed states are never unpacked. */
 export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSearch<S> {
-  readonly #engine: Engine<S>;
   readonly #compiledModel: CompiledModel;
   readonly #search: PackedSearch;
   readonly #notes: Partial<SearchHead>;
@@ -58,7 +57,6 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     super(engine, options);
     const { symmetryNote, shapes } = options;
     this.#notes = { ...symmetryNote, ...(shapes !== undefined && { shapes }) };
-    this.#engine = engine;
     this.#compiledModel = compiledModel;
     this.#dropsWrites = options.dropsWrites === true;
     const from = options.from && new VerifiedCheckpoint(options.from, this.#names);
@@ -78,7 +76,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   }
 
   get #names(): Names {
-    return namesOf(this.#engine, [...this.refinedSteps.keys()]);
+    return namesOf(this.engine, [...this.refinedSteps.keys()]);
   }
 
   get counters(): SearchCounters {
@@ -95,10 +93,6 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
 
   get evaluations(): Counters {
     return this.#search.evaluations;
-  }
-
-  get symmetry() {
-    return this.#engine.reducedBy;
   }
 
   get spilled(): number {
@@ -185,13 +179,13 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     stop: (() => boolean) | undefined,
   ): CompiledGraph<S> {
     const source = {
-      engine: this.#engine,
+      engine: this.engine,
       compiledModel: this.#compiledModel,
       retained,
-      labels: this.symmetry && new StepLabels(this.#engine, semantics, this.symmetry, claims),
+      labels: this.symmetry && new StepLabels(this.engine, semantics, this.symmetry, claims),
       path: (state: number) => this.path(state),
       state: (state: number) => this.state(state),
-      decode: (state: number) => this.#engine.stateOf(present(this.#search.valuesOf(state))),
+      decode: (state: number) => this.engine.stateOf(present(this.#search.valuesOf(state))),
     };
     return compiledGraph(source, claims, semantics, stop);
   }
@@ -213,7 +207,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
       length: states.length,
       // Archived states have no values in the heap.
       values: (number) =>
-        values?.archived ? this.#engine.values(this.state(number)) : present(this.#search.valuesOf(number)),
+        values?.archived ? this.engine.values(this.state(number)) : present(this.#search.valuesOf(number)),
       isInside: (number) => {
         excluded?.read(number, row);
         return row[0] === 0;
@@ -222,7 +216,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     };
   }
 
-  path(number: number): PathState<S>[] {
+  override path(number: number): PathState<S>[] {
     return this.replay.path(this.#search.path(number));
   }
 
@@ -232,7 +226,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     // A checkpoint lacks the early rows. They are replayed unless time or memory is short.
     const mayReplay = this.counters.end === "max-states" && this.counters.depth <= MAX_REPLAYED_DEPTH;
     if (isByNumber && mayReplay && rows.length < numbers.length) return numbers.map((each) => () => this.state(each));
-    return rows.map((decode) => () => this.#engine.stateOf(decode()));
+    return rows.map((decode) => () => this.engine.stateOf(decode()));
   }
 
   protected arrival(number: number): Arrival {
@@ -250,14 +244,14 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     if (saved === undefined) return undefined;
     const event = this.events;
     const head = { ...this.#notes, told: event, search: saved.search, names: this.#names };
-    return createSnapshot({ ...head, spec: specChecksum(this.#engine) }, saved.pieces, isCurrent);
+    return createSnapshot({ ...head, spec: specChecksum(this.engine) }, saved.pieces, isCurrent);
   }
 
   /** Replays the events of a checkpoint. If there is no room for all of it, none of its events are certain. */
   #restore(from: VerifiedCheckpoint): void {
     if (this.counters.end !== undefined) return;
     from.end();
-    const replay = (number: number) => this.#engine.values(this.state(number));
+    const replay = (number: number) => this.engine.values(this.state(number));
     if (this.#search.isRebuilt && !hasSamePaths(this.#search, from.head.search.next, replay))
       throw from.foreign("it takes steps in another order");
     for (const event of from.head.told) {

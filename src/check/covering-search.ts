@@ -5,7 +5,7 @@ import { noNodes } from "../engine/abi/stored-layout.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import { Covering, type CoveringOptions } from "../search/covering/covering.js";
-import type { Arrival, PathState } from "../search/path.js";
+import type { Arrival } from "../search/path.js";
 import { sampledNumbers } from "../search/storage/state-sample.js";
 import { type EventOptions, ReplayedEvents } from "./replayed-events.js";
 import type { Search } from "./search.js";
@@ -15,7 +15,6 @@ const STATES_PER_PIECE = 16;
 
 /** Adapts the search that keeps only maximal sets of messages to `SearchResult`. It has no graph, and no snapshots. */
 export class CoveringSearch<S> extends ReplayedEvents<S> implements Search<S> {
-  readonly #engine: Engine<S>;
   readonly #search: Covering;
   #limit = Number.POSITIVE_INFINITY;
   position = 0;
@@ -23,7 +22,6 @@ export class CoveringSearch<S> extends ReplayedEvents<S> implements Search<S> {
   /** @throws Unsupported */
   constructor(engine: Engine<S>, compiled: CompiledModel, options: CoveringOptions & EventOptions) {
     super(engine, { ...options, isDecidedByLevel: false });
-    this.#engine = engine;
     this.#search = new Covering(compiled, this, options);
   }
 
@@ -50,10 +48,6 @@ export class CoveringSearch<S> extends ReplayedEvents<S> implements Search<S> {
     };
   }
 
-  get symmetry() {
-    return this.#engine.reducedBy;
-  }
-
   yieldAt(position: number): void {
     this.#limit = position;
   }
@@ -69,19 +63,12 @@ export class CoveringSearch<S> extends ReplayedEvents<S> implements Search<S> {
     return hasMore;
   }
 
-  path(number: number): PathState<S>[] {
-    const branches: number[] = [];
-    for (let at: number | undefined = number; at !== undefined; at = this.arrival(at).from)
-      branches.push(this.arrival(at).branch);
-    return this.replay.path(branches.reverse());
-  }
-
   sample(): readonly (() => S)[] {
     const { states, splitter, model } = this.#search;
     const storage = present(model.storage?.());
     const nodes = { ...noNodes, words: (node: number) => Uint32Array.from(splitter.wordsOf(node)) };
     const valuesOf = (number: number) => storage.values(Uint32Array.from(present(states[number]).packed), nodes);
-    return sampledNumbers(states.length).map((number) => () => this.#engine.stateOf(valuesOf(number)));
+    return sampledNumbers(states.length).map((number) => () => this.engine.stateOf(valuesOf(number)));
   }
 
   protected arrival(number: number): Arrival {

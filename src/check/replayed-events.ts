@@ -8,7 +8,7 @@ import type { Fault, Truth } from "../engine/transition-system.js";
 import { OrbitSystem } from "../search/orbit-system.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { SearchListener } from "../search/packed/search-listener.js";
-import { type Arrival, PathReplay, stepTo } from "../search/path.js";
+import { type Arrival, PathReplay, type PathState, stepTo } from "../search/path.js";
 import { type During, type FoundStep, Verdicts } from "../search/verdicts.js";
 
 /*
@@ -31,7 +31,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   readonly refinedSteps: Map<number, FoundStep<number> | undefined>;
   /** See `SearchResult`. A search does not go on after `withEffects`. */
   isPlain = false;
-  readonly #engine: Engine<S>;
+  protected readonly engine: Engine<S>;
   readonly #continueAfterViolation: boolean;
   readonly #isDecidedByLevel: boolean;
   /** With `isDecidedByLevel`: the claims that were decided at this level. */
@@ -45,7 +45,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   #isRestoring = false;
 
   constructor(engine: Engine<S>, options: EventOptions) {
-    this.#engine = engine;
+    this.engine = engine;
     engine.effects?.mute();
     this.#continueAfterViolation = options.continueAfterViolation;
     this.#isDecidedByLevel = options.isDecidedByLevel ?? false;
@@ -66,11 +66,11 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   onVerdict(kindIndex: number, index: number, value: number, number: number): boolean {
-    if (value >= FAULT + EFFECT && this.#engine.effects) return this.#onEffect(value - FAULT - EFFECT, number);
+    if (value >= FAULT + EFFECT && this.engine.effects) return this.#onEffect(value - FAULT - EFFECT, number);
     const kind = claimKinds[kindIndex] ?? "constraint";
     const event: SearchEvent = ["verdict", kindIndex, index, value, number];
     if (value >= FAULT) {
-      const evaluate = (): Truth => this.#engine.system[kind](index, this.state(number));
+      const evaluate = (): Truth => this.engine.system[kind](index, this.state(number));
       this.#addFault({ kind, index }, value - FAULT, number, evaluate, event);
       return this.#isOver();
     }
@@ -80,7 +80,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
       this.#markDecided(index);
     } else if (kind === "reachable") {
       this.verdicts.witnessed(index, number);
-      this.#markDecided(this.#engine.system.invariants + index);
+      this.#markDecided(this.engine.system.invariants + index);
     }
     return this.#isOver();
   }
@@ -91,7 +91,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
    * @throws Unsupported otherwise
    */
   #onEffect(offset: number, number: number): boolean {
-    const { system } = this.#engine;
+    const { system } = this.engine;
     if (this.counters.states >= LATE && !this.#continueAfterViolation) {
       const state = this.state(number);
       for (let index = 0; index < system.invariants; index++) {
@@ -106,13 +106,13 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   #refusalAt(offset: number | undefined): Unsupported {
-    const { construct, span } = present(this.#engine.effects).refusalAt(offset);
+    const { construct, span } = present(this.engine.effects).refusalAt(offset);
     return new Unsupported(construct, span);
   }
 
   /** Lets the engine evaluate something in place of compiled code. Throws `Unsupported` if it cannot. */
   withEffects<T>(evaluate: () => T, offset?: number): T {
-    const { effects } = this.#engine;
+    const { effects } = this.engine;
     if (effects === undefined) return evaluate();
     this.isPlain = true;
     return effects.run(this.counters, evaluate, () => {
@@ -122,7 +122,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
 
   onStepVerdict(index: number, value: number, from: number, branch: number): boolean {
     const event: SearchEvent = ["step", from, branch, index, value];
-    const { system } = this.#engine;
+    const { system } = this.engine;
     const refinement = [...this.refinedSteps.keys()][index - system.stepInvariants];
     if (refinement !== undefined) {
       // The engine finds out later whether the step is wrong or the mapping fails.
@@ -161,11 +161,11 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   onError(number: number, branch: number, transition: number, location: number): boolean {
-    if (location >= EFFECT && this.#engine.effects) throw this.#refusalAt(location - EFFECT);
+    if (location >= EFFECT && this.engine.effects) throw this.#refusalAt(location - EFFECT);
     const from = number < 0 ? undefined : number;
     const during: During = from === undefined ? { kind: "init" } : { kind: "step", transition, branch };
     const evaluate = (): Truth => {
-      const step = stepTo(this.#engine.system, from === undefined ? undefined : this.state(from), branch);
+      const step = stepTo(this.engine.system, from === undefined ? undefined : this.state(from), branch);
       return step !== undefined && "fault" in step ? step.fault : false;
     };
     this.#addFault(during, location, from, evaluate, ["faulted", number, branch, transition, location]);
@@ -174,7 +174,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
 
   onDeadlock(number: number, value: number): boolean {
     const event: SearchEvent = ["stuck", number, value];
-    const evaluate = (): Truth => this.#engine.system.mayTerminate(this.state(number));
+    const evaluate = (): Truth => this.engine.system.mayTerminate(this.state(number));
     if (value !== FALSE) this.#addFault({ kind: "end" }, value - FAULT, number, evaluate, event);
     else {
       this.#addEvent("stuck", event);
@@ -226,6 +226,17 @@ export abstract class ReplayedEvents<S> implements SearchListener {
     if (this.#events.has(key)) return;
     this.#events.set(key, event);
     this.verdicts.fault(fault, during, where);
+  }
+
+  get symmetry() {
+    return this.engine.reducedBy;
+  }
+
+  path(number: number): PathState<S>[] {
+    const branches: number[] = [];
+    for (let at: number | undefined = number; at !== undefined; at = this.arrival(at).from)
+      branches.push(this.arrival(at).branch);
+    return this.replay.path(branches.reverse());
   }
 
   state(number: number): S {
