@@ -201,7 +201,7 @@ function measureSample<S>(engine: Engine<S>, sample: Sample) {
     for (const make of sample) {
       const state = make();
       parts ??= listParts(engine, state).filter(({ mayGrow }) => mayGrow);
-      const sizes = parts.map((part) => sizeOf(valuesOfPart(part, state), part.quantifiers.length > 0));
+      const sizes = parts.map((part) => sizeOf(valuesOfPart(part, state), part.path.includes(null)));
       states.push(sizes);
       for (const { elements } of sizes) work += elements;
       if (

@@ -20,9 +20,8 @@ export interface VariablePart {
   readonly slot: number;
   /** The fields that lead to it. `null` stands for all keys. */
   readonly path: readonly (string | null)[];
-  /** `node[n].term`, and the quantifiers for its keys: `forall n in Node`. */
+  /** As in `node[n].term`. */
   readonly place: string;
-  readonly quantifiers: readonly string[];
   /** The place if it has a field, and otherwise the name. */
   readonly label: string;
   /** Its initial value for the first keys. */
@@ -31,22 +30,19 @@ export interface VariablePart {
   readonly mayGrow: boolean;
 }
 
-type Place = Pick<VariablePart, "path" | "place" | "quantifiers">;
+type Place = Pick<VariablePart, "path" | "place">;
 
 /** Returns the parts of the variables that have no declared bound. */
 export function listParts<S>(engine: Engine<S>, initial: readonly Datum[]): readonly VariablePart[] {
   const { model, variables } = engine;
-  const language = languageOf(model);
-  return (language.unbounded?.(model) ?? []).flatMap(({ name, span }) => {
+  return (languageOf(model).unbounded?.(model) ?? []).flatMap(({ name, span }) => {
     const slot = variables.findIndex((each) => each.name === name);
     const keyName = variables[slot]?.keyName ?? "";
-    const withKey = ({ path, place, quantifiers }: Place, valueType: Type | undefined): Place => {
+    const withKey = ({ path, place }: Place, valueType: Type | undefined): Place => {
       const letter = keyName.charAt(0).toLowerCase();
       const isNamed = path.length === 0 && valueType?.kind !== "option" && isFreeName(letter, model);
-      const key = isNamed ? letter : `k${quantifiers.length + 1}`;
-      const keys = isNamed ? keyName : `domain(${place})`;
-      const all = language.name === "tla" ? `\\A ${key} \\in DOMAIN ${place}` : `forall ${key} in ${keys}`;
-      return { path: [...path, null], place: `${place}[${key}]`, quantifiers: [...quantifiers, all] };
+      const key = isNamed ? letter : `k${path.filter((step) => step === null).length + 1}`;
+      return { path: [...path, null], place: `${place}[${key}]` };
     };
     const split = (at: Place, value: Datum, declared: Type | undefined): readonly VariablePart[] => {
       const type = declared?.kind === "option" ? declared.of : declared;
@@ -64,7 +60,7 @@ export function listParts<S>(engine: Engine<S>, initial: readonly Datum[]): read
       const label = at.path.some((step) => step !== null) ? at.place : name;
       return [{ name, span, slot, ...at, label, initial: value, mayGrow: type === undefined || isInfinite(type) }];
     };
-    return split({ path: [], place: name, quantifiers: [] }, initial[slot] ?? null, variables[slot]?.type);
+    return split({ path: [], place: name }, initial[slot] ?? null, variables[slot]?.type);
   });
 }
 
