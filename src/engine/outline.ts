@@ -182,3 +182,8 @@ export function isStateInvariant({
 }): boolean {
   return (kind === "invariant" || kind === "inductive invariant") && linearizable === undefined;
 }
+
+/** For a search that checks no inductive step. */
+export function asPlainInvariant<C extends Pick<ClaimOutline, "kind">>(claim: C): C {
+  return claim.kind === "inductive invariant" ? { ...claim, kind: "invariant" } : claim;
+}

@@ -5,7 +5,7 @@ import { walkedModelOf } from "../../check/simulation/properties.js";
 import { SIMULATED } from "../../check/simulation/simulate.js";
 import { reductionOf } from "../../check/symmetry-reduction.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
-import type { Outline } from "../../engine/outline.js";
+import { asPlainInvariant, type Outline } from "../../engine/outline.js";
 import { languageOf } from "../../languages.js";
 import { writeEventModule } from "../../search/events/event-code.js";
 import { listMailboxes } from "../../search/events/mailboxes.js";
@@ -26,10 +26,7 @@ export function prepareEvents(given: Outline, options: InternalOptions, decided:
   const selected = searchedClaims(model, selectClaims(model, options.claims)).filter(isOpen);
   const engine = language.engine(model, selected);
   // No inductive step is checked, so these claims are plain invariants.
-  const plain = model.claims.map((each) =>
-    each.kind === "inductive invariant" ? { ...each, kind: "invariant" as const } : each,
-  );
-  const ofPlain = language.engine({ ...model, claims: plain }, selected);
+  const ofPlain = language.engine({ ...model, claims: model.claims.map(asPlainInvariant) }, selected);
   const reduction = reductionOf(language.engine, ofPlain, selected, { symmetry: options.symmetry });
   const split = language.splitSteps?.(ofPlain.model, reduction.engine.model, selected);
   if (split === undefined) return "it needs channels, and no `memory`";

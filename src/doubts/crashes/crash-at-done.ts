@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { asPlainInvariant } from "../../engine/outline.js";
 import type { Model } from "../../steps/model.js";
 import { withCrashChanged } from "../../typed/ir/crashes.js";
 import type { Block, Expr, Process, Type } from "../../typed/ir/ir.js";
@@ -31,7 +32,7 @@ export function withCrashAtDone(original: Model): CrashVariant | undefined {
       counters.has(slot) ? { ...each, type: withSecondDone(each.type) } : each,
     ),
     processes: widened.processes.map((each) => (counters.has(each.pc) ? crashingAtDone(each) : each)),
-    claims: widened.claims.map((each) => (each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each)),
+    claims: widened.claims.map(asPlainInvariant),
   };
   return {
     model,

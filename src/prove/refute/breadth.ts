@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { checkClaims } from "../../check/check-claims.js";
 import type { InternalOptions } from "../../check/options.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
-import type { Outline } from "../../engine/outline.js";
+import { asPlainInvariant, type Outline } from "../../engine/outline.js";
 import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { Runner } from "../concrete/runner.js";
@@ -74,9 +74,7 @@ export function withSafetyOnly(model: Model): Model {
     ...model,
     constraints: [],
     done: { kind: "literal", value: true, type: { kind: "bool" }, span: model.tree.spec.span },
-    claims: model.claims.map((claim) =>
-      claim.kind === "inductive invariant" ? { ...claim, kind: "invariant" } : claim,
-    ),
+    claims: model.claims.map(asPlainInvariant),
   };
 }
 

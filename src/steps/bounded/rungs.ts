@@ -1,6 +1,7 @@
 import { type Axis, type Bounds, boundOf, listAxes, withBound } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import type { Cutting, RungRequest, Rungs } from "../../engine/language.js";
+import { asPlainInvariant } from "../../engine/outline.js";
 import { isInternal, shownName } from "../../engine/scopes.js";
 import type { Block, Claim, Expr, Type } from "../../typed/ir/ir.js";
 import { allStatements } from "../../typed/ir/steps.js";
@@ -187,17 +188,13 @@ function write(base: Model, limits: readonly Limit[], request: RungRequest, { me
   const probes = probed.flatMap((claim) =>
     claim.kind === "reachable" ? witnessOf(claim, isInside(), t) : probeOf(claim, t),
   );
-  const claims = base.claims.map((each) => (each.kind === "inductive invariant" ? asInvariant(each) : each));
+  const claims = base.claims.map(asPlainInvariant);
   const marked = base.memory ? base : withMarks(base, request.watched, tests, messages, t);
   const constraints = [...base.constraints, ...added];
   return {
     model: t.complete({ ...marked, constraints, claims: [...claims, ...probes.map(({ probe }) => probe)] }),
     probes: new Map(probes.map(({ name, probe }) => [name, probe.name])),
   };
-}
-
-function asInvariant<C extends Claim>(claim: C): C {
-  return { ...claim, kind: "invariant" };
 }
 
 /** Turns `p ~> q` into `p ~> false`. Its failure is a fair run inside the rung that puts the property to the test. */

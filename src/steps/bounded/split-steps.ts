@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { asPlainInvariant } from "../../engine/outline.js";
 import { BRANCH_KINDS, type BranchKind, type SplitModel } from "../../engine/split-model.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { crashIn, withoutCrash } from "../../typed/ir/crashes.js";
@@ -23,11 +24,9 @@ import { receives } from "./marks.js";
 /** Returns the channels in which no step and none of these claims can notice that a message is missing. */
 export function listForgettable(model: Model, claims: readonly number[]): readonly number[] {
   return [...model.channels.entries()].flatMap(([at, { slot }]) => {
-    const isNoticedBy = (claim: Claim): boolean => {
-      // A monitor has given its claim a predicate.
-      const kind = claim.kind === "inductive invariant" ? "invariant" : claim.kind;
-      return obstacleInClaim({ ...claim, kind, linearizable: undefined }, [slot], model) !== undefined;
-    };
+    // A monitor has given its claim a predicate.
+    const isNoticedBy = (claim: Claim): boolean =>
+      obstacleInClaim({ ...asPlainInvariant(claim), linearizable: undefined }, [slot], model) !== undefined;
     const isNoticed = claims.some((claim) => isNoticedBy(present(model.claims[claim])));
     return isNoticed || obstacleToSet(at, { ...model, done: undefined }) ? [] : at;
   });

@@ -3,7 +3,7 @@ import { present } from "../../../base/present.js";
 import { isInside, Source } from "../../../base/source.js";
 import { storedReader } from "../../../base/sources/read-log.js";
 import { type CrashEdit, editFiles, spanBefore } from "../../../engine/crash-caveat.js";
-import type { Outline } from "../../../engine/outline.js";
+import { asPlainInvariant, type Outline } from "../../../engine/outline.js";
 import type { ClaimResult, Trace, TraceStep } from "../../../engine/result.js";
 import { compileTree } from "../../../steps/compile.js";
 import { statementsOf } from "../../../steps/findings/ending.js";
@@ -61,9 +61,7 @@ export function labelVariant(
 
 /** An invariant need not stay inductive with finer steps. */
 export function asVariant(model: Model, checksDeadlock: boolean): Model {
-  const claims = model.claims.map(
-    (each): Claim<Model> => (each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each),
-  );
+  const claims = model.claims.map(asPlainInvariant);
   return checksDeadlock ? { ...model, claims } : withDeadlockAllowed({ ...model, claims });
 }
 
