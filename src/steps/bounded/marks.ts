@@ -41,12 +41,8 @@ export function receives(body: Block): boolean {
 
 export function listSteps(model: Model) {
   return transitionSources(model).flatMap(
-    ({ stepper, label, transition: { name, copyOf = name, span, isOfBuffer } }) => {
-      if (stepper.kind === "lose" || isOfBuffer) return [];
-      const step =
-        stepper.kind === "action" ? model.actions[stepper.action] : model.processes[stepper.process]?.labels[label];
-      return { stepper, label, name: copyOf, span, body: present(step).body };
-    },
+    ({ stepper, label, body, transition: { name, copyOf = name, span, isOfBuffer } }) =>
+      stepper.kind === "lose" || isOfBuffer ? [] : { stepper, label, name: copyOf, span, body },
   );
 }
 

@@ -2,6 +2,7 @@ import { ORDERS } from "../../base/channel-order.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Expr, ExprNode, Model, Pattern, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { allStatements } from "../../typed/ir/steps.js";
 import { childrenOf, eachStatement, statementsIn, unchecked } from "../../typed/ir/visit.js";
 import { isEquivariant } from "../../typed/symmetry/expression-order.js";
 import { whyOrderMatters } from "../../typed/symmetry/loop-order.js";
@@ -17,8 +18,7 @@ export function findOrderedLoops(model: Model, folds: readonly ExprNode<"fold">[
 }
 
 function listOrderedSets(model: Model): readonly Expr[] {
-  const steps = [...model.actions, ...model.processes.flatMap(({ labels }) => labels)];
-  return [model.init, ...steps.map(({ body }) => body)].flatMap(statementsIn).flatMap((loop) => {
+  return [...statementsIn(model.init), ...allStatements(model)].flatMap((loop) => {
     if (loop.kind !== "for") return [];
     const sets = loop.binders.map(({ set }) => set).filter(mayOrderSequences);
     return sets.length > 0 && mayShowOrder(loop, model) ? sets : [];

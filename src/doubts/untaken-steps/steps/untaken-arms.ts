@@ -10,7 +10,7 @@ import { evaluate } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../../typed/interpreter/semantics/frame.js";
 import { elementsIn, iterate } from "../../../typed/interpreter/semantics/sets.js";
 import { transitionSources } from "../../../typed/interpreter/semantics/successors.js";
-import type { Action, Block, Expr, Pattern, Process, Statement, WrittenArm } from "../../../typed/ir/ir.js";
+import type { Block, Expr, Pattern, Statement, WrittenArm } from "../../../typed/ir/ir.js";
 import { memberBinders } from "../../../typed/ir/steps.js";
 import { bindingsOf, blocksOf, childrenOf, hasPart } from "../../../typed/ir/visit.js";
 import type { Program } from "../../../typed/program/program.js";
@@ -65,20 +65,17 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
       if (constants.isBlocked([statement])) return;
     }
   };
-  for (const [index, { stepper, label, transition }] of transitionSources(model).entries()) {
+  for (const [index, { stepper, body, transition }] of transitionSources(model).entries()) {
     if (taken.transitions[index] === 0 || stepper.kind === "lose") continue;
-    const { parameters, body } =
-      stepper.kind === "action" ? present(actions[stepper.action]) : stepAt(label, present(processes[stepper.process]));
+    const process = stepper.kind === "process" ? present(processes[stepper.process]) : undefined;
+    const parameters =
+      stepper.kind === "action" ? present(actions[stepper.action]).parameters : memberBinders(present(process));
     const names = parameters.flatMap(({ patterns, set }) => patterns.map((pattern) => ({ pattern, set })));
-    const crash = stepper.kind === "process" ? `${present(processes[stepper.process]).name}.crash` : "";
+    const crash = process ? `${process.name}.crash` : "";
     constants.forEachCase(names, () => visit(body, transition.copyOf ?? transition.name, crash));
-    if (stepper.kind === "process" && !processes[stepper.process]?.mayCrash) takenLabels.add(transition.span.start);
+    if (process && !process.mayCrash) takenLabels.add(transition.span.start);
   }
   return [...found.values()].filter(({ span }) => !takenLabels.has(span.start) && !isInSync(span, model.source));
-}
-
-function stepAt(label: number, process: Process): Pick<Action, "parameters" | "body"> {
-  return { body: present(process.labels[label]).body, parameters: memberBinders(process) };
 }
 
 /** Parameters that would give a step more cases count as unknown. */
