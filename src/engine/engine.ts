@@ -72,6 +72,8 @@ export interface Engine<S> {
   watch?(counters: SearchCounters): void;
   /** Defined if the language has effects, such as output. */
   readonly effects?: EngineEffects;
+  /** True if the steps, or the given claim, read more than the variables. Missing if the language cannot do that. */
+  dependsOnPath?(claim?: number): boolean;
   /** False if the spec has no constraint of its own, or if a cap on a constrained variable would change a step. */
   mayCap?(): boolean;
   /** Sets the function that receives what the language finds to slow a search. */

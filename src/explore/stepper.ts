@@ -433,6 +433,6 @@ function actorOfWait({ kind, name, ways, process }: Wait): Pick<Wait, "kind" | "
 }
 
 /** Ignores repeated picks of a loop. Links and scripts number the steps, so which ones are merged has to stay. */
-function identify(step: TraceStep): readonly string[] {
+export function identify(step: TraceStep): readonly string[] {
   return [formatStep(asLabelStep(step)), formatBindings(listChoices(step)), formatSentence(step)];
 }

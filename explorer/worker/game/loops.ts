@@ -2,19 +2,23 @@ import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { unlessThrown } from "../../../src/base/unless-thrown.js";
 import { starvedBy } from "../../../src/check/temporal/confirm-lasso.js";
-import type { Datum } from "../../../src/engine/datum.js";
 import type { Engine } from "../../../src/engine/engine.js";
 import type { Formula } from "../../../src/engine/ltl.js";
+import type { TraceStep } from "../../../src/engine/result.js";
 import { type Property, TooManyCases } from "../../../src/engine/temporal.js";
 import { FaultAt, type Truth } from "../../../src/engine/transition-system.js";
+import { identify } from "../../../src/explore/stepper.js";
 import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../../src/liveness/lasso.js";
 import type { PredicateTable } from "../../../src/liveness/product.js";
+import { isSameDatum } from "../../../src/report/plain-data.js";
+import type { Walk } from "../../types.js";
 
 /* Checks a property on the behaviours of a game, by the definitions that confirm a counterexample of a search. */
 
 /** `since`: the index of the state from which the behaviour repeats. It is undefined for a bad prefix. */
 export type PropertyStanding =
-  | { readonly kind: "broken"; readonly since: number | undefined }
+  /** `isFairByStates`: true if formulas state the fairness, which see no difference between moves with one effect. */
+  | { readonly kind: "broken"; readonly since: number | undefined; readonly isFairByStates?: boolean }
   /** The behaviour violates the property, but fairness rules it out. */
   | { readonly kind: "unfair"; readonly since: number; readonly owed: readonly string[] }
   | { readonly kind: "holds"; readonly since: number }
@@ -22,20 +26,42 @@ export type PropertyStanding =
   | { readonly kind: "open" }
   | { readonly kind: "unchecked" };
 
-/** The states of a game. Equal ones have the same number. */
+/** Returns the states of a walk as a search finds them. Their values lack the level, and the action constraints. */
+export function statesAlong<S>(engine: Engine<S>, { start, steps }: Walk): readonly S[] {
+  const states = [engine.stateOf(start.values)];
+  for (const { values } of steps.flatMap(({ state }) => state ?? [])) {
+    let found: S | undefined;
+    engine.system.successors(present(states.at(-1)), {
+      step(next) {
+        if (isSameDatum(engine.values(next), values)) found = next;
+        return found === undefined;
+      },
+      fault: () => true,
+    });
+    states.push(found ?? engine.stateOf(values));
+  }
+  return states;
+}
+
+/** The states and moves of a game. Equal states have the same number. */
 export class GamePath<S> {
   readonly #engine: Engine<S>;
   readonly #states: readonly S[];
+  readonly #moves: Walk["steps"];
+  /** By move: for each branch out of its state, whether the player has chosen it. */
+  readonly #chosen = new Map<number, readonly boolean[]>();
   /** For each state, the index of the first one that equals it. */
   readonly #numbers: readonly number[];
   /** The indices of the states that differ from the one before. A lasso has no stuttering step before its end. */
   readonly #changes: readonly number[];
 
-  constructor(engine: Engine<S>, values: readonly (readonly Datum[])[]) {
+  constructor(engine: Engine<S>, walk: Walk) {
     const firsts = new Map<string, number>();
+    const values = [walk.start.values, ...walk.steps.map(({ state }) => present(state).values)];
     const numbers = values.map((each, at) => cached(firsts, JSON.stringify(each), () => at));
     this.#engine = engine;
-    this.#states = values.map((each) => engine.stateOf(each));
+    this.#states = statesAlong(engine, walk);
+    this.#moves = walk.steps;
     this.#numbers = numbers;
     this.#changes = [...numbers.keys()].filter((at) => numbers[at] !== numbers[at - 1]);
   }
@@ -46,8 +72,8 @@ export class GamePath<S> {
     const semantics = this.#engine.temporal();
     const isInside = (state: S): boolean => model.constraints.every((_, at) => system.constraint(at, state) === true);
     const property = unlessThrown([TooManyCases], () => semantics.property(claim));
-    const obstacle = semantics.doubt ?? semantics.ofWalks?.obstacleTo(claim);
-    if (property === undefined || obstacle !== undefined || !this.#states.every(isInside)) return { kind: "unchecked" };
+    if (property === undefined || semantics.doubt !== undefined || !this.#states.every(isInside))
+      return { kind: "unchecked" };
     const { formulas, conjuncts, assumptions } = property;
     const table = this.#tableOf(property);
     const truthOn = (lasso: Lasso, formula: Formula): Kleene =>
@@ -62,13 +88,14 @@ export class GamePath<S> {
       const truths = truthsOn(lasso);
       if (truths.every((truth) => truth === TRUE)) return { kind: "holds", since };
       const owed = [
-        ...this.#starvedBy(lasso),
+        ...this.#starvedBy(since, isStopped),
         ...assumed
           .filter(({ formula }) => truthOn(lasso, formula) !== TRUE)
           .map(({ name, span }) => name ?? model.source.slice(span)),
       ];
       if (!truths.includes(FALSE) || semantics.fairnessFault !== undefined) return { kind: "unchecked" };
-      return owed.length > 0 ? { kind: "unfair", since, owed } : { kind: "broken", since };
+      if (owed.length > 0) return { kind: "unfair", since, owed };
+      return { kind: "broken", since, isFairByStates: assumed.length > 0 };
     });
     const first = (kind: string) => standings.find((each) => each.kind === kind);
     return first("broken") ?? first("unfair") ?? first("unchecked") ?? first("holds") ?? { kind: "open" };
@@ -89,15 +116,31 @@ export class GamePath<S> {
     return this.#numbers.at(-1) === this.#numbers.at(-2) ? [...loops, stop] : loops;
   }
 
-  #starvedBy({ states, start }: Lasso): readonly string[] {
-    const loop = states.slice(start).map((at) => present(this.#states[at]));
+  /** Only the moves that were made count. Another step can lead to the same state, as a loss and a receive do. */
+  #starvedBy(since: number, isStopped: boolean): readonly string[] {
+    const loop = isStopped ? this.#states.slice(-1) : this.#states.slice(since, -1);
     const semantics = this.#engine.temporal();
     if (semantics.assumed !== undefined) return [];
-    const work = starvedBy(loop, this.#engine.system, semantics);
+    const isChosen = (at: number, branch: number): boolean => !isStopped && this.#chosenIn(since + at)[branch] === true;
+    const work = starvedBy(loop, this.#engine.system, semantics, isChosen);
     let next = work.next();
     while (!next.done) next = work.next();
     const isMessage = (each: object): boolean => semantics.fairness.loss?.messages.some((one) => one === each) ?? false;
     return next.value.map((each) => (isMessage(each) ? `the delivery of ${each.name}` : each.name));
+  }
+
+  /** A move stands for all branches that the stepper offers as one step. */
+  #chosenIn(move: number): readonly boolean[] {
+    const keyOf = (step: TraceStep) => [identify(step), step.messages];
+    return cached(this.#chosen, move, () => {
+      const [key, after] = [keyOf(present(this.#moves[move]).step), present(this.#states[move + 1])];
+      return this.#engine
+        .branches(present(this.#states[move]))
+        .map(
+          ({ step, next }) =>
+            next !== undefined && this.#engine.system.equals(next, after) && isSameDatum(keyOf(step), key),
+        );
+    });
   }
 
   #tableOf(property: Property<S>): PredicateTable {

@@ -1,9 +1,9 @@
 import type { StepperStep } from "everystep";
 import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
-import { selectClaims } from "../../../src/check/select-claims.js";
 import type { Engine } from "../../../src/engine/engine.js";
-import type { ClaimOutline, Outline } from "../../../src/engine/outline.js";
+import { asLabelStep } from "../../../src/engine/label-step.js";
+import type { Outline } from "../../../src/engine/outline.js";
 import type { Fault, Truth } from "../../../src/engine/transition-system.js";
 import { engineOf } from "../../../src/explore/engine-of.js";
 import type { Stepper } from "../../../src/explore/stepper.js";
@@ -13,10 +13,11 @@ import { joinWords, pluralize } from "../../../src/report/phrases.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { sanitize } from "../../../src/report/printable-text.js";
 import { formatStep } from "../../../src/report/step.js";
-import { inLanguage } from "../../../src/report/values.js";
+import { formatArguments, inLanguage } from "../../../src/report/values.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../compile.js";
-import { GamePath, type PropertyStanding } from "./loops.js";
+import { claimsOfGame, describeGoals, type GameClaims, namesOf } from "./goals.js";
+import { GamePath, type PropertyStanding, statesAlong } from "./loops.js";
 
 /* What a game has shown about the claims of its spec. */
 
@@ -27,7 +28,7 @@ export interface Standing {
   /** The claims to break, with the first sentence of their comments, or else their formulas. */
   readonly goals: readonly { readonly name: string; readonly words: string }[];
   readonly text: string;
-  /** `good` only if the game has checked every claim. */
+  /** `bad` is a win. `good` only if the game has decided every claim of the check, and has broken no other. */
   readonly tone: "good" | "bad" | "";
   /** True if a stop here would decide a property. */
   readonly mayStop: boolean;
@@ -39,102 +40,190 @@ interface StandingRequest {
   readonly last?: LastMove | undefined;
 }
 
-type Checked = PropertyStanding & { readonly name: string };
+type Checked = PropertyStanding & { readonly claim: number };
+type Result = Pick<Standing, "text" | "tone"> & Partial<Standing>;
+
+/** The claims about single states and steps in one state of a game, and on the move to it. */
+interface Evaluated {
+  readonly truths: ReadonlyMap<number, Truth>;
+  /** The name of the first constraint that is false. */
+  readonly outside: string | undefined;
+}
+
+/** A move of a loop, with all that the player could have chosen. */
+interface LoopTurn {
+  /** Undefined after a stop. */
+  readonly move: StepperStep | undefined;
+  readonly enabled: readonly StepperStep[];
+}
 
 /** The names of more claims would leave no room for the hint. */
 const MAX_NAMED = 3;
-const MAX_FORMULA = 80;
 const MAX_COMPARED_STARTS = 1000;
+/** Begins the name of the fair action that empties a store buffer. */
+const FLUSH = "flush ";
+const UNDECIDED = "undecided until you stop, or close a loop by returning to an earlier state";
 
 const temporalEngines = new WeakMap<Outline, Engine<unknown>>();
 
 export async function standingOf({ spec, walk, last }: StandingRequest): Promise<Standing> {
   const stepper = await stepperOf(spec);
+  const claims = claimsOfGame(stepper.model, spec);
   return inLanguage(stepper.about.language, () => ({
-    goals: goalsOf(stepper.model),
+    goals: describeGoals(claims.goals, stepper.model),
     mayStop: false,
-    ...checkGame(stepper, walk, last),
+    ...checkGame(stepper, claims, walk, last),
   }));
 }
 
-function checkGame(stepper: Stepper, walk: Walk, last?: LastMove): Pick<Standing, "text" | "tone"> & Partial<Standing> {
+function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk, last?: LastMove): Result {
   const { model } = stepper;
   const initial = stepper.initialStates(MAX_COMPARED_STARTS);
   if (initial.length < MAX_COMPARED_STARTS && !initial.some(({ values }) => isSameDatum(values, walk.start.values)))
     return { text: "This game does not begin in an initial state, so it decides no claim.", tone: "" };
-  const violation = findViolation(stepper, walk, last);
+  if (engineOf(model).dependsOnPath?.())
+    return { text: "The steps of this spec depend on more than its state, so it needs a check.", tone: "" };
+  const evaluated = evaluateAlong(model, walk);
+  const violation = findViolation(stepper, claims.goals, evaluated, walk, last);
   if (violation !== undefined) return { text: `✗ ${violation}.`, tone: "bad" };
 
-  const states = [walk.start, ...walk.steps.flatMap(({ state }) => state ?? [])];
-  const now = present(states.at(-1));
+  const now = walk.steps.at(-1)?.state ?? walk.start;
   // A run may end where a process can still crash.
   const isOver = stepper.ending(now) === "done" && stepper.steps(now).length === 0;
-  const isStopped = isOver || last === "stop";
-  const values = states.map((state) => state.values);
-  const properties = checkProperties(model, values, isStopped);
-  const namesWith = (kind: Checked["kind"]) => namesOf(properties.filter((each) => each.kind === kind));
-  const describe = (since: number): string => {
-    if (isStopped) return isOver ? "nothing more can happen, so this state lasts for ever" : "you stop for ever";
-    const count = walk.steps.length - since;
-    return `${count === 1 ? `move ${since + 1} repeats` : `moves ${since + 1} to ${walk.steps.length} repeat`} for ever`;
-  };
-  const broken = properties.find((each) => each.kind === "broken");
-  if (broken !== undefined) {
-    const loop = broken.since === undefined ? [] : states.slice(isStopped ? -1 : broken.since);
-    // Fairness may demand that step.
-    if (loop.some((state) => stepper.steps(state).some(({ fault }) => fault)))
-      return { text: "A step has an error here, so this decides no property. Take that step.", tone: "" };
-    const reason = broken.since === undefined ? "" : `: ${describe(broken.since)}`;
-    return { text: `✗ You broke ${broken.name}${reason}.`, tone: "bad" };
-  }
-  const mayStop = !isStopped && properties.some(({ kind }) => kind !== "unchecked");
-  const unfair = properties.find((each) => each.kind === "unfair");
-  if (unfair !== undefined) {
-    const owed = sanitize(joinWords([...new Set(unfair.owed)].slice(0, MAX_NAMED).map(formatOneLine)));
-    return { text: `No win if ${describe(unfair.since)}: fairness demands ${owed}.`, tone: "", mayStop };
-  }
+  const end = isOver ? "over" : last === "stop" ? last : undefined;
+  const properties = checkProperties(model, [...claims.goals, ...claims.others], walk, end !== undefined);
+  const ofGoals = properties.filter(({ claim }) => claims.goals.includes(claim));
+  const result = judgeLoop(stepper, ofGoals, walk, end) ?? summarise(model, claims, ofGoals, end !== undefined);
+  if (result.tone === "bad") return result;
 
+  const mayStop = end === undefined && ofGoals.some(({ kind }) => kind !== "unchecked");
+  const isBroken = (claim: number): boolean =>
+    evaluated.some(({ truths }) => truths.get(claim) === false) ||
+    properties.some((each) => each.claim === claim && each.kind === "broken");
+  const aside = namesOf(claims.others.filter(isBroken), model);
+  const note = say(aside, "is broken, but is no goal of this model", "are broken, but are no goals of this model");
+  const tone = note ? "" : result.tone;
+  return { text: [tone === "good" ? "✓" : "", result.text, note].filter(Boolean).join(" "), tone, mayStop };
+}
+
+/** Returns undefined unless the behaviour violates a goal, be it fair or not. */
+function judgeLoop(stepper: Stepper, goals: readonly Checked[], walk: Walk, end?: "over" | "stop"): Result | undefined {
+  const found = goals.find((each) => each.kind === "broken") ?? goals.find((each) => each.kind === "unfair");
+  if (found === undefined) return undefined;
+  const { since } = found;
+  const win = `✗ You broke ${namesOf([found.claim], stepper.model)}`;
+  if (since === undefined) return { text: `${win}.`, tone: "bad" };
+
+  const { length } = walk.steps;
+  const states = [walk.start, ...walk.steps.map(({ state }) => present(state))];
+  const turns = (end ? states.slice(-1) : states.slice(since, -1)).map(
+    (state, at): LoopTurn => ({ move: end ? undefined : walk.steps[since + at], enabled: stepper.steps(state) }),
+  );
+  const moves = turns.length === 1 ? `move ${length} repeats` : `moves ${since + 1} to ${length} repeat`;
+  const ends = { over: "nothing more can happen, so this state lasts for ever", stop: "you stop for ever" };
+  const behaviour = end ? ends[end] : `${moves} for ever`;
+  if (found.kind === "unfair") {
+    const owed = [...new Set(found.owed.map((name) => describeOwed(formatOneLine(name), turns)))];
+    const demand = sanitize(joinWords(owed.slice(0, MAX_NAMED)));
+    return { text: `No win if ${behaviour}: fairness demands ${demand}${end ? "" : " in the loop"}.`, tone: "" };
+  }
+  // Fairness may demand that step.
+  if (turns.some(({ enabled }) => enabled.some(({ fault }) => fault)))
+    return { text: "A step has an error here, so this decides no property. Take that step.", tone: "" };
+  const twin = found.isFairByStates ? describeTwin(turns, since) : "";
+  return { text: `${win}: ${behaviour}${end ? "" : ", and that is fair"}.${twin}`, tone: "bad" };
+}
+
+/** The condition of a fair group only matters to a player whose loop has some step of that group's actors. */
+function describeOwed(name: string, turns: readonly LoopTurn[]): string {
+  if (name.startsWith(FLUSH)) return `a write from the buffer of ${name.slice(FLUSH.length)}`;
+  const [actors = name] = name.split(/ when | outside /);
+  const owed = turns.some(({ move }) => move && actors.includes(processOf(move) ?? move.actor)) ? name : actors;
+  return turns.some(({ enabled }) => enabled.some((step) => processOf(step) === actors)) ? `a step of ${owed}` : owed;
+}
+
+function processOf({ step }: StepperStep): string | undefined {
+  const { kind, name, arguments: values } = asLabelStep(step);
+  return kind === "label" ? name + formatArguments(values) : undefined;
+}
+
+/** In TLA+, a step is a pair of states. So a move is also a step of each other action with the same effect. */
+function describeTwin(turns: readonly LoopTurn[], since: number): string {
+  for (const [at, { move, enabled }] of turns.entries()) {
+    const twins = enabled.filter(({ state }) => move && isSameDatum(state?.values, move.state?.values));
+    const others = twins.map(({ step }) => formatStep(step)).filter((name) => name !== formatStep(present(move).step));
+    const names = [...new Set(others)].slice(0, MAX_NAMED);
+    if (names.length > 0) return ` Move ${since + at + 1} also counts as ${joinWords(names)}, with the same effect.`;
+  }
+  return "";
+}
+
+function summarise(model: Outline, { goals, beyond }: GameClaims, all: readonly Checked[], isStopped: boolean): Result {
+  const claimsWith = (kind: Checked["kind"]) => all.flatMap((each) => (each.kind === kind ? each.claim : []));
   // Several claims can share a name, as parts of one formula. It holds only if all of them do.
-  const beyond = namesOf(model.claims.filter((claim) => isStated(claim) && !isPlayable(claim)));
-  const unchecked = [...new Set([...beyond, ...namesWith("unchecked"), ...(model.postconditions ?? [])])];
-  const open = isStopped ? [] : namesOf(properties).filter((name) => !unchecked.includes(name));
-  const held = namesOf(model.claims.filter(isStated)).filter((name) => ![...unchecked, ...open].includes(name));
-  const looping = open.filter((name) => !namesWith("open").includes(name));
-  const tone = held.length > 0 && unchecked.length + open.length === 0 ? "good" : "";
+  const unchecked = [...namesOf([...beyond, ...claimsWith("unchecked")], model), ...(model.postconditions ?? [])];
+  const without = (claims: readonly number[], names: readonly string[]): readonly string[] =>
+    namesOf(claims, model).filter((name) => !names.includes(name));
+  const open = without(claimsWith("open"), unchecked);
+  const looping = isStopped ? [] : without(claimsWith("holds"), [...unchecked, ...open]);
+  const undecided = [...unchecked, ...open, ...looping];
+  const held = without(goals, undecided);
   const sentences = [
     isStopped ? say(held, "held", "held") : say(held, "holds so far", "hold so far"),
     say(looping, "survives this loop", "survive this loop"),
-    say(namesWith("open"), "is undecided until the game stops or loops", "are undecided until the game stops or loops"),
-    say(unchecked, "needs a check", "need a check"),
+    say(open, `is ${UNDECIDED}`, `are ${UNDECIDED}`),
+    say([...new Set(unchecked)], "needs a check", "need a check"),
   ];
-  return { text: [tone === "good" ? "✓" : "", ...sentences].filter(Boolean).join(" "), tone, mayStop };
+  return { text: sentences.filter(Boolean).join(" "), tone: held.length > 0 && undecided.length === 0 ? "good" : "" };
 }
 
-/** Describes the first violation of a safety claim. It counts for the rest of the game, even if the claim recovers. */
-function findViolation(stepper: Stepper, { start, steps }: Walk, last?: LastMove): string | undefined {
-  const { model } = stepper;
-  const { system, invariants, stepInvariants, stateOf } = engineOf(model);
-  const states = [start, ...steps.flatMap(({ state }) => state ?? [])];
-  const path = states.map(({ values }) => stateOf(values));
-  let beyond = "";
-  for (const [at, state] of path.entries()) {
+function evaluateAlong(model: Outline, walk: Walk): readonly Evaluated[] {
+  const engine = engineOf(model);
+  const { system, invariants, stepInvariants } = engine;
+  return statesAlong(engine, walk).map((state, at, path) => {
     const truths = new Map<number, Truth>(invariants.map((claim, index) => [claim, system.invariant(index, state)]));
     for (const [index, claim] of at === 0 ? [] : stepInvariants.entries())
       truths.set(claim, system.stepInvariant(index, path[at - 1], state));
-    const listWith = (isWanted: (truth: Truth | undefined) => boolean): string =>
-      joinWords(namesOf(model.claims.filter((_, claim) => isWanted(truths.get(claim)))));
-    const [broken, failing] = [listWith((truth) => truth === false), listWith((truth) => typeof truth === "object")];
-    if (broken) return at === 0 ? `The first state breaks ${broken}` : `You broke ${broken} with move ${at}${beyond}`;
     const left = model.constraints.find((_, index) => system.constraint(index, state) === false);
-    if (left !== undefined) beyond ||= `, beyond the constraint ${left.name}`;
-    if (failing) return `An error leaves ${failing} without a value in state ${at}`;
+    return { truths, outside: left?.bound ?? left?.name };
+  });
+}
+
+/** Describes the first violation of a safety goal. It counts for the rest of the game, even if the claim recovers. */
+function findViolation(
+  stepper: Stepper,
+  goals: readonly number[],
+  evaluated: readonly Evaluated[],
+  { start, steps }: Walk,
+  last?: LastMove,
+): string | undefined {
+  const { model } = stepper;
+  let beyond = "";
+  for (const [at, { truths, outside }] of evaluated.entries()) {
+    const broken = joinWords(
+      namesOf(
+        goals.filter((claim) => truths.get(claim) === false),
+        model,
+      ),
+    );
+    if (broken) return at === 0 ? `The first state breaks ${broken}` : `You broke ${broken} with move ${at}${beyond}`;
+    const failing = joinWords(
+      namesOf(
+        goals.filter((claim) => typeof truths.get(claim) === "object"),
+        model,
+      ),
+    );
+    if (failing) return `An error leaves ${failing} without a value in state ${at}${beyond}`;
+    if (outside !== undefined) beyond ||= `, beyond the constraint ${outside}`;
     // Only a crash leads out of a deadlock.
-    const ending = steps[at]?.step.isCrash || at === steps.length ? stepper.ending(present(states[at])) : undefined;
-    if (ending === "deadlock") return `Deadlock: the run is stuck in state ${at}, and may not stop there`;
-    if (typeof ending === "object" && "fault" in ending) return describeFault(ending.fault, `in state ${at}`, model);
+    const mayBeStuck = steps[at]?.step.isCrash || at === steps.length;
+    const ending = mayBeStuck ? stepper.ending(steps[at - 1]?.state ?? start) : undefined;
+    if (ending === "deadlock") return `Deadlock: the run is stuck in state ${at}${beyond}, and may not stop there`;
+    if (typeof ending === "object" && "fault" in ending)
+      return describeFault(ending.fault, `in state ${at}${beyond}`, model);
   }
   if (typeof last !== "object") return undefined;
-  return describeFault(present(last.fault), `with move ${steps.length + 1}, ${formatStep(last.step)}`, model);
+  return describeFault(present(last.fault), `with move ${steps.length + 1}, ${formatStep(last.step)}${beyond}`, model);
 }
 
 function describeFault({ kind, message, span }: Fault, when: string, { source }: Outline): string {
@@ -146,39 +235,12 @@ function describeFault({ kind, message, span }: Fault, when: string, { source }:
   return sanitize(`You ${what} ${where}: ${formatOneLine(message)}`);
 }
 
-function checkProperties(model: Outline, states: readonly Walk["start"]["values"][], isStopped: boolean): Checked[] {
-  const claims = model.claims.flatMap((claim, at) => (isStated(claim) && claim.kind === "property" ? at : []));
+function checkProperties(model: Outline, playable: readonly number[], walk: Walk, isStopped: boolean): Checked[] {
+  const claims = model.claims.flatMap(({ kind }, at) => (kind === "property" && playable.includes(at) ? at : []));
   if (claims.length === 0) return [];
   const engine = cached(temporalEngines, model, () => engineFactoryOf(model)(model, claims));
-  const path = new GamePath(engine, states);
-  return claims.map((claim) => ({ name: present(model.claims[claim]).name, ...path.check(claim, isStopped) }));
-}
-
-/** Returns the claims of the chosen model that a game can break. */
-function goalsOf(model: Outline): Standing["goals"] {
-  const selected = selectClaims(model, undefined).map((claim) => present(model.claims[claim]));
-  const claims = selected.filter((claim) => isStated(claim) && isPlayable(claim));
-  const isExpected = (name: string): boolean =>
-    model.chosen?.expectations.some((each) => each.kind === "fails" && each.claim === name) ?? false;
-  const names = namesOf(claims).toSorted((one, other) => Number(isExpected(other)) - Number(isExpected(one)));
-  return names.map((name) => {
-    const { doc, predicate } = present(claims.find((claim) => claim.name === name));
-    const formula = predicate ? formatOneLine(model.source.slice(predicate.span)) : "";
-    const [sentence] = doc ? formatOneLine(doc).split(/(?<=[.!?]) (?=\p{Lu})/u) : [];
-    return { name, words: sanitize(sentence ?? (formula.length > MAX_FORMULA ? "" : formula)) };
-  });
-}
-
-function isStated({ isProviso, isLeftOut, refusal }: ClaimOutline): boolean {
-  return !isProviso && !isLeftOut && refusal === undefined;
-}
-
-function isPlayable({ kind, linearizable }: ClaimOutline): boolean {
-  return !linearizable && ["invariant", "inductive invariant", "step invariant", "property"].includes(kind);
-}
-
-function namesOf(claims: readonly { readonly name: string }[]): readonly string[] {
-  return [...new Set(claims.map(({ name }) => name))];
+  const path = new GamePath(engine, walk);
+  return claims.map((claim) => ({ claim, ...path.check(claim, isStopped) }));
 }
 
 function say(names: readonly string[], singular: string, plural: string): string {

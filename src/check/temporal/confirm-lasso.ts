@@ -28,11 +28,16 @@ export function* confirmBehaviour<S>(
   if (starved !== undefined) throw unconfirmed(`that a loop is fair to ${starved.name}`);
 }
 
-/** Returns the groups to which a loop of states is unfair, and the messages that it loses unfairly. */
+/**
+ * Returns the groups to which a loop of states is unfair, and the messages that it loses unfairly.
+ *
+ * @param isChosen true for the branch that the loop takes out of a position. Default: all that fit its states
+ */
 export function* starvedBy<S>(
   loop: readonly S[],
   system: TransitionSystem<S>,
   semantics: TemporalSemantics<S>,
+  isChosen?: (at: number, branch: number) => boolean,
 ): TimeSliced<readonly Pick<FairGroup, "name">[]> {
   const { fairness } = semantics;
   const { loss } = fairness;
@@ -41,13 +46,14 @@ export function* starvedBy<S>(
   const enabledAt = new Map<number, Set<number>>();
   for (const [at, state] of loop.entries()) {
     const after = present(loop[(at + 1) % loop.length]);
-    semantics.steps(state, (next, _, actor) => {
+    semantics.steps(state, (next, branch, actor) => {
+      // A behaviour can take any stuttering step on its way.
+      const isTaken = isChosen?.(at, branch) ?? (system.equals(state, next) || system.equals(next, after));
       for (const group of system.equals(state, next) ? [] : fairness.groupsOf(actor)) {
         cached(enabledAt, group, () => new Set()).add(at);
-        if (system.equals(next, after)) taken.add(group);
+        if (isTaken) taken.add(group);
       }
-      // A behaviour can take any stuttering step on its way.
-      if (loss && (system.equals(state, next) || system.equals(next, after))) unreceived.add(loss.transfersOf(actor));
+      if (loss && isTaken) unreceived.add(loss.transfersOf(actor));
       return true;
     });
     yield;

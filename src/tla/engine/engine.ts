@@ -13,7 +13,7 @@ import { checkPostconditions } from "./conditions.js";
 import { attempt } from "./explain/parts.js";
 import { explainConjuncts } from "./explain/predicate.js";
 import { StepDescriber } from "./explain/steps.js";
-import { findingsOf } from "./findings.js";
+import { findingsOf, pathDependentCall } from "./findings.js";
 import { fingerprintOf } from "./fingerprint.js";
 import { identified } from "./identity.js";
 import { hasReadAll } from "./logs/furthest.js";
@@ -97,6 +97,7 @@ export function engineOf(
       const isStopped = mustRestore && !restoreLastWrites(machine, engine, search.numbered, search.stop);
       return conclude(model, isStopped ? { ...worded, ...UNCONCLUDED } : worded, search, isSymmetryBroken);
     },
+    dependsOnPath: (claim) => pathDependentCall(machine, claim) !== undefined,
     identity: () => fingerprintOf(machine),
   };
   return engine;

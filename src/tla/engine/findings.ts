@@ -53,15 +53,15 @@ export function unrepeatableCall(machine: Machine): ExprNode<"call"> | undefined
   return effectsInSearch(machine).find((call) => !isUnobserved(call));
 }
 
-/** Returns a call in the steps, the fairness or a property whose result depends on more than the variables. */
-export function pathDependentCall(machine: Machine, claim: number): ExprNode<"call"> | undefined {
+/** Returns a call in the steps, the fairness or a claim whose result depends on more than the variables. */
+export function pathDependentCall(machine: Machine, claim?: number): ExprNode<"call"> | undefined {
   const { spec, evaluator, behaviour, claims } = machine;
   const { next, temporal } = present(behaviour);
-  const { name, conjuncts } = present(claims[claim]);
+  const { name, conjuncts = [] } = claim === undefined ? {} : present(claims[claim]);
   const hasEffect = ({ term }: { readonly term: Term }): boolean => evaluator.hasEffect(term);
   const named = [
     ...([next, ...temporal].some(hasEffect) ? [spec.specification, spec.next] : []),
-    ...(conjuncts.some(hasEffect) ? spec.properties.filter((each) => each.name === name) : []),
+    ...(conjuncts.some(hasEffect) ? [...spec.invariants, ...spec.properties].filter((each) => each.name === name) : []),
   ];
   return effectsIn(named, machine).find((call) => !isUnobserved(call) && !hasFixedResult(call));
 }
