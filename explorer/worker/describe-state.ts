@@ -14,6 +14,7 @@ import { specOfPart } from "../../src/steps/syntax/references.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "./compile.js";
+import { needsPath, stepsFrom } from "./game/goals.js";
 
 /** Everything that the page shows about one state. */
 export interface View {
@@ -68,7 +69,7 @@ interface StateRequest {
 
 export async function describeState({ spec, state, before, step }: StateRequest): Promise<View> {
   const stepper = await stepperOf(spec);
-  const steps = stepper.steps(state);
+  const steps = stepsFrom(state, stepper);
   const processes = processNames(stepper);
   const markers = positionsIn(stepper, state).flatMap(({ process, span }) => (span ? [{ process, ...span }] : []));
   // The values of a state do not say if the step to it has violated an action constraint.
@@ -89,7 +90,10 @@ export async function describeState({ spec, state, before, step }: StateRequest)
       stepper.blocked(state).filter(({ process }) => process || !isTla(spec) || processes.length === 0),
     ),
     ending: stepper.ending(arrived ?? state),
-    claims: stepper.claims(state).map(describeClaim),
+    claims: stepper
+      .claims(state)
+      .filter(({ name }) => !needsPath(name, stepper.model))
+      .map(describeClaim),
     markers: markers.filter(isInFile).map((each) => ({ ...each, ...inFile(each) })),
     taken: taken && inFile(taken),
     takenIn: file.start === 0 ? undefined : file.source.name,

@@ -12,6 +12,7 @@ import { phrasesOf } from "../../src/report/steps/step-phrases.js";
 import { formatDatum, inLanguage } from "../../src/report/values.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
+import { goalBrokenBy, stepsFrom } from "./game/goals.js";
 import { type Switched, switchesOf } from "./game/switches.js";
 
 /* What a player of the scene can do after a walk. */
@@ -69,12 +70,12 @@ export async function turnAfter({ spec, walk }: GameRequest): Promise<Turn> {
   }));
 }
 
-/** Returns the steps up to the next choice, the end of the run, or a broken claim. */
+/** Returns the steps up to the next choice, the end of the run, or a broken goal. */
 export async function forcedSteps({ spec, walk }: GameRequest): Promise<readonly StepperStep[]> {
   const stepper = await stepperOf(spec);
   const steps: StepperStep[] = [];
-  while (steps.length < MAX_FORCED && !steps.at(-1)?.breaks.length) {
-    const [only, other] = stepper.steps(steps.at(-1)?.state ?? lastStateOf(walk));
+  while (steps.length < MAX_FORCED && goalBrokenBy(steps.at(-1), stepper.model, spec) === undefined) {
+    const [only, other] = stepsFrom(steps.at(-1)?.state ?? lastStateOf(walk), stepper);
     if (only?.state === undefined || other !== undefined) break;
     steps.push(only);
   }
@@ -115,7 +116,7 @@ function lastStateOf({ start, steps }: Walk): StepperState {
 }
 
 function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
-  const enabled = stepper.steps(lastStateOf(walk));
+  const enabled = stepsFrom(lastStateOf(walk), stepper);
   const first = Math.max(0, walk.steps.length - Math.floor(MAX_EARLIER_STEPS / enabled.length));
   const [start, earlier] = [walk.steps[first - 1]?.state ?? walk.start, walk.steps.slice(first)];
   const moves = enabled.map((step) => {

@@ -4,6 +4,7 @@ import { isSameDatum } from "../../src/report/plain-data.js";
 import { type DiagramRequest, traceOf } from "./causal-order.js";
 import { stepperOf } from "./compile.js";
 import { exampleWalk } from "./example-walk.js";
+import { goalBrokenBy } from "./game/goals.js";
 import { lookAhead } from "./game.js";
 
 /** The page asks twice: to offer the scene, and to draw it. */
@@ -20,7 +21,7 @@ async function compose(request: DiagramRequest): Promise<Scene | undefined> {
   const stepper = await stepperOf(spec);
   const { model } = stepper;
   const last = walk.steps.at(-1);
-  const violated = last?.breaks[0];
+  const violated = request.isPlaying ? goalBrokenBy(last, model, spec) : last?.breaks[0];
   const ending = failure ?? { violated };
   if (request.isPlaying && violated === undefined) {
     const steps = [...walk.steps, ...lookAhead(stepper, walk)];
