@@ -3,8 +3,11 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";
+import { describeState } from "../../worker/describe-state.js";
 import { type LastMove, standingOf } from "../../worker/game/standing.js";
-import { turnAfter } from "../../worker/game.js";
+import { forcedSteps, turnAfter } from "../../worker/game.js";
+import { sceneOfWalk } from "../../worker/scene.js";
+import { specIn } from "./game-specs.js";
 
 const specOf = (text: string, model?: string): SpecInput => ({ file: "game.steps", text, model, constants: {} });
 const example = (name: string, model: string) =>
@@ -45,15 +48,13 @@ describe("the standing of a game", () => {
     const spec = example("cap", "waits");
     const { goals } = await standingOf(await play(spec, []));
     expect(goals).toEqual([{ name: "Available", words: "A write is eventually answered." }]);
-    expect(await barAfter(spec, "Write")).toMatch(/^plain: Consistent holds so far. Available is undecided/);
+    expect(await barAfter(spec, "Write")).toMatch(/^plain: Available is undecided/);
     expect(await barAfter(spec, "Write", "Cut")).toMatch(/^bad: ✗ You broke Available: nothing more can happen/);
     expect(await barAfter(spec, "Write", "stop")).toBe(
       "plain: No win if you stop for ever: fairness demands Store(Syracuse).",
     );
     expect(await barAfter(spec, "Cut")).not.toMatch(/^(good|bad)/);
-    expect(await barAfter(spec, "Write", "Store", "Answer", "Read", "Cut")).toMatch(
-      /^good: ✓ Consistent and Available held/,
-    );
+    expect(await barAfter(spec, "Write", "Store", "Answer", "Read", "Cut")).toMatch(/^good: ✓ Available held/);
   });
 
   it("goes on where only a crash is enabled", async () => {
@@ -134,6 +135,155 @@ property Got: eventually got`);
   it("is not green about a claim that only a check decides", async () => {
     const spec = counter("invariant I: x < 9\nalways possible Back: x == 0");
     expect(await barAfter(spec, "Up")).toBe("plain: I holds so far. Back needs a check.");
+  });
+});
+
+describe("a claim that reads more than the variables", () => {
+  const early = (config: string) => specIn("explorer/test/scene/specs/Early.tla", config);
+
+  it.each(["Short", "NotEarly", "Traced"])("needs a check: %s", async (name) => {
+    const game = await play(early(`INIT Init NEXT Next INVARIANT ${name}`), ["Send", "Read"]);
+    expect(await standingOf(game)).toMatchObject({ goals: [], tone: "", text: `${name} needs a check.` });
+  });
+
+  it("is not shown as violated by a state that has lost its level", async () => {
+    const { spec, walk } = structuredClone(await play(early("INIT Init NEXT Next INVARIANT NotEarly"), ["Send"]));
+    const read = present((await turnAfter({ spec, walk })).moves[0]).step;
+    expect(read).toMatchObject({ actor: "Read", breaks: [] });
+    const view = await describeState({ spec, state: structuredClone(present(read.state)), step: read });
+    expect(view.claims).toEqual([]);
+  });
+
+  it("leaves the other claims to the game", async () => {
+    const spec = early("INIT Init NEXT Next INVARIANTS NotEarly Deaf");
+    expect(await barAfter(spec, "Send")).toBe("plain: Deaf holds so far. NotEarly needs a check.");
+    expect(await barAfter(spec, "Send", "Read")).toBe("bad: ✗ You broke Deaf with move 2.");
+  });
+
+  it("decides nothing if the steps do so too", async () => {
+    expect(await barAfter(early("INIT Init NEXT Timed INVARIANT Deaf"))).toMatch(/^plain: The steps .* needs a check/);
+  });
+
+  it.each(["CONSTRAINT Young", "ACTION_CONSTRAINT Silent"])("is named as a bound: %s", async (line) => {
+    const spec = early(`INIT Init NEXT Next INVARIANT Deaf ${line}`);
+    const name = line.split(" ")[1];
+    expect(await barAfter(spec, "Send", "Read")).toBe(
+      `bad: ✗ You broke Deaf with move 2, beyond the constraint ${name}.`,
+    );
+  });
+});
+
+describe("moves that lead to the same state", () => {
+  it("differ for a fair channel", async () => {
+    const spec = specIn("explorer/test/scene/specs/retry.steps", "once");
+    const stepper = await stepperOf(spec);
+    const { walk } = await play(spec, ["Send", "Reply", "lose", "Send"]);
+    const now = present(walk.steps.at(-1)?.state);
+    const loss = present(stepper.steps(now).find(({ step }) => step.kind === "lose"));
+    const twins = stepper.steps(now).filter(({ state }) => JSON.stringify(state) === JSON.stringify(loss.state));
+    const textAfter = async (step: typeof loss) =>
+      (await standingOf({ spec, walk: { ...walk, steps: [...walk.steps, step] } })).text;
+    expect(await textAfter(loss)).toMatch(/^No win .* fairness demands .*the delivery of Ask/);
+    expect(await textAfter(present(twins.find((each) => each !== loss)))).toMatch(/^✗ You broke Answered/);
+  });
+
+  it.each(["fair", "strongly fair"])("differ for a %s action", async (fairness) => {
+    const spec = specOf(`spec Twins  var on: bool = false  property Never: eventually false
+action Flip { on := not on }  ${fairness} action Turn { on := not on }`);
+    expect(await barAfter(spec, "Flip", "Flip")).toBe(
+      "plain: No win if moves 1 to 2 repeat for ever: fairness demands Turn in the loop.",
+    );
+    expect(await barAfter(spec, "Flip", "Turn")).toBe(
+      "bad: ✗ You broke Never: moves 1 to 2 repeat for ever, and that is fair.",
+    );
+  });
+
+  it("receive a message only if the player takes the stuttering step", async () => {
+    const spec = specOf(`spec Deaf  channel mail of 1..1 max 1, fair lossy  property Never: eventually false
+fair action Send { when mail == []  send 1 to mail }  action Bounce { receive m from mail  send m to mail }`);
+    expect(await barAfter(spec, "Send", "lose")).toMatch(/^plain: No win.*the delivery of 1/);
+    expect(await barAfter(spec, "Send", "Bounce", "lose")).toMatch(/^bad: .*moves 1 to 3 repeat/);
+  });
+
+  it("are one step in TLA+, and the win says so", async () => {
+    const spec = specIn("explorer/test/scene/specs/Twins.tla", "SPECIFICATION Spec PROPERTY Settles");
+    expect(await barAfter(spec, "Flip", "Flip")).toMatch(/^bad: .* Move 1 also counts as Turn, with the same effect/);
+  });
+});
+
+describe("a claim that the model omits", () => {
+  const masked = specIn("explorer/test/scene/specs/masked.steps", "lost");
+
+  it("is only a note", async () => {
+    expect(await barAfter(masked, "Send")).toMatch(/^plain: Served is undecided.* Quiet is broken, but is no goal/);
+    expect(await barAfter(masked, "Send", "lose")).toMatch(/^bad: ✗ You broke Served: nothing more can happen/);
+    expect(await barAfter({ ...masked, allClaims: true }, "Send")).toBe("bad: ✗ You broke Quiet with move 1.");
+  });
+
+  it("is not the ending of the scene", async () => {
+    const { walk } = await play(masked, ["Send"]);
+    const endingOf = async (isPlaying: boolean) =>
+      JSON.stringify((await sceneOfWalk({ spec: masked, walk, order: undefined, isPlaying }))?.ending ?? "");
+    expect(await endingOf(false)).toContain("Quiet");
+    expect(await endingOf(true)).not.toContain("Quiet");
+  });
+
+  it("does not stop the skipping of forced steps", async () => {
+    const text = `spec Up  var x: 0..5 = 0  action Up { when x < 5  x += 1 }
+invariant Low: x < 1  invariant Middle: x < 3  model m { fails Middle }`;
+    expect(await forcedSteps(await play(specOf(text), []))).toHaveLength(3);
+  });
+});
+
+describe("a game of shared memory", () => {
+  const turns = (keys: string) => [...keys.replaceAll(" ", "")].map((key) => `P(${key}):`);
+  const dijkstra = async (model: string, moves: readonly string[]) =>
+    (await standingOf(await play(example("dijkstra", model), moves, "k == 2"))).text;
+  const STARVING = turns("11 11 2 11 222222");
+
+  it("leads to the loop in which a process starves", async () => {
+    expect(await dijkstra("starves", [])).toContain("close a loop by returning to an earlier state");
+    expect(await dijkstra("starves", turns("1 2222222"))).toBe(
+      "No win if moves 2 to 8 repeat for ever: fairness demands a step of P(1) in the loop.",
+    );
+    expect(await dijkstra("starves", turns("2 1 1111"))).toMatch(/demands a step of P\(2\) in the loop/);
+    expect(await dijkstra("starves", turns("1 2222222 2 1111"))).toMatch(/^✗ You broke NoStarvation/);
+    expect(await dijkstra("starves", STARVING)).toBe(
+      "✗ You broke NoStarvation: moves 3 to 13 repeat for ever, and that is fair.",
+    );
+    expect(await dijkstra("paper", STARVING)).toMatch(/Progress survives this loop. NoStarvation is broken, but/);
+  });
+
+  it("breaks the bakery on x86, and not with sequential memory", async () => {
+    expect(await barAfter(example("bakery", "x86"), ...turns("111111 222222"))).toBe(
+      "bad: ✗ You broke MutualExclusion with move 12.",
+    );
+    expect(await barAfter(example("bakery", "paper"), ...turns("111111 22222"))).toMatch(
+      /^plain: MutualExclusion holds/,
+    );
+  });
+
+  it("demands that a write leaves its buffer", async () => {
+    const spec = specIn("explorer/test/scene/specs/handover.steps", "x86");
+    expect(await barAfter(spec, "Writer", "stop")).toMatch(/^plain: No win.* a write from the buffer of Writer\.$/);
+  });
+
+  it("names the bound of the buffers that a win has left", async () => {
+    expect(await barAfter(example("bakery", "x86"), ...turns("11111111 111111 222222"))).toBe(
+      "bad: ✗ You broke MutualExclusion with move 20, beyond the constraint memory tso max 6.",
+    );
+  });
+
+  it("is won by an assertion, and by a deadlock once the buffers are empty", async () => {
+    const spec = specIn("explorer/test/scene/specs/flags.steps", "x86");
+    expect(await barAfter(spec, ...turns("00 11 0"))).toMatch(/^bad: ✗ You broke the assertion in line 7 with move 5/);
+    expect(await barAfter(spec, ...turns("01"), "flush")).not.toMatch(/^bad/);
+    expect(await barAfter(spec, ...turns("01"), "flush", "flush")).toMatch(/^bad: ✗ Deadlock/);
+  });
+
+  it("names the process of PlusCal that fairness demands", async () => {
+    const spec = specIn("explorer/test/scene/specs/Spin.tla", "SPECIFICATION Spec PROPERTY Served");
+    expect(await barAfter(spec, "take", "give")).toMatch(/^plain: No win.* demands a step of Clock in the loop/);
   });
 });
 
