@@ -68,8 +68,11 @@ export interface BlockedBranch {
   readonly needs: Needs;
   /** True if the spec has fairness, but none for this process or action instance. */
   readonly isUnfair: boolean;
-  /** Returns the condition with the values of this branch. Valid only during the visit. */
-  describe(): Wait;
+  /**
+   * Returns the condition with the values of this branch. Valid only during the visit. `listsCases`: a quantifier
+   * without a witness may add the values of its first cases.
+   */
+  describe(listsCases?: boolean): Wait;
 }
 
 export interface ChosenName {

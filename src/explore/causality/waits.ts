@@ -126,13 +126,28 @@ function describeActor(actor: IdleActor, participant: string, { loop }: Trace): 
 }
 
 /** Describes the conditions at which the branches of a step are blocked. */
-export function describeWaits(waits: readonly Wait[]): string {
+function describeWaits(waits: readonly Wait[]): string {
   const conditions = waits.map((wait, at) => (at < MAX_CONDITIONS ? describeWait(wait).text : "…"));
   return [...new Set(conditions)].join("; or ");
 }
 
 /** `needs turn == 0, but turn = 1`, `requests is full`. It describes the first branch that is blocked there. */
-function describeWait({ reason, text, process, ways: [way] }: Wait): { text: string; facts: string } {
+function describeWait(wait: Wait): { text: string; facts: string } {
+  const { written, condition, named } = fillWait(wait);
+  if (wait.reason === "full") return { text: `${named[0]?.text} is full`, facts: "" };
+  const informative = named.filter((part) => part.text !== formatDatum(part.value));
+  // The values of the operands show which test of the condition fails.
+  const isRepeated = (part: Part): boolean =>
+    [written, condition].includes(part.text) || (isTest(part) && condition.includes(part.text));
+  const operands = informative.filter((part) => !isRepeated(part));
+  const shown = operands.length > 0 ? operands : informative;
+  const facts = [...new Set(shown.map(formatPart))].slice(0, MAX_PARTS).join(", ");
+  const isStatement = /^(receive|pick) /.test(condition);
+  return { text: `needs ${isStatement ? "to " : ""}${condition}${facts && `, but ${facts}`}`, facts };
+}
+
+/** Returns the condition and the parts of the first branch, with values in place of its bound names and keys. */
+export function fillWait({ text, process, ways: [way] }: Wait) {
   const { parts = [], bindings = [], parameters = [] } = way ?? {};
   const self = process?.self === undefined ? [] : [{ name: "self", value: process.self }];
   const names = [...bindings.toReversed(), ...parameters, ...self];
@@ -153,16 +168,7 @@ function describeWait({ reason, text, process, ways: [way] }: Wait): { text: str
   const named = filled
     .filter((part) => !keys.includes(part) || condition.includes(part.text))
     .map((part) => ({ ...part, text: withKeys(part.text) }));
-  if (reason === "full") return { text: `${named[0]?.text} is full`, facts: "" };
-  const informative = named.filter((part) => part.text !== formatDatum(part.value));
-  // The values of the operands show which test of the condition fails.
-  const isRepeated = (part: Part): boolean =>
-    [written, condition].includes(part.text) || (isTest(part) && condition.includes(part.text));
-  const operands = informative.filter((part) => !isRepeated(part));
-  const shown = operands.length > 0 ? operands : informative;
-  const facts = [...new Set(shown.map(formatPart))].slice(0, MAX_PARTS).join(", ");
-  const isStatement = /^(receive|pick) /.test(condition);
-  return { text: `needs ${isStatement ? "to " : ""}${condition}${facts && `, but ${facts}`}`, facts };
+  return { written, condition, named };
 }
 
 function isTest({ text, value }: Part): boolean {

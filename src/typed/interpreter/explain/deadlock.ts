@@ -25,7 +25,7 @@ import {
   transitionSources,
 } from "../semantics/successors.js";
 import { interpretedWork } from "../semantics/work.js";
-import { decidingParts, withoutWhole } from "./predicate.js";
+import { decidingParts, partsOfCases, withoutWhole } from "./predicate.js";
 import { lacksFairness, requirementsAt } from "./requirements.js";
 import { bindingsIn, describeStep, type Instance } from "./step.js";
 import { argumentNamer, describeOpenCall } from "./var-arguments.js";
@@ -91,10 +91,11 @@ export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => vo
       if (sources[transition]?.transition.isOfBuffer) return count();
       const source = present(sources[transition]);
       const step = describeStep(source, at, running, false);
-      const describe = (): Wait => {
+      const describe = (listsCases = false): Wait => {
         const wait = describeWait(point, at, running, { ...step, kind: step.kind === "label" ? "label" : "action" });
         const parameters = parametersOf(step, frame.program.model);
-        return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
+        const cases = listsCases && point.kind === "when" ? partsOfCases(point.condition, at) : [];
+        return { ...wait, ways: wait.ways.map((way) => ({ ...way, parts: [...way.parts, ...cases], parameters })) };
       };
       const values = (at.trail ?? []).flatMap((event) => (event.kind === "argument" ? [event.value] : []));
       const hasRead = (at.accesses?.all().length ?? 0) > 0 || (at.trail?.length ?? 0) > values.length;

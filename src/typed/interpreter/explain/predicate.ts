@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { datumText } from "../../../engine/datum-text.js";
 import type { IsPassed } from "../../../engine/engine.js";
 import type { Explanation, NamedValue } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
@@ -32,6 +33,14 @@ export function decidingParts(predicate: Expr, frame: Frame): readonly Part[] {
   return [...bindings.map(({ name, value }) => ({ text: name, value })), ...shown];
 }
 
+/** Explains each case of the quantifiers that have no witness: `flag[1]` and `flag[2]` for `exists i in S: flag[i]`. */
+export function partsOfCases(predicate: Expr, frame: Frame): readonly Part[] {
+  const explainer = new PredicateExplainer(frame);
+  explainer.cases = [];
+  explainer.explain(predicate, true);
+  return explainer.cases;
+}
+
 const COMPARISONS: ReadonlySet<Expr["kind"]> = new Set<Expr["kind"]>(["equal", "compare", "member", "subset"]);
 
 export function withoutWhole(whole: Expr, parts: readonly Part[], frame: Frame): readonly Part[] {
@@ -41,6 +50,7 @@ export function withoutWhole(whole: Expr, parts: readonly Part[], frame: Frame):
 
 /** The most cases of a quantifier that are searched for a witness. */
 const MAX_CASES = 1_000_000;
+const MAX_LISTED_CASES = 5;
 
 interface Bound {
   readonly name: string;
@@ -49,6 +59,8 @@ interface Bound {
 
 class PredicateExplainer {
   readonly parts = new InformativeParts();
+  /** If present, it collects the result of `partsOfCases`. */
+  cases: Part[] | undefined;
   readonly #bound: Bound[] = [];
   /** The names that a conclusion is going to bind. */
   readonly #reserved: Bound[] = [];
@@ -154,6 +166,16 @@ class PredicateExplainer {
     const hasWitness = !forEachChoice(expr.binders, this.frame, goesOn) && left >= 0;
     if (hasWitness && this.#tryBind(namesOfBinders(expr.binders))) this.explain(expr.body, isAlone);
     else this.#addLeaf(expr);
+    if (hasWitness || this.cases === undefined) return;
+    left = MAX_LISTED_CASES;
+    forEachChoice(expr.binders, this.frame, () => {
+      const values = new Map(namesOfBinders(expr.binders).map((each) => [each.name, datumText(named(each).value)]));
+      const fill = (text: string) => text.replace(/(?<![.\p{L}\d_])[\p{L}\d_]+/gu, (word) => values.get(word) ?? word);
+      const own = new PredicateExplainer(this.frame);
+      own.explain(expr.body, false);
+      this.cases?.push(...own.parts.list.map(({ text, value }) => ({ text: fill(text), value })));
+      return --left > 0;
+    });
   }
 
   #explainCall(expr: ExprNode<"call">, isAlone: boolean): void {
