@@ -36,11 +36,17 @@ export interface LaneSource extends LaneSet {
   readonly part?: PartSet["part"] | undefined;
 }
 
-/** An action or a label that receives, and whose steps all have one lane. */
+/** A `receive` of an action or a label. */
 export interface Reader {
   readonly lane: string;
-  /** The variables that it uses. Absent if `by` names the lane. */
+  /** The variables that the action uses. Absent for a label, and if `by` names the lane. */
   readonly variables?: readonly string[];
+  /** The parts of its key: a fixed number or name, true for the parameter of the process, or null for any value. */
+  readonly key?: readonly (number | string | true | null)[];
+  /** The only variant that it takes. */
+  readonly kind?: string | undefined;
+  /** Present if the lane depends on a value: `lane` is then a process with members, or says nothing. */
+  readonly varies?: "by member" | "freely";
 }
 
 /** `Vote.to` for a variant, and `.to` for a record. */

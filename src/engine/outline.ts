@@ -104,13 +104,13 @@ interface MayBeFair {
   readonly fairness: "none" | "weak" | "strong";
 }
 
-/** The only process that receives from a channel. */
+/** The steps that receive from a channel. */
 export interface Receiver {
   readonly channel: string;
   readonly process: string;
   /** True if the key of a mailbox is the parameter of its receiver. */
   readonly isByKey: boolean;
-  /** Present if no single process owns the channel. `process` is then the lane of the first of them. */
+  /** `process` is the lane of the first of them. */
   readonly readers?: readonly Reader[];
 }
 

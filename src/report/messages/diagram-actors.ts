@@ -3,22 +3,21 @@ import type { Datum } from "../../engine/datum.js";
 import { fieldPart, type LaneSet, laneIn, type Reader } from "../../engine/lanes.js";
 import type { Receiver } from "../../engine/outline.js";
 import type { AlgorithmProcess, MessageEvent, Trace, TraceStep } from "../../engine/result.js";
-import { groupBy, hasForm, isSameDatum } from "../plain-data.js";
+import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
 import { keysOf } from "../untyped-values.js";
 import { formatArguments, formatDatum } from "../values.js";
-import { fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
+import { addressOf, fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
 import { findOwners, findParties } from "./parties.js";
 import type { SetEvent, StepMeaning } from "./set-messages.js";
 import { formatLane } from "./step-lane.js";
 
 /*
  * Names the participants of a space-time diagram. A message that is lost or in transit has no step that receives it,
- * and an initial message none that sends it. For a channel, the missing end is derived from the mailbox's key. Other
- * messages of the channel show which part of the key names the receiver; without any, it is the last part. A mailbox
- * without such a key belongs to the participant of all actions that read it, or else has a line of its own.
- * If the spec has only one receiver for a mailbox, that one comes first.
+ * and an initial message none that sends it. A message of a channel goes to the only participant whose `receive`
+ * can take it. Otherwise, the missing end is derived from the mailbox's key. Other messages of the channel show which
+ * part of the key names the receiver; without any, it is the last part. A mailbox without such a key has its own line.
  *
  * A message in a variable has the ends that its fields or its box name. If it names no receiver, it goes to the only
  * participant that receives others of its kind. If there is no such participant, it stays at its sender.
@@ -100,30 +99,28 @@ export class Actors {
       return event.receiver === undefined ? sender : this.nameOf(event.receiver, set, sender);
     }
     const { channel, key } = event;
-    const known = this.known.find((each) => each.channel === channel);
-    if (known !== undefined && known.readers === undefined) {
-      const name = sanitize(known.process) + formatArguments(key === undefined ? [] : [key]);
-      if (!known.isByKey || this.#processes.has(name)) return this.columnOf(name);
-    }
+    const { readers = [] } = this.known.find((each) => each.channel === channel) ?? {};
+    const [reader, ...others] = new Set(readers.flatMap((each) => this.#takersOf(event, each, sender)));
+    if (reader !== undefined && others.length === 0) return reader;
     const parts = splitKey(key);
     const at = this.#receiverAt(channel, parts.length);
     const part = at === undefined ? undefined : parts[at];
-    if (part !== undefined) return this.nameOf(part, this.#setOf(channel, at));
-    const readers = known?.readers?.map((each) => this.#participantOf(each, sender));
-    const [reader, ...others] = new Set(readers ?? this.#membersReading(event));
-    return reader === undefined || others.length > 0 ? formatMailbox(channel, key) : reader;
+    return part === undefined ? formatMailbox(channel, key) : this.nameOf(part, this.#setOf(channel, at));
   }
 
-  /** Returns the member with this key of each process that has taken such a message from its own mailbox. */
-  #membersReading({ channel, key, message }: MessageEvent): string[] {
-    const isAlike = (each: MessageEvent): boolean =>
-      each.kind === "receive" && each.channel === channel && isSameDatum(kindOf(each.message), kindOf(message));
-    const steps = this.#steps.filter(({ messages }) => messages.some(isAlike));
-    const isOwn = ({ kind, arguments: [member], messages }: TraceStep): boolean =>
-      kind === "label" && messages.filter(isAlike).every((each) => isSameDatum(each.key, member));
-    const names = steps.map(({ name }) => formatLane({ name, value: key }));
-    const areMembers = steps.every(isOwn) && names.every((name) => this.#processes.has(name));
-    return areMembers ? names.map((name) => this.columnOf(name)) : [];
+  /** Returns nothing if this `receive` cannot take the message, and else its participant, which can be unknown. */
+  #takersOf({ key, message }: MessageEvent, reader: Reader, sender: string): readonly (string | undefined)[] {
+    const { key: wanted = [], kind, varies } = reader;
+    const parts = wanted.length > 1 ? [...splitKey(key), ...fieldsOf(key ?? null).map(([, value]) => value)] : [key];
+    const differs = (fixed: unknown, value: Datum | undefined): boolean =>
+      (typeof fixed === "string" || typeof fixed === "number") &&
+      fixed !== (hasForm(value, "variant") ? value.variant : value);
+    if (differs(kind, message) || wanted.some((fixed, at) => differs(fixed, parts[at]))) return [];
+    if (varies === undefined) return [this.#participantOf(reader, sender)];
+    const value = parts[wanted.indexOf(true)] ?? addressOf(message, "receiver");
+    if (varies === "freely" || value === undefined) return [undefined];
+    const name = sanitize(reader.lane) + formatArguments([value]);
+    return this.#processes.has(name) ? [this.columnOf(name)] : [];
   }
 
   /** An action that has taken no step belongs to the only other participant that uses its variables, if any. */
@@ -268,7 +265,7 @@ function withoutCopies(members: readonly Member[]): Member[] {
   return [...new Map(members.map((member) => [member.name, member])).values()];
 }
 
-function compareNames(one: string, other: string): number {
+export function compareNames(one: string, other: string): number {
   return one === other ? 0 : one.localeCompare(other, "en", { numeric: true });
 }
 

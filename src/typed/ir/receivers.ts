@@ -1,55 +1,56 @@
+import { present } from "../../base/present.js";
 import type { Reader } from "../../engine/lanes.js";
-import type { Action, Block, Expr, Label, Model, Process } from "./ir.js";
+import type { Action, Binding, Block, Expr, Label, Model, Type } from "./ir.js";
 import { eachStatement, statementsIn } from "./visit.js";
 
 /** Adds the receivers that the text determines. Only diagrams use them. */
 export function withReceivers<M extends Model>(model: M): M {
-  // Undefined stands for a `receive` that several participants could run.
-  const found = model.channels.map(() => new Set<Process | undefined>());
-  const visit = (body: Block, process: Process | undefined): void => {
-    for (const each of statementsIn(body))
-      if (each.kind === "receive") found[each.channel]?.add(process && isOwn(each.key, process) ? process : undefined);
-  };
-  for (const { body } of model.actions) visit(body, undefined);
-  for (const process of model.processes) {
-    const isRenamed = process.labels.some(({ by }) => by !== undefined);
-    for (const { body } of process.labels) visit(body, isRenamed ? undefined : process);
-  }
   const receivers = model.channels.flatMap(({ name }, at): NonNullable<Model["receivers"]> => {
-    const [process, ...others] = found[at] ?? [];
-    if (process !== undefined && others.length === 0)
-      return [{ channel: name, process: process.name, isByKey: process.parameter !== undefined }];
     const readers = readersOf(at, model);
-    return readers[0] === undefined ? [] : [{ channel: name, process: readers[0].lane, isByKey: false, readers }];
+    const isByKey = readers.every(({ key }) => key?.length === 1 && key[0] === true);
+    return readers[0] === undefined ? [] : [{ channel: name, process: readers[0].lane, isByKey, readers }];
   });
   return receivers.length === 0 ? model : { ...model, receivers };
 }
 
-/** True for `receive m from c` in a single process, and for `receive m from c[i]` in `P(i)`. */
-function isOwn(key: Expr | undefined, { parameter }: Process): boolean {
-  if (parameter === undefined) return key === undefined;
-  return key?.kind === "binding" && key.binding.number === parameter.number;
+function readersOf(channel: number, model: Model): readonly Reader[] {
+  const { message } = present(model.channels[channel]);
+  const readersIn = ({ by, body }: Action | Label, own: () => Reader, member?: Binding): readonly Reader[] =>
+    statementsIn(body).flatMap((each) => {
+      if (each.kind !== "receive" || each.channel !== channel) return [];
+      const key = each.key === undefined ? [] : partsOf(each.key, member, model);
+      const kind = each.pattern.kind === "variant" ? variantOf(message, each.pattern.variant) : undefined;
+      if (by === undefined) return { ...own(), key, kind };
+      const isConstant = by.condition === undefined && by.parts.every((part) => typeof part === "string");
+      return { ...(isConstant ? { lane: by.parts.join("") } : { lane: "", varies: "freely" }), key, kind };
+    });
+  const ofActions = model.actions.flatMap((action) => {
+    const varies = model.lanes?.actions.get(action.name)?.length ? ({ varies: "freely" } as const) : undefined;
+    return readersIn(action, () => ({ lane: action.name, variables: variablesIn(action.body, model), ...varies }));
+  });
+  const ofLabels = model.processes.flatMap(({ name, parameter, labels }) =>
+    labels.flatMap((label) =>
+      readersIn(label, () => ({ lane: name, ...(parameter && { varies: "by member" }) }), parameter),
+    ),
+  );
+  return [...ofActions, ...ofLabels];
 }
 
-/** Returns the actions and labels that receive from a channel; none if the lane of one depends on a value. */
-function readersOf(channel: number, model: Model): readonly Reader[] {
-  const receives = ({ body }: Action | Label): boolean =>
-    statementsIn(body).some((each) => each.kind === "receive" && each.channel === channel);
-  const readerOf = ({ by, body }: Action | Label, own: string | undefined): Reader | undefined => {
-    const isConstant = by?.condition === undefined && by?.parts.every((part) => typeof part === "string");
-    if (by !== undefined) return isConstant ? { lane: by.parts.join("") } : undefined;
-    return own === undefined ? undefined : { lane: own, variables: variablesIn(body, model) };
+/** See `Reader.key`. The parts are the items of a tuple, or the name and the arguments of a variant. */
+function partsOf(key: Expr, member: Binding | undefined, model: Model): NonNullable<Reader["key"]> {
+  const partOf = (expr: Expr): number | string | true | null => {
+    if (expr.kind === "check") return partOf(expr.operand);
+    if (expr.kind === "constant") return partOf(present(model.constants[expr.index]).value);
+    if (expr.kind === "variant") return variantOf(expr.type, expr.variant) ?? null;
+    if (expr.kind === "literal" && typeof expr.value === "number") return expr.value;
+    return (expr.kind === "binding" && expr.binding.number === member?.number) || null;
   };
-  const all = [
-    ...model.actions.filter(receives).map((action) => {
-      const hasParticipant = Boolean(model.lanes?.actions.get(action.name)?.length);
-      return readerOf(action, hasParticipant ? undefined : action.name);
-    }),
-    ...model.processes.flatMap(({ name, parameter, labels }) =>
-      labels.filter(receives).map((label) => readerOf(label, parameter === undefined ? name : undefined)),
-    ),
-  ];
-  return all.every((each) => each !== undefined) ? all : [];
+  if (key.kind === "check") return partsOf(key.operand, member, model);
+  return (key.kind === "tuple" ? key.items : [key, ...(key.kind === "variant" ? key.arguments : [])]).map(partOf);
+}
+
+function variantOf(type: Type, index: number): string | undefined {
+  return type.kind === "variants" ? type.variants[index]?.name : undefined;
 }
 
 function variablesIn(body: Block, { variables }: Model): readonly string[] {
