@@ -56,7 +56,9 @@ describe("a scene", () => {
   });
 
   it("writes a number of messages so that it is no message", async () => {
-    const stage = stageOf(await sceneOfSteps(post("", "not sent")), { width: 960, height: 540 });
+    // The road has to pass the middle of the stage.
+    const text = post("", "not sent").replace("Anna | John | Zoe", "Zoe | John | Anna");
+    const stage = stageOf(await sceneOfSteps(text), { width: 960, height: 540 });
     const roomy = [...Array(60).keys()].map((width) => ({ ...stage, area: { ...stage.area, width } }));
     const tightest = present(roomy.find((each) => placeLetters(each, 1).placed.length > 0));
     expect(placeLetters(tightest, 1).placed.map(({ label }) => label)).toEqual(["1×"]);
