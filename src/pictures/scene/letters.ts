@@ -1,7 +1,7 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace } from "../../engine/result.js";
 import type { Causality } from "../../explore/causality/causality.js";
-import type { Arrow, SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
+import { type Arrow, type SpaceTimeDiagram, SYSTEM } from "../../report/messages/space-time-diagram.js";
 import { groupBy, hasForm, isEqual } from "../../report/plain-data.js";
 import { accessesOf, namePlace, type Place, valueAt, valuesAround } from "../../report/steps/places.js";
 import type { StepAccount } from "../../report/steps/step-account.js";
@@ -59,7 +59,8 @@ export function messagesOf(
     const words = isBare ? `${hasOneChannel ? "" : `${arrow.channel}: `}${arrow.label}` : (label ?? text);
     const letter: Letter = {
       id: `m${at}`,
-      from: columns[fromColumn] ?? "",
+      // A message that is there from the start, and names no sender, lies at its receiver.
+      from: columns[from < 0 && columns[fromColumn] === SYSTEM ? toColumn : fromColumn] ?? "",
       to: isOpen ? NOBODY : (columns[toColumn] ?? ""),
       label: `${words}${isOpen ? " (to anyone)" : ""}`,
       kind: kind === "lost" ? "lost" : "message",

@@ -13,6 +13,7 @@ import { type DescribedScene, withWords } from "./words.js";
 
 /* The scene is the picture of one state. All that other folders need of it is in this file. */
 
+export { withMessageSlots } from "../../explore/survey.js";
 export { postOf } from "./letters.js";
 export { type DescribedScene as Scene, type DrawnMessage, type DrawnScene, drawScene, type Stage };
 

@@ -47,7 +47,16 @@ export interface MessageVariable extends Pick<TraceVariable, "name" | "lanes"> {
   readonly changes: readonly (readonly Change[])[];
 }
 
-export function findCandidates(trace: Trace, moves: readonly Move[], isTla: boolean): readonly MessageVariable[] {
+export interface SurveyedTrace extends Trace {
+  /** The variables that hold messages in other traces of the spec. Never stored. */
+  readonly messageSlots?: readonly number[];
+}
+
+export function findCandidates(
+  trace: SurveyedTrace,
+  moves: readonly Move[],
+  isTla: boolean,
+): readonly MessageVariable[] {
   return trace.variables.flatMap(({ name, role, scope, lanes, isStack }, slot) => {
     if (role !== "variable" || scope !== undefined || isStack) return [];
     const depth = isTla ? depthOfBoxes(trace.states.map(({ values }) => values[slot] ?? null)) : 0;
@@ -60,7 +69,7 @@ export function findCandidates(trace: Trace, moves: readonly Move[], isTla: bool
     const isNamed = isTla && hasWord(name, "mailbox", "network");
     const isConsumed = changes.flat().some(({ count }) => count < 0);
     const variable = { slot, name, lanes, isNamed, isConsumed, initial, changes };
-    return hasSignOfMessages(variable, form, moves) ? [variable] : [];
+    return trace.messageSlots?.includes(slot) || hasSignOfMessages(variable, form, moves) ? [variable] : [];
   });
 }
 

@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { type End, hasWord, isNameOfData, type WordGroup } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
-import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
+import type { MessageEvent, TraceStep } from "../../engine/result.js";
 import type { StepAccess } from "../../engine/trace-step.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
@@ -15,6 +15,7 @@ import {
   hasFields,
   type MessageVariable,
   type Move,
+  type SurveyedTrace,
   withoutRecords,
 } from "./message-variables.js";
 import { laneOf, participantsIn } from "./step-lane.js";
@@ -57,10 +58,12 @@ export interface SetMessages {
   readonly steps: readonly StepMeaning[];
 }
 
-export function findSetMessages(trace: Trace, moves: readonly Move[]): SetMessages {
+export function findSetMessages(trace: SurveyedTrace, moves: readonly Move[]): SetMessages {
   const isTla = (trace.language ?? currentLanguage()) === "tla";
   const read = (some: readonly MessageVariable[]) => new StepReader(some, moves, isTla);
-  const exchanged = findCandidates(trace, moves, isTla).filter((variable) => read([variable]).hasExchange);
+  const exchanged = findCandidates(trace, moves, isTla).filter(
+    (variable) => trace.messageSlots?.includes(variable.slot) || read([variable]).hasExchange,
+  );
   const variables = withoutRecords(exchanged, moves);
   const { initial, steps } = read(variables);
   const events = initial.flatMap(({ letter, count }) => repeat(count, eventOf("send", letter)));
@@ -105,6 +108,7 @@ class StepReader {
   /** By their text. Several boxes can hold the same message. */
   readonly #letters = new Map<string, Letter[]>();
   readonly #changes: readonly (readonly LetterChange[])[];
+  readonly #contents: ReadonlySet<string>;
   readonly #isIdle = new Map<string, boolean>();
   readonly #indexNames = new Map<string, string | undefined>();
 
@@ -126,7 +130,19 @@ class StepReader {
       readers.flatMap(({ variable, read }) => (variable.changes[at] ?? []).map(read)),
     );
     for (const { letter, count } of this.initial) letter.count = count;
+    this.#contents = new Set(isTla ? this.#listContents() : []);
     this.steps = moves.map((move, at) => this.#read(move, at));
+  }
+
+  /** Returns the values that only travel in messages: their field never has a sender, a receiver or a key. */
+  #listContents(): readonly string[] {
+    const letters = [...this.#letters.values()].flat();
+    const keys = this.#moves[0]?.before.flatMap((value) => entriesOf(value).map(([key]) => key)) ?? [];
+    const ends = letters.flatMap(({ sender, receiver }) => [sender ?? null, receiver ?? null]);
+    const owners = new Set([...keys, ...ends].map((value) => formatDatum(value)));
+    const fields = letters.flatMap(({ message }) => fieldsOf(message));
+    const ofOwners = new Set(fields.flatMap(([name, value]) => (owners.has(formatDatum(value)) ? name : [])));
+    return fields.flatMap(([name, value]) => (ofOwners.has(name) ? [] : formatDatum(value)));
   }
 
   #hasWord({ name, from = "" }: TraceStep, group: WordGroup): boolean {
@@ -286,7 +302,8 @@ class StepReader {
 
   #participantsIn(step: TraceStep): readonly Datum[] {
     const isMessage = (value: Datum): boolean => hasFields(value) && this.#letters.has(formatDatum(value));
-    return participantsIn(step).filter((value) => step.kind === "label" || !isMessage(value));
+    const isData = (value: Datum): boolean => isMessage(value) || this.#contents.has(formatDatum(value));
+    return participantsIn(step).filter((value) => step.kind === "label" || !isData(value));
   }
 
   /** A number or a plain name in a box could be equal to an argument by chance, so it does not count. */

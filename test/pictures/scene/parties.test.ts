@@ -24,7 +24,9 @@ it("an unread mailbox belongs to the participant of the action that reads it", (
 
 it("a mailbox with two readers stays a party", () => {
   const text = `${POST}\naction Spy { receive _ from back }\nnarration { Hear by "Ann"  Spy by "Eve" }`;
-  expect(partiesOf(text, "Ask", "Work")).toEqual(["Ask", "Work", "back"]);
+  const { trace, model, causal } = walker(`spec S\n${text}`)("Ask", "Work");
+  expect(causal.columns).toEqual(["Ask", "Work", "back"]);
+  expect(sceneOf(trace, model)?.cards.map(({ name }) => name)).toEqual(["Ask", "Work", "Eve", "Ann", "back"]);
 });
 
 it("an action for a part of the nodes, or for the mailbox of one, is a step of that node", () => {

@@ -24,7 +24,9 @@ interface Holder {
 
 interface Part extends Holder {
   readonly part: PartSet["part"];
-  readonly end?: End;
+  readonly end?: End | undefined;
+  /** True for any other field of a message. */
+  readonly isContent?: boolean;
 }
 
 type Candidate = Holder & Pick<LaneSource, "origin" | "part">;
@@ -64,9 +66,19 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
   };
   // The keys of a sparse map are too many to be participants.
   const maps = new Set(model.variables.filter(({ type }) => isSparse(type)).map(({ name }) => name));
-  const keys = variables.flatMap(({ name, parts }) => (maps.has(name) && parts.length === 1 ? parts : []));
+  const keys = variables.flatMap(({ name, parts }) => {
+    const own = parts.filter(({ isContent }) => !isContent);
+    return maps.has(name) && own.length === 1 ? own : [];
+  });
   const isData = (holder: Holder) => holder.values === "data" || keys.some((key) => setOf(key).id === setOf(holder).id);
-  const isParticipant = (holder: Holder) => (owned.size > 0 ? owned.has(setOf(holder).id) : !isData(holder));
+  const stored = variables.flatMap(({ parts }) => parts);
+  // A value that only travels in messages is neither a key, nor a sender or a receiver.
+  const isContent = (holder: Holder): boolean => {
+    const own = stored.filter((part) => setOf(part).id === setOf(holder).id);
+    return own.length > 0 && own.every((part) => part.isContent);
+  };
+  const isParticipant = (holder: Holder) =>
+    owned.size > 0 ? owned.has(setOf(holder).id) : !isData(holder) && !isContent(holder);
   const inVariables = variables.flatMap(({ name, parts }) => receiversIn(parts, name));
   const usesIn = useFinder(declarations);
   const ends = declarationsOf(declarations, "channel").flatMap(({ message }) => endsOf(message, spec));
@@ -124,7 +136,7 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
     return { name: kind === "text" ? parameter?.name : withoutAlias(id), processes: own };
   };
   const sourceOf = (each: Candidate): LaneSource => ({ origin: each.origin, part: each.part, ...describe(each) });
-  const isKnown = (each: Part): boolean => setOf(each).kind === "type" || ids.has(setOf(each).id);
+  const isKnown = (each: Part): boolean => !each.isContent && (setOf(each).kind === "type" || ids.has(setOf(each).id));
   const partOf = (each: Part): PartSet => ({ part: each.part, ...describe(each) });
   return {
     actions: new Map(actions.map(({ name, sources }) => [name, sources.map(sourceOf)])),
@@ -218,16 +230,17 @@ function partsOfKey(key: ast.TypeExpr | undefined, first: number, spec: Resolved
   return splitKey(key, spec).map((set, at) => ({ ...holderOf("", set), part: first + at }));
 }
 
-/** Returns the fields of a message that hold its sender or its receiver. */
+/** Returns the fields of a type of messages; none unless one of them holds a sender or a receiver. */
 function endsOf(message: ast.TypeExpr | undefined, spec: ResolvedSpec): readonly Part[] {
   const type = message && setOfType(message, spec).type;
   const records = type?.kind === "recordType" ? [{ name: undefined, fields: type.fields }] : [];
-  return (type?.kind === "variantsType" ? type.variants : records).flatMap((variant) =>
-    variant.fields.flatMap(({ name: { text }, type: declared }) => {
+  const fields = (type?.kind === "variantsType" ? type.variants : records).flatMap((variant) =>
+    variant.fields.map(({ name: { text }, type: declared }) => {
       const [end, part] = [endNamedBy(text), fieldPart(variant.name?.text, text)];
-      return end === undefined ? [] : { ...holderOf(text, setOfType(declared, spec)), part, end };
+      return { ...holderOf(text, setOfType(declared, spec)), part, end, isContent: end === undefined };
     }),
   );
+  return fields.every(({ isContent }) => isContent) ? [] : fields;
 }
 
 function holderOf(name: string, set: DeclaredSet): Holder {
