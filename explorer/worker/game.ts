@@ -2,7 +2,7 @@ import type { StepperState, StepperStep } from "everystep";
 import { isInternal, shownName } from "../../src/engine/scopes.js";
 import { formatRun } from "../../src/explore/run-text.js";
 import type { Stepper } from "../../src/explore/stepper.js";
-import { postOf } from "../../src/pictures/scene/scene.js";
+import { postOf, withMessageSlots } from "../../src/pictures/scene/scene.js";
 import { drawSpaceTime } from "../../src/report/messages/space-time-diagram.js";
 import { groupBy, isSameDatum } from "../../src/report/plain-data.js";
 import { sanitize } from "../../src/report/printable-text.js";
@@ -120,7 +120,7 @@ function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
   const first = Math.max(0, walk.steps.length - Math.floor(MAX_EARLIER_STEPS / enabled.length));
   const [start, earlier] = [walk.steps[first - 1]?.state ?? walk.start, walk.steps.slice(first)];
   const moves = enabled.map((step) => {
-    const trace = stepper.trace(start, [...earlier, step]);
+    const trace = withMessageSlots(stepper.trace(start, [...earlier, step]), stepper.model);
     const diagram = drawSpaceTime(trace, step.state ? undefined : step.step, [], stepper.model.receivers);
     const account = lazyAccountsOf(trace, diagram)(earlier.length + 1);
     const messages = account?.messages.map((message) => ({ ...message, sent: undefined })) ?? [];
