@@ -1,3 +1,10 @@
+/** A link from a failure to an algorithm that does not have it. */
+export interface Correction {
+  readonly text: string;
+  /** The fragment of the link. */
+  readonly link: string;
+}
+
 /** An algorithm with a card on the front page, and a place at the top of the menu. */
 export interface Algorithm {
   readonly title: string;
@@ -10,6 +17,8 @@ export interface Algorithm {
   readonly failing: string;
   /** The text of the link from that counterexample to the model `paper`. */
   readonly correct: string;
+  /** The links from other failing models, for which that text or the model `paper` is wrong. */
+  readonly corrections?: readonly (Correction & { readonly model: string })[];
   /** Its longer spec in the library, and the one with the same fault. */
   readonly library: { readonly spec: string; readonly failing: string };
   /** The fragment of the link that opens its proof. */
@@ -38,6 +47,7 @@ export const ALGORITHMS: readonly Algorithm[] = [
     spec: "examples/dijkstra.steps",
     failing: "hasty",
     correct: "See the correct algorithm",
+    corrections: [{ model: "starves", text: "See the bakery, where nobody starves", link: "examples/bakery.steps" }],
     library: { spec: "specs/dijkstra.steps", failing: "specs/broken/dijkstra_no_question.steps" },
     proof: "specs/proofs/dijkstra_invariant.steps?proof&every=N",
     page: "manual/algorithms/dijkstra.html",
@@ -49,6 +59,7 @@ export const ALGORITHMS: readonly Algorithm[] = [
     spec: "examples/bakery.steps",
     failing: "hasty",
     correct: "See the correct algorithm",
+    corrections: [{ model: "x86", text: "See it work without store buffers", link: "examples/bakery.steps" }],
     library: { spec: "specs/bakery.steps", failing: "specs/broken/bakery_no_choosing.steps" },
     proof: "specs/proofs/bakery_invariant.steps?proof&every=N,MaxTicket",
     page: "manual/algorithms/bakery.html",

@@ -1,12 +1,13 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { isAtGame } from "../page/layout.js";
+import { isAtGame, isLow } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { useReply } from "../page/widgets/use-reply.js";
 import type { Walk } from "../types.js";
 import type { Standing } from "../worker/game/standing.js";
 import type { Turn } from "../worker/game.js";
-import { isNewGame, lastMoveOf, play, startGame, stop } from "./game.js";
+import { lastMoveOf, play, startGame, stop } from "./game.js";
 import { Offer } from "./offer.jsx";
+import { Review, RightModel } from "./win.jsx";
 
 interface GameProps {
   readonly session: Session;
@@ -17,11 +18,15 @@ interface GameProps {
   readonly turn: Turn | undefined;
 }
 
-/** A standing without its goals, if they are hidden or not known yet. */
+/** A standing without its goals, if they are not known yet. */
 type Known = Omit<Standing, "goals"> & Partial<Standing>;
 
 /** More sentences would leave no room for the picture. */
 const MAX_GOALS = 2;
+/** About the characters of names and sentences that fit into one line of a projector. */
+const MAX_GOAL_LINE = 85;
+/** After more moves, the player knows what to click. */
+const HINTED_MOVES = 2;
 const BLANK: Known = { text: "", tone: "", mayStop: false };
 
 /** Stands in place of the verdict during a game: the goal, the claims, what to do next, and the way back. */
@@ -29,7 +34,12 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
   const { start, steps } = walk;
   const last = lastMoveOf(walk);
   const { goals, text, tone, mayStop } = useStanding(session, shown, walk);
-  const isOver = typeof last === "object" || (last === "stop" && tone === "bad");
+  const isWon = tone === "bad";
+  const isOver = isWon || typeof last === "object";
+  const isReviewing = steps.length < shown.walk.steps.length;
+  // Before the first move, it is no news that nothing is broken.
+  const isFresh = steps.length === 0 && last === undefined && (tone === "good" || mayStop);
+  const news = isWon ? text.replace(/^✗/, "★ You win!") : isFresh ? "" : text;
   useLayoutEffect(() => {
     isAtGame.value = true;
     return () => (isAtGame.value = false);
@@ -37,19 +47,25 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
   const skip = async (): Promise<void> =>
     play(session, walk, await session.workers.stepper.call("forcedSteps", { spec: shown.spec, walk }));
   return (
-    <div class={`game-bar ${tone} ${isOver ? "over" : ""}`}>
+    <div class={`game-bar ${tone} ${isWon ? "won" : ""} ${isOver ? "over" : ""}`}>
       <h2 class="hidden">Game</h2>
-      {goals && <Goals goals={goals} />}
+      {goals && !isWon && <Goals goals={goals} />}
       <p role="status">
-        <strong>{text}</strong> {turn && tone !== "bad" && hintOf(shown, turn)}
+        <strong>{news}</strong> {turn && !isWon && hintOf(shown, turn)}
+        {isFresh && mayStop && " You may loop back to an earlier state, or stop."}
       </p>
-      {turn?.starts.map(({ name, value, options }, at) => (
+      {isWon && <RightModel session={session} spec={shown.spec} />}
+      {(isWon || isReviewing) && shown.walk.steps.length > 0 && <Review session={session} shown={shown} />}
+      {turn?.starts.map(({ name, value, options }) => (
         <Offer
           key={name}
           class="start"
           name={`Choose ${name}`}
-          choices={options.map((each) => ({ text: each.text, choose: () => play(session, { ...each, steps: [] }) }))}
-          startsOpen={at === 0 && isNewGame.value}
+          choices={options.map(({ text, start }) => ({
+            text,
+            isCurrent: text === value,
+            choose: () => play(session, { start, steps: [] }),
+          }))}
           note={turn.hasAllStarts ? undefined : "Further initial states are not listed."}
           badge={`${name}: ${value}`}
         />
@@ -59,7 +75,7 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
           Stop here
         </button>
       )}
-      {steps.length > 0 && !isOver && turn?.moves.length === 1 && (
+      {steps.length > 0 && !isOver && !isReviewing && turn?.moves.length === 1 && (
         <button
           type="button"
           onClick={() => skip().catch(session.reportError)}
@@ -84,15 +100,16 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
 
 function Goals({ goals }: Pick<Standing, "goals">) {
   if (goals.length === 0) return <div class="goal">Your goal: reach a deadlock, a false assertion or an error.</div>;
-  const further = goals.slice(MAX_GOALS);
+  const [named, further] = [goals.slice(0, MAX_GOALS), goals.slice(MAX_GOALS)];
+  const isBrief = isLow.value && named.map(({ name, words }) => name + words).join("").length > MAX_GOAL_LINE;
   return (
     <div class="goal">
       Your goal: break{" "}
-      {goals.slice(0, MAX_GOALS).map(({ name, words }, at) => (
-        <span key={name}>
+      {named.map(({ name, words }, at) => (
+        <span key={name} title={words}>
           {at > 0 && " or "}
           <b>{name}</b>
-          {words && `: “${words}”`}
+          {words && (at === 0 || !isBrief) && `: “${words}”`}
         </span>
       ))}
       {further.length > 0 && (
@@ -108,15 +125,16 @@ function useStanding(session: Session, { spec }: Shown, walk: Walk): Known {
   const reply = useReply(() => session.workers.stepper.call("standingOf", { spec, walk, last }), [spec, walk, last]);
   const latest = useRef(BLANK);
   if (reply !== undefined) latest.current = reply.value ?? { ...BLANK, text: `No claim was checked: ${reply.error}` };
-  if (session.verdict.value !== "hidden") return latest.current;
-  if (typeof last === "object") return { ...BLANK, text: `✗ This move fails: ${last.fault?.message}.`, tone: "bad" };
-  return { ...BLANK, text: "The claims are hidden." };
+  return latest.current;
 }
 
-function hintOf({ view: { ending } }: Shown, { moves, starts }: Turn): string {
+function hintOf({ view: { ending }, position }: Shown, { moves, starts }: Turn): string {
   if (typeof ending === "object" && "outside" in ending) return `The check ends here, at ${ending.outside}.`;
   if (moves.length === 0) return "The run is over.";
+  if (position > HINTED_MOVES) return "";
   if (starts.length > 0) return "Choose the start, then click a card.";
   if (moves.some(({ loses }) => loses.length > 0)) return "Click a message, its ✕, or a card.";
-  return moves.some(({ receives }) => receives.length > 0) ? "Click a message or a card." : "Click a card.";
+  return moves.some(({ receives }) => receives.length > 0)
+    ? "Click a message or a card."
+    : "Click a card to take its step.";
 }

@@ -11,7 +11,7 @@ interface ExportProps {
   readonly walk: Walk;
 }
 
-/** Turns a game into a link or a run, or ends it. */
+/** Ends a game, or turns its moves into a link or a run. */
 export function GameExports({ session, spec, walk }: ExportProps) {
   const isWritable = !isEmbedded && !isTla(spec) && spec.lab === undefined && !session.isStale.value;
   const write = async (): Promise<void> => {
@@ -20,16 +20,22 @@ export function GameExports({ session, spec, walk }: ExportProps) {
     session.edit(spec.file, before + run);
     session.edits.showFile(spec.file);
     // The game goes on in the new text, so that a link still has it.
-    const opening = session.open(session.spec.peek(), { walk: linked });
-    session.isPlaying.value = true;
+    const opening = session.open(session.spec.peek(), { walk: linked, isPlaying: true });
     showSource();
     // Without the focus, the editor would follow the game back to its last step.
     session.line.value = { line: before.split("\n").length };
     await opening;
   };
+  const answer = (
+    <button type="button" onClick={() => session.showAnswer().catch(session.reportError)} title="What the check found">
+      Show the answer
+    </button>
+  );
+  if (walk.steps.length === 0) return answer;
   return (
     <>
-      <button type="button" onClick={() => (session.isPlaying.value = false)}>
+      {answer}
+      <button type="button" onClick={() => (session.isPlaying.value = false)} title="Keep the moves as a trace">
         End game
       </button>
       {isWritable && (

@@ -1,14 +1,11 @@
 import { signal } from "@preact/signals";
 import type { StepperState, StepperStep } from "everystep";
-import { openTab } from "../page/layout.js";
+import { hasScene, openTab } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
 import type { Walk } from "../types.js";
 import type { LastMove } from "../worker/game/standing.js";
 
 /* A game is the walk of the session, while `Session.isPlaying` is set. */
-
-/** True until the player's first choice. The list of the first variable to choose then opens by itself. */
-export const isNewGame = signal(false);
 
 /** The move that has ended the game, and the state in which it was made. A walk has no place for it. */
 const ending = signal<{ readonly move: LastMove; readonly from: StepperState } | undefined>(undefined);
@@ -18,7 +15,6 @@ export function play(session: Session, walk: Walk, next: readonly StepperStep[] 
   const longer = { start: walk.start, steps: [...walk.steps, ...next.filter(({ state }) => state !== undefined)] };
   const failing = next.find(({ state }) => state === undefined);
   ending.value = failing && { move: failing, from: lastStateOf(longer) };
-  isNewGame.value = false;
   session.isPlaying.value = true;
   session.enqueue(() => session.show(longer));
 }
@@ -42,5 +38,14 @@ export function startGame(session: Session): void {
   if (start === undefined) return;
   openTab("Scene");
   play(session, { start, steps: [] });
-  isNewGame.value = true;
+}
+
+/** A link can ask for the game of a spec that has no scene. It then opens like any other link. */
+export function endGameWithoutScene(session: Session): void {
+  hasScene.subscribe((isOffered) => {
+    const isUnplayed = session.isPlaying.peek() && session.shown.peek()?.walk.steps.length === 0;
+    if (isOffered !== false || !isUnplayed) return;
+    if (session.verdict.peek() === "hidden") session.isPlaying.value = false;
+    else session.showAnswer().catch(session.reportError);
+  });
 }

@@ -4,6 +4,7 @@ import { groupBy } from "../../src/report/plain-data.js";
 import { sanitize } from "../../src/report/printable-text.js";
 import { moveFocus } from "../page/widgets/roving-focus.js";
 import type { Move } from "../worker/game.js";
+import { placeBadge, placeBeside } from "./placement.js";
 import { Switches } from "./switches.jsx";
 
 export interface Choice {
@@ -12,6 +13,8 @@ export interface Choice {
   /** The word of a step that the spec marks, such as `lie`. */
   readonly mark?: string | undefined;
   readonly switched?: Move["switched"];
+  /** True if the game has this value, or is at this move. */
+  readonly isCurrent?: boolean;
   readonly choose: () => void;
 }
 
@@ -20,17 +23,14 @@ interface OfferProps {
   readonly style?: Readonly<Record<string, string>>;
   readonly name: string;
   readonly choices: readonly Choice[];
-  /** True if a click takes a single choice without the list. */
+  /** False if even a single choice is listed. Otherwise a click takes it. */
   readonly isDirect?: boolean;
-  readonly startsOpen?: boolean;
   /** A line below the choices. */
   readonly note?: string | undefined;
-  /** What the button shows. */
+  /** What the button shows if it has a list. */
   readonly badge?: string;
 }
 
-/** Pixels between a list and its button, or the edge of the window. */
-const GAP = 6;
 /** A longer list has columns. */
 const MAX_ROWS = 8;
 
@@ -40,9 +40,9 @@ export function choiceOf({ text, detail, step, switched }: Move, take: () => voi
   return { text, detail, mark: mark && sanitize(mark), switched, choose: take };
 }
 
-/** A button that lists choices beside itself. */
-export function Offer({ name, choices, isDirect, startsOpen = false, note, badge, ...look }: OfferProps) {
-  const isOpen = useSignal(startsOpen);
+/** A button that takes its only choice, or lists several beside itself. */
+export function Offer({ name, choices, isDirect = true, note, badge, ...look }: OfferProps) {
+  const isOpen = useSignal(false);
   const [button, list] = [useRef<HTMLButtonElement>(null), useRef<HTMLFieldSetElement>(null)];
   const direct = isDirect && choices.length === 1 ? choices[0] : undefined;
   useLayoutEffect(() => {
@@ -50,22 +50,27 @@ export function Offer({ name, choices, isDirect, startsOpen = false, note, badge
     // Escape returns the focus to where it was when the list opened.
     button.current.focus();
     list.current.showPopover();
-    const place = () =>
-      list.current && button.current && placeBeside(list.current, button.current.getBoundingClientRect());
-    place();
-    // As a game starts, the verdict above the button goes away.
-    requestAnimationFrame(place);
-    list.current.querySelector<HTMLElement>("button:enabled")?.focus();
+    placeBeside(list.current, button.current.getBoundingClientRect());
+    const first = (selector: string) => list.current?.querySelector<HTMLElement>(selector);
+    (first("[aria-current=true]") ?? first("button:enabled"))?.focus();
   }, [isOpen.value]);
+  const isCard = look.class.split(" ").includes("card");
+  useLayoutEffect(() => {
+    if (isCard && button.current !== null) placeBadge(button.current);
+  });
+  // A card needs no words for its only step, unless that is a fault.
+  const directLabel = isCard ? direct?.mark && `${direct.mark}?` : `▶ ${direct?.text}`;
+  const label = badge && (direct ? directLabel : `${badge} ▾`);
   const plain = choices.filter(({ switched }) => !switched);
   const panels = groupBy(
     choices.filter(({ switched }) => switched),
     ({ switched }) => `${switched?.panel}`,
   );
-  const buttonOf = ({ text, detail, mark, choose }: Choice) => (
+  const buttonOf = ({ text, detail, mark, isCurrent, choose }: Choice) => (
     <button
       type="button"
       class={mark ? "marked" : undefined}
+      aria-current={isCurrent}
       tabindex={0}
       onClick={() => {
         list.current?.hidePopover();
@@ -81,12 +86,12 @@ export function Offer({ name, choices, isDirect, startsOpen = false, note, badge
         type="button"
         {...look}
         ref={button}
-        aria-label={badge ? `${name}, ${badge}` : name}
+        aria-label={badge ? `${name}, ${direct?.text ?? badge}` : name}
         title={direct?.text}
         aria-expanded={direct ? undefined : isOpen.value}
         onClick={direct?.choose ?? (() => (isOpen.value = true))}
       >
-        {badge && <span>{badge} ▾</span>}
+        {label && <span>{label}</span>}
       </button>
       {isOpen.value && (
         <fieldset
@@ -107,14 +112,4 @@ export function Offer({ name, choices, isDirect, startsOpen = false, note, badge
       )}
     </>
   );
-}
-
-/** Puts a list below its button, or else above it, and always inside the window. */
-function placeBeside(list: HTMLElement, { top, bottom, left, width }: DOMRect): void {
-  const within = (wish: number, room: number): string => `${Math.max(GAP, Math.min(wish, room - GAP))}px`;
-  const { offsetWidth, offsetHeight } = list;
-  const above = top - GAP - offsetHeight;
-  const isAbove = bottom + 2 * GAP + offsetHeight > innerHeight && above >= GAP;
-  list.style.left = within(left + (width - offsetWidth) / 2, innerWidth - offsetWidth);
-  list.style.top = within(isAbove ? above : bottom + GAP, innerHeight - offsetHeight);
 }

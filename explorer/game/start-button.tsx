@@ -7,7 +7,7 @@ export function StartButton({ session }: { readonly session: Session }) {
       type="button"
       class="main start-game"
       onClick={() => startGame(session)}
-      title="Play in the scene: you deliver the messages, and choose the faults"
+      title="Play in the scene: you choose who acts next, and what goes wrong"
     >
       Try to break it
     </button>

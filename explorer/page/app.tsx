@@ -6,7 +6,7 @@ import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
-import { activeTab, hasDetails, isAtGame, isCalm, isNarrow, showDetails } from "./layout.js";
+import { activeTab, hasDetails, isCalm, isNarrow, showDetails } from "./layout.js";
 import { NextSteps } from "./next-steps/next-steps.jsx";
 import { isProofVisible, isSourceVisible, isStateBelowSource, isVisible, sizeOf } from "./panels.js";
 import { ReplayOffer } from "./result/replay-offer.jsx";
@@ -19,6 +19,7 @@ import { CallsPanel, SourcePanel, TabBar, TabPanel } from "./tabs.jsx";
 import { StateNumber, StepControls } from "./trace/step-controls.jsx";
 import { TraceList } from "./trace/trace-list.jsx";
 import { Fold } from "./widgets/fold.jsx";
+import { Loading } from "./widgets/loading.jsx";
 import { Prose } from "./widgets/prose.jsx";
 import { Splitter } from "./widgets/splitter.jsx";
 
@@ -104,12 +105,13 @@ function ViewPane({ session }: Props) {
   const hasState = useComputed(() => session.shown.value !== undefined).value;
   const tab = activeTab.value;
   const hasResult = tab === "Proof" ? session.verdict.value === "hidden" : isVisible("Result") || !hasState;
-  // A game has its own line for the claims.
-  const isGame = hasState && isAtGame.value && session.verdict.value !== "hidden";
+  // A game has its own line for the claims. While it loads, the verdict would give its solution away.
+  const isGame = session.isPlaying.value && tab === "Scene";
   const hasRun = hasState && tab !== "Proof" && tab !== "Spec";
   return (
     <div class="view-pane">
       {hasResult && !isGame && <Result session={session} />}
+      {isGame && !hasState && <Loading />}
       {!isGame && <ReplayOffer session={session} />}
       {hasRun && !isGame && <RunCaption session={session} />}
       {(tab === "Space-time" || tab === "Steps") && <CallsPanel session={session} />}

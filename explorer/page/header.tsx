@@ -2,7 +2,7 @@ import { openProof } from "../proof/choices.js";
 import { isTla } from "../spec-texts.js";
 import { nameOf } from "./files/local-files.js";
 import { checkAndShow, showEditor } from "./first-view.js";
-import { isCalm, isNarrow } from "./layout.js";
+import { isAtGame, isCalm, isNarrow } from "./layout.js";
 import { PageMenu } from "./page-menu.jsx";
 import { isProofVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
@@ -74,8 +74,12 @@ function ModelChoice({ session }: { readonly session: Session }) {
   const { model } = session.shownHint.value?.spec ?? session.spec.value;
   const { models } = session.settings.value;
   if (models.length === 0) return null;
-  // Another model may omit claims that are false of it.
-  const choose = (name: string) => session.configure({ model: name, constants: {}, allClaims: undefined });
+  const choose = (name: string): Promise<void> => {
+    // Another model may omit claims that are false of it.
+    const change = { model: name, constants: {}, allClaims: undefined };
+    if (!isAtGame.peek()) return session.configure(change);
+    return session.open({ ...session.spec.peek(), ...change }, { isPlaying: true });
+  };
   return (
     <label class="model">
       <span class="wide-only">{isTla(session.spec.value) ? "Config" : "Model"}</span>

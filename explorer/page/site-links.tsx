@@ -1,5 +1,6 @@
 import groups from "virtual:menu";
-import { algorithmOf } from "../algorithms.js";
+import { algorithmOf, type Correction } from "../algorithms.js";
+import type { SpecInput } from "../types.js";
 import { forgetEarlierRun } from "./session/earlier-run.js";
 import { isEmbedded } from "./session/embedded.js";
 import { ownDocument } from "./session/saved-run.js";
@@ -28,15 +29,24 @@ export function ProofLink({ session, text }: { readonly session: Session; readon
   );
 }
 
-/** Links from a failure of one of the four algorithms to the model in which it is correct, without a replay. */
-export function CorrectLink({ file }: { readonly file: string }) {
+/** Returns the way from a failure of one of the four algorithms to a correct one; undefined for any other spec. */
+export function correctionOf({ file, model = "" }: SpecInput): Correction | undefined {
   const algorithm = algorithmOf(file);
-  if (!isInSite || algorithm === undefined || ![algorithm.spec, algorithm.library.failing].includes(file)) return null;
+  if (!isInSite || algorithm === undefined || ![algorithm.spec, algorithm.library.failing].includes(file))
+    return undefined;
+  const own = algorithm.corrections?.find((each) => each.model === model);
+  return own ?? { text: algorithm.correct, link: `${algorithm.spec}?model=paper` };
+}
+
+/** Links to that algorithm, without a replay. */
+export function CorrectLink({ spec }: { readonly spec: SpecInput }) {
+  const correction = correctionOf(spec);
+  if (correction === undefined) return null;
   return (
     <>
       {" "}
-      <a class="correct" href={`#${algorithm.spec}?model=paper`} onClick={forgetEarlierRun}>
-        {algorithm.correct}
+      <a class="correct" href={`#${correction.link}`} onClick={forgetEarlierRun}>
+        {correction.text}
       </a>
     </>
   );

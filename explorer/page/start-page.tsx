@@ -1,5 +1,6 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
+import { endGameWithoutScene } from "../game/game.js";
 import { createWorkers } from "../worker/workers.js";
 import { App } from "./app.jsx";
 import { stemOf } from "./files/local-files.js";
@@ -10,15 +11,19 @@ import { followHost, isEmbedded } from "./session/embedded.js";
 import { startNavigation } from "./session/navigation.js";
 import { Session } from "./session/session.js";
 import { restoreTheme } from "./theme.js";
+import { Loading } from "./widgets/loading.jsx";
 
 /** Renders the page and opens its spec. `worker` is already starting. */
-export function startPage(worker: Worker): void {
+export async function startPage(worker: Worker): Promise<void> {
   const session = new Session(createWorkers(worker));
   restoreTheme();
   followResults(session);
   offerScene(session);
+  endGameWithoutScene(session);
+  // A link to a run or a lab needs the worker. Until that answers, the session has only an empty spec.
+  render(<Loading />, document.body);
   if (isEmbedded) followHost(session);
-  else startNavigation(session);
+  else await startNavigation(session);
   listenToKeys(session);
   effect(() => {
     document.title = `${stemOf(session.spec.value.file)} – Everystep`;

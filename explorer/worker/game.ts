@@ -119,7 +119,7 @@ function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
   const enabled = stepsFrom(lastStateOf(walk), stepper);
   const first = Math.max(0, walk.steps.length - Math.floor(MAX_EARLIER_STEPS / enabled.length));
   const [start, earlier] = [walk.steps[first - 1]?.state ?? walk.start, walk.steps.slice(first)];
-  const moves = enabled.map((step) => {
+  const described = enabled.map((step) => {
     const trace = withMessageSlots(stepper.trace(start, [...earlier, step]), stepper.model);
     const diagram = drawSpaceTime(trace, step.state ? undefined : step.step, [], stepper.model.receivers);
     const account = lazyAccountsOf(trace, diagram)(earlier.length + 1);
@@ -136,6 +136,12 @@ function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
       loses: posts("lose"),
     };
   });
+  // On a duplicating channel, a step has a twin that leaves the message there.
+  const keepsCopy = ({ account }: (typeof described)[number]) => account?.messages.some(({ hasCopy }) => hasCopy);
+  const consuming = new Set(described.filter((move) => !keepsCopy(move)).map(({ text }) => text));
+  const moves = described.map((move) =>
+    keepsCopy(move) && consuming.has(move.text) ? { ...move, text: `${move.text}, and a copy stays` } : move,
+  );
   const namesakes = groupBy(moves, ({ text }) => text);
   const switches = switchesOf(moves.map(({ account }) => account));
   return moves.map(({ phrases, account, ...move }, at) => {

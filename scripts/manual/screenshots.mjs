@@ -88,9 +88,7 @@ async function captureGame(page) {
   await page.getByRole("button", { name: "Try to break it" }).click();
   const frames = [];
   for (const name of [
-    "Michael",
     /^Steps of Romanos · loyal/,
-    "Romanos orders his lieutenants to attack",
     "Deliver attack from Romanos to Michael",
     /lies: “he said retreat”/,
     "Deliver attack from Romanos to Zoe",

@@ -34,8 +34,8 @@ describe("the manual", () => {
         ...declaredModels(read(path)).map((name) => `model=${name}`),
         ...declaredRuns(read(path)).map(({ name }) => `run=${name}`),
       ]
-        .flatMap((anchor) => [anchor, `${anchor}&scene`])
-        .concat("scene", "graph");
+        .flatMap((anchor) => [anchor, `${anchor}&scene`, `${anchor}&play`])
+        .concat("scene", "play", "graph");
     // test/specs/lessons.slow.test.ts follows the links to proofs.
     const toModels = links.filter(({ anchor = "" }) => !/^proof(&|$)/.test(anchor));
     expect(toModels.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor))).toEqual([]);

@@ -164,7 +164,7 @@ function Done({ session, spec, report }: DoneProps) {
         {comment && !isOutdated && (
           <p class="comment">
             <Prose text={comment} />
-            {status === "fails" && <CorrectLink file={spec.file} />}
+            {status === "fails" && <CorrectLink spec={spec} />}
           </p>
         )}
         {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}

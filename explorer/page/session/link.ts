@@ -6,7 +6,7 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
  * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
  * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
  * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof, `?model=four&scene` the scene,
- * `?graph` the state graph, and `?run=late` a run in its model. Links are untrusted data.
+ * `?play` its game, `?graph` the state graph, and `?run=late` a run in its model. Links are untrusted data.
  */
 
 const VERSION = "1";
@@ -87,7 +87,7 @@ export function whyLocal(address: string): string | undefined {
 export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
-  if (/\.(steps|tla)(\?((model|run)=.+|(proof|scene|graph)(&.+)?))?$/.test(text)) return decodeURIComponent(text);
+  if (/\.(steps|tla)(\?((model|run)=.+|(proof|scene|play|graph)(&.+)?))?$/.test(text)) return decodeURIComponent(text);
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
@@ -102,13 +102,16 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
   }
 }
 
+type ShortLink = Pick<SpecInput, "file" | "model"> & Pick<Snapshot, "run" | "tab" | "proof" | "isPlaying">;
+
 /** Splits the path of a bundled spec from its query. */
-export function parsePath(path: string): Pick<SpecInput, "file" | "model"> & Pick<Snapshot, "run" | "tab" | "proof"> {
+export function parsePath(path: string): ShortLink {
   const [file = "", text] = path.split("?");
   const query = new URLSearchParams(text);
   const [every, without, also] = ["every", "without", "also"].map((key) => query.get(key)?.split(",").filter(Boolean));
   const model = query.get("model") ?? undefined;
   const run = query.get("run") ?? undefined;
+  if (query.has("play")) return { file, model, run, tab: "Scene", isPlaying: true };
   if (query.has("scene")) return { file, model, run, tab: "Scene" };
   if (query.has("graph")) return { file, model, run, tab: "State graph" };
   return { file, model, run, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };

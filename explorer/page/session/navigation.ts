@@ -41,8 +41,8 @@ let maySave = false;
 /** Counts the entries and files that were to be opened. Making a handout takes time, and only the latest is shown. */
 let lastRequest = 0;
 
-/** Opens the current history entry, and keeps it up to date. */
-export function startNavigation(session: Session): void {
+/** Opens the current history entry, and keeps it up to date. Resolves when the session has its spec, or an error. */
+export function startNavigation(session: Session): Promise<void> {
   addEventListener("popstate", () => openEntry(session).catch(session.reportError));
   addEventListener("beforeunload", (event) => {
     save(session);
@@ -50,6 +50,8 @@ export function startNavigation(session: Session): void {
   });
   // A phone closes a page in the background without another event.
   addEventListener("visibilitychange", () => save(session));
+  // A link within the page leaves this entry at once, perhaps before its latest move is saved.
+  addEventListener("click", ({ target }) => target instanceof Element && target.closest("a[href]") && save(session));
   let isScheduled = false;
   effect(() => {
     takeEntry(session); // subscribes to its signals
@@ -60,7 +62,13 @@ export function startNavigation(session: Session): void {
       save(session);
     }, SAVE_DELAY_MS);
   });
-  openEntry(session).catch(session.reportError);
+  return openEntry(session).catch(session.reportError);
+}
+
+/** Continues in a new history entry, so that Back returns to the page as it is now. */
+export function addEntry(session: Session): void {
+  save(session);
+  history.pushState(history.state, "");
 }
 
 /** Opens a spec, or the bundled spec with this path, in a new history entry. */
@@ -207,9 +215,9 @@ function show(session: Session, entry: Entry): void {
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
   // A link to another model of this spec shows what it announces, and no replay.
-  if (run !== undefined || (origin === undefined && spec.file === session.spec.peek().file)) forgetEarlierRun();
-  const opening = session.open(spec, { walk, run, verdict, result: savedResultOf(spec) });
-  session.isPlaying.value = isPlaying === true;
+  if (run !== undefined || isPlaying || (origin === undefined && spec.file === session.spec.peek().file))
+    forgetEarlierRun();
+  const opening = session.open(spec, { walk, run, verdict, isPlaying, result: savedResultOf(spec) });
   opening.then(() => renewAddress(session, spec)).catch(session.reportError);
   const line = spec.lab === undefined || !isSourceVisible.peek() ? undefined : firstExerciseLine(spec.text);
   session.line.value = line === undefined ? undefined : { line, isAtEnd: true };

@@ -53,6 +53,8 @@ interface OpenOptions {
   /** A saved result, which replaces the check. */
   readonly result?: CheckResult | undefined;
   readonly verdict?: VerdictMode | undefined;
+  /** True if the walk is a game. Without a walk, the game begins in an initial state. */
+  readonly isPlaying?: boolean | undefined;
 }
 
 interface LineRequest {
@@ -79,7 +81,7 @@ export class Session {
   /** The line that the editor has to show. 0 only moves the focus there. A quiet request only scrolls. */
   readonly line = signal<LineRequest | undefined>(undefined);
   readonly verdict = signal<VerdictMode>("shown");
-  /** True while the walk is a game in the scene. A check or its trace ends that. */
+  /** True while the walk is a game in the scene. A new check or a trace ends that, but no result replaces a game. */
   readonly isPlaying = signal(false);
   readonly edits = new Edits(this.spec);
 
@@ -133,7 +135,14 @@ export class Session {
   };
 
   /** Opens a spec, checks it, and shows its first failure. */
-  async open(spec: SpecInput, { walk, run, result, isUnchecked, verdict }: OpenOptions = {}): Promise<void> {
+  open(spec: SpecInput, options: OpenOptions = {}): Promise<void> {
+    const opening = this.#open(spec, options);
+    // The check has started by now, and has ended any earlier game.
+    this.isPlaying.value = options.isPlaying === true;
+    return opening;
+  }
+
+  async #open(spec: SpecInput, { walk, run, result, isUnchecked, verdict, isPlaying }: OpenOptions): Promise<void> {
     useLanguage(languageOfFile(spec.file));
     batch(() => {
       this.#switchTo(spec);
@@ -150,7 +159,12 @@ export class Session {
     }
     if (run !== undefined && this.verdict.peek() !== "hidden")
       return this.#openRun(spec, run, walk && "position" in walk ? walk.position : undefined, result);
-    if (walk === undefined) return this.check(AUTOMATIC_CHECK_SECONDS, result);
+    if (walk === undefined) {
+      const checking = this.check(AUTOMATIC_CHECK_SECONDS, result);
+      // A game does not wait for the check. If the spec has errors, the check reports them.
+      if (isPlaying) await this.#showStart(spec).catch(() => {});
+      return checking;
+    }
     // If the spec has errors, the replay throws, and the check reports them.
     const [outcomes, early] = await Promise.all([
       this.#runCheck(spec, AUTOMATIC_CHECK_SECONDS, result),
@@ -216,7 +230,18 @@ export class Session {
     await this.check(seconds, other, isHintWanted);
   }
 
-  /** Hides or shows the verdict. A walk of the user stays. The trace of the check comes and goes with the verdict. */
+  /** Ends a game, and shows the verdict with its trace or run. A running check shows its result by itself. */
+  async showAnswer(): Promise<void> {
+    const run = this.run.peek();
+    if (this.verdict.peek() === "hidden") this.verdict.value = "revealed";
+    this.isPlaying.value = false;
+    if (run.kind === "done" && run.report.errors === undefined) await this.#showResult(run.spec, run.report.outcomes);
+  }
+
+  /**
+   * Hides or shows the verdict. A walk of the user stays. The trace of the check comes and goes with the verdict.
+   * Showing it ends a game, whose bar stands in its place.
+   */
   async setVerdict(mode: VerdictMode): Promise<void> {
     const shown = this.shown.peek();
     const wasHidden = this.verdict.peek() === "hidden";
@@ -228,6 +253,7 @@ export class Session {
       this.shown.value = undefined;
       return this.#showStart(this.#checkedSpec ?? spec);
     }
+    this.isPlaying.value = false;
     // A replay restores the marks of the steps.
     await this.#replay(spec, { ...this.#checksums.peek(), position }, [walk.start]);
     // A check may have ended meanwhile, also that of another model. A running one shows its result by itself.
@@ -336,11 +362,19 @@ export class Session {
       this.run.value = { kind: "done", spec, report, ...(lab && { lab }) };
       if (report.errors === undefined) return report.outcomes;
       if (lab?.run !== undefined && this.verdict.peek() !== "hidden") return [lab.run.outcome];
-      this.shown.value = undefined;
+      this.#showNothing();
     } catch (error) {
-      if (isCurrent()) this.run.value = { kind: "failed", message: messageOf(error) };
+      if (!isCurrent()) return undefined;
+      this.run.value = { kind: "failed", message: messageOf(error) };
+      if (this.shown.peek() === undefined) this.#showNothing();
     }
     return undefined;
+  }
+
+  /** Without a state there is no game, and the result has to say why. */
+  #showNothing(): void {
+    this.shown.value = undefined;
+    this.isPlaying.value = false;
   }
 
   /** Stops the check, and the calls about any other spec. */
@@ -369,6 +403,7 @@ export class Session {
   }
 
   async #showResult(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
+    if (this.isPlaying.peek()) return this.#showStart(spec);
     const failure = outcomes.find(({ status, trace }) => status === "fails" && trace !== undefined);
     const isHidden = this.verdict.peek() === "hidden";
     const hint = this.#hintRun.peek();
@@ -394,7 +429,7 @@ export class Session {
     const viewId = this.#lastViewId;
     const start = await this.workers.stepper.call("firstState", spec, this.#specCalls);
     if (spec !== this.#checkedSpec || spec === this.shown.peek()?.spec || viewId !== this.#lastViewId) return;
-    if (start === undefined) this.shown.value = undefined;
+    if (start === undefined) this.#showNothing();
     else await this.#show(spec, { start, steps: [] }, 0);
   }
 
@@ -475,7 +510,7 @@ export class Session {
       const shown = { spec, walk, position, view, outcome, run };
       this.#lastRun = run?.name ?? this.#lastRun;
       if (outcome !== undefined) this.isPlaying.value = false;
-      this.shown.value = this.verdict.peek() === "hidden" ? withoutSpoilers(shown) : shown;
+      this.shown.value = this.verdict.peek() === "hidden" ? withoutSpoilers(shown, this.isPlaying.peek()) : shown;
     } catch (error) {
       if (isCurrent()) this.reportError(error);
     }

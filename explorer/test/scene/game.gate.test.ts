@@ -18,8 +18,9 @@ async function move(page: Page, state: number, ...names: readonly (string | RegE
 async function playMichael(page: Page, ...switches: readonly string[]): Promise<void> {
   await waitForVerdict(page);
   await button(page, "Try to break it").click();
+  await button(page, /^Choose traitor/).click();
   await button(page, "Michael").click();
-  await move(page, 1, /^Steps of Romanos · loyal/, "Romanos orders his lieutenants to attack");
+  await move(page, 1, /^Steps of Romanos · loyal/);
   await button(page, "Deliver attack from Romanos to Michael").click();
   for (const name of switches) await page.getByRole("group", { name, exact: true }).getByText("retreat").click();
   await move(page, 2, /lies: “he said retreat”/);

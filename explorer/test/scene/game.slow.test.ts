@@ -16,6 +16,7 @@ action Take(n in 1..2) {
   receive m from mail[n]
   got[n] := true
 }
+action Dawn says "day breaks" { }
 action Dusk says "night falls" { }
 `;
 
@@ -58,15 +59,14 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
   it("keeps the focus of the keyboard, loses a message, and has a place for a step without a card", async () => {
     const page = await opened.open(linkTo(CALL), { viewport });
     await button(page, "Try to break it").press("Enter");
-    await button(page, "Steps of 1").press("Enter");
-    await expectText(page, ".choices button").toContain("<b id=mine>1 calls</b>");
+    await button(page, "Other steps").press("Enter");
+    await page.locator(".choices button:focus").waitFor();
     expect(await axeViolations(page)).toEqual([]);
     await page.keyboard.press("Escape");
-    await expectFocus(page).toBe("Steps of 1, 1 step");
-    await page.keyboard.press("Enter");
-    await page.locator(".choices button:focus").waitFor();
-    await page.keyboard.press("Enter");
-    await expectWords(page).toMatch(/^State 1/);
+    await expectFocus(page).toBe("Other steps, 2 other steps");
+    await button(page, "Steps of 1, <b id=mine>1 calls</b>").press("Enter");
+    await expectWords(page).toMatch(/^State 1: <b id=mine>1 calls<\/b>/);
+    expect(await page.locator("#mine").count()).toBe(0);
     await expectFocus(page).toMatch(/^Steps of/);
     await button(page, /^Lose/).press("Enter");
     await expectWords(page).toMatch(/^State 2.*lost/);
@@ -79,16 +79,15 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     const page = await opened.open("#specs/paxos.steps?scene", { viewport });
     await button(page, "Try to break it").click();
     await page.locator(".playing .target", { hasText: "crash?" }).first().click();
-    await button(page, "A crashes").click();
     await expectWords(page).toMatch(/^State 1: .*A crashes/);
   });
 
   it("skips the steps of loyal generals", async () => {
     const page = await opened.open("#examples/seven_generals.steps?model=four&scene", { viewport });
     await button(page, "Try to break it").click();
-    await button(page, "{3}").click();
+    await button(page, "Choose traitors").click();
+    await button(page, /^\{3\}$/).click();
     await button(page, /^Steps of general 0 · loyal/).click();
-    await button(page, "the commander orders").click();
     await button(page, "Skip ahead").click();
     await expectWords(page).toMatch(/^State 3/);
     await expectText(page, ".target").toContain("lie?");
@@ -101,16 +100,14 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await expectWords(page).toMatch(/^State 0/);
     await expectText(page, ".goal").toContain("A write is eventually answered.");
     await button(page, "Steps of Constantinople").click();
-    await button(page, "begins to write").click();
     await expectWords(page).toMatch(/^State 1/);
     await button(page, "Stop here").click();
     await expectText(page, ".game-bar > p").toContain("fairness demands Store(Syracuse)");
     await button(page, "the road is cut").click();
-    await page.locator(".choices button").click();
-    await expectText(page, ".game-bar.bad > p").toContain("You broke Available");
+    await expectText(page, ".game-bar.won > p").toContain("You broke Available");
     // These moves are also the counterexample of the check.
     const other = await opened.open(await copyLink(page), { viewport });
-    await expectText(other, ".game-bar.bad > p").toContain("You broke Available");
+    await expectText(other, ".game-bar.won > p").toContain("You broke Available");
   });
 
   it("takes a move with a false assertion, and takes it back", async () => {
@@ -120,9 +117,8 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, "Try to break it").click();
     await expectWords(page).toMatch(/^State 0/);
     await button(page, "Steps of 1").click();
-    await page.locator(".choices button").click();
     await button(page, /^Deliver/).click();
-    await expectText(page, ".game-bar.bad > p").toContain("You broke the assertion in line 10 with move 2");
+    await expectText(page, ".game-bar.won > p").toContain("You broke the assertion in line 10 with move 2");
     await button(page, "Take back").click();
     await expectText(page, ".game-bar > p").toContain("Click a message");
     await expectWords(page).toMatch(/^State 1/);
@@ -134,7 +130,6 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, "Try to break it").click();
     await expectWords(page).toMatch(/^State 0/);
     await button(page, /^Steps of "?a/).click();
-    await page.locator(".choices button").click();
     await button(page, /^Deliver.* to "?c/).click();
     await expectWords(page).toMatch(/^State 2: Take\("?c/);
   });
@@ -148,7 +143,6 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, "Try to break it").tap();
     await expectWords(page).toMatch(/^State 0/);
     await button(page, /^Steps of "?a/).tap();
-    await page.locator(".choices button").tap();
     await button(page, /^Deliver/).tap();
     await expectText(page, ".game-bar > p").toContain("You broke Deaf with move 2");
     expect(await button(page, "Write as run").count()).toBe(0);
