@@ -137,7 +137,7 @@ function Done({ session, spec, report }: DoneProps) {
           <strong>
             <Prose text={headline} />
           </strong>{" "}
-          <Meaning outcomes={outcomes} shown={session.shown.value?.outcome} />
+          <Meaning status={status} outcomes={outcomes} shown={session.shown.value?.outcome} />
           {remark && <span class="remark">{remark}</span>}
           {tone === "good" && <ProofLink session={session} text="Why is it true?" />}
           {hasScene.value && (status === "holds" || activeTab.value === "Scene") && <StartButton session={session} />}
