@@ -43,9 +43,11 @@ describe.skipIf(chromium === undefined)("the first view of a link", () => {
     },
   );
 
-  it("leads from the front page to the scene, its steps and its game", async () => {
+  it("leads from the front page to a game, its answer with its steps, and a new game", async () => {
     const page = await opened.open("", PROJECTOR);
     await page.getByRole("link", { name: "Break the three generals" }).click();
+    await press(page, "Show the answer");
+    await expectVerdict(page).toContain("Obedience");
     expect((await measureView(page)).texts.length).toBeLessThanOrEqual(120);
     await expectTab(page).toBe("Scene");
     await expectState(page).toBe("State 4 of 4");

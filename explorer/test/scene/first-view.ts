@@ -1,12 +1,12 @@
 import type { Page } from "playwright-core";
-import { nextFrame, poll, waitForVerdict } from "../open-browser.js";
+import { nextFrame, poll } from "../open-browser.js";
 
 export const PROJECTOR = { viewport: { width: 960, height: 540 } };
 const PICTURE = ".scene .picture, .space-time, .state-graph .picture";
 
 /** Waits for the picture, and measures what is in sight. */
 export async function measureView(page: Page) {
-  await waitForVerdict(page);
+  await page.locator(".verdict:not(.running), .game-bar .goal").first().waitFor();
   await page.locator(".tab-panel svg").first().waitFor();
   await poll(() => page.locator(".loading, [aria-busy=true]").count()).toBe(0);
   await nextFrame(page);
