@@ -18,7 +18,7 @@ describe.skipIf(chromium === undefined)("a claim that is not checked", () => {
     const peterson = readFileSync(new URL("../../examples/04-peterson.steps", import.meta.url), "utf8");
     const link = linkTo(`${peterson}\ninvariant Mine: not P(0) at cs\n`);
     const page = await opened.open(link, { viewport: { width: 390, height: 844 } });
-    await expectText(page, ".verdict.warn .headline").toMatch(/^Holds.* Not checked: Mine\. $/);
+    await expectText(page, ".verdict.warn .headline strong").toMatch(/^Holds.* Not checked: Mine\.$/);
     await page.getByRole("button", { name: "Check Mine too" }).click();
     await expectVerdict(page).toBe("Fails: Mine.");
   });
