@@ -61,7 +61,7 @@ export function Picture({ graph, path, position, go }: PictureProps) {
         <p class="muted">
           {pluralize(states, "state")}
           {nodes.length < states && ` in ${pluralize(nodes.length, "group")}`}.{" "}
-          {isFar ? "Zoom in for all names." : "Choose one to go there."}
+          {isFar ? "Zoom in for the full texts." : "Choose one to go there."}
           {nodes.some(isFailure) && <span class="bad"> Red marks a failure.</span>}
         </p>
         <button type="button" onClick={() => zoomToFit(0)}>

@@ -1,14 +1,24 @@
 import { expect, it } from "vitest";
 import { briefState, briefStep } from "../../src/pictures/graph-brief.js";
 
-it("keeps the states of a graph distinct from afar", () => {
-  const seen = "Add(1).seen, Add(2).seen = 0";
-  expect(briefState(["counter = 0", "Add(1), Add(2) at read", seen, "initial"])).toEqual([
+it("names each value of a state from afar, in the order of the members", () => {
+  const seen = ["Add(1).seen, Add(10).seen = 0", "Add(2).seen = 1"];
+  expect(briefState(["counter = 0", "Add(1), Add(10) at read", "Add(2) at write", ...seen, "initial"])).toEqual([
     "counter = 0",
-    "read, read",
-    "0, 0",
+    "1 at read",
+    "2 at write",
+    "10 at read",
+    "seen = 0, 1, 0",
   ]);
-  expect(briefState(["x = 0", "a, b = 1", "c = 2"])).not.toEqual(briefState(["x = 0", "a = 1", "b, c = 2"]));
+});
+
+it.each([
+  ["no process", ["x = 0", "a, b = 1", "c = 2"]],
+  ["two processes", ["Put(1) at a", "Get(1) at b"]],
+  ["a local that one member lacks", ["P(1), P(2) at a", "P(2).t = 1"]],
+  ["a value on two lines", ["P(1) at a", "P(1).t = [1,", "  2]"]],
+])("keeps the lines of a state with %s", (_, lines) => {
+  expect(briefState([...lines, "end"])).toEqual(lines);
 });
 
 it("names an arrow by its sentence", () => {
