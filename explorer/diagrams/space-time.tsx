@@ -1,13 +1,13 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useMemo, useRef } from "preact/hooks";
-import type { Form, Layout, Story } from "../../src/pictures/space-time/layout.js";
+import type { Layout, Story } from "../../src/pictures/space-time/layout.js";
 import { paragraphsOf } from "../../src/pictures/space-time/row-texts.js";
 import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
 import "./space-time.css";
 import { isCalm, isLow } from "../page/layout.js";
 import { PALETTE } from "../palette.js";
-import { type Fit, fitInto, useRoom, withoutGreyLabels } from "./space-time-fit.js";
+import { type Fit, fitInto, fitIntoLow, useRoom } from "./space-time-fit.js";
 import { Lanes } from "./space-time-lanes.jsx";
 import { describeRelations, relationsOf } from "./space-time-relations.js";
 import { render } from "./space-time-shapes.jsx";
@@ -40,13 +40,11 @@ export function SpaceTime(props: SpaceTimeProps) {
   const room = useRoom(frame, fillsHeight);
   const isTight = fillsHeight && isLow.value;
   const isLarge = fillsHeight && isCalm.value;
-  const fit = useMemo(() => {
-    if (room === undefined) return undefined;
-    const whole = fitInto(story, room, isLarge);
-    const isTooHigh = isTight && whole.layout.height * whole.zoom > (room.height ?? 0);
-    return isTooHigh ? fitInto(withoutGreyLabels(story), room, isLarge) : whole;
-  }, [story, room, isTight, isLarge]);
-  const legend = useMemo(() => listLegend(story, fit?.layout.form), [story, fit]);
+  const fit = useMemo(
+    () => room && (isTight ? fitIntoLow : fitInto)(story, room, isLarge),
+    [story, room, isTight, isLarge],
+  );
+  const legend = useMemo(() => listLegend(story, fit), [story, fit]);
   return (
     <>
       <div
@@ -76,12 +74,12 @@ export function SpaceTime(props: SpaceTimeProps) {
   );
 }
 
-/** The entries that the form omits keep their room. Otherwise the legend and the form would change each other. */
-function listLegend(story: Story, form: Form = "wide") {
-  const used = drawLegend(story, form, PALETTE);
-  const others = drawLegend(story, form === "wide" ? "narrow" : "wide", PALETTE);
-  const unused = others.filter(({ text }) => !used.some((entry) => entry.text === text));
-  return [...used, ...unused].map((entry) => ({ ...entry, isUsed: used.includes(entry) }));
+/** The entries that the fit omits keep their room. Otherwise the legend and the fit would change each other. */
+function listLegend(story: Story, fit: Fit | undefined) {
+  const used = drawLegend(fit?.story ?? story, fit?.layout.form ?? "wide", PALETTE);
+  const all = [...used, ...drawLegend(story, "wide", PALETTE), ...drawLegend(story, "narrow", PALETTE)];
+  const distinct = all.filter((entry) => entry === all.find(({ text }) => text === entry.text));
+  return distinct.map((entry) => ({ ...entry, isUsed: used.includes(entry) }));
 }
 
 function Diagram({ story, position, go, hidesFuture, ofCall, fit }: SpaceTimeProps & { readonly fit: Fit }) {
