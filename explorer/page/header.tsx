@@ -61,8 +61,8 @@ function CalmHeader({ session }: { readonly session: Session }) {
     <SiteHeader>
       <span class="file">{nameOf(session.spec.value.file)}</span>
       <ModelChoice session={session} />
-      {!isNarrow.value && <StepControls session={session} />}
-      <button type="button" onClick={showEditor} title="Show the spec and all views (e)">
+      {!isNarrow.value && !isProofVisible.value && <StepControls session={session} />}
+      <button type="button" class="to-editor" onClick={showEditor} title="Show the spec and all views (e)">
         Editor and tabs
       </button>
       <PageMenu session={session} />

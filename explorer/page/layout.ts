@@ -12,7 +12,7 @@ export const TABS: readonly Tab[] = isEmbedded
   ? [...VIEWS_OF_A_RUN, "Scene"]
   : ["Spec", ...VIEWS_OF_A_RUN, "Proof", "Scene"];
 
-export const PICTURES: readonly Tab[] = ["Scene", "Space-time", "State graph"];
+export const PICTURES: readonly Tab[] = ["Scene", "Space-time", "State graph", "Proof"];
 
 /** A longer walk is drawn in part. With 100, a step takes over 50 ms. */
 export const MAX_DRAWN_STEPS = 100;
