@@ -23,14 +23,15 @@ export function listFairness({ kind, name, fairness }: TableRow): readonly strin
 }
 
 /** Says what a proved table leaves to a check. */
-export function describeUncovered({ basis, untried = [] }: ProofTable): string {
+export function describeUncovered({ basis, untried = [] }: ProofTable, hasBoxes: boolean): string {
   if (basis)
     return (
       "A proof covers neither deadlock nor liveness, " +
       "nor overflow, incomparable set elements or errors in unread values. Check does."
     );
   const names = untried.map(({ kind, name }) => (kind === "deadlock" ? "the absence of deadlock" : name));
-  return names.length === 0 ? "" : `Not proved: ${joinWords(names)}. To try that, tick a box above the table.`;
+  const advice = hasBoxes ? " To try that, tick a box above the table." : "";
+  return names.length === 0 ? "" : `Not proved: ${joinWords(names)}.${advice}`;
 }
 
 /** Says what a tick in the row of a line means. `step` is undefined in the first column. */

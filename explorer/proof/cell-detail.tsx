@@ -2,6 +2,7 @@ import { isArgued, type ProofTable, type TableCell, type TableRow } from "../../
 import { joinWords } from "../../src/report/phrases.js";
 import { BreakingStep } from "../induction/breaking-step.jsx";
 import { StateSets } from "../induction/state-sets.jsx";
+import { isCalm } from "../page/layout.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import type { Invariants } from "../worker/lemmas.js";
 import { ArgumentDetail } from "./argument-detail.jsx";
@@ -29,8 +30,9 @@ export function CellDetail(props: CellDetailProps) {
   const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
   const explained = props.written.filter(({ name, doc }) => doc && claims.includes(name));
   const isOfArgument = row !== undefined && (row.kind === "line" || isArgued(row));
-  const uncovered = table.status === "proved" && describeUncovered(table);
+  const uncovered = table.status === "proved" && describeUncovered(table, !isCalm.value);
   const hasPicture =
+    !isCalm.value &&
     (row ? !isOfArgument : !table.rows.some(isArgued)) &&
     !table.basis &&
     ["proved", "not-inductive"].includes(table.status) &&
@@ -53,7 +55,7 @@ export function CellDetail(props: CellDetailProps) {
       ) : (
         row && <Obligation table={table} row={row} column={place.column} />
       )}
-      {table.status === "proved" && explained.length > 0 && spec.lab === undefined && (
+      {table.status === "proved" && explained.length > 0 && spec.lab === undefined && !isCalm.value && (
         <ul aria-label="The proof in words">
           {explained.map(({ name, doc = "" }) => (
             <li key={name}>

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { Span } from "../../src/base/source.js";
-import { openTab } from "../page/layout.js";
+import { isCalm, openTab } from "../page/layout.js";
 import type { ProofChoices } from "../page/session/link.js";
 
 /** Undefined until the user or a link chooses. */
@@ -10,7 +10,9 @@ export function chooseProof(change: ProofChoices): void {
   proofChoices.value = { ...proofChoices.peek(), ...change };
 }
 
+/** Opens the proof with its tools, which the calm view lacks. */
 export function openProof(change: ProofChoices = {}): void {
+  isCalm.value = false;
   chooseProof(change);
   openTab("Proof");
 }

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
 import { isArgued, type ProofTable, type TableColumn, type TableRow } from "../../src/prove/table/result.js";
+import { Prose } from "../page/widgets/prose.jsx";
 import { titleOf } from "./argument-text.js";
 import { type CellKind, kindOfCell, type Place } from "./false-rows.js";
 
@@ -7,6 +8,10 @@ interface GridProps {
   readonly table: Pick<ProofTable, "columns" | "rows">;
   readonly selected: Place | undefined;
   readonly isWorking: boolean;
+  /** True if only the selected row is in sight. */
+  readonly isFolded: boolean;
+  /** Returns the words that take the place of a formula. */
+  wordsOf(row: TableRow): string | undefined;
   mayEdit(row: TableRow): boolean;
   mayRemove(row: TableRow): boolean;
   onSelect(place: Place): void;
@@ -48,6 +53,8 @@ export function ProofGrid(props: GridProps) {
     return cells?.[cells.length === 1 ? 0 : column];
   };
   const markedColumn = selected && !isWide(table.rows[selected.row]) ? selected.column : undefined;
+  const classOf = (each: TableRow, row: number): string | undefined =>
+    props.isFolded && row !== selected?.row ? "hidden" : isArgued(each) ? "argued" : undefined;
   const move = (event: KeyboardEvent, { row, column }: Place): void => {
     if (!isWide(table.rows[row])) lastColumn.current = column;
     const kept = Math.min(lastColumn.current, names.length - 1);
@@ -85,7 +92,7 @@ export function ProofGrid(props: GridProps) {
         </thead>
         <tbody>
           {table.rows.map((each, row) => (
-            <tr key={`${each.kind} ${each.name}`} class={isArgued(each) ? "argued" : undefined}>
+            <tr key={`${each.kind} ${each.name}`} class={classOf(each, row)}>
               <RowHead {...props} row={each} />
               {each.cells.map((_, column) => {
                 const kind = kindOfCell(table, each, column);
@@ -140,9 +147,11 @@ function ColumnHead(props: GridProps & { readonly text: string; readonly column:
   );
 }
 
-function RowHead({ row, mayEdit, mayRemove, onLeaveOut, onEdit, onRemove }: GridProps & { readonly row: TableRow }) {
+function RowHead(props: GridProps & { readonly row: TableRow }) {
+  const { row, mayEdit, mayRemove, onLeaveOut, onEdit, onRemove } = props;
   const { kind, name, formula, violation, line } = row;
   const isSentence = line && ["start", "fairness", "end"].includes(line.kind);
+  const words = props.wordsOf(row);
   return (
     <th scope="row">
       <div class={`row-head is-${kind}`}>
@@ -159,7 +168,7 @@ function RowHead({ row, mayEdit, mayRemove, onLeaveOut, onEdit, onRemove }: Grid
           {!line && <b>{titleOf(row)}</b>} {violation && <span class="tag bad">false</span>}
           {row.refutation && <span class="tag bad">wrong</span>}
           {kind === "found" && <span class="tag">found</span>}{" "}
-          {isSentence ? formula : kind !== "errors" && <code>{formula}</code>}
+          {words ? <Prose text={words} /> : isSentence ? formula : kind !== "errors" && <code>{formula}</code>}
         </span>
         {mayEdit(row) && (
           <>

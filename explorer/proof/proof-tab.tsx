@@ -1,12 +1,14 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { groupCalls } from "../../src/prove/table/group-calls.js";
-import type { ProofTable } from "../../src/prove/table/result.js";
+import { claimRowsOf, type ProofTable } from "../../src/prove/table/result.js";
 import { pluralize } from "../../src/report/phrases.js";
+import { isCalm } from "../page/layout.js";
 import { labOf } from "../page/session/lab.js";
 import type { Session } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import type { SpecInput } from "../types.js";
 import { titleOf } from "./argument-text.js";
+import { CalmFoot, hasEvidence } from "./calm-proof.jsx";
 import { CellDetail } from "./cell-detail.jsx";
 import { chooseProof, markedStep, proofChoices, request, toggled } from "./choices.js";
 import { falseRowOf, firstFailure, type IsLemma, type Place } from "./false-rows.js";
@@ -42,13 +44,22 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
   const writtenAs = (name: string) => invariants?.written.find((each) => each.name === name);
   const isLemma: IsLemma = (name) => writtenAs(name)?.isLemma === true;
   const [chosen, setChosen] = useState<Place & { readonly job: ProofJob }>();
-  const place = chosen?.job === job ? chosen : table && firstFailure(table, isLemma);
+  const calm = isCalm.value;
+  const failing = table && firstFailure(table, isLemma);
+  // The calm view begins with the whole table, and has no room for a counterexample beside that.
+  const place = chosen?.job === job ? chosen : calm ? undefined : failing;
+  const isFolded = calm && hasEvidence(table, place);
   const [row, column] = [place && table?.rows[place.row], place && table?.columns[place.column]];
   const span = column?.span ?? (row?.line?.kind === "end" ? undefined : row?.line && row.span);
   useEffect(() => {
     markedStep.value = span && { text: spec.text, span };
     return () => (markedStep.value = undefined);
   }, [spec.text, span?.start]);
+  const hasNoClaim = table?.status === "proved" && claimRowsOf(table).length === 0;
+  useEffect(() => {
+    // The verdict then points to the field for a lemma.
+    if (hasNoClaim) isCalm.value = false;
+  }, [hasNoClaim, calm]);
   const isLab = labOf(spec) !== undefined;
   const maySearch = task === undefined && (table?.status === "not-inductive" || table?.status === "undecided");
   const findProof = (): void => {
@@ -59,35 +70,40 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
     setChosen(undefined);
     setExpanded(toggled(expanded, label));
   };
+  const control =
+    task !== undefined ? (
+      <button type="button" onClick={() => job.stop()}>
+        Stop
+      </button>
+    ) : failure !== undefined && failure.kind !== "refused" ? (
+      <button type="button" onClick={() => job.makeTable()}>
+        Try again
+      </button>
+    ) : undefined;
   return (
     <div class="proof">
       <h2 class="hidden">Proof</h2>
       <ProofVerdict session={session} job={job} isLemma={isLemma} />
-      <div class="proof-bar">
-        <Choices job={job} table={earlier} />
-        {task !== undefined ? (
-          <button type="button" onClick={() => job.stop()}>
-            Stop
-          </button>
-        ) : failure !== undefined && failure.kind !== "refused" ? (
-          <button type="button" onClick={() => job.makeTable()}>
-            Try again
-          </button>
-        ) : (
-          !isLab && (
-            <button type="button" disabled={!maySearch} onClick={findProof} title="Let the prover search all lemmas">
-              Find a proof
-            </button>
-          )
-        )}
-      </div>
+      {!calm && (
+        <div class="proof-bar">
+          <Choices job={job} table={earlier} />
+          {control ??
+            (!isLab && (
+              <button type="button" disabled={!maySearch} onClick={findProof} title="Let the prover search all lemmas">
+                Find a proof
+              </button>
+            ))}
+        </div>
+      )}
       <div class="proof-body">
         {grid && (
           <ProofGrid
             table={grid}
             selected={place}
             isWorking={task === "table"}
-            mayEdit={(each) => writtenAs(each.name) !== undefined && (!isLab || isLemma(each.name))}
+            isFolded={isFolded}
+            wordsOf={({ kind, name }) => (calm && kind === "written" ? writtenAs(name)?.doc : undefined)}
+            mayEdit={(each) => !calm && writtenAs(each.name) !== undefined && (!isLab || isLemma(each.name))}
             mayRemove={({ name, violation }) => !writtenAs(name)?.isAnswer && (isLemma(name) || !violation)}
             onSelect={(to) => setChosen({ ...to, job })}
             onLeaveOut={(name) => chooseProof({ without: toggled(job.without, name) })}
@@ -110,7 +126,17 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
           />
         )}
       </div>
-      <div class="proof-foot" hidden={failure?.kind === "no solver"}>
+      {calm && (
+        <CalmFoot
+          {...{ table, failing, isFolded }}
+          hasLegend={place === undefined}
+          without={job.without}
+          onSelect={(to) => setChosen(to && { ...to, job })}
+        >
+          {control}
+        </CalmFoot>
+      )}
+      <div class="proof-foot" hidden={calm || failure?.kind === "no solver"}>
         <div aria-live="polite">
           <Offers job={job} draft={draft} />
         </div>
