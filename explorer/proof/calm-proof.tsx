@@ -18,9 +18,9 @@ interface FootProps {
 }
 
 const MEANINGS: readonly (readonly [CellKind, sign: string, meaning: string])[] = [
-  ["kept", "✓", "The row is true initially. Under a step: if all rows are true before it, this row is true after it."],
+  ["kept", "✓", "An invariant is true initially. Under a step: it is true after the step, if all were true before."],
   ["unfounded", "✓", "This proves nothing, because it assumes a false row."],
-  ["broken", "↛", "The step can make the row false, from a state in which all invariants are true."],
+  ["broken", "↛", "The step can break the row, from a state in which all invariants are true."],
   ["violated", "✗", "The row becomes false in a real run."],
   ["undecided", "?", "The solver gave no answer."],
 ];

@@ -95,9 +95,10 @@ describe.skipIf(chromium === undefined)("the first view of a link", () => {
 
   it("is the view that the link names, and the spec of a lab", async () => {
     const stored = deflateRawSync(JSON.stringify({ spec: { file: "a.steps", text: FAILING }, tab: "Table" }));
+    const proof = deflateRawSync(JSON.stringify({ spec: { file: "a.steps", text: FAILING }, tab: "Proof" }));
     for (const [link, tab] of [
       [`#1.${stored.toString("base64url")}`, "Table"],
-      ["#examples/08-neighbours.steps?proof", "Proof"],
+      [`#1.${proof.toString("base64url")}`, "Proof"],
       ["#docs/teaching/labs/2-guard.steps", "Space-time"],
     ]) {
       const page = await opened.open(link);
