@@ -20,6 +20,12 @@ const STORIES: Record<string, readonly [caption: string, last: string]> = {
   "examples/rumour.steps?run=everybody_hears&scene": ["all five hear it", "Harald hears it for the first time"],
 };
 
+const BAKERY_PROOF = "specs/proofs/bakery_invariant.steps?proof&every=N,MaxTicket";
+const PROOFS: Record<string, RegExp> = {
+  [BAKERY_PROOF]: /^Proved for every N/,
+  [`${BAKERY_PROOF}&without=Doorway`]: /^True .* but not inductive$/,
+};
+
 describe.skipIf(chromium === undefined)("a link of the course", () => {
   const opened = openBrowser("/");
   const targets = new Set(allLinks().flatMap(({ page, target }) => (page === PAGE ? [target] : [])));
@@ -30,8 +36,11 @@ describe.skipIf(chromium === undefined)("a link of the course", () => {
     expect(Object.keys(STORIES).filter((target) => !targets.has(target))).toEqual([]);
   });
 
-  it.each([...targets])("shows its failure or its story: %s", async (target) => {
+  it.each([...targets])("shows its goal, proof, failure or story: %s", async (target) => {
     const page = await opened.open(`#${target}`, { viewport: { width: 960, height: 540 } });
+    if (target.endsWith("&play")) return expectText(page, ".game-bar .goal").toContain(failures.get(target));
+    const proof = PROOFS[target];
+    if (proof !== undefined) return expectVerdict(page).toMatch(proof);
     const story = STORIES[target];
     await expectVerdict(page).toMatch(story ? /^Holds/ : new RegExp(`^Fails: ${failures.get(target)}`));
     if (story === undefined) return;
