@@ -44,11 +44,11 @@ export function briefState(lines: readonly string[]): readonly string[] {
   const isRegular = [...byLocal.values()].every(({ length }) => length === labels.length);
   const isWrapped = whole.some((line) => line.startsWith(" "));
   if (!isRegular || isWrapped || new Set(parts.map(({ process }) => process)).size > 1) return whole;
-  byLocal.delete("");
+  const locals = [...byLocal].filter(([local]) => local !== "");
   return [
     ...whole.filter((line) => !OF_MEMBERS.test(line)),
     ...labels.map(({ member, value }) => `${member} at ${value}`),
-    ...[...byLocal].map(([local, own]) => `${local} = ${own.map(({ value }) => value).join(", ")}`),
+    ...locals.map(([local, own]) => `${local} = ${own.map(({ value }) => value).join(", ")}`),
   ];
 }
 
