@@ -31,7 +31,9 @@ async function flawsOf(page: Page): Promise<readonly string[]> {
   await nextFrame(page);
   return page.locator(".proof, .proof *").evaluateAll((all) =>
     all.flatMap((element) => {
-      if (!element.checkVisibility() || element.closest(".hidden, .ruler")) return [];
+      // Texts for screen readers are one pixel wide.
+      const isSpoken = element.getBoundingClientRect().width <= 1;
+      if (!element.checkVisibility() || isSpoken || element.closest(".hidden, .ruler")) return [];
       const { fontSize, overflow } = getComputedStyle(element);
       const hasText = [...element.childNodes].some((node) => node instanceof Text && node.data.trim() !== "");
       const excess = Math.max(element.scrollHeight - element.clientHeight, element.scrollWidth - element.clientWidth);
