@@ -27,6 +27,8 @@ export interface Traitor {
 export interface Faults {
   readonly traitors: readonly Traitor[];
   readonly cuts: readonly Cut[];
+  /** The same with their directions. */
+  readonly closed?: readonly Cut[];
 }
 
 const TRAITOR = /\b(?:traitor|byz(?:antine)?|faulty|liar|malicious|dishonest|disloyal)(?=s?\b)/i;
@@ -41,7 +43,7 @@ interface Source<Value> {
   readonly history: readonly Value[];
 }
 
-/** Returns the faults of each state, and the variables and `show` lines that say no more than these. */
+/** Returns the faults of each state, the roads that can be cut, and the variables and `show` lines that say no more. */
 export function faultsOf(trace: Trace, model: Outline, cast: Cast, letters: readonly Letter[]) {
   const { states } = trace;
   const { constants } = engineOf(model);
@@ -58,19 +60,31 @@ export function faultsOf(trace: Trace, model: Outline, cast: Cast, letters: read
     const history = states.map(({ shows }) => (shows[at] ? textOf(shows[at]) : ""));
     return owner === undefined ? [] : { name, owner, history };
   });
-  const talkers = cast.actors.filter((name) => letters.some(({ from, to }) => from === name || to === name));
+  const sent = letters.filter(({ kind }) => kind !== "read");
+  const talkers = cast.actors.filter((name) => sent.some(({ from, to }) => from === name || to === name));
 
   const traitors = values.flatMap(({ name, history }) => {
     const word = roleIn(wordsOf(name));
     return word === undefined ? [] : { name, word, history: history.map((value) => actorsIn({ name, value }, cast)) };
   });
   const cuts = [
-    ...values.map((source) => ({ name: source.name, history: cutsIn(source, cast, talkers) })),
+    ...values.map(({ name, history }) => {
+      // A flag names its road, even if this trace never raises it.
+      const [possible = []] = history[0] === false ? cutsIn({ name, history: [true] }, cast, talkers) : [];
+      return { name, possible, history: cutsIn({ name, history }, cast, talkers) };
+    }),
     ...lines.map(({ name, owner, history }) => {
       const othersIn = (text: string) => cast.actors.filter((each) => CUT.test(text) && mentions(text, each));
-      return { name, history: history.map((text) => othersIn(text).flatMap((other) => bothWays(owner, other))) };
+      const cutBy = (text: string) => othersIn(text).flatMap((other) => bothWays(owner, other));
+      return { name, possible: [], history: history.map(cutBy) };
     }),
-  ].filter(({ history }) => history.some(({ length }) => length > 0) && !isCrossed(history, letters));
+  ].filter(({ possible, history }) => [possible, ...history].flat().length > 0 && !isCrossed(history, letters));
+  const roadsOf = (pairs: readonly Cut[]): readonly Cut[] =>
+    cast.actors.flatMap((from, index) =>
+      cast.actors
+        .slice(index + 1)
+        .flatMap((to): Cut[] => (has(pairs, from, to) || has(pairs, to, from) ? [[from, to]] : [])),
+    );
 
   const faults = states.map((_, at): Faults => {
     const all: readonly Traitor[] = [
@@ -78,14 +92,11 @@ export function faultsOf(trace: Trace, model: Outline, cast: Cast, letters: read
       ...lines.flatMap(({ owner, history }) => (roleIn(history[at] ?? "") ? { name: owner } : [])),
       ...traitors.flatMap(({ word, history }) => history[at]?.map((name) => ({ name, word })) ?? []),
     ];
-    const pairs = cuts.flatMap(({ history }) => history[at] ?? []);
+    const closed = cuts.flatMap(({ history }) => history[at] ?? []);
     return {
       traitors: [...groupBy(all, ({ name }) => name).values()].map(([first]) => first),
-      cuts: cast.actors.flatMap((from, index) =>
-        cast.actors
-          .slice(index + 1)
-          .flatMap((to): Cut[] => (has(pairs, from, to) || has(pairs, to, from) ? [[from, to]] : [])),
-      ),
+      cuts: roadsOf(closed),
+      closed,
     };
   });
   // The picture of a cut has no direction, so a cut of one direction keeps its row.
@@ -103,7 +114,7 @@ export function faultsOf(trace: Trace, model: Outline, cast: Cast, letters: read
     const held = values.find((each) => each.name === name)?.history ?? [];
     if (held.every((value, at) => membersOf(value).length === history[at]?.length)) drawn.add(name);
   }
-  return { faults, drawn };
+  return { faults, links: roadsOf(cuts.flatMap(({ possible, history }) => [possible, ...history].flat())), drawn };
 }
 
 /** `traitor` and `loyal, faulty leader` say what an actor is. `suspects a traitor` and `not faulty` do not. */

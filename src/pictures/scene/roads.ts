@@ -20,7 +20,10 @@ import type { Scene } from "./frames.js";
 import { type Letter, NOBODY } from "./letters.js";
 import { clamp, fontOf, type Style } from "./texts.js";
 
-/* Lays the roads between the cards, and puts the messages of a frame on them. No message covers another, or a card. */
+/*
+ * Lays the roads between the cards, and puts the messages of a frame on them. No message covers another, or a card.
+ * A road has several lanes, so that each message has its own arrow, and lies on no other, as far as there is room.
+ */
 
 export interface Ground extends Size {
   readonly scene: Scene;
@@ -28,8 +31,8 @@ export interface Ground extends Size {
   /** Between the caption and the shared rows. */
   readonly area: Box;
   readonly cards: readonly Box[];
-  /** By `wayOf`. */
-  readonly roads: ReadonlyMap<string, Line>;
+  /** The lanes by `wayOf`, the best first. */
+  readonly roads: ReadonlyMap<string, readonly Line[]>;
 }
 
 /** `past`: the last one that a road has carried. */
@@ -39,10 +42,8 @@ export interface Travelling extends Letter {
   readonly phase: Phase;
 }
 
-export interface PlacedLetter extends Travelling {
-  readonly text: Text;
-  readonly box: Box;
-}
+type Spot = { readonly box: Box; readonly lane: Line; readonly cost: number };
+export type PlacedLetter = Travelling & Spot & { readonly text: Text };
 
 /** The two directions of a road never get the same curve, because no bend has its negative here. */
 const BENDS = [44, -85, 130, -175, 220, -265, 310, -355, 400, -445, 490, -535];
@@ -53,9 +54,9 @@ const FOLDS = [
   { count: 6, width: 260, lines: 4, size: 20 },
   { count: 6, width: 170, lines: 5, size: 14 },
   { count: 2, width: 130, lines: 5, size: 14 },
-  { count: 1, width: 110, lines: 5, size: 12 },
-  { count: 1, width: 110, lines: 1, size: 12 },
-  { count: 0, width: 110, lines: 1, size: 12 },
+  { count: 1, width: 110, lines: 5, size: 14 },
+  { count: 1, width: 110, lines: 1, size: 14 },
+  { count: 0, width: 110, lines: 1, size: 14 },
 ];
 type Fold = (typeof FOLDS)[number];
 const SHIFTS = [0, -1, 1].flatMap((dx) => [0, -1, 1].map((dy) => ({ dx, dy })));
@@ -63,6 +64,9 @@ const SHIFTS = [0, -1, 1].flatMap((dx) => [0, -1, 1].map((dy) => ({ dx, dy })));
 const MAX_PAST = 12;
 /** On more crowded roads than this, a waiting message has only its first words. */
 const MAX_WORDY = 6;
+const MAX_LANES = 6;
+/** The cost of a message that lies on another arrow. It exceeds that of any detour. */
+const CLASH = 10;
 
 /** The further space between two messages. The game draws a ring around each. */
 const APART = 7;
@@ -78,18 +82,36 @@ function wayOfCut(cut: Cut): string {
   return `${cut.join("\n")}\ncut`;
 }
 
-/** Returns the cut roads of a frame, each with its gap. */
-export function cutsAt({ scene, roads }: Ground, frame: number) {
-  return (scene.frames[frame]?.cuts ?? []).map((cut) => {
-    const road = roads.get(wayOfCut(cut)) ?? [];
-    return { road, gap: { ...pointAt(road, lengthOf(road) / 2), ...GAP } };
+/** Returns the roads that the spec can cut, each with the place of its gap. */
+export function linksAt({ scene, roads }: Ground, frame: number) {
+  return (scene.links ?? []).map((ends) => {
+    const road = roads.get(wayOfCut(ends))?.[0] ?? [];
+    const isCut = scene.frames[frame]?.cuts.some((cut) => wayOfCut(cut) === wayOfCut(ends)) ?? false;
+    return { ends, road, gap: gapOf(road), isCut };
   });
 }
 
+/** The width of a road that can be cut. Between only two cards, it holds the arrows of both directions. */
+export function bandOf({ cards }: Ground): number {
+  return cards.length > 2 ? 14 : 80;
+}
+
+function gapOf(road: Line): Box {
+  return { ...pointAt(road, lengthOf(road) / 2), ...GAP };
+}
+
+/** A message stops at a gap, unless the trace shows that it gets across. */
+function lanesOf({ scene, roads }: Ground, letter: Letter, frame: number): readonly Line[] {
+  const { from, to, kind, end = Infinity } = letter;
+  const isClosed = (at: number) => scene.frames[at]?.closed?.some((cut) => cut[0] === from && cut[1] === to);
+  const stops = isClosed(Math.min(frame, end)) && (kind === "lost" || !isClosed(end));
+  return (roads.get(wayOf(letter)) ?? []).map((lane) => (stops && cutOut(lane, grow(gapOf(lane), 4))[0]) || lane);
+}
+
 /** A road keeps to the right. It bends further to pass a card, or to have room for a message. */
-export function layRoads({ letters, frames, cards: actors }: Scene, cards: readonly Box[], area: Box): Ground["roads"] {
-  const bends = cards.length === 2 ? BENDS.slice(4) : BENDS;
-  const roadOf = (from: string, to: string, tried: readonly number[]): Line => {
+export function layRoads({ letters, links = [], cards: actors }: Scene, cards: readonly Box[], area: Box) {
+  const usual = cards.length === 2 && links.length === 0 ? BENDS.slice(4) : BENDS;
+  const roadOf = (from: string, to: string, tried: readonly number[]): readonly Line[] => {
     const [start = area, end = start] = [from, to].map((name) => cards[actors.findIndex((each) => each.name === name)]);
     const others = cards.filter((box) => box !== start && box !== end);
     const trim = (line: Line): Line =>
@@ -105,7 +127,6 @@ export function layRoads({ letters, frames, cards: actors }: Scene, cards: reado
       return curve(start, { x: half.x + dx, y: half.y + dy }, end, 24);
     };
     const own = to === NOBODY ? exitsOf(start, others) : loops;
-    const lines = start === end ? own : tried.map(bent);
     const hasRoom = (road: Line): boolean =>
       road.some(
         (point) =>
@@ -116,15 +137,16 @@ export function layRoads({ letters, frames, cards: actors }: Scene, cards: reado
       (road.every((point) => isInside(point, area)) ? 0 : 900) +
       (others.some((box) => crosses(road, grow(box, 8))) ? 300 : 0) +
       Math.max(0, 100 - lengthOf(road));
-    return lines.map(trim).reduce((best, road) => (costOf(road) < costOf(best) ? road : best));
+    if (start === end) return own.map(trim).sort((one, other) => costOf(one) - costOf(other));
+    const laneOf = (bend: number): Line => trim(bent(bend));
+    const first = tried.reduce((best, bend) => (costOf(laneOf(bend)) < costOf(laneOf(best)) ? bend : best));
+    const near = BENDS.toSorted((one, other) => Math.abs(one - first) - Math.abs(other - first));
+    const spare = near.filter((bend) => bend !== first && costOf(laneOf(bend)) < 300);
+    return [first, ...spare].slice(0, MAX_LANES).map(laneOf);
   };
-  const cuts = groupBy(
-    frames.flatMap((frame) => frame.cuts),
-    wayOfCut,
-  );
   return new Map([
-    ...[...groupBy(letters, wayOf)].map(([way, [{ from, to }]]) => [way, roadOf(from, to, bends)] as const),
-    ...[...cuts].map(([way, [[from, to]]]) => [way, roadOf(from, to, [0, ...bends])] as const),
+    ...[...groupBy(letters, wayOf)].map(([way, [{ from, to }]]) => [way, roadOf(from, to, usual)] as const),
+    ...links.map((ends) => [wayOfCut(ends), roadOf(...ends, [0, ...usual])] as const),
   ]);
 }
 
@@ -158,14 +180,16 @@ export function lettersAt({ letters }: Scene, frame: number): readonly Travellin
 export function placeLetters(ground: Ground, frame: number) {
   const letters = lettersAt(ground.scene, frame);
   const ways = [...groupBy(letters, wayOf).values()];
-  const roads = ways.map(([first]) => ground.roads.get(wayOf(first)) ?? []);
-  const gaps = cutsAt(ground, frame).map(({ gap }) => ({ box: gap }));
+  const roads = ways.map(([first]) => lanesOf(ground, first, frame));
+  const fixed = [...ground.cards, ...linksAt(ground, frame).flatMap(({ gap, isCut }) => (isCut ? gap : []))];
+  const active = [...ways.keys()].filter((way) => ways[way]?.[0].phase !== "past");
   const placed: (readonly PlacedLetter[])[] = [];
   /** Returns the index of the first of these forms that fits; -1 if none does. */
-  const place = (way: number, forms: readonly Fold[]): number =>
+  const place = (way: number, forms: readonly Fold[], limit = Infinity): number =>
     forms.findIndex(({ count, width, lines, size }) => {
       const own: PlacedLetter[] = [];
       const taken = placed.flatMap((each, at) => (at === way ? [] : each));
+      const expected = roads.flatMap((lanes, at) => (at === way || placed[at] ? [] : lanes.slice(0, 1)));
       const queue = fold(ways[way] ?? [], count);
       for (const letter of queue) {
         const isPast = letter.phase === "past";
@@ -173,34 +197,44 @@ export function placeLetters(ground: Ground, frame: number) {
         const font = fontOf(Math.min(size, isPast ? 17 : size, Math.max(14, ground.style.size)));
         const isDelivered = isPast || (letter.kind === "message" && letter.phase === "ending" && count > 0);
         const text = clamp(`${isLost ? "lost: " : isDelivered ? "✓ " : ""}${letter.label}`, font, width, lines);
-        const wish = {
-          share: queue.length > 2 ? 1 : SHARES[letter.phase],
-          ahead: own.at(-1)?.box,
-          isShy: isPast && !isLost,
-          gap: isPast || count === 0 ? 0 : APART,
-        };
-        const box = findSpot(ground, roads, way, text, [...gaps, ...taken, ...own], wish);
-        if (box === undefined) return false;
-        own.push({ ...letter, text, box });
+        const [share, gap] = [queue.length > 2 ? 1 : SHARES[letter.phase], isPast || count === 0 ? 0 : APART];
+        const wish = { share, gap, ahead: own.at(-1)?.box, placed: [...taken, ...own], expected, fixed };
+        let best: Spot | undefined;
+        for (const lane of lanesOf(ground, letter, frame))
+          if (best === undefined || best.cost >= CLASH) best = findSpot(ground.area, lane, text, wish, best);
+        if (best === undefined || (best.cost >= limit && !(isPast && isLost))) return false;
+        own.push({ ...letter, ...best, text });
       }
       placed[way] = own;
       return true;
     });
-  const present = [...ways.keys()].filter((way) => ways[way]?.[0].phase !== "past");
   let folding = 0;
-  if (present.some((way) => place(way, FOLDS.slice(0, 1)) < 0)) {
+  if (active.some((way) => place(way, FOLDS.slice(0, 1)) < 0)) {
     // Each road first gets a number, so that no other takes all its room. That of the last step then grows first.
     placed.length = 0;
-    for (const way of present) place(way, FOLDS.slice(-1));
+    for (const way of active) place(way, FOLDS.slice(-1));
     const isOld = (way: number): number => Number(ways[way]?.every(({ phase }) => phase === "waiting"));
-    for (const way of present.toSorted((one, other) => isOld(one) - isOld(other))) {
-      const first = isOld(way) && present.length > MAX_WORDY ? FOLDS.length - 2 : 0;
+    for (const way of active.toSorted((one, other) => isOld(one) - isOld(other))) {
+      const first = isOld(way) && active.length > MAX_WORDY ? FOLDS.length - 2 : 0;
       const index = place(way, FOLDS.slice(first));
-      folding += (index < 0 ? 10 * FOLDS.length : index) / present.length;
+      folding += (index < 0 ? 10 * FOLDS.length : index) / active.length;
     }
   }
-  for (const way of ways.keys()) if (!present.includes(way)) place(way, FOLDS.slice(0, 2));
-  return { letters, placed: placed.flat(), folding };
+  const clashes = (one: PlacedLetter): boolean =>
+    placed.flat().some((other) => other !== one && (crosses(one.lane, other.box) || crosses(other.lane, one.box)));
+  // Now that all lanes are known, a clash gets a second try. Then the old messages take what room is left.
+  for (const way of active) if (placed[way]?.some(clashes)) place(way, FOLDS.slice(0, 2), CLASH);
+  for (const way of ways.keys()) if (!active.includes(way)) place(way, FOLDS.slice(0, 2), CLASH);
+  if (placed.flat().some(clashes)) folding += 1;
+  // A road without room for words keeps its arrow. That of an old message gives way to the words of others.
+  const bare = ways.flatMap(([letter], way) => {
+    const free = roads[way]?.find((lane) => !placed.flat().some(({ box }) => crosses(lane, box)));
+    const lane = free ?? (active.includes(way) ? roads[way]?.[0] : undefined);
+    return placed[way] || lane === undefined ? [] : { ...letter, lane };
+  });
+  // Crowded messages share a lane, which then has the look of the first.
+  const arrows = new Map([...placed.flat(), ...bare].toReversed().map((each) => [each.lane, each]));
+  return { letters, placed: placed.flat(), arrows: [...arrows.values()], folding };
 }
 
 /** Equal messages in a row become one, and those beyond `count` a number. The one that arrives comes first. */
@@ -234,43 +268,44 @@ interface Wish {
   readonly share: number;
   /** The older message on its road, which it must not overtake. */
   readonly ahead: Box | undefined;
-  /** True if it must leave the other roads free. */
-  readonly isShy: boolean;
   /** Its further distance from the other messages. */
   readonly gap: number;
+  readonly placed: readonly PlacedLetter[];
+  /** The first lanes of the messages that have no place yet. */
+  readonly expected: readonly Line[];
+  /** The cards and the gaps. */
+  readonly fixed: readonly Box[];
 }
 
-/** Returns the best free box that touches a road. */
-function findSpot(
-  { cards, area }: Ground,
-  roads: readonly Line[],
-  way: number,
-  text: Size,
-  placed: readonly { readonly box: Box }[],
-  { share: ideal, ahead, isShy, gap }: Wish,
-): Box | undefined {
-  const [road = [], width, height] = [roads[way], text.width + 10, text.height + 4];
-  const heads = roads.map((each) => ({ ...pointAt(each.toReversed(), 5), width: 12, height: 12 }));
-  const obstacles = [...cards, ...heads, ...placed.map(({ box }) => grow(box, gap))].map((box) => grow(box, 3));
-  const [length, goal] = [lengthOf(road), pointAt(road, Infinity)];
+/** Returns the best free box that touches a lane, unless `best` is better. */
+function findSpot(area: Box, lane: Line, text: Text, wish: Wish, best: Spot | undefined): Spot | undefined {
+  const { share: ideal, ahead, gap, placed, expected, fixed } = wish;
+  const [width, height] = [text.width + 10, text.height + 4];
+  const arrows = placed.map((each) => each.lane);
+  const headOf = (line: Line): Box => ({ ...pointAt(line.toReversed(), 5), width: 12, height: 12 });
+  const heads = [lane, ...arrows, ...expected].map(headOf);
+  const obstacles = [...fixed, ...heads, ...placed.map(({ box }) => grow(box, gap))].map((box) => grow(box, 3));
+  const [length, goal] = [lengthOf(lane), pointAt(lane, Infinity)];
+  const covered = CLASH * placed.filter(({ box }) => crosses(lane, box)).length;
   const centres = { ...area, width: area.width - width, height: area.height - height };
-  let best: { readonly box: Box; readonly cost: number } | undefined;
-  for (let share = 0.05; share < 1; share += 0.05) {
-    const { x, y } = pointAt(road, share * length);
+  // A large label at the very end of a lane would seem to belong to its neighbour.
+  const margin = text.font.size > 14 ? 0.15 : 0.05;
+  for (let share = margin; share < 1.01 - margin; share += 0.05) {
+    const { x, y } = pointAt(lane, share * length);
     for (const { dx, dy } of SHIFTS) {
-      const near = Math.abs(share - ideal) + 0.3 * (Math.abs(dx) + Math.abs(dy));
+      const near = covered + Math.abs(share - ideal) + 0.3 * (Math.abs(dx) + Math.abs(dy));
       const box = { x: x + dx * (width / 2 - 3), y: y + dy * (height / 2 - 2), width, height };
       if (near >= (best?.cost ?? Infinity) || !isInside(box, centres)) continue;
       const overtakes = ahead !== undefined && distance(box, goal) < distance(ahead, goal);
       if (overtakes || obstacles.some((other) => overlaps(box, other))) continue;
-      const crossings = roads.filter((other) => other !== road && crosses(other, box)).length;
-      // A label that hides most of a short road is better beside it.
-      const hidden = road.filter((point) => isInside(point, grow(box, -4))).length / road.length;
-      const cost = near + 0.7 * crossings + 2 * Math.max(0, hidden - 0.4);
-      if (cost < (best?.cost ?? Infinity) && !(isShy && crossings > 0)) best = { box, cost };
+      const count = (all: readonly Line[]): number => all.filter((each) => each !== lane && crosses(each, box)).length;
+      // A label that hides most of a short lane is better beside it.
+      const hidden = lane.filter((point) => isInside(point, grow(box, -4))).length / lane.length;
+      const cost = near + CLASH * count(arrows) + 0.7 * count(expected) + 2 * Math.max(0, hidden - 0.4);
+      if (cost < (best?.cost ?? Infinity)) best = { box, lane, cost };
     }
   }
-  return best?.box;
+  return best;
 }
 
 function isInside({ x, y }: Point, box: Box): boolean {

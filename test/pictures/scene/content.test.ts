@@ -152,7 +152,7 @@ Claim == ~seen["b"]
     const scene = present(await sceneOfFailure(compileTla(text, { name: "M.tla", config })));
     expect(lettersOf(scene)).toEqual(['message "a">"b" "ask" 1-2', 'message "b"> "reply" (to anyone) 2-']);
     const { roads, cards } = stageOf(scene, { width: 960, height: 540 });
-    const tip = present([...roads.values()].at(-1)?.at(-1));
+    const tip = present([...roads.values()].at(-1)?.[0]?.at(-1));
     expect(cards.filter((card) => overlaps(grow(card, 60), { ...tip, width: 1, height: 1 }))).toEqual([]);
   });
 
