@@ -5,7 +5,8 @@ import { play } from "../game/game.js";
 import "../game/game.css";
 import { GameBar } from "../game/game-bar.jsx";
 import { GameExports } from "../game/game-exports.jsx";
-import { Targets, useKeptFocus } from "../game/targets.jsx";
+import { TargetsWithRoads } from "../game/road-targets.jsx";
+import { useKeptFocus } from "../game/targets.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { Loading } from "../page/widgets/loading.jsx";
@@ -71,7 +72,14 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
         index={index}
         overlay={(stage, drawn) =>
           moves && (
-            <Targets stage={stage} drawn={drawn} moves={moves} take={({ step }) => play(session, played, [step])} />
+            <TargetsWithRoads
+              {...{ session, spec, index }}
+              walk={played}
+              stage={stage}
+              drawn={drawn}
+              moves={moves}
+              take={({ step }) => play(session, played, [step])}
+            />
           )
         }
       />

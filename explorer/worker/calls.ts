@@ -72,6 +72,7 @@ export const calls = {
   sceneSvg: lazy(async () => (await import("./scene.js")).sceneSvg),
   turnAfter: lazy(async () => (await import("./game.js")).turnAfter),
   standingOf: lazy(async () => (await import("./game/standing.js")).standingOf),
+  roadsOfSteps: lazy(async () => (await import("./game/roads.js")).roadsOfSteps),
   forcedSteps: lazy(async () => (await import("./game.js")).forcedSteps),
   describeMoves: lazy(async () => (await import("./game/review.js")).describeMoves),
   rightModelOf: lazy(async () => (await import("./game/review.js")).rightModelOf),

@@ -103,7 +103,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await expectWords(page).toMatch(/^State 1/);
     await button(page, "Stop here").click();
     await expectText(page, ".game-bar > p").toContain("fairness demands Store(Syracuse)");
-    await button(page, "the road is cut").click();
+    await button(page, "Cut the road between Constantinople and Syracuse").click();
     await expectText(page, ".game-bar.won > p").toContain("You broke Available");
     // These moves are also the counterexample of the check.
     const other = await opened.open(await copyLink(page), { viewport });
