@@ -114,6 +114,7 @@ export function parsePath(path: string): ShortLink {
   if (query.has("play")) return { file, model, run, tab: "Scene", isPlaying: true };
   if (query.has("scene")) return { file, model, run, tab: "Scene" };
   if (query.has("graph")) return { file, model, run, tab: "State graph" };
+  if (query.has("diagram")) return { file, model, run, tab: "Space-time" };
   return { file, model, run, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };
 }
 

@@ -14,7 +14,7 @@ const STORIES: Record<string, readonly [caption: string, last: string]> = {
   "examples/partial_cut.steps": ["East never stands", "East hears of West’s election"],
   "examples/dijkstra.steps": ["only P(2) enters", "finds the flag of P(1) down"],
   "examples/bakery.steps": ["P(1) wins the tie", "P(2) thinks that P(1) is away"],
-  "examples/clocks.steps": ["P(2) is behind", "receives at time 11"],
+  "examples/clocks.steps?run=catching_up&diagram": ["P(2) is behind", "receives at time 11"],
   "examples/ties.steps": ["Their names decide", "By name, Anna is first"],
   "examples/announcements.steps?run=john_takes_over&scene": ["everybody keeps it", "Zoe hears that John is on duty"],
   "examples/rumour.steps?run=everybody_hears&scene": ["all five hear it", "Harald hears it for the first time"],
