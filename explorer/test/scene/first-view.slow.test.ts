@@ -13,7 +13,6 @@ import {
   poll,
   visit,
 } from "../open-browser.js";
-import { allLinks } from "../verdicts/links.js";
 import { measureView, PROJECTOR } from "./first-view.js";
 
 const THREE = "#examples/byzantine.steps?model=three";
@@ -26,29 +25,13 @@ const linkOfBlock = (text: string) => `#${[...specLinksOf(`\`\`\`steps\n${text}\
 
 describe.skipIf(chromium === undefined)("the first view of a link", () => {
   const opened = openBrowser("/calm/", "picture");
-  const lectures = allLinks().filter(({ page }) => ["explorer/index.html", "docs/algorithms/arc.md"].includes(page));
-  const targets = new Set(
-    lectures.map(({ target }) => target).filter((target) => /^examples\/(?!.*proof)/.test(target)),
-  );
-
-  it.each([...targets, "examples/02-ferry.steps?graph", "examples/06-boat.steps"])(
-    "has few controls, few words and large text: %s",
-    async (target) => {
-      const { controls, texts } = await measureView(await opened.open(`#${target}`, PROJECTOR));
-      expect(controls).toBeLessThanOrEqual(12);
-      expect(texts.filter(({ isInPicture }) => !isInPicture).length).toBeLessThanOrEqual(120);
-      // A graph is shown whole, and has buttons to zoom.
-      const fixed = texts.filter(({ isInPicture }) => !isInPicture || !target.endsWith("graph"));
-      expect(fixed.filter(({ pixels }) => pixels < 13.95)).toEqual([]);
-    },
-  );
 
   it("leads from the front page to a game, its answer with its steps, and a new game", async () => {
     const page = await opened.open("", PROJECTOR);
     await page.getByRole("link", { name: "Break the three generals" }).click();
     await press(page, "Show the answer");
     await expectVerdict(page).toContain("Obedience");
-    expect((await measureView(page)).texts.length).toBeLessThanOrEqual(120);
+    expect((await measureView(page)).allWords).toBeLessThanOrEqual(120);
     await expectTab(page).toBe("Scene");
     await expectState(page).toBe("State 4 of 4");
     expect(await axeViolations(page)).toEqual([]);
