@@ -40,7 +40,7 @@ export function targetOf(from: string, link: string): Target {
   const [name = "", fragment] = link.split("#");
   const named = posix.join(posix.dirname(from), decodeURI(name));
   if (isBundled(named)) {
-    const query = /^(model=|run=|(proof|scene|play|graph)(&|$))/.test(fragment ?? "") ? `?${fragment}` : "";
+    const query = /^(model=|run=|(proof|scene|play|graph|diagram)(&|$))/.test(fragment ?? "") ? `?${fragment}` : "";
     return { href: relativeTo(from, `${EXPLORER}#${named}${query}`), isSpec: true };
   }
   const index = /^(specs|examples)[\w/]*$/.test(named) ? "specs/README.md" : posix.join(named, "README.md");

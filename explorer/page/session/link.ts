@@ -7,6 +7,7 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
  * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
  * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof, `?model=four&scene` the scene,
  * `?play` its game, `?graph` the state graph, and `?run=late` a run in its model. Links are untrusted data.
+ * `?diagram` opens the space-time diagram, even if there is a scene.
  */
 
 const VERSION = "1";
@@ -87,7 +88,8 @@ export function whyLocal(address: string): string | undefined {
 export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
-  if (/\.(steps|tla)(\?((model|run)=.+|(proof|scene|play|graph)(&.+)?))?$/.test(text)) return decodeURIComponent(text);
+  if (/\.(steps|tla)(\?((model|run)=.+|(proof|scene|play|graph|diagram)(&.+)?))?$/.test(text))
+    return decodeURIComponent(text);
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
