@@ -37,7 +37,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await move(page, 4, "Deliver retreat from Michael to Zoe");
     await expectStanding(page).toContain("You broke Obedience with move 4");
     await move(page, 3, "Take back");
-    await expectStanding(page).toContain("Agreement and Obedience hold");
+    await expectStanding(page).toContain("Obedience holds so far");
     await button(page, "Deliver retreat from Michael to Zoe").press("Enter");
     await expectWords(page).toMatch(/^State 4.*Obedience is violated/);
     await button(page, "Write as run").click();
