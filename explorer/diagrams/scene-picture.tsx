@@ -66,10 +66,15 @@ export function ScenePicture({ scene, index, overlay }: PictureProps) {
 }
 
 /** Returns all that a frame shows, in words. */
-function describe({ frames }: Scene, index: number): string {
+function describe({ frames, memory }: Scene, index: number): string {
   const frame = frames[index];
   if (frame === undefined) return "";
   const { number, caption, cards, shared, letters, ending } = frame;
+  if (memory !== undefined) {
+    const titles = cards.map(({ title, isDown }) => `${title}${isDown ? " is down" : ""}`);
+    const parts = [`State ${number}: ${caption}`, ...describeMemory(memory, index, titles), ...ending];
+    return parts.filter(Boolean).join(". ");
+  }
   const list = (rows: typeof shared): string =>
     rows
       .map(({ name, text, cells }) =>
@@ -86,4 +91,22 @@ function describe({ frames }: Scene, index: number): string {
   ]
     .filter(Boolean)
     .join(". ");
+}
+
+function describeMemory(
+  { codes, cells, frames }: NonNullable<Scene["memory"]>,
+  index: number,
+  titles: readonly string[],
+): readonly string[] {
+  const { processes = [], values = [], read, write } = frames[index] ?? {};
+  const cards = processes.map(({ code, line, words, locals, reads, wait, buffer }, at) => {
+    const next = codes[code]?.lines[line];
+    const place = next && `at ${next.label}: ${next.text}`;
+    return `${titles[at]}: ${[words, place, next?.note, locals, reads, wait, buffer].filter(Boolean).join("; ")}`;
+  });
+  const shared = cells.map((name, at) => {
+    const marks = [read?.cells.includes(at) ? " (last read)" : "", write?.cells.includes(at) ? " (last write)" : ""];
+    return `${name} = ${values[at]}${marks.join("")}`;
+  });
+  return [...cards, shared.join("; ")];
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
+import { isOfMemory } from "../../src/engine/memory/buffers.js";
 import type { Box } from "../../src/pictures/geometry.js";
 import type { DrawnScene, Stage } from "../../src/pictures/scene/scene.js";
 import { pluralize } from "../../src/report/phrases.js";
@@ -15,7 +16,7 @@ interface TargetsProps {
 
 /**
  * Buttons on top of the picture. A message has the moves that take it, and a card all moves of its participant. One
- * more button has the rest, so that each enabled step has a place.
+ * more button has the rest, so that each enabled step has a place. A store buffer has the moves that empty it.
  */
 export function Targets({ stage, drawn, moves, take }: TargetsProps) {
   const percent = (part: number, whole: number): string => `${(100 * part) / whole}%`;
@@ -49,14 +50,17 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
     ...message,
     deliveries: own.length > 0 ? own : all.filter((move) => !copies.some((copy) => copy.own.includes(move))),
   }));
+  const isFlush = ({ step }: Move): boolean => drawn.buffers !== undefined && isOfMemory(step.step);
   const cards = stage.scene.cards.map((card) => ({
     title: card.title,
-    own: moves.filter(({ actor }) => cardOf(actor) === card),
+    own: moves.filter((move) => cardOf(move.actor) === card && !isFlush(move)),
+    flushes: moves.filter((move) => cardOf(move.actor) === card && isFlush(move)),
   }));
   const placed = new Set([
     ...messages.flatMap(({ deliveries, losses }) => [...deliveries, ...losses]),
-    ...cards.flatMap(({ own }) => own),
+    ...cards.flatMap(({ own, flushes }) => [...own, ...flushes]),
   ]);
+  const panel = stage.layout?.panel;
   const others = moves.filter((move) => !placed.has(move));
   return (
     <>
@@ -68,12 +72,22 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
         return (
           <Offer
             key={title}
-            class={mark ? "target card marked" : "target card"}
+            class={`target card${mark ? " marked" : ""}${panel ? " process" : ""}`}
             style={boxOf(box)}
             name={`Steps of ${title}`}
             badge={mark ? `${mark}?` : pluralize(countOf(own), "step")}
             choices={choices}
           />
+        );
+      })}
+      {cards.map(({ title, flushes }, at) => {
+        const box = drawn.buffers?.[at];
+        const name = `Let a write of ${title} out`;
+        return (
+          box &&
+          flushes.length > 0 && (
+            <Offer class="target buffer" style={boxOf(box)} name={name} choices={choicesOf(flushes)} />
+          )
         );
       })}
       {messages.map(({ at, name, deliveries, losses }) => [
@@ -92,10 +106,11 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
       ])}
       {others.length > 0 && (
         <Offer
-          class="target others"
+          class={panel ? "target others below" : "target others"}
+          style={panel ? pointOf(panel.x, panel.y + panel.height / 2) : {}}
           name="Other steps"
           badge={
-            (others.length === 1 && others[0]?.step.step.says && others[0].text) ||
+            (!panel && others.length === 1 && others[0]?.step.step.says && others[0].text) ||
             pluralize(countOf(others), "other step")
           }
           choices={choicesOf(others)}

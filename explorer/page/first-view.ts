@@ -44,7 +44,7 @@ export async function checkAndShow(session: Session): Promise<void> {
 }
 
 /** Notes whether the page is at a failure, and scrolls the editor to an error. */
-export function followResults({ shown, run, spec, edits, line, isStale }: Session): void {
+export function followResults({ shown, run, spec, edits, line, isStale, verdict }: Session): void {
   const scrollTo = (error: SpecError | undefined): void => {
     const file = error?.file ?? spec.peek().file;
     if (error?.line === undefined || isStale.peek() || labOf(spec.peek()) !== undefined) return;
@@ -66,8 +66,9 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
     isAtAdvice.value = isOpen && shown.value?.walk.steps.length === 0;
   });
   effect(() => {
-    // A failure without a step has no diagram.
-    const isEmpty = shown.value?.outcome?.status === "fails" && shown.value.walk.steps.length === 0;
+    // A failure without a step has no diagram, and a hidden verdict hides the steps.
+    const isWithheld = verdict.value === "hidden" || shown.value?.outcome?.status === "fails";
+    const isEmpty = isWithheld && shown.value?.walk.steps.length === 0;
     if (isEmpty && isCalm.value && activeTab.value === "Space-time") showSource();
   });
   run.subscribe((latest) => {

@@ -31,7 +31,7 @@ async function compose(request: DiagramRequest): Promise<Scene | undefined> {
   // The start of the loop, and the states that an explanation names, can lie before a part of a walk.
   const part = first ? { ...stepper.trace(walk.start, walk.steps), omitted: first } : undefined;
   const scene = sceneOf(part ?? (await traceOf(request)), model, part ? { ...ending, why: undefined } : ending);
-  if (scene !== undefined || failure !== undefined || violated !== undefined) return scene;
+  if (scene !== undefined) return scene;
   // Before its first message, a walk does not show the participants. A continuation does.
   // That begins after one more step, because the example of an initial state may start in another one.
   const next = stepper.steps(last?.state ?? walk.start).find(({ state }) => state !== undefined);

@@ -35,6 +35,8 @@ export interface ProcessPosition {
   readonly process: AlgorithmProcess;
   /** Its label in the algorithm; undefined if it is done. */
   readonly span: Span | undefined;
+  /** The variables of the process, and of the procedure that it is in. */
+  readonly locals: readonly string[];
 }
 
 /** A read or an assignment of a variable, by its index into `Engine.variables`. */

@@ -131,7 +131,11 @@ export class Processes {
     return [...this.#starts.values()].map((start) => {
       const name = this.#labelIn(state, start);
       const label = this.#labelsAround(start.label.span.start).find((each) => each.name === name);
-      return { process: start.process, span: label?.span };
+      const locals = [start.label, label ?? start.label].flatMap(({ routine }) => [
+        routine.parameters,
+        routine.variables,
+      ]);
+      return { process: start.process, span: label?.span, locals: locals.flat().map((each) => each.name) };
     });
   }
 

@@ -1,0 +1,38 @@
+import { cover, type Span } from "../../base/source.js";
+import type { Listing } from "../../engine/listing.js";
+import type { TlaModel } from "../engine/model.js";
+import { findLabels } from "./labels.js";
+import { allStatements, type Statement } from "./tree.js";
+
+const CLOSER = /^[\s;]*(\}|end\s+(while|if|either|with)\b)/;
+
+/** Returns the code around a label. A constant that is `TRUE` or `FALSE` has its value beside each use. */
+export function listingAt(label: Span, { source, constants }: TlaModel): Listing | undefined {
+  const file = source.fileAt(label.start);
+  const labels = findLabels(file.source.text, file.start);
+  const routine = labels.find(({ span }) => span.start === label.start)?.routine;
+  if (routine === undefined) return undefined;
+  // The statements of a macro stand before the routine.
+  const extentOf = (block: readonly Statement[]): Span | [] => {
+    const own = allStatements(block).flatMap(({ spans }) => spans.filter(({ start }) => start > routine.span.start));
+    return own.length === 0 ? [] : own.reduce(cover);
+  };
+  const blocks = allStatements(routine.body).flatMap((each) => each.blocks.flatMap(extentOf));
+  let [{ start, end } = label] = [routine.body].flatMap(extentOf);
+  // No span has the ends of the last statement's blocks.
+  for (;;) {
+    const [text, [closer = ""]] = [
+      source.slice({ start, end }),
+      CLOSER.exec(source.slice({ start: end, end: end + 200 })) ?? [],
+    ];
+    if (closer === "" || (closer.endsWith("}") && text.split("{").length <= text.split("}").length)) break;
+    end += closer.length;
+  }
+  const rewordings = [...source.slice({ start, end }).matchAll(/\w+/g)].flatMap(({ 0: text, index }) => {
+    const value = constants.find(({ name }) => name === text)?.value;
+    const settings = [`${text} = ${value ? "TRUE" : "FALSE"}`];
+    return typeof value === "boolean" ? { start: start + index, end: start + index + text.length, text, settings } : [];
+  });
+  const procedure = routine.kind === "procedure" ? routine.name : undefined;
+  return { span: { start, end }, procedure, labels: labels.map(({ span }) => span), blocks, rewordings };
+}
