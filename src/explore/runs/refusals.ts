@@ -48,7 +48,7 @@ function listFacts(wait: Wait, { constants }: Outline): readonly string[] {
   const isRange = ({ value }: Part): boolean => hasForm(value, "set") && !isEmpty(value);
   // Of a formula, only the names, look-ups and calls remain. The variables say most, and the constants least.
   const terms = named.filter(
-    ({ text, value }) => /^[\p{L}_]\S*$/u.test(text.replaceAll(", ", ",")) && text !== formatDatum(value),
+    ({ text, value }) => /^[\p{L}_]\S*$/u.test(text.replace(/\[.*\]|, /g, "")) && text !== formatDatum(value),
   );
   const changing = terms.filter((part) => !isConstant(part));
   const choices = [changing.filter((part) => !isCall(part)), changing.filter((part) => !isRange(part)), terms];
