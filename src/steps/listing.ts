@@ -21,6 +21,8 @@ interface Folded {
   readonly settings: readonly string[];
 }
 
+type Given = ast.ModelDeclaration["constants"];
+
 const ATOM = 99;
 /** Bounds the nesting of unfolded definitions, which may be recursive, and the length of one that is shown. */
 const [MAX_DEPTH, MAX_TEXT] = [4, 90];
@@ -46,16 +48,21 @@ export function listingAt(label: Span, model: Model): Listing | undefined {
 }
 
 function reword(expr: ast.Expr, model: Model): Rewording[] {
-  const [now, usual] = [foldWith(model.tree.chosen?.constants ?? [], expr, model), foldWith([], expr, model)];
+  const declared = visit.declarationsOf(model.tree.spec.declarations, "const");
+  const textOf = ({ name, value }: Given[number]): string => `${name.text} = ${model.source.slice(value.span)}`;
+  const given = (model.tree.chosen?.constants ?? []).filter((each) => !declared.map(textOf).includes(textOf(each)));
+  const [now, usual] = [foldWith(given, expr, model), foldWith([], expr, model)];
   const written = toOneLine(model.source.slice(expr.span));
   const shorten = ({ text }: Folded): string => (text.length > Math.max(MAX_TEXT, written.length) ? written : text);
   const [text, own] = [shorten(now), now.settings.filter((each) => !usual.settings.includes(each))];
-  if (own.length > 0 && now.text !== usual.text) return [{ ...expr.span, text, usual: shorten(usual), settings: own }];
+  // A definition that cannot be unfolded leaves the text as it is written.
+  const isChanged = own.length > 0 && (now.text !== usual.text || now.text === written);
+  if (isChanged) return [{ ...expr.span, text, usual: shorten(usual), settings: own }];
   return text === written ? [] : [{ ...expr.span, text, settings: now.value === undefined ? [] : now.settings }];
 }
 
 /** Folds the tests of constants, and writes out the numbers and variants that are `given`. */
-function foldWith(given: ast.ModelDeclaration["constants"], root: ast.Expr, { tree, source }: Model): Folded {
+function foldWith(given: Given, root: ast.Expr, { tree, source }: Model): Folded {
   const { declarations } = tree.spec;
   const constants = [...given, ...visit.declarationsOf(declarations, "const")];
   const variants = visit.declarationsOf(declarations, "type").flatMap(visit.variantsIn);

@@ -48,11 +48,17 @@ describe("--format scene", () => {
     expect(everystep(["trace", "a.run", "--format", "scene"], { cwd })).toMatchObject({ status: 0, stdout });
   });
 
+  it("draws processes that share memory", () => {
+    const { stdout } = everystep(["check", join(root, "examples/01-counter.steps"), "--format", "scene"]);
+    expect(stdout).toContain('class="cell last-write');
+    expect(stdout.match(/class="actor/g)).toHaveLength(2);
+  });
+
   it("says why a trace has no scene", () => {
-    expect(everystep(["check", join(root, "examples/01-counter.steps"), "--format", "scene"])).toMatchObject({
+    expect(everystep(["check", join(root, "examples/06-boat.steps"), "--format", "scene"])).toMatchObject({
       status: 2,
       stdout: "",
-      stderr: expect.stringContaining("This trace has no scene: its diagram has no messages."),
+      stderr: expect.stringContaining("This trace has no scene: it has neither messages nor several processes."),
     });
   });
 });

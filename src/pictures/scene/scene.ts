@@ -55,7 +55,7 @@ export function sceneOf(trace: Trace, model: Outline, failure: Failure = {}): Sc
 /** Returns the scene, or why there is none. */
 function offer(trace: Trace, model: Outline, failure: Failure): Stage["scene"] | string {
   const scene = inLanguage(trace.language, () => compose(trace, model, failure));
-  if (scene === undefined) return "it has neither messages nor processes";
+  if (scene === undefined) return "it has neither messages nor several processes";
   const count = scene.cards.filter(({ name }) => name !== SYSTEM).length;
   if (count < 2 || count > MAX_ACTORS) return `a scene needs 2 to ${MAX_ACTORS} participants, and it has ${count}`;
   return !scene.memory && listStages(scene, SLIDE).next().done ? "its variables do not fit a slide" : scene;
@@ -72,7 +72,9 @@ function compose(trace: Trace, model: Outline, failure: Failure): Stage["scene"]
   if (names.length > MAX_ACTORS) return scene;
   // A loop has many small steps, and their sentences would leave no room for the code.
   const { steps, briefs: [brief = steps] = [] } = scene.ending;
-  const ending = { ...scene.ending, steps: trace.loop?.back && steps.length > MAX_LOOP_TEXT ? brief : steps };
+  // In a deadlock, each card says why it waits.
+  const reason = failure.violated === "deadlock" ? "" : scene.ending.reason;
+  const ending = { ...scene.ending, reason, steps: trace.loop?.back && steps.length > MAX_LOOP_TEXT ? brief : steps };
   const memory = memoryOf(scene, trace, model, trace.loop?.back ?? failure.failing);
   return {
     ...scene,

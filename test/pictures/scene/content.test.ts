@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { compile } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { distance, grow, overlaps } from "../../../src/pictures/geometry.js";
 import { placeLetters } from "../../../src/pictures/scene/roads.js";
@@ -197,13 +196,5 @@ Claim == state[2] # 2
       ["2", "state 2"],
     ]);
     expect(scene.frames[0]?.shared.map(({ name }) => name)).toEqual(["price"]);
-  });
-
-  it("is not offered for processes that share memory", async () => {
-    const text = `spec S
-      var flag: 1..2 -> bool = [_: false]
-      process P(i in 1..2) { raise: flag[3 - i] := true }
-      invariant Claim: not (flag[1] and flag[2])`;
-    expect(await sceneOfFailure(compile(text))).toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Box } from "../../geometry.js";
 import { colourOf, drawText, group, type Palette, type Shape } from "../../space-time/shapes.js";
-import { abridge } from "../../text.js";
+import { abridge, wrap } from "../../text.js";
 import type { Scene } from "../frames.js";
 import { headOf, path, rect } from "../shapes.js";
 import { PAD, titleOf } from "../stage.js";
@@ -163,7 +163,8 @@ function drawCells(pen: Pen): Shape {
   const hidden = memory.cells.length - shown.length;
   const legend = [read, write].flatMap((access, row) => {
     const y = top + panel.height - 5 - (2 - row) * small.lineHeight;
-    const text = trim(`${actorOf(access)} ${row === 0 ? "read" : "wrote"}`);
+    const named = wrap([`${actorOf(access)} ${row === 0 ? "read" : "wrote"}`], small, Infinity);
+    const text = named.width + 21 <= right - left ? named : trim(row === 0 ? "last read" : "last write");
     const sample = { x: left + 7, y: y + small.lineHeight / 2, width: 14, height: 11 };
     return access ? [mark(sample, access), ...drawText(text, left + 21, y, palette.muted)] : [];
   });

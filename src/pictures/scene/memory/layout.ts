@@ -54,7 +54,7 @@ export function layOutMemory(memory: Memory, stage: Stage, isForced: boolean): M
     const { cards, lines, head, font, cells, room, views } = layout;
     // The ending is left out, so that the letters stay as they are when a game is won.
     const height = (stage.height - 130) / Math.ceil(cards.length / (stage.width < MIN_WIDTH ? 1 : 2));
-    const isWhole = lines.every((all) => head + heightOf(all) + 2 * font.lineHeight <= height && !all.some(isWrapped));
+    const isWhole = lines.every((all) => head + heightOf(all) + 2 * font.lineHeight <= height && isTidy(all));
     const fits = views.flat().every(({ first, end }) => end - first >= 1);
     if (size > 16 ? isWhole && fits && sum(cells) <= room : fits && (size < 16 || height > 120)) return layout;
     if (size === 14 && isForced) return layout;
@@ -62,8 +62,9 @@ export function layOutMemory(memory: Memory, stage: Stage, isForced: boolean): M
   return undefined;
 }
 
-function isWrapped({ text }: PlacedLine): boolean {
-  return text.lines.length > 1;
+/** True if at most a third of the lines are wrapped. */
+function isTidy(lines: readonly PlacedLine[]): boolean {
+  return 3 * lines.filter(({ text }) => text.lines.length > 1).length <= lines.length;
 }
 
 export function sum(numbers: readonly number[]): number {
