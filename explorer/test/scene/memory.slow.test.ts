@@ -32,7 +32,7 @@ describe.skipIf(chromium === undefined)("a game with shared memory", () => {
     const line = page.locator(".scene .changed-line text", { hasText: "when true" }).first();
     const sizeOf = (text: SVGTextElement) => Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0);
     expect(await line.evaluate(sizeOf)).toBeGreaterThan(15.95);
-    await schedule(page, "112222221111");
+    await schedule(page, "1122222211111");
     await expectText(page, ".game-bar > p").toContain("You broke MutualExclusion");
   });
 

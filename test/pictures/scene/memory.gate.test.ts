@@ -61,7 +61,7 @@ describe("a card", () => {
         one: add(n + i)
       }`;
     const scene = sceneAfter(text, undefined, "2");
-    expect(lastOf(scene).processes[1]).toMatchObject({ words: "in add", locals: "k = 2" });
+    expect(lastOf(scene).processes[1]).toMatchObject({ words: "in add", locals: "add.k = 2" });
     expect(linesOf(scene).map(({ label, text }) => `${label}: ${text}`)).toEqual([
       "one: add(n + i)",
       "put: n := n + k",
