@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import type { Span } from "../base/source.js";
 import type { Unsupported } from "./abi/unsupported.js";
 import type { ArmSet } from "./arms.js";
 import type { FullMailbox } from "./assumed.js";
@@ -10,7 +11,7 @@ import type { Outline } from "./outline.js";
 import type { Permutation } from "./permutations.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { SearchCounters } from "./search-counters.js";
-import type { ActionCode, StepCode } from "./step-code.js";
+import type { ActionCode, Listing, StepCode } from "./step-code.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { Fault, TransitionSystem } from "./transition-system.js";
 import type { Type } from "./types.js";
@@ -47,6 +48,8 @@ export interface Engine<S> {
   readonly code?: StepCode<S>;
   /** Present if `code` is missing. */
   readonly actions?: ActionCode<S>;
+  /** Returns the code of the process or procedure that has a label. */
+  listingAt?(label: Span): Listing | undefined;
   /** Explains the value of an invariant or reachable, by its index into `Outline.claims`. */
   explain(claim: number, state: S, isPassed?: IsPassed): Explanation;
   blocked(state: S): readonly Wait[];

@@ -32,6 +32,7 @@ import { mayReadOwnFrames } from "./crashes/own-frames.js";
 import { executedSpans } from "./executed-spans.js";
 import { readsConstrained } from "./findings/constrained-variables.js";
 import { keyNameOf } from "./key-names.js";
+import { listingAt } from "./listing.js";
 import type { Model } from "./model.js";
 import { asWritten, routineAt, withTree } from "./model.js";
 import { QueryCompiler } from "./queries.js";
@@ -75,6 +76,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     calls: () => ({ ...callsOf(system, definitionNames(model)), types: declaredTypes(model) }),
     query: (text, kind) => queries.compile(text, kind),
     code: stepCodeOf(system, (step, executed) => executedSpans(model, step, executed)),
+    listingAt: (label) => listingAt(label, model),
     explain: (claim, state, isPassed) =>
       explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state), isPassed),
     blocked: (state) => blockedIn(system.frame(state), undefined, undefined, system.draws),

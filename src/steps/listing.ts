@@ -1,5 +1,5 @@
 import type { Span } from "../base/source.js";
-import type { Listing, Rewording } from "../engine/listing.js";
+import type { Listing, Rewording } from "../engine/step-code.js";
 import { type Model, routineAt } from "./model.js";
 import { toOneLine } from "./quote.js";
 import type * as ast from "./syntax/ast.js";

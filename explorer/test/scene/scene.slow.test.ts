@@ -94,8 +94,8 @@ describe.skipIf(chromium === undefined)("the scene", () => {
     expect(await page.locator(".scene").textContent()).not.toMatch(/violated|✗/);
   });
 
-  it("leaves a spec without messages to the diagram", async () => {
-    const page = await opened.open("#examples/01-counter.steps?scene", { viewport });
+  it("leaves a spec without messages and processes to the diagram", async () => {
+    const page = await opened.open("#examples/06-boat.steps?scene", { viewport });
     await page.locator(".space-time .row.failure").waitFor();
     expect(await page.getByRole("button", { name: "Scene" }).count()).toBe(0);
     expect(await page.locator(".source").isVisible()).toBe(true);

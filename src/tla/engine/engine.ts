@@ -10,6 +10,7 @@ import { EvaluationFault } from "../../engine/transition-system.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
 import { callsOf } from "./calls.js";
 import { checkPostconditions } from "./conditions.js";
+import { listingAt } from "./explain/listing.js";
 import { attempt } from "./explain/parts.js";
 import { explainConjuncts } from "./explain/predicate.js";
 import { StepDescriber } from "./explain/steps.js";
@@ -63,6 +64,7 @@ export function engineOf(
       explainFault: (fault, state, branch) => steps.explainFault(fault, state, branch),
       positions: (state) => steps.processes.positions(state),
     },
+    listingAt: (label) => listingAt(label, model),
     calls: () => callsOf(machine, steps, (other) => engineOf({ ...model, machine: other }, claims, temporal)),
     query: (text, kind) => cached(queries, `${kind} ${text}`, () => compileQuery(machine, text, kind)),
     explain: (claim, state, isPassed) => explainClaim(machine, claim, state, undefined, isPassed),

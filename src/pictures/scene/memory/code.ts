@@ -1,6 +1,6 @@
 import { isInside, type Span } from "../../../base/source.js";
-import type { Listing, Rewording } from "../../../engine/listing.js";
 import type { Outline } from "../../../engine/outline.js";
+import type { Listing, Rewording } from "../../../engine/step-code.js";
 import { sanitize } from "../../../report/printable-text.js";
 
 export interface Code {

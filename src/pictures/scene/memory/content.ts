@@ -9,7 +9,6 @@ import type { ProcessPosition } from "../../../engine/step-code.js";
 import { engineOf } from "../../../explore/engine-of.js";
 import { describeObstacles } from "../../../explore/runs/refusals.js";
 import { createStepper } from "../../../explore/stepper.js";
-import { languageOf } from "../../../languages.js";
 import { formatProcess } from "../../../report/algorithm-state.js";
 import { groupBy, hasForm, isEqual } from "../../../report/plain-data.js";
 import { sanitize } from "../../../report/printable-text.js";
@@ -100,7 +99,7 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, last: Trace
   const listed: (readonly [Span, Code])[] = [];
   const locate = (label: Span | undefined) => {
     const isKnown = label === undefined || listed.some(([span]) => isInside(label, span));
-    const listing = isKnown ? undefined : languageOf(model).listingAt?.(label, model);
+    const listing = isKnown ? undefined : engineOf(model).listingAt?.(label);
     if (listing !== undefined) listed.push([listing.span, codeOf(listing, model)]);
     const code = listed.findIndex(([span]) => isInside(label, span));
     return { code, line: listed[code]?.[1].lines.findIndex(({ end }) => end > (label?.start ?? 0)) ?? -1 };

@@ -8,7 +8,7 @@ import { PAD, titleOf } from "../stage.js";
 import type { Access, Memory } from "./content.js";
 import { heightOf, type MemoryLayout, placeValue, sum } from "./layout.js";
 
-/* The SVG elements of processes and their memory. Yellow is the last write, and orange a line that the model changes. */
+/* Draws processes and their memory. Yellow is the last write, and orange a line that the model changes. */
 
 interface Pen {
   readonly scene: Scene;

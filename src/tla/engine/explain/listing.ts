@@ -1,8 +1,8 @@
-import { cover, type Span } from "../../base/source.js";
-import type { Listing } from "../../engine/listing.js";
-import type { TlaModel } from "../engine/model.js";
-import { findLabels } from "./labels.js";
-import { allStatements, type Statement } from "./tree.js";
+import { cover, type Span } from "../../../base/source.js";
+import type { Listing } from "../../../engine/step-code.js";
+import { findLabels } from "../../pluscal/labels.js";
+import { allStatements, type Statement } from "../../pluscal/tree.js";
+import type { TlaModel } from "../model.js";
 
 const CLOSER = /^[\s;]*(\}|end\s+(while|if|either|with)\b)/;
 
