@@ -95,7 +95,7 @@ describe.skipIf(chromium === undefined)("the scene", () => {
   });
 
   it("leaves a spec without messages and processes to the diagram", async () => {
-    const page = await opened.open("#examples/06-boat.steps?scene", { viewport });
+    const page = await opened.open("#examples/07-bridge.steps?model=both&scene", { viewport });
     await page.locator(".space-time .row.failure").waitFor();
     expect(await page.getByRole("button", { name: "Scene" }).count()).toBe(0);
     expect(await page.locator(".source").isVisible()).toBe(true);
