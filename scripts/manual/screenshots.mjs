@@ -16,8 +16,7 @@ const CALLOUT_PX = 26;
 const CALLOUT_STYLE = `position: fixed; z-index: 1000; width: ${CALLOUT_PX}px; border-radius: 50%; color: white;
   background: #c2410c; box-shadow: 0 0 0 2px white; font: bold 16px/${CALLOUT_PX}px sans-serif; text-align: center`;
 const PROJECTOR = { width: 960, height: 540 };
-const HEADER_PX = 46;
-const MAX_ANIMATION_BYTES = 200_000;
+const MAX_ANIMATION_BYTES = 450_000;
 const CLICK_STYLE = "outline: 4px solid #c2410c; outline-offset: 3px";
 
 /** @param {string} path From the root of the repository. */
@@ -70,39 +69,33 @@ async function capture(page, name, callouts = [], part = undefined) {
 }
 
 /**
- * Writes the picture of README: a game that breaks the three generals. Each frame marks the next click.
+ * Writes the picture of README: a game that breaks the hasty bakery. It begins with the win, which a still picture shows.
+ * Each further frame marks the next click.
  *
  * @param {Page} page
  */
 async function captureGame(page) {
   await page.setViewportSize(PROJECTOR);
   const session = await page.context().newCDPSession(page);
-  const clip = { x: 0, y: HEADER_PX, width: PROJECTOR.width, height: PROJECTOR.height - HEADER_PX, scale: 1 };
+  const top = await page.locator(".game-bar").evaluate((bar) => Math.round(bar.getBoundingClientRect().top));
+  const clip = { x: 0, y: top, width: PROJECTOR.width, height: PROJECTOR.height - top, scale: 1 };
   const takeFrame = async (/** @type {number} */ milliseconds) => {
     await page.waitForTimeout(1000);
-    const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 40, clip });
+    const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 20, clip });
     return { picture: Buffer.from(data, "base64"), milliseconds };
   };
-  await page.getByRole("button", { name: "Menu", exact: true }).click();
-  await page.getByRole("button", { name: "Only the picture" }).click();
-  await page.getByRole("button", { name: "Try to break it" }).click();
   const frames = [];
-  for (const name of [
-    /^Steps of Romanos · loyal/,
-    "Deliver attack from Romanos to Michael",
-    /lies: “he said retreat”/,
-    "Deliver attack from Romanos to Zoe",
-    "Deliver retreat from Michael to Zoe",
-  ]) {
-    const button = page.getByRole("button", { name, exact: true }).first();
-    await page.waitForTimeout(1000);
+  for (const [state, process] of [..."1122222211111"].entries()) {
+    await page.locator(`.scene svg[aria-label^="State ${state}:"]`).waitFor();
+    const button = page.getByRole("button", { name: `Steps of P(${process})` });
     await button.evaluate((element, style) => (element.style.cssText += style), CLICK_STYLE);
-    frames.push(await takeFrame(1700));
+    frames.push(await takeFrame(state === 0 ? 2000 : 1100));
     await button.evaluate((element) => (element.style.outline = ""));
     await button.click();
+    await page.mouse.move(0, 0);
   }
   await page.locator(".game-bar", { hasText: "You broke" }).waitFor();
-  const animation = animate([...frames, await takeFrame(5000)], clip);
+  const animation = animate([await takeFrame(5000), ...frames], clip);
   if (animation.length > MAX_ANIMATION_BYTES) throw new Error(`the animation has ${animation.length} bytes`);
   writeFileSync(fileOf("docs/pictures/explorer.webp"), animation);
 }
@@ -183,7 +176,7 @@ async function captureErrors(page) {
 const scenes = {
   "examples/01-counter.steps": captureErrors,
   "examples/byzantine.steps?model=three": captureGenerals,
-  "examples/byzantine.steps?model=three&scene": captureGame,
+  "examples/bakery.steps?model=hasty&play": captureGame,
   "examples/04-peterson.steps": capturePeterson,
   "examples/08-neighbours.steps": captureProof,
   "specs/proofs/ticket_progress.steps": captureProgress,
@@ -201,9 +194,9 @@ const site = await servers.serve("/");
 try {
   for (const [spec, scene] of Object.entries(scenes)) {
     const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: "light", reducedMotion: "reduce" });
-    await page.addInitScript(browsers.PREFER_EDITOR);
+    if (scene !== captureGame) await page.addInitScript(browsers.PREFER_EDITOR);
     await page.goto(`${site.address}index.html#${spec}`);
-    await page.locator(".verdict:not(.running)").first().waitFor();
+    await page.locator(".verdict:not(.running), .game-bar").first().waitFor();
     await scene(page);
     await page.close();
   }
