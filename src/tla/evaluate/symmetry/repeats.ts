@@ -1,18 +1,13 @@
-import { EvaluationFault } from "../../../engine/transition-system.js";
-import { type Value, ValueError } from "../../values/index.js";
+import type { Value } from "../../values/index.js";
 import type { AsymmetryWatch } from "../asymmetry.js";
+import { withoutError } from "../context.js";
 
 /** Nested folds multiply their repetitions. Beyond this product, the images of the state are cheaper. */
 const MAX_REPEATS = 20_000;
 
 /** False also if the test has an error. */
 export function succeeds(test: () => boolean): boolean {
-  try {
-    return test();
-  } catch (error) {
-    if (error instanceof EvaluationFault || error instanceof ValueError) return false;
-    throw error;
-  }
+  return withoutError(test) ?? false;
 }
 
 /** Like `succeeds`, for a test that repeats an evaluation this many times. False if these are too many. */

@@ -1,11 +1,10 @@
 import { cached } from "../../../base/cached.js";
 import { type Draws, MAX_LISTED } from "../../../engine/draws.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { cardinality, type Heap, randomElement, setOf, UNSET, type Value, ValueError } from "../../values/index.js";
+import { cardinality, type Heap, randomElement, setOf, UNSET, type Value } from "../../values/index.js";
 import { elementNumbered } from "../../values/numbering.js";
 import { loop } from "../binders.js";
-import { type Cell, type Context, fault, guarded } from "../context.js";
+import { type Cell, type Context, fault, guarded, withoutError } from "../context.js";
 import type { Term } from "../scope.js";
 import { resolve } from "../unfold.js";
 
@@ -98,12 +97,7 @@ export class WideSets {
 
   /** Returns 0 if the set cannot be counted. Its loop then reports the error. */
   #sizeOf(set: Value): number {
-    try {
-      return cardinality(this.heap, set);
-    } catch (error) {
-      if (error instanceof ValueError || error instanceof EvaluationFault) return 0;
-      throw error;
-    }
+    return withoutError(() => cardinality(this.heap, set)) ?? 0;
   }
 }
 

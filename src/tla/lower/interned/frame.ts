@@ -1,18 +1,17 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { TOO_LARGE, Unsupported, withSpan } from "../../../engine/abi/unsupported.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Declaration, Expr } from "../../core.js";
 import { lazy } from "../../evaluate/compile.js";
-import type { Cell, Context } from "../../evaluate/context.js";
+import { type Cell, type Context, withoutError } from "../../evaluate/context.js";
 import { Level, type Term } from "../../evaluate/index.js";
 import { isLogical } from "../../evaluate/logic.js";
 import { BINARY } from "../../evaluate/sets.js";
 import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf, primed } from "../../evaluate/unfold.js";
 import { type Heap, OutOfCredit } from "../../values/heap.js";
-import { cardinality, force, isEnumerable, isExplicit, kindOf, type Value, ValueError } from "../../values/index.js";
+import { cardinality, force, isEnumerable, isExplicit, kindOf, type Value } from "../../values/index.js";
 import type { Keys } from "../expressions/keys.js";
 import { Constants } from "./constants.js";
 import { computed, logical } from "./expressions.js";
@@ -215,15 +214,6 @@ function withinEffort(heap: Heap, evaluate: () => Value): Value | undefined {
     throw new Unsupported("a constant that takes so long", undefined);
   } finally {
     heap.maxEffort = maxEffort;
-  }
-}
-
-function withoutError<T>(evaluate: () => T): T | undefined {
-  try {
-    return evaluate();
-  } catch (error) {
-    if (error instanceof ValueError || error instanceof EvaluationFault) return undefined;
-    throw error;
   }
 }
 

@@ -1,5 +1,5 @@
-import { EvaluationFault } from "../../../engine/transition-system.js";
-import { type Heap, kindOf, type Value, ValueError } from "../../values/index.js";
+import { withoutError } from "../../evaluate/context.js";
+import { type Heap, kindOf, type Value } from "../../values/index.js";
 import {
   ALWAYS,
   all,
@@ -56,12 +56,8 @@ export class Run {
   /** Runs code of the evaluator. Its error is a failure. */
   computed(compute: () => Value): Symbolic {
     this.graph.tick();
-    try {
-      return this.constant(compute());
-    } catch (error) {
-      if (error instanceof ValueError || error instanceof EvaluationFault) return this.failed();
-      throw error;
-    }
+    const value = withoutError(compute);
+    return value === undefined ? this.failed() : this.constant(value);
   }
 
   /** True if the innermost attempt fails in every state. */
