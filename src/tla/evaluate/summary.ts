@@ -174,12 +174,6 @@ export class Summaries {
 
   #compute(expr: Expr): Summary {
     switch (expr.kind) {
-      case "boolean":
-      case "integer":
-      case "string":
-      case "modelValue":
-      case "builtinSet":
-        return NOTHING;
       case "unsupported":
         return expr.isTemporal ? TEMPORAL : NOTHING;
       case "call":
@@ -195,17 +189,6 @@ export class Summaries {
           this.of(expr.body),
           expr.instance.substitutions.map((each) => [each.declaration, each.expr]),
         );
-      case "and":
-      case "or":
-      case "set":
-      case "tuple":
-      case "product":
-      case "record":
-      case "recordSet":
-      case "if":
-      case "case":
-      case "apply":
-        return this.#all(childrenOf(expr));
       case "unary":
         return this.#unary(expr);
       case "binary": {
@@ -229,6 +212,8 @@ export class Summaries {
         return this.#all([expr.action, expr.subscript], PRIME);
       case "fairness":
         return this.#all([expr.action, expr.subscript], PRIME, { ...TEMPORAL, traits: Trait.enabled });
+      default:
+        return this.#all(childrenOf(expr));
     }
   }
 }
