@@ -179,13 +179,6 @@ export function choose(term: TermOf<"choose">, context: Context, field?: Value):
   const test = keptTruth({ expr: body, scope: pattern.scope }, context);
   const range = rangeOf(binder, term, context);
   const set = context.frame.add();
-  const search = loop(
-    () => set.value,
-    pattern,
-    () => !test(),
-    term,
-    context,
-  );
   const { cell } = pattern;
   const eachCandidate = (visit: (found: Value) => boolean): Step =>
     loop(
@@ -195,6 +188,7 @@ export function choose(term: TermOf<"choose">, context: Context, field?: Value):
       term,
       context,
     );
+  const search = eachCandidate(() => false);
   const partOf = (found: Value): Value => (field === undefined ? found : fieldOf(run.heap, found, field));
   const isAmbiguous = run.watch && watchedChoice(run.heap, run.watch, eachCandidate, partOf);
   const preferred = run.watch && ambiguousChoice(term, context, run.watch, eachCandidate);

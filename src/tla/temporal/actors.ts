@@ -1,5 +1,6 @@
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Machine, Predicate } from "../engine/machine.js";
+import { haveSameValues } from "../engine/state.js";
 import type { Atoms } from "./atoms.js";
 import type { StepAtoms } from "./step-atoms.js";
 
@@ -33,7 +34,7 @@ export class Actors {
 
   /** Returns the actor of the step from `now` to `next`. Only the reference engine uses `truthOf`. */
   ofStep(truthOf?: (atom: number, code: Predicate) => boolean): number {
-    if (this.#atoms.length === 0 || this.#isStuttering()) return 0;
+    if (this.#atoms.length === 0 || haveSameValues(this.#now, this.#next)) return 0;
     const node = this.#nodeTogether() ?? this.#nodeOneByOne(truthOf);
     if (node.actor < 0) node.actor = this.#marks.push(node.marks) - 1;
     return node.actor;
@@ -69,12 +70,6 @@ export class Actors {
       }
     }
     return node;
-  }
-
-  #isStuttering(): boolean {
-    const now = this.#now;
-    for (let at = 0; at < now.length; at++) if (now[at] !== this.#next[at]) return false;
-    return true;
   }
 }
 

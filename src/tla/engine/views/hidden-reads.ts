@@ -18,8 +18,9 @@ import {
   variableOf,
 } from "../../evaluate/index.js";
 import { isListed, mayTestFail } from "../../evaluate/membership/hidden-errors.js";
+import { operatorOf } from "../../evaluate/membership/origins.js";
 import type { Machine } from "../machine.js";
-import { formOf, type Shapes, shapesOf } from "./shapes.js";
+import { type Shapes, shapesOf } from "./shapes.js";
 
 /*
  * Finds a place where the value of a hidden variable can matter. Every use is such a place, except in the first
@@ -187,7 +188,7 @@ export class HiddenReads {
   /** In `IF a > b THEN a ELSE b`, the condition has evaluated both. */
   #isOperandOf(given: Term, term: Term): boolean {
     const condition = this.#evaluator.resolve(given);
-    if (!COMPARISONS.includes(formOf(condition.expr))) return false;
+    if (!COMPARISONS.includes(operatorOf(condition.expr))) return false;
     const operands = childTermsOf(condition).map((each) => this.#evaluator.resolve(each));
     return operands.some(({ expr, scope }) => scope === term.scope && isSameTree(expr, term.expr));
   }
@@ -206,7 +207,7 @@ export class HiddenReads {
   }
 
   #visitOperation(term: Term, condition: Term | undefined): void {
-    const guards = SHORT_CIRCUITS.includes(formOf(term.expr)) ? childrenOf(term.expr) : guardsOf(term.expr);
+    const guards = SHORT_CIRCUITS.includes(operatorOf(term.expr)) ? childrenOf(term.expr) : guardsOf(term.expr);
     const inner = condition ?? guards.map((each) => part(term, each)).find((each) => this.#hiddenIn(each));
     if (!this.#isTotal(term, inner)) this.#report(condition ?? term, MAY_FAIL, term.expr.span);
     const isUnguarded = ({ expr }: Term): boolean => expr === guards[0] || expr === inner?.expr;
@@ -236,7 +237,7 @@ export class HiddenReads {
     const failing = this.#find(present(childTermsOf(filter).at(-1)), (term) =>
       is(term, "apply")
         ? this.#find(part(term, term.expr.key), isElement) !== undefined
-        : PARTIAL.includes(formOf(term.expr)) && !this.#isTotal(term, test),
+        : PARTIAL.includes(operatorOf(term.expr)) && !this.#isTotal(term, test),
     );
     if (failing !== undefined) this.#report(test, MAY_FAIL, failing.expr.span);
   }
@@ -257,10 +258,10 @@ export class HiddenReads {
     if (expr.kind === "function" || expr.kind === "image")
       return expr.binders.every(({ set }) => set !== undefined && !this.#hiddenIn(part(term, set)));
     // `x'` fails before `x` has its new value.
-    if (condition !== undefined && formOf(expr) === "prime")
+    if (condition !== undefined && operatorOf(expr) === "prime")
       return [...closureOf([condition.expr], childrenOf)].some((each) => isSameTree(each, expr));
     if (expr.kind === "case") return expr.other !== undefined || !condition;
-    if (expr.kind !== "native" || !["%", "\\div"].includes(expr.name)) return TOTAL.has(formOf(expr));
+    if (expr.kind !== "native" || !["%", "\\div"].includes(expr.name)) return TOTAL.has(operatorOf(expr));
     const divisor = this.#evaluator.resolve(part(term, present(expr.args[1])));
     return is(divisor, "integer") ? divisor.expr.value > 0 : !condition && !this.#hiddenIn(divisor);
   }
@@ -304,7 +305,7 @@ export class HiddenReads {
 }
 
 function testedSetsOf(term: Term): readonly Term[] {
-  const form = formOf(term.expr);
+  const form = operatorOf(term.expr);
   if (form === "intersection") return childTermsOf(term);
   return SET_TESTS.includes(form) ? childTermsOf(term).slice(-1) : [];
 }

@@ -1,6 +1,7 @@
 import { resultOrFault } from "../../../engine/transition-system.js";
-import type { Declaration, Expr } from "../../core.js";
+import type { Declaration } from "../../core.js";
 import { armsOf, type Evaluator, is, Level, part, type Term, variableOf } from "../../evaluate/index.js";
+import { operatorOf } from "../../evaluate/membership/origins.js";
 import type { Machine } from "../machine.js";
 
 /*
@@ -31,17 +32,12 @@ const FORMS_OF_SORTS: readonly (readonly string[])[] = [
   ["tuple", "function", "record", ":>", "@@"],
 ];
 
-/** Returns the operator of an expression, or else its kind. */
-export function formOf(expr: Expr): string {
-  return expr.kind === "native" ? expr.name : "operator" in expr ? expr.operator : expr.kind;
-}
-
 export function shapesOf({ evaluator, behaviour, spec }: Machine): Shapes {
   const initial = assignmentsIn(behaviour?.initial ?? [], Level.state, evaluator);
   const later = assignmentsIn(behaviour ? [behaviour.next.term] : [], Level.action, evaluator);
   const isMixed = (variable: Declaration): boolean => {
     const own = [...initial, ...later].filter((each) => each.variable === variable);
-    const forms = own.flatMap(({ value }) => (value ? formOf(value.expr) : []));
+    const forms = own.flatMap(({ value }) => (value ? operatorOf(value.expr) : []));
     const known = forms.filter((form) => FORMS_OF_SORTS.some((sort) => sort.includes(form)));
     return !FORMS_OF_SORTS.some((sort) => known.every((form) => sort.includes(form)));
   };

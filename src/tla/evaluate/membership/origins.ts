@@ -21,6 +21,7 @@ const MAX_DEPTH = 8;
 
 const originsBySpec = new WeakMap<Spec, ReadonlyMap<unknown, readonly Origin[]>>();
 
+/** Returns the operator of an expression, or else its kind. */
 export const operatorOf = (expr: Expr): string =>
   expr.kind === "native" ? expr.name : "operator" in expr ? expr.operator : expr.kind;
 
