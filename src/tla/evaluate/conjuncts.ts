@@ -1,4 +1,4 @@
-import type { Declaration, Expr } from "../core.js";
+import type { Expr } from "../core.js";
 import type { ValueSite } from "../memo/index.js";
 import { TRUE } from "../values/index.js";
 import { booleanOf, truth } from "./compile.js";
@@ -6,7 +6,7 @@ import type { Context, Memoising, Test } from "./context.js";
 import { is, part, type Term } from "./scope.js";
 import { isCostly, maySite, needsSite, valueSite } from "./sites.js";
 import { Level } from "./summary.js";
-import { isRecursiveCall, placeOf, resolve, unfold } from "./unfold.js";
+import { indicesIn, isRecursiveCall, placeOf, resolve, unfold } from "./unfold.js";
 
 /*
  * Compiles an invariant or a constraint as a list of sites. One tree for `A /\ B` would be the product of the trees of
@@ -43,10 +43,9 @@ function isOfSizes(given: Term, context: Context, depth = 0): boolean {
 export function stateTruth(term: Term, context: Context): Test {
   const { memo } = context.memo as Memoising;
   const tests = conjunctsOf(term, context, 0).map((each): Conjunct => {
-    const variables = new Set<Declaration>();
-    context.run.analysis.addFree(each, variables);
+    const variables = indicesIn(each, context.run);
     const isCheap = !isCostly(each, context) && !isOfSizes(each, context);
-    if (needsSite(each, context) || (isCheap && variables.size <= FEW_VARIABLES && maySite(each, context))) {
+    if (needsSite(each, context) || (isCheap && variables.length <= FEW_VARIABLES && maySite(each, context))) {
       return valueSite(each, context, (inner, own) => booleanOf(truth(inner, own)));
     }
     return truth(each, context);

@@ -1,5 +1,5 @@
 import { EvaluationFault } from "../../engine/transition-system.js";
-import type { Declaration, Expr } from "../core.js";
+import type { Expr } from "../core.js";
 import type { Value } from "../values/index.js";
 import { loops } from "./binders.js";
 import { truth } from "./compile.js";
@@ -8,7 +8,7 @@ import { all, any, not, unchanged } from "./logic.js";
 import { expand } from "./names.js";
 import { part, type Term } from "./scope.js";
 import { Level } from "./summary.js";
-import { isRecursiveCall } from "./unfold.js";
+import { indicesIn, isRecursiveCall } from "./unfold.js";
 
 /* A spec that follows a log has few states, but large ones, and its claims take nearly all of the time. */
 
@@ -30,9 +30,7 @@ export function truthOnLog(term: Term, context: Context): Test {
 /** A true predicate is evaluated again only if one of its variables has another value. */
 function untilChanged(term: Term, context: Context): Test {
   const { run, now } = context;
-  const variables = new Set<Declaration>();
-  run.analysis.addFree(term, variables);
-  const indices = [...variables].flatMap((variable) => run.indices.get(variable) ?? []);
+  const indices = indicesIn(term, run);
   const test = truth(term, context);
   let last: readonly Value[] | undefined;
   return () => {

@@ -1,4 +1,4 @@
-import type { Binder, Declaration, Expr, Update } from "../core.js";
+import type { Binder, Expr, Update } from "../core.js";
 import { NATIVE_OPERATIONS, NO_CHANGE, noPatch, Operation, type Patch, type Probe, ProbeKind } from "../memo/index.js";
 import { indexOfKey, isExplicit, kindOf, type Value, valueAt } from "../values/index.js";
 import { value } from "./compile.js";
@@ -7,7 +7,7 @@ import { valuesOf } from "./functions.js";
 import { conditional } from "./names.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
 import { isLazy } from "./sets.js";
-import { placeOf, resolve } from "./unfold.js";
+import { indicesIn, placeOf, resolve } from "./unfold.js";
 
 /* Compiles the `e` of `x' = e` to a patch of `x`, if `e` is `x` with some changes: see memo/patches.ts. */
 
@@ -67,11 +67,7 @@ function isHuge(operand: Term, context: Context): boolean {
 /** Returns the index of the variable of which a term is a short update, such as `WithMessage(m, messages)`. */
 export function updatedBy(term: Term, context: Context): number | undefined {
   if (!is(term, "if") && !is(term, "except") && !is(term, "native")) return undefined;
-  const { analysis, indices } = context.run;
-  const variables = new Set<Declaration>();
-  analysis.addFree(term, variables);
-  const all = [...variables].map((variable) => indices.get(variable) as number);
-  return all.find((index) => isUpdate(term, index, context, { left: MAX_READ_THROUGH }));
+  return indicesIn(term, context.run).find((index) => isUpdate(term, index, context, { left: MAX_READ_THROUGH }));
 }
 
 export function patchOf(given: Term, index: number, context: Context): () => Patch {

@@ -7,6 +7,7 @@ import { type Compile, truth } from "../compile.js";
 import type { Code, Context, StateCells, Step, Test } from "../context.js";
 import type { Term } from "../scope.js";
 import { Level } from "../summary.js";
+import { indicesIn } from "../unfold.js";
 import type { WideSets } from "../walks/wide-sets.js";
 import { Movable, type Scratch } from "./scratch.js";
 import type { Twin } from "./twin.js";
@@ -49,7 +50,7 @@ const MAX_TRUTHS = 1 << 12;
 export function truthIn(twin: Twin, term: Term): Test {
   const { run, now } = twin.original;
   const code = twin.entered(term, Level.action, truth(twin.border.term(term), twin.context()));
-  const used = twin.variablesOf(term);
+  const used = indicesIn(term, run);
   if (run.analysis.facts(term).level > Level.state || used.length === now.values.length) return code;
   if (isSwitchedOff("scratch-truths")) return code;
   const known = new Map<string, boolean>();

@@ -1,5 +1,4 @@
 import { present } from "../../../base/present.js";
-import type { Declaration } from "../../core.js";
 import { NotInScratch } from "../../values/heap.js";
 import { Heap, UNSET, type Value } from "../../values/index.js";
 import { UNASKED_WARNING } from "../calls/arguments.js";
@@ -8,6 +7,7 @@ import { accessOf, isWriting } from "../data.js";
 import { Analysis } from "../facts.js";
 import type { Term } from "../scope.js";
 import { Level } from "../summary.js";
+import { indicesIn } from "../unfold.js";
 import { Border } from "./border.js";
 
 export class ScratchFull extends NotInScratch {}
@@ -64,14 +64,6 @@ export class Twin {
     return { run, now, next, isPrimed: false, frame: new Frame(), procedures: [], depth: 0 };
   }
 
-  /** Returns the indices of the variables that a term of the original reaches. */
-  variablesOf(term: Term): number[] {
-    const { analysis, indices } = this.original.run;
-    const variables = new Set<Declaration>();
-    analysis.addFree(term, variables);
-    return [...variables].flatMap((variable) => indices.get(variable) ?? []);
-  }
-
   /**
    * Returns code that copies the variables of a term, runs `code`, and frees all that it has built. `Init` or an action
    * may be in progress.
@@ -82,7 +74,7 @@ export class Twin {
     const { original } = this;
     const { analysis } = original.run;
     const regions = present(this.run.heap.regions);
-    const used = this.variablesOf(term);
+    const used = indicesIn(term, original.run);
     const level = Math.min(given, analysis.facts(term).level);
     const copy = (from: StateCells, { values }: StateCells, isGiven: boolean): void => {
       values.fill(UNSET);
