@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Expr } from "../core.js";
 import { equal, isStorable, UNSET, type Value } from "../values/index.js";
@@ -352,17 +353,13 @@ export class StepTests {
   #shared(key: number, code: Code, isPrimed: boolean): Code {
     const { heap } = this.#context.run;
     const kept = { value: UNSET, time: -1 };
-    const shared =
-      this.#values.get(key) ??
-      (() => {
-        const time = isPrimed ? this.#steps : this.#states;
-        if (kept.time === time) return kept.value;
-        kept.value = code();
-        if (isStorable(heap, kept.value)) kept.time = time;
-        return kept.value;
-      });
-    this.#values.set(key, shared);
-    return shared;
+    return cached(this.#values, key, () => () => {
+      const time = isPrimed ? this.#steps : this.#states;
+      if (kept.time === time) return kept.value;
+      kept.value = code();
+      if (isStorable(heap, kept.value)) kept.time = time;
+      return kept.value;
+    });
   }
 
   /** Numbers the state functions without bound names. Names with one meaning have one number. */
@@ -373,10 +370,8 @@ export class StepTests {
     if (place !== undefined) return place.index;
     const { level, hasCells } = context.run.analysis.facts(term);
     if (hasCells || level > Level.state) return undefined;
-    const byExpr = this.#numbers.get(resolved.scope) ?? new Map<Expr, number>();
-    const number = byExpr.get(resolved.expr) ?? this.#numbered++;
-    this.#numbers.set(resolved.scope, byExpr.set(resolved.expr, number));
-    return number;
+    const byExpr = cached(this.#numbers, resolved.scope, () => new Map<Expr, number>());
+    return cached(byExpr, resolved.expr, () => this.#numbered++);
   }
 }
 

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { suggestionHint } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
@@ -42,8 +43,7 @@ export class Constants {
     for (const entry of entries) {
       if (entry.module === undefined && onCommandLine.has(entry.name.text)) continue;
       const key = `${entry.module?.text ?? ""} ${entry.name.text}`;
-      groups.set(key, groups.get(key) ?? []);
-      groups.get(key)?.push(entry);
+      cached(groups, key, () => []).push(entry);
     }
     for (const group of groups.values()) this.#bindGroup(group, groups);
     for (const each of given) this.#bindGiven(each);

@@ -100,16 +100,14 @@ function unitsOf(loader: Loader): (module: Module) => Unit {
     if (module.isBuiltIn && STANDARD.has(module.name)) return standard(module.name);
     const files = (modules: readonly Module[]) => modules.filter(({ outer }) => outer === undefined).map(unitOf);
     const interned = loader.internedOf(module);
-    const unit = known.get(module) ?? {
+    return cached(known, module, () => ({
       // TLC does not see the names that only the text of a built-in module has.
       tokens: module.isBuiltIn ? module.exported.map(({ name }) => name) : (interned?.tokens ?? []),
       strings: interned?.strings ?? [],
       extended: files(module.extended),
       instantiated: files(module.instantiated),
       inner: [...module.inner.values()].filter(({ outer }) => outer === module).map(unitOf),
-    };
-    known.set(module, unit);
-    return unit;
+    }));
   };
   return unitOf;
 }

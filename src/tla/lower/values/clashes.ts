@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import {
   clashes,
   domainOf,
@@ -58,42 +59,29 @@ export class Clashes {
   }
 
   #groupsOf(members: Members): Map<Sort, Guarded<Value>[]> {
-    const known = this.#groups.get(members);
-    if (known !== undefined) return known;
-    const groups = new Map<Sort, Guarded<Value>[]>();
-    members.forEach((guard, value) => {
-      const sort = this.#sortOf(value);
-      if (!groups.has(sort)) groups.set(sort, []);
-      groups.get(sort)?.push({ guard, value });
+    return cached(this.#groups, members, () => {
+      const groups = new Map<Sort, Guarded<Value>[]>();
+      for (const [value, guard] of members) cached(groups, this.#sortOf(value), () => []).push({ guard, value });
+      return groups;
     });
-    this.#groups.set(members, groups);
-    return groups;
   }
 
   #sortOf(example: Value): Sort {
-    const known = this.#byValue.get(example);
-    if (known !== undefined) return known;
-    const { heap } = this;
-    const kind = kindOf(heap, example);
-    const inside = kind === "set" ? elementsOf(heap, example) : kind === "function" ? valuesOf(heap, example) : [];
-    const sorts = inside.map((value) => this.#sortOf(value));
-    const parts = kind === "set" ? [...new Set(sorts)] : sorts;
-    const domain = kind === "function" ? domainOf(heap, example) : "";
-    // The header has the type of a model value.
-    const key = `${heap.header(example)} ${domain} ${parts.map(({ id }) => id)}`;
-    const sort = this.#byKey.get(key) ?? { id: this.#byKey.size, kind, example, parts, clashing: new Map() };
-    this.#byKey.set(key, sort);
-    this.#byValue.set(example, sort);
-    return sort;
+    return cached(this.#byValue, example, () => {
+      const { heap } = this;
+      const kind = kindOf(heap, example);
+      const inside = kind === "set" ? elementsOf(heap, example) : kind === "function" ? valuesOf(heap, example) : [];
+      const sorts = inside.map((value) => this.#sortOf(value));
+      const parts = kind === "set" ? [...new Set(sorts)] : sorts;
+      const domain = kind === "function" ? domainOf(heap, example) : "";
+      // The header has the type of a model value.
+      const key = `${heap.header(example)} ${domain} ${parts.map(({ id }) => id)}`;
+      return cached(this.#byKey, key, () => ({ id: this.#byKey.size, kind, example, parts, clashing: new Map() }));
+    });
   }
 
   #mayClash(a: Sort, b: Sort): boolean {
-    let known = a.clashing.get(b);
-    if (known === undefined) {
-      known = this.#compare(a, b);
-      a.clashing.set(b, known);
-    }
-    return known;
+    return cached(a.clashing, b, () => this.#compare(a, b));
   }
 
   #compare(a: Sort, b: Sort): boolean {
