@@ -2,6 +2,7 @@
  * Finds the statements that need a label. The result decides which labels are added, so it is that of `pcal.trans`,
  * which forgets at a `with` what the same block has assigned. rules.ts finds the double assignments that remain.
  */
+import { localsOf } from "./declarations.js";
 import { missingLabelInWith, refuse } from "./errors.js";
 import { isJump, type Program, type Statement } from "./tree.js";
 
@@ -18,11 +19,8 @@ export function findMissingLabels(program: Program): ReadonlyMap<Statement, stri
 }
 
 function find({ procedures, threads }: Program, isExact: boolean): ReadonlyMap<Statement, string> {
-  const locals = procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
-  const finder = new Finder(
-    locals.map(({ name }) => name),
-    isExact,
-  );
+  const locals = procedures.flatMap(localsOf).map(({ name }) => name);
+  const finder = new Finder(locals, isExact);
   const routines = threads[0]?.kind === "main" ? [...procedures, ...threads] : [...threads, ...procedures];
   for (const { kind, name, body } of routines) {
     if (kind === "procedure") finder.lastProcedure = name;

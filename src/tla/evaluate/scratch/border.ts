@@ -116,9 +116,7 @@ export class Border {
       set repeats(repeats) {
         outer.repeats = repeats;
       },
-      get permutations() {
-        return outer.permutations;
-      },
+      permutations: outer.permutations,
       comparesFields: outer.comparesFields,
       otherOrders: (set) => outer.otherOrders(this.copyOut(set)).map((order) => order.map(this.copyIn)),
       isMoved: (value) => mayHaveModelValues(this.scratch, value) && outer.isMoved(this.copyOut(value)),
