@@ -5,37 +5,14 @@ import { labelNeverReached, statementNeverReached } from "../errors/warnings.js"
 import type { Control, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isJump } from "../syntax/statement-kinds.js";
-import { binderExpressions, blocksOf, statementExpressions, statementsIn } from "../syntax/visit.js";
+import { blocksOf, statementsIn } from "../syntax/visit.js";
 import { hasSteps } from "./paths.js";
 
-/** The callbacks of a data-flow analysis over the steps of a process; `S` is the state of the analysis. */
-interface FlowAnalysis<S> {
-  /** Returns the state at the start of the step from a label. */
-  readonly start: (label: string) => S;
-  /**
-   * Returns the state after a statement whose expressions `parts` are evaluated. Nested blocks are followed separately.
-   */
-  readonly transfer: (state: S, statement: ast.Statement, parts: readonly ast.Expr[]) => S;
-  /** Called at the end of the step, when it reaches `label`. */
-  readonly arrive: (state: S, label: string) => void;
-  /** Returns a key that is equal for equal states. */
-  readonly key: (state: S) => string;
-}
+/** The labels whose steps may reach a point of the text. */
+type Labels = ReadonlySet<string>;
+type Iteration = Readonly<Record<"from" | "ends" | "breaks", Labels>>;
 
-type States<S> = ReadonlyMap<string, S>;
-type Iteration<S> = Readonly<Record<"from" | "ends" | "breaks", States<S>>>;
-
-/**
- * Follows the control flow of a process through every branch of every step. Every condition is assumed to be either
- * true or false. Of more than a hundred different states at one point, the rest is dropped. A call counts as a
- * label, because the code that runs in a step of another body is private.
- */
-function followSteps<S>({ body }: Routine["declaration"], control: Control, analysis: FlowAnalysis<S>): void {
-  const solver = new FlowSolver(analysis, control);
-  solver.arrive(solver.followBlock(body, solver.collect([analysis.start(ENTRY)])), "done");
-}
-
-const MAX_STATES = 100;
+const MAX_LABELS = 100;
 
 /** Stands for the label at which a crash starts. */
 const CRASH = "on crash";
@@ -43,21 +20,25 @@ const CRASH = "on crash";
 /** Stands for a label before the first statement. */
 const ENTRY = "on entry";
 
-class FlowSolver<S> {
-  /** The states at the jumps of the innermost loop. */
-  #jumps: Record<"break" | "continue", States<S>[]> = { break: [], continue: [] };
+class FlowSolver implements ControlFlow {
+  readonly next = new Map<string, Set<string>>();
+  readonly statements = new Map<string, Set<ast.Statement>>();
+  /** The labels at the jumps of the innermost loop. */
+  #jumps: Record<"break" | "continue", Labels[]> = { break: [], continue: [] };
 
-  constructor(
-    readonly analysis: FlowAnalysis<S>,
-    readonly control: Control,
-  ) {}
+  constructor(readonly control: Control) {}
 
-  arrive(from: States<S>, label: string): void {
-    for (const state of from.values()) this.analysis.arrive(state, label);
+  arrive(from: Labels, end: string): void {
+    for (const label of from) cached(this.next, label, () => new Set()).add(end);
   }
 
-  /** `from`: the states at the start of the block. Returns those at its end. */
-  followBlock(block: ast.Block, from: States<S>): States<S> {
+  run(from: Labels, s: ast.Statement): Labels {
+    for (const label of from) cached(this.statements, label, () => new Set()).add(s);
+    return from;
+  }
+
+  /** `from`: the labels at the start of the block. Returns those at its end. */
+  followBlock(block: ast.Block, from: Labels): Labels {
     let here = from;
     block.statements.forEach((statement, index) => {
       here = this.followStatement(statement, here, block.statements[index - 1]);
@@ -65,58 +46,43 @@ class FlowSolver<S> {
     return here;
   }
 
-  followStatement(s: ast.Statement, from: States<S>, before: ast.Statement | undefined): States<S> {
-    const call = this.control.calls.get(s);
-    if (call !== undefined) {
+  followStatement(s: ast.Statement, from: Labels, before: ast.Statement | undefined): Labels {
+    if (s.kind !== "label" && s.kind !== "crash") this.run(from, s);
+    if (this.control.calls.has(s)) {
       const label = `call at ${s.span.start}`;
-      this.arrive(this.transfer(from, s, call.use.arguments), label);
-      return this.collect(s.kind === "return" ? [] : [this.analysis.start(label)]);
+      this.arrive(from, label);
+      return new Set(s.kind === "return" ? [] : [label]);
     }
     switch (s.kind) {
       case "break":
       case "continue":
-        this.#jumps[s.kind].push(this.transfer(from, s, []));
-        return new Map();
+        this.#jumps[s.kind].push(from);
+        return new Set();
       case "return":
-        this.arrive(this.transfer(from, s, statementExpressions(s)), "done");
-        return new Map();
+      case "goto":
+        this.arrive(from, s.kind === "goto" ? s.label.text : "done");
+        return new Set();
       case "label":
         this.arrive(from, s.name.text);
-        return this.collect([this.analysis.start(s.name.text)]);
-      case "goto":
-        this.arrive(this.transfer(from, s, []), s.label.text);
-        return new Map();
-      case "if": {
-        let here = from;
-        const ends = s.branches.map((branch) => {
-          here = this.transfer(here, s, [branch.condition]);
-          return this.followBlock(branch.body, here);
-        });
-        return this.union([...ends, s.else === undefined ? here : this.followBlock(s.else, here)]);
-      }
-      case "either": {
-        const here = this.transfer(from, s, []);
-        return this.union(s.branches.map((branch) => this.followBlock(branch, here)));
+        return new Set([s.name.text]);
+      case "if":
+      case "either":
+      case "match":
+      case "pick": {
+        const ends = blocksOf(s).map((block) => this.followBlock(block, from));
+        return union(s.kind === "if" && s.else === undefined ? [...ends, from] : ends);
       }
       case "crash":
-        this.followBlock(s.body, this.transfer(this.collect([this.analysis.start(CRASH)]), s, []));
+        this.followBlock(s.body, this.run(new Set([CRASH]), s));
         return from;
-      case "match": {
-        const here = this.transfer(from, s, [s.subject]);
-        return this.union(s.arms.map((arm) => this.followBlock(arm.body, here)));
-      }
-      case "pick":
       case "for": {
-        const here = this.transfer(from, s, s.binders.flatMap(binderExpressions));
-        if (s.kind === "pick") return this.followBlock(s.body, here);
-        const first = this.followIteration(s.body, here);
+        const first = this.followIteration(s.body, from);
         const later = hasSteps(s, this.control) ? this.followAgain(s.body, first.ends, first) : first;
-        return this.union([here, later.ends, first.breaks, later.breaks]);
+        return union([from, later.ends, first.breaks, later.breaks]);
       }
       case "while":
         return this.followLoop(s, from, before);
       case "macro":
-        return this.transfer(from, s, s.arguments);
       case "assign":
       case "when":
       case "assert":
@@ -125,49 +91,38 @@ class FlowSolver<S> {
       case "send":
       case "receive":
       case "skip":
-        return this.transfer(from, s, statementExpressions(s));
+        return from;
     }
   }
 
-  followLoop(s: ast.StatementNode<"while">, from: States<S>, before: ast.Statement | undefined): States<S> {
-    const tested = this.transfer(from, s, [s.condition]);
-    const first = this.followIteration(s.body, tested);
+  followLoop(s: ast.StatementNode<"while">, from: Labels, before: ast.Statement | undefined): Labels {
+    const first = this.followIteration(s.body, from);
     if (before?.kind === "label") {
       this.arrive(first.ends, before.name.text);
-      return this.union([tested, first.breaks]);
+      return union([from, first.breaks]);
     }
-    const repeated = this.union([tested, this.transfer(first.ends, s, [s.condition])]);
+    const repeated = union([from, this.run(first.ends, s)]);
     const later = this.followAgain(s.body, repeated, first);
-    return this.union([repeated, this.transfer(later.ends, s, [s.condition]), later.breaks]);
+    return union([repeated, this.run(later.ends, s), later.breaks]);
   }
 
   /** Follows a later iteration, unless it starts as the first did. Nested loops would take exponential time. */
-  followAgain(body: ast.Block, from: States<S>, first: Iteration<S>): Iteration<S> {
-    return [...from.keys()].every((key) => first.from.has(key)) ? first : this.followIteration(body, from);
+  followAgain(body: ast.Block, from: Labels, first: Iteration): Iteration {
+    return [...from].every((label) => first.from.has(label)) ? first : this.followIteration(body, from);
   }
 
-  followIteration(body: ast.Block, from: States<S>): Iteration<S> {
+  followIteration(body: ast.Block, from: Labels): Iteration {
     const outer = this.#jumps;
     this.#jumps = { break: [], continue: [] };
     const end = this.followBlock(body, from);
     const jumps = this.#jumps;
     this.#jumps = outer;
-    return { from, ends: this.union([end, ...jumps.continue]), breaks: this.union(jumps.break) };
+    return { from, ends: union([end, ...jumps.continue]), breaks: union(jumps.break) };
   }
+}
 
-  transfer(from: States<S>, s: ast.Statement, parts: readonly ast.Expr[]): States<S> {
-    return this.collect([...from.values()].map((state) => this.analysis.transfer(state, s, parts)));
-  }
-
-  union(all: readonly States<S>[]): States<S> {
-    return this.collect(all.flatMap((states) => [...states.values()]));
-  }
-
-  collect(states: readonly S[]): States<S> {
-    const found = new Map<string, S>();
-    for (const state of states) if (found.size < MAX_STATES) found.set(this.analysis.key(state), state);
-    return found;
-  }
+function union(all: readonly Labels[]): Labels {
+  return new Set([...new Set(all.flatMap((labels) => [...labels]))].slice(0, MAX_LABELS));
 }
 
 /** The control flow of a process, by the label at which each step starts. */
@@ -178,19 +133,15 @@ export interface ControlFlow {
   readonly statements: ReadonlyMap<string, ReadonlySet<ast.Statement>>;
 }
 
-export function controlFlowOf(process: Routine["declaration"], control: Control): ControlFlow {
-  const next = new Map<string, Set<string>>();
-  const statements = new Map<string, Set<ast.Statement>>();
-  followSteps<string>(process, control, {
-    start: (label) => label,
-    transfer: (label, statement) => {
-      cached(statements, label, () => new Set()).add(statement);
-      return label;
-    },
-    arrive: (label, end) => cached(next, label, () => new Set()).add(end),
-    key: (label) => label,
-  });
-  return { next, statements };
+/**
+ * Follows the control flow of a process through every branch of every step. Every condition is assumed to be either
+ * true or false. Of more than a hundred different labels at one point, the rest is dropped. A call counts as a
+ * label, because the code that runs in a step of another body is private.
+ */
+export function controlFlowOf({ body }: Routine["declaration"], control: Control): ControlFlow {
+  const solver = new FlowSolver(control);
+  solver.arrive(solver.followBlock(body, new Set([ENTRY])), "done");
+  return solver;
 }
 
 function reachableLabels(flow: ControlFlow): ReadonlySet<string> {
