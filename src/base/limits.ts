@@ -180,6 +180,16 @@ export function isStackOverflow(error: unknown): boolean {
   return error instanceof RangeError && error.message.includes("call stack");
 }
 
+/** Returns undefined if the spec is nested too deeply for the stack of this thread. */
+export function withinStack<T>(compute: () => T): T | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    return undefined;
+  }
+}
+
 /** The most stack that `hasStackRoom` grants, in bytes. The threads of a search have more. */
 export const MAX_STACK_ROOM = 2 ** 25;
 let knownStackRoom = 0;

@@ -1,4 +1,4 @@
-import { isStackOverflow } from "../base/limits.js";
+import { withinStack } from "../base/limits.js";
 import type { Outline } from "../engine/outline.js";
 import type { Doubt, Question, QuestionContext } from "../engine/remarks/doubt.js";
 import type { CheckResult } from "../engine/result.js";
@@ -64,12 +64,6 @@ export function contextOf(options: InternalOptions, clock: Clock): QuestionConte
 
 /** A variant can need more stack than the search of its model, whose verdict must not get lost. */
 export function listQuestions(model: Outline, ask: (doubt: Doubt) => readonly Question[] | undefined): Question[] {
-  return languageOf(model).doubts.flatMap((doubt) => {
-    try {
-      return ask(doubt) ?? [];
-    } catch (error) {
-      if (!isStackOverflow(error)) throw error;
-      return [{ name: "stack", leaveOpen: () => withSmallStack, answer: async () => withSmallStack }];
-    }
-  });
+  const tooDeep: Question = { name: "stack", leaveOpen: () => withSmallStack, answer: async () => withSmallStack };
+  return languageOf(model).doubts.flatMap((doubt) => withinStack(() => ask(doubt) ?? []) ?? [{ ...tooDeep }]);
 }

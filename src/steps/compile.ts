@@ -1,5 +1,5 @@
 import { type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
-import { isStackOverflow } from "../base/limits.js";
+import { withinStack } from "../base/limits.js";
 import { isOverlapping, Source } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import { resolvePath } from "../base/sources/paths.js";
@@ -97,15 +97,11 @@ export function createCompiler(
 ): Compiler {
   const file = new Source(name ?? "spec", text);
   let compileFor: Compiler | undefined;
-  return (options) => {
-    try {
+  return (options) =>
+    withinStack(() => {
       compileFor ??= createSourceCompiler(file, read, original);
       return compileFor(options);
-    } catch (problem) {
-      if (!isStackOverflow(problem)) throw problem;
-      return toCompilation(undefined, [], file, [stackTooSmall()]);
-    }
-  };
+    }) ?? toCompilation(undefined, [], file, [stackTooSmall()]);
 }
 
 function createSourceCompiler(file: Source, read: CompileOptions["read"], original: Spec["original"]): Compiler {

@@ -1,4 +1,4 @@
-import { isStackOverflow } from "../../base/limits.js";
+import { withinStack } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { lineAt } from "../../base/sources/locate.js";
 import type { StampRefusal, StampVariant } from "../../engine/language.js";
@@ -27,14 +27,12 @@ export function prepareRecord(result: CheckResult, attempts: Attempts, isRunning
   if (!needsRecord(result) || attempts.options.induct !== undefined) return;
   // A search that may yet end by itself does not pay for a proof.
   if (isRunning && listGrowing(result).length === 0 && !attempts.last) return;
-  try {
+  // The variant can need more stack than the search, whose result must not get lost.
+  withinStack(() => {
     for (const trial of attempts.trials) trial.make();
     variantOf(leadingOf(attempts), attempts)?.proveEndless();
     attempts.isExamined = true;
-  } catch (error) {
-    // The variant can need more stack than the search, whose result must not get lost.
-    if (!isStackOverflow(error)) throw error;
-  }
+  });
 }
 
 /** Requires the notes on growth as random runs have corrected them. */

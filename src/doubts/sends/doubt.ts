@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import { isStackOverflow } from "../../base/limits.js";
+import { withinStack } from "../../base/limits.js";
 import { type Remark, remarkOnStack } from "../../engine/remark.js";
 import type { Doubt } from "../../engine/remarks/doubt.js";
 import { labelAt } from "../../steps/memory/refusals/steps.js";
@@ -25,13 +25,9 @@ export function remarksOnSends(model: Model, claims: readonly string[]): Remark[
 function examineSends(model: Model): readonly Remark[] {
   const written = asWritten(model);
   const split = (model.memory?.splitSteps ?? []).map((step) => labelAt(step, written).body);
-  try {
-    return [
-      ...findAtomicBroadcasts(new KnownValues(programOf(written)), split),
-      ...findSharedMailboxes(new KnownValues(programOf(written))),
-    ];
-  } catch (error) {
-    if (!isStackOverflow(error)) throw error;
-    return [remarkOnStack([])];
-  }
+  const found = withinStack(() => [
+    ...findAtomicBroadcasts(new KnownValues(programOf(written)), split),
+    ...findSharedMailboxes(new KnownValues(programOf(written))),
+  ]);
+  return found ?? [remarkOnStack([])];
 }

@@ -16,7 +16,7 @@ import type {
   TextRange,
   WorkspaceSymbol,
 } from "../../base/editor/protocol.js";
-import { isStackOverflow } from "../../base/limits.js";
+import { withinStack } from "../../base/limits.js";
 import { stackTooSmall } from "../syntax/errors.js";
 import { format } from "../syntax/print.js";
 import { builtFixesIn } from "./built-fixes.js";
@@ -111,16 +111,6 @@ export interface LanguageService {
 /** Makes a language service without documents. */
 export function createLanguageService(options: LanguageServiceOptions = {}): LanguageService {
   return new Service(options);
-}
-
-/** Returns undefined if the spec is nested too deeply for the stack of this thread. */
-function withinStack<T>(compute: () => T): T | undefined {
-  try {
-    return compute();
-  } catch (error) {
-    if (!isStackOverflow(error)) throw error;
-    return undefined;
-  }
 }
 
 class Service implements LanguageService {

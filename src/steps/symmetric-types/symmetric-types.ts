@@ -1,4 +1,4 @@
-import { isStackOverflow } from "../../base/limits.js";
+import { withinStack } from "../../base/limits.js";
 import { isOverlapping, Source, type Span } from "../../base/source.js";
 import { type Line, lineAt } from "../../base/sources/locate.js";
 import { resolvePath } from "../../base/sources/paths.js";
@@ -24,17 +24,15 @@ export function findSymmetricTypes(model: Model, goal: SymmetryGoal): readonly S
   const labels = model.processes.reduce((sum, each) => sum + each.labels.length, 0);
   const attempts = Math.floor(MAX_WORK / (WORK_PER_ATTEMPT + characters + model.bindings + WORK_PER_LABEL * labels));
   if (attempts === 0) return [];
-  try {
+  const found = withinStack(() => {
     const [main] = parseFile(undefined, model.source);
     if (main === undefined) return [];
     const others = model.tree.files.flatMap(({ path, text }) =>
       text === undefined ? [] : parseFile(path, new Source(resolvePath(model.source.name, path), text)),
     );
     return new TypeFinder(model, goal, [main, ...others], attempts).find();
-  } catch (error) {
-    if (isStackOverflow(error)) return [];
-    throw error;
-  }
+  });
+  return found ?? [];
 }
 
 function parseFile(path: string | undefined, source: Source): SpecFile[] {

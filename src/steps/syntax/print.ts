@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
-import { isStackOverflow } from "../../base/limits.js";
+import { withinStack } from "../../base/limits.js";
 import { Source } from "../../base/source.js";
 import type { Spec } from "./ast.js";
 import { stackTooSmall } from "./errors.js";
@@ -38,12 +38,7 @@ export type Formatted = { readonly text: string } | { readonly diagnostics: read
  * unchanged.
  */
 export function format(pasted: Source): Formatted {
-  try {
-    return formatSource(pasted);
-  } catch (problem) {
-    if (!isStackOverflow(problem)) throw problem;
-    return { diagnostics: [stackTooSmall()] };
-  }
+  return withinStack(() => formatSource(pasted)) ?? { diagnostics: [stackTooSmall()] };
 }
 
 function formatSource(pasted: Source): Formatted {
