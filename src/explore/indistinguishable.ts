@@ -4,7 +4,7 @@ import type { Datum } from "../engine/datum.js";
 import type { Query } from "../engine/engine.js";
 import type { Trace } from "../engine/result.js";
 import { inTimeSlices } from "../engine/time-slices.js";
-import type { Fault, TransitionSystem } from "../engine/transition-system.js";
+import { type Fault, type TransitionSystem, visitBranches } from "../engine/transition-system.js";
 import { pathTo } from "../search/path.js";
 import { isInConstraints } from "../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
@@ -155,21 +155,17 @@ class PairSearch<S> {
   #expand(id: number): void {
     const from = id === NOWHERE ? undefined : this.store.state(id);
     const isOutside = from !== undefined && !isInConstraints(from.state, this.system);
-    let branch = -1;
-    const step = (state: S): boolean => {
-      branch += 1;
+    const step = (state: S, branch: number): boolean => {
       const position = this.#positionOf(state, from?.position);
       if (position !== undefined && isOutside) this.isConstrained = true;
       else if (position !== undefined) this.#add({ state, position }, id, branch);
       return this.found === undefined && this.cut === undefined;
     };
     const fault = (error: Fault): boolean => {
-      branch += 1;
       this.fault ??= error;
       return true;
     };
-    if (from === undefined) this.system.initial({ state: step, fault });
-    else this.system.successors(from.state, { step, fault });
+    visitBranches(this.system, from?.state, step, fault);
   }
 
   /** Returns undefined if the observer sees a difference. `before` is undefined for an initial state. */

@@ -1,6 +1,7 @@
 import { present } from "../base/present.js";
 import { asLabelStep } from "../engine/label-step.js";
 import { inTimeSlices } from "../engine/time-slices.js";
+import { hasStep } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
 import { formatChoices, formatHiddenAccesses, formatStep } from "../report/step.js";
 import { inLanguage } from "../report/values.js";
@@ -23,12 +24,7 @@ export async function buildInterpretedGraph(
   /** The node of each state, by its number. */
   const nodeOf: number[] = [];
   const endingOf = (state: unknown, id: number): { readonly isEnd: boolean; readonly isDeadlock: boolean } => {
-    let isStuck = !traversal.isOutside(id);
-    const onBranch = (): boolean => {
-      isStuck = false;
-      return false;
-    };
-    if (isStuck) system.successors(state, { omitsCrashes: true, step: onBranch, fault: onBranch });
+    const isStuck = !traversal.isOutside(id) && !hasStep(system, state);
     const mayTerminate = isStuck ? system.mayTerminate(state) : undefined;
     return { isEnd: mayTerminate === true, isDeadlock: mayTerminate === false };
   };

@@ -3,6 +3,7 @@ import { sampleEvenly } from "../base/sample-evenly.js";
 import type { Engine } from "../engine/engine.js";
 import type { Trace } from "../engine/result.js";
 import { inTimeSlices, type Signal, type Work } from "../engine/time-slices.js";
+import { visitBranches } from "../engine/transition-system.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { formatStep } from "../report/step.js";
 import { Traversal } from "../search/traversal.js";
@@ -152,19 +153,14 @@ class Census<S> {
   }
 
   #expand(from: number): void {
-    let branch = 0;
-    this.engine.system.successors(this.states.state(from), {
-      step: (next) => {
-        const to = this.states.add(next, branch, from);
-        if (this.#satisfies[from] && !this.#satisfies[to]) this.exits.push({ from, to, branch });
-        branch += 1;
-        return this.#spend(STEP_WORK);
-      },
-      fault: () => {
-        if (this.#satisfies[from]) this.failing.add(from);
-        branch += 1;
-        return this.#spend(STEP_WORK);
-      },
+    const step = (next: S, branch: number): boolean => {
+      const to = this.states.add(next, branch, from);
+      if (this.#satisfies[from] && !this.#satisfies[to]) this.exits.push({ from, to, branch });
+      return this.#spend(STEP_WORK);
+    };
+    visitBranches(this.engine.system, this.states.state(from), step, () => {
+      if (this.#satisfies[from]) this.failing.add(from);
+      return this.#spend(STEP_WORK);
     });
   }
 

@@ -3,6 +3,7 @@ import { unlessThrown } from "../base/unless-thrown.js";
 import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Trace, TraceState } from "../engine/result.js";
+import { visitBranches } from "../engine/transition-system.js";
 import type { PathState } from "../search/path.js";
 import { interpret } from "../steps/engine.js";
 import type { Model } from "../steps/model.js";
@@ -53,18 +54,12 @@ export class Side {
    */
   successors(from: State | undefined, mayContinue: () => boolean): Map<string, PathState<State>> {
     const found = new Map<string, PathState<State>>();
-    let branch = 0;
-    const add = (state: State): boolean => {
+    const add = (state: State, branch: number): boolean => {
       const key = this.keyOf(state);
       if (!found.has(key)) found.set(key, { state, branch });
-      return skip();
-    };
-    const skip = (): boolean => {
-      branch += 1;
       return mayContinue();
     };
-    if (from === undefined) this.engine.system.initial({ state: add, fault: skip });
-    else this.engine.system.successors(from, { step: add, fault: skip });
+    visitBranches(this.engine.system, from, add, () => mayContinue());
     return found;
   }
 
