@@ -3,7 +3,7 @@ import type { Span } from "../../base/source.js";
 import { withoutAlias } from "../../engine/types.js";
 import * as ir from "../../typed/ir/ir.js";
 import { mayBeSparse } from "../../typed/ir/sizes.js";
-import { INT, patternOf, readBinding, setOf, Terms, WILDCARD } from "../../typed/ir/terms.js";
+import { INT, readBinding, setOf, Terms, WILDCARD } from "../../typed/ir/terms.js";
 import type { Context } from "./context.js";
 import { withAnyBounds, withoutMax } from "./range-checks.js";
 
@@ -100,7 +100,7 @@ class Converter extends Terms {
     if (from.kind === "variants" && to.kind === "variants") return this.#convertVariant(value, from, to);
     if (from.kind === "set" && to.kind === "set") return this.#map(value, to, (each) => this.convert(each, to.of));
     if (from.kind === "seq" && to.kind === "seq") {
-      return this.#fold(this.positions(value), this.#empty(to), (converted, index) =>
+      return this.fold(this.positions(value), this.#empty(to), (converted, index) =>
         this.#append(converted, this.convert(this.element(value, index), to.of)),
       );
     }
@@ -110,22 +110,18 @@ class Converter extends Terms {
 
   /** Sorts a mailbox, or each one of a channel with keys: appends the copies of each distinct message in turn. */
   sortMailboxes(value: ir.Expr): ir.Expr {
-    const { span } = this;
     const { type } = value;
-    const binding = this.context.newBinding("messages", type);
-    const whole = readBinding(binding, span);
-    const node = { kind: "let", type, span, pattern: patternOf(binding), value } as const;
     if (type.kind === "function")
-      return { ...node, body: this.#tabulate(type, (key) => this.sortMailboxes(this.#apply(whole, type, key))) };
+      return this.let(value, (whole) => this.#tabulate(type, (key) => this.sortMailboxes(this.apply(whole, key))));
     if (type.kind !== "seq") return this.#fail(type);
-    const at = (index: ir.Expr): ir.Expr => this.element(whole, index);
-    const messages = this.#map(this.positions(whole), { kind: "set", of: type.of }, at);
-    const body = this.#fold(messages, this.#empty(type), (earlier, message) =>
-      this.#fold(this.positions(whole), earlier, (sorted, index) =>
-        this.if(this.equal(at(index), message), this.#append(sorted, message), sorted),
-      ),
-    );
-    return { ...node, body };
+    return this.let(value, (whole) => {
+      const at = (index: ir.Expr): ir.Expr => this.element(whole, index);
+      return this.fold(this.map(this.positions(whole), at), this.#empty(type), (earlier, message) =>
+        this.fold(this.positions(whole), earlier, (sorted, index) =>
+          this.if(this.equal(at(index), message), this.#append(sorted, message), sorted),
+        ),
+      );
+    });
   }
 
   #convertOptional(value: ir.Expr, from: TypeOf<"option">, to: ir.Type): ir.Expr {
@@ -137,18 +133,16 @@ class Converter extends Terms {
 
   /** An argument may have other keys than the type of its parameter. So the keys are checked first. */
   #convertFunction(value: ir.Expr, from: TypeOf<"function">, to: TypeOf<"function">): ir.Expr {
-    const { span } = this;
-    const checked = this.check(value, withAnyBounds(from));
-    const binding = this.context.newBinding("table", checked.type);
-    const table = readBinding(binding, span);
-    const held = this.builtin("domain", setOf(from.key), table);
-    const keys =
-      mayBeSparse(to) || !isSameType(normalForm(from.key), normalForm(to.key))
-        ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
-        : undefined;
-    const valueAt = (key: ir.Expr) => this.convert(this.#apply(table, from, this.convert(key, from.key)), to.value);
-    const body = this.#tabulate(to, valueAt, keys);
-    return { kind: "let", type: to, span, pattern: patternOf(binding), value: checked, body };
+    return this.let(this.check(value, withAnyBounds(from)), (table) => {
+      const held = this.builtin("domain", setOf(from.key), table);
+      const keys =
+        mayBeSparse(to) || !isSameType(normalForm(from.key), normalForm(to.key))
+          ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
+          : undefined;
+      const valueAt = (key: ir.Expr) =>
+        this.convert(this.node("apply", from.value, { target: table, key: this.convert(key, from.key) }), to.value);
+      return this.#tabulate(to, valueAt, keys);
+    });
   }
 
   #convertRecord(value: ir.Expr, from: TypeOf<"record">, to: TypeOf<"record">): ir.Expr {
@@ -190,8 +184,8 @@ class Converter extends Terms {
   }
 
   #nameItems(types: readonly ir.Type[]): { readonly patterns: ir.Pattern[]; readonly values: ir.Expr[] } {
-    const bindings = types.map((type) => this.context.newBinding("item", type));
-    return { patterns: bindings.map(patternOf), values: bindings.map((each) => readBinding(each, this.span)) };
+    const names = types.map((type) => this.name(type));
+    return { patterns: names.map(({ pattern }) => pattern), values: names.map(({ value }) => value) };
   }
 
   /** Returns an expression that always ends in an error. `type` is not optional. */
@@ -204,21 +198,9 @@ class Converter extends Terms {
     return { kind: "map", type, span: this.span, binders: [binder], element: image(element) };
   }
 
-  #fold(set: ir.Expr, initial: ir.Expr, next: (accumulated: ir.Expr, element: ir.Expr) => ir.Expr): ir.Expr {
-    const { type, span } = initial;
-    const [binder, element] = this.each(set);
-    const accumulator = this.context.newBinding("result", type);
-    const body = next(readBinding(accumulator, span), element);
-    return { kind: "fold", type, span, accumulator, initial, binder, body };
-  }
-
   #tabulate(type: TypeOf<"function">, valueAt: (key: ir.Expr) => ir.Expr, keys?: ir.Expr): ir.Expr {
     const [binder, key] = this.each(keys ?? this.domain(type.key));
     return this.node("function", type, { binders: [binder], body: valueAt(key) });
-  }
-
-  #apply(target: ir.Expr, { value }: TypeOf<"function">, key: ir.Expr): ir.Expr {
-    return { kind: "apply", type: value, span: this.span, target, key };
   }
 
   #empty(type: ir.Type): ir.Expr {
