@@ -24,17 +24,14 @@ export function inferBinders(
 ): readonly Type[] {
   return binders.flatMap((binder) => {
     const but = `${where} ${where.startsWith("the ") ? "range" : "ranges"} over ${over}`;
-    const advice = ["`for`", "a sequence comprehension"].includes(where) ? iterateKeysHint : sequenceAsSetHint;
+    const advice = ["`for`", "`fold`", "a sequence comprehension"].includes(where)
+      ? iterateKeysHint
+      : sequenceAsSetHint;
     const of = inferElements(t, binder.set, but, undefined, advice, over);
     for (const pattern of binder.patterns) inferPattern(t, pattern, of);
-    inferCondition(t, binder.condition);
+    if (binder.condition) check(t, binder.condition, BOOL, "the condition of a `when` must be a bool");
     return binder.patterns.map(() => of);
   });
-}
-
-/** `x in S when p` */
-function inferCondition(t: Inference, condition: ast.Expr | undefined): void {
-  if (condition !== undefined) check(t, condition, BOOL, "the condition of a `when` must be a bool");
 }
 
 function inferComprehension(t: Inference, e: ast.ExprNode<"the" | "filter">, where: string): Type {
@@ -195,16 +192,7 @@ function usesElement(t: Inference, patterns: readonly ast.Pattern[], body: reado
 
 /** `fold acc = e0 for x in S: e`: the accumulator has the join of the types of e0 and e. */
 export function inferFold(t: Inference, e: ast.ExprNode<"fold">, hint: Type | undefined): Type {
-  const of = inferElements(
-    t,
-    e.set,
-    "`fold` ranges over a set or a sequence",
-    undefined,
-    iterateKeysHint,
-    "a set or a sequence",
-  );
-  inferPattern(t, e.pattern, of);
-  inferCondition(t, e.condition);
+  inferBinders(t, [{ ...e, patterns: [e.pattern] }], "`fold`", "a set or a sequence");
   t.finalChecks.push(() => {
     const symmetric = symmetricOrderOf(t, e.set);
     if (symmetric !== undefined && usesElement(t, [e.pattern], [e.body]))
