@@ -21,6 +21,7 @@ import {
 import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { exitOutsideLoop } from "../syntax/errors.js";
+import { takeName } from "../syntax/fresh-names.js";
 import { isJump } from "../syntax/statement-kinds.js";
 import { blocksOf, labelsIn, repeatedNames, statementsIn } from "../syntax/visit.js";
 import {
@@ -63,7 +64,7 @@ export function checkProcess(process: ast.ProcessDeclaration, control: Control):
   const found: Diagnostic[] = [];
   const first = startOf(process.body);
   const labels = labelsIn(process.body).map(({ name }) => name);
-  const start = first?.kind === "label" ? first.name.text : newStartLabel(labels);
+  const start = first?.kind === "label" ? first.name.text : takeName("start", new Set(labels.map(({ text }) => text)));
   if (first === undefined) found.push(noSteps(process.name));
   else if (control.calls.has(first) && startsInLoop(process)) found.push(noLabelBeforeLoop(first, process.name, start));
   else if (first.kind !== "label") found.push(noFirstLabel(first, process.name, start));
@@ -79,13 +80,6 @@ export function checkProcess(process: ast.ProcessDeclaration, control: Control):
   const around = statementsIn(process.body).filter((s) => first && s !== first && isInside(first.span, s.span));
   const isRepaired = ({ span }: Diagnostic): boolean => around.some((loop) => loop.span.start === span?.start);
   return [...found, ...checkJumps(process.body), ...ofLoops.filter((each) => !isRepaired(each))];
-}
-
-function newStartLabel(labels: readonly ast.Name[]): string {
-  const taken = new Set(labels.map(({ text }) => text));
-  let name = "start";
-  for (let number = 2; taken.has(name); number++) name = `start${number}`;
-  return name;
 }
 
 /** Checks that every call of a procedure takes a step, and ends with a result if it has to. */

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { onlyAfterType, twiceOptional } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
 import { variantsIn } from "../syntax/visit.js";
@@ -8,11 +9,7 @@ import type { Type } from "./typed-spec.js";
 import { BOOL, ERROR_TYPE, INT, setOf } from "./unify.js";
 
 export function inferAnnotation(t: Inference, type: ast.TypeExpr): Type {
-  const cached = t.writtenType.get(type);
-  if (cached !== undefined) return cached;
-  const found = typeOfAnnotation(t, type);
-  t.writtenType.set(type, found);
-  return found;
+  return cached(t.writtenType, type, () => typeOfAnnotation(t, type));
 }
 
 function typeOfAnnotation(t: Inference, type: ast.TypeExpr): Type {
