@@ -47,7 +47,6 @@ function atomIn(expr: Expr | undefined): string | undefined {
 
 /** The meanings of the constants: fixed by the configuration, or symbolic. */
 export class Constants implements Globals {
-  readonly isAsChecked: boolean;
   readonly choices: Choices;
   readonly overrides: Globals["overrides"] = new Map();
   readonly #cutId = draft.global("cut", "Nat");
@@ -72,10 +71,9 @@ export class Constants implements Globals {
   /** @param calculated the names of the sets of numbers whose elements are more than names */
   constructor(
     readonly spec: Spec,
-    { every = [], isAsChecked = false, choices = "unique" }: TranslateOptions,
+    { every = [], choices = "unique" }: TranslateOptions,
     calculated: ReadonlySet<string>,
   ) {
-    this.isAsChecked = isAsChecked;
     this.choices = choices;
     const plain = spec.constants.filter(({ arity }) => arity === 0);
     const find = (name: string) =>

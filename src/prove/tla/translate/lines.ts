@@ -29,7 +29,7 @@ export type Line = Readonly<
   | { kind: "init"; body: Block }
   | { kind: "action"; id: string; parameters: readonly Head[]; body: Block }
   | { kind: "assume" | "done when"; value: Code }
-  | { kind: "constraint" | "invariant" | "step invariant"; id: string; value: Code }
+  | { kind: "invariant" | "step invariant"; id: string; value: Code }
 >;
 
 /** Returns the expressions and patterns of a block, also those of its inner blocks. */

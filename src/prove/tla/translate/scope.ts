@@ -14,7 +14,6 @@ import type { Value } from "./value.js";
 /** What is the same in all scopes. */
 export interface Globals {
   readonly spec: Spec;
-  readonly isAsChecked: boolean;
   readonly choices: Choices;
   readonly cut: Bound;
   readonly overrides: Map<string, Translation["overrides"][number]>;
@@ -80,7 +79,7 @@ export function ignoresOverride({ name, module, body }: Definition, globals: Glo
   const file = source.fileAt(body.span.start).source;
   const isGiven = Object.hasOwn(input.constants, name) && (names.get(name) as Definition | undefined)?.body === body;
   if (file.name !== input.config.name && !isGiven) return false;
-  const isKept = globals.isAsChecked || INFINITE[name] !== module;
+  const isKept = INFINITE[name] !== module;
   globals.overrides.set(`${module}!${name}`, { name, by: source.slice(body.span), isKept });
   return !isKept;
 }
