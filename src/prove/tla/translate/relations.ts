@@ -114,7 +114,7 @@ export function subset(a: Value, b: Value): Code {
 /** Binds a name to each element of a set that is given by its code. */
 export function wayOver(set: Code, type: Type, name: string, isSafe = set.kind === "name"): Way {
   const [pattern, value] = local(type, name);
-  return { heads: [{ pattern, set, isSafe, binds: { name, type } }], guard: TRUE, value };
+  return { heads: [{ pattern, set, isSafe, binds: { type } }], guard: TRUE, value };
 }
 
 /** Returns ways that together reach all elements of a set. */

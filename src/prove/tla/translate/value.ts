@@ -74,7 +74,7 @@ export interface Head extends Binding {
   /** True if the set cannot be an error. Otherwise it is evaluated even if no element can matter. */
   readonly isSafe?: boolean | undefined;
   /** Present if the pattern is a name. */
-  readonly binds?: { readonly name: string; readonly type: Type } | undefined;
+  readonly binds?: { readonly type: Type } | undefined;
 }
 
 /** Some elements of a set: `value`, for all bindings of the heads that satisfy the guard. */
