@@ -56,8 +56,6 @@ export function lift(value: Value, universe: Universe): SymbolicValue {
 
 /** All values of a variable are tried if it has fewer than this. */
 const MAX_RANGE = 5000;
-/** If the solver's entries give the values of a variable, only a range of fewer values is tried in their place. */
-const SMALL_RANGE = 16;
 const MAX_TRIES = 200_000;
 
 export class Decoder {
@@ -161,39 +159,19 @@ export class Decoder {
   #candidates(variable: Variable, open: readonly Variable[], guard: Term): readonly Scalar[] {
     const known = (term: Term): number[] =>
       variablesOf([term]).some((each) => open.includes(each)) ? [] : [Number(this.#scalar(term, new Map()))];
-    const conjuncts = [...conjunctsOf(guard)];
-    const [low, high] = rangeOf(variable, conjuncts, known);
-    const required = conjuncts.map((part) => this.#argumentsFor(variable, part)).find((found) => found !== undefined);
-    if (high - low < (required ? SMALL_RANGE : MAX_RANGE)) return times(high - low + 1, (at) => low + at);
-    if (required) return required;
+    const [low, high] = rangeOf(variable, [...conjunctsOf(guard)], known);
+    if (high - low < MAX_RANGE) return times(high - low + 1, (at) => low + at);
     const nodes = nodesOf([guard]);
     if (!nodes.some(({ operator }) => operator === "apply" || operator === "="))
       throw new RangeError("a set is too large");
-    const found = nodes.flatMap((node): readonly Scalar[] => {
-      if (node.operator === "=" && node.operands.includes(variable)) return node.operands.flatMap(known);
-      return this.#argumentsFor(variable, node) ?? [];
-    });
+    const equations = nodes.filter(({ operator, operands }) => operator === "=" && operands.includes(variable));
+    const found = equations.flatMap(({ operands }) => operands.flatMap(known));
     return [...found, ...(this.valuation.integers ?? []), Math.max(low, Math.min(high, 0))];
-  }
-
-  /** If the term applies a function to the variable, returns the values that the function's entries have there. */
-  #argumentsFor(variable: Variable, term: Term): readonly Scalar[] | undefined {
-    if (!isNode(term) || term.symbol === undefined) return undefined;
-    const position = term.operands.findIndex((operand) => isArgument(variable, operand));
-    if (position < 0) return undefined;
-    return this.valuation
-      .entries?.(term.symbol)
-      .filter(({ keys }) => term.operands.every((operand, at) => isNode(operand) || operand === keys[at]))
-      .map(({ keys }) => present(keys[position]));
   }
 }
 
 /** The values of the unknowns of the members around a value. */
 type Chosen = ReadonlyMap<Variable, Term>;
-
-function isArgument(variable: Variable, operand: Term): boolean {
-  return operand === variable || (isNode(operand) && operand.operator === "ite" && operand.operands.includes(variable));
-}
 
 function rangeOf(variable: Variable, conjuncts: readonly Term[], known: (term: Term) => number[]): [number, number] {
   let { low, high } = variable;
