@@ -95,7 +95,7 @@ function runStatement(statement: Statement, flow: Flow): Flow {
       return join(branches, flow);
     }
     case "pick":
-      return runBlock(statement.body, pickAll(statement.binders, flow)[1]);
+      return runBlock(statement.body, pickAll(statement.binders, flow));
     case "for":
       return nestLoops(statement.binders, flow, evaluateSet, loopOf(statement), (inner) =>
         runBlock(statement.body, inner),
@@ -178,13 +178,13 @@ export function pick(set: SymbolicSet, flow: Flow, required?: SymbolicValue): re
 
 export type RequiredArguments = readonly (SymbolicValue | undefined)[];
 
-export function pickAll(binders: readonly Binder[], start: Flow, required: RequiredArguments = []) {
-  return nestLoops<SymbolicSet, Flow, readonly [readonly SymbolicValue[], Flow]>(
+export function pickAll(binders: readonly Binder[], start: Flow, required: RequiredArguments = []): Flow {
+  return nestLoops<SymbolicSet, Flow, Flow>(
     binders,
     start,
     evaluateSet,
     (set, flow, rest, position) => rest(...pick(set, flow, required[position])),
-    (flow, chosen) => [chosen, flow],
+    (flow) => flow,
   );
 }
 

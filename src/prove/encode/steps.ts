@@ -4,8 +4,6 @@ import { type TransitionSource, transitionSources } from "../../typed/interprete
 import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
-import { kindOf } from "../../typed/values/infer-bounds.js";
 import { hasFunction } from "../../typed/values/maps.js";
 import { add, and, not, or, some, type Term, variablesOf } from "../terms/term.js";
 import { equal, equalLists } from "./compare.js";
@@ -67,15 +65,10 @@ export function stepsFrom(scope: Scope, only?: StepReference, required: Required
     const wanted = only?.part?.labels.includes(source.label) ? undefined : only?.part?.branches;
     const start = (): Flow => ({ ...newFlow(scope), entered: wanted && [] });
     return locate(span, model.source, () =>
-      runTransition(source, start, required, only !== undefined).map(({ flow, values }) => {
+      runTransition(source, start, required, only !== undefined).map((flow) => {
         const branches = wanted === undefined ? branchesOf(flow) : branchesThrough(wanted, flow);
-        return {
-          ...branches,
-          next: withOldTemporaries(branches.next, scope),
-          transition,
-          name,
-          arguments: values,
-        };
+        const next = withOldTemporaries(branches.next, scope);
+        return { ...branches, next, transition, name, member: flow.running?.member };
       }),
     );
   });
@@ -90,28 +83,19 @@ function isReferenced(stepper: Stepper, { kind, index }: StepReference): boolean
   return stepper.kind === kind && (stepper.kind === "action" ? stepper.action : stepper.process) === index;
 }
 
-interface Run {
-  readonly flow: Flow;
-  readonly values: SymbolicStep["arguments"];
-}
-
 function runTransition(
   source: TransitionSource,
   start: () => Flow,
   required: RequiredArguments,
   omitsCrash: boolean,
-): readonly Run[] {
+): readonly Flow[] {
   const { stepper, label, transition } = source;
   const { spec } = start();
   const { model } = spec;
   switch (stepper.kind) {
     case "action": {
       const { parameters, body } = present(model.actions[stepper.action]);
-      const [chosen, flow] = pickAll(parameters, start(), required);
-      const types = parameters.flatMap(({ patterns, set }) =>
-        patterns.map(() => kindOf(unwrapped(set.type), "set").of),
-      );
-      return [{ flow: runBlock(body, flow), values: chosen.map((value, at) => ({ value, type: present(types[at]) })) }];
+      return [runBlock(body, pickAll(parameters, start(), required))];
     }
     case "process": {
       const members = spec.membersOf(stepper.process);
@@ -122,21 +106,18 @@ function runTransition(
       return wanted.map((member) => runLabel(stepper.process, label, block, member, start()));
     }
     case "lose":
-      return [{ flow: lose(present(model.channels[stepper.channel]), transition.span, start()), values: [] }];
+      return [lose(present(model.channels[stepper.channel]), transition.span, start())];
   }
 }
 
-function runLabel(process: number, label: number, body: Block, required: SymbolicValue | undefined, start: Flow): Run {
+function runLabel(process: number, label: number, body: Block, required: SymbolicValue | undefined, start: Flow): Flow {
   const { pc, parameter } = present(start.spec.model.processes[process]);
   const run = (flow: Flow, current: SymbolicValue, member?: SymbolicValue): Flow =>
     runBlock(body, { ...under(flow, isAt(current, [label])), running: { pc, member } });
   const all = present(start.state[pc]);
-  if (parameter === undefined) return { flow: run(start, all), values: [] };
+  if (parameter === undefined) return run(start, all);
   const [member, flow] = pick(present(start.spec.membersOf(process)), start, required);
-  return {
-    flow: run(bind(flow, parameter, member), asKind(all, "function").at(member), member),
-    values: [{ value: member, type: parameter.type }],
-  };
+  return run(bind(flow, parameter, member), asKind(all, "function").at(member), member);
 }
 
 type Values = readonly SymbolicValue[];
@@ -224,11 +205,11 @@ function isMove(step: SymbolicStep, scope: Scope): Term {
   return or(leavesLabel(step, scope), usesUpMessage(step, scope), not(areEqual(scope.state, step.next.values)));
 }
 
-function leavesLabel({ transition, next, arguments: [member] }: SymbolicStep, { spec: { model } }: Scope): Term {
+function leavesLabel({ transition, next, member }: SymbolicStep, { spec: { model } }: Scope): Term {
   const { stepper, label } = present(transitionSources(model)[transition]);
   if (stepper.kind !== "process") return false;
   const labels = present(next.values[present(model.processes[stepper.process]).pc]);
-  return not(isAt(member ? asKind(labels, "function").at(member.value) : labels, [label]));
+  return not(isAt(member === undefined ? labels : asKind(labels, "function").at(member), [label]));
 }
 
 function usesUpMessage({ guard, receipts = [], next }: SymbolicStep, { state }: Scope): Term {
