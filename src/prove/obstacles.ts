@@ -142,7 +142,7 @@ export class Obstacles {
     const obligationsOf = ({ formula }: Conjunct): readonly Obligation[] =>
       tried.map((step) => {
         const { next, unblocked } = step ?? initial;
-        const { holds } = isAboutStep ? system.condition(formula, before, { next }) : system.condition(formula, next);
+        const holds = isAboutStep ? system.condition(formula, before, { next }) : system.condition(formula, next);
         return { title: obligation.title, step, violation: and(unblocked, not(holds)) };
       });
     let open: Conjunct | undefined;

@@ -104,7 +104,7 @@ describe.each([
 
   it("has the truth of each claim", () => {
     for (const [claim, { span }] of model.claims.entries()) {
-      const { holds } = system.claim(claim, before);
+      const holds = system.claim(claim, before);
       const truths = evaluators.map(({ evaluate }) => evaluate(holds));
       const expected = states.map((state) => runner.truthOf(claim, undefined, state) === true);
       expect.soft(truths, model.source.slice(span)).toEqual(expected);

@@ -132,8 +132,8 @@ describe.each([
     const size = [...system.constants.values()].map((variable) => [variable, () => 3] as const);
     const terms = model.fairness.map(formulasOf).map(({ canMove, isTaken }) =>
       unlessRefused(() => ({
-        canMove: system.condition(canMove, before).holds,
-        isTaken: system.condition(isTaken, before, { next }).holds,
+        canMove: system.condition(canMove, before),
+        isTaken: system.condition(isTaken, before, { next }),
       })),
     );
     expect.soft(names.filter((_, at) => terms[at] === undefined)).toEqual(expected);
@@ -160,7 +160,7 @@ it("a loop of `receive`s is disabled in a state whose mailbox is plainly empty",
     action Gather { for i in P { receive == i from c } }  invariant I: not enabled Gather`;
   const system = encode(new Problem({ text }).modelForEvery("N"), { room: LISTS });
   const evaluator = new Evaluator(new Map([[present(system.constants.get("N")), () => 2]]), INTEGERS);
-  expect(evaluator.evaluate(system.claim(0, system.initial().next).holds)).toBe(true);
+  expect(evaluator.evaluate(system.claim(0, system.initial().next))).toBe(true);
 });
 
 it("the solver need not show that the `min` or `max` of an enabled step exists", async () => {

@@ -39,7 +39,8 @@ export function randomModel(seed: number): Model | undefined {
 export function comparisonOf(model: Model, solver: Solver) {
   return unlessRefused(() => {
     const system = encode(model, { room: 4 });
-    const claims = provableClaims(model).filter((claim) => unlessRefused(() => encodeClaim(system, claim)));
+    const isEncodable = (claim: number) => unlessRefused(() => encodeClaim(system, claim)) !== undefined;
+    const claims = provableClaims(model).filter(isEncodable);
     return compareEncoding(system, claims, { solver });
   });
 }

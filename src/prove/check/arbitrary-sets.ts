@@ -48,7 +48,7 @@ export function arbitrarySets(system: System, isNarrow: boolean) {
   });
   return {
     values,
-    assumed: all([...guards, ...assumptions.map(({ condition }) => system.condition(condition, { values }).holds)]),
+    assumed: all([...guards, ...assumptions.map(({ condition }) => system.condition(condition, { values }))]),
     inhabited: slots.map((slot) => hasElement(asKind(present(values[slot]), "set"))),
   };
 }

@@ -196,7 +196,7 @@ class Search {
         );
         // A solution of a formula with quantifiers or counts can be wrong.
         const state = { values: sets.map((_, slot) => system.lift(present(values[slots.indexOf(slot)]))) };
-        const isAllowed = all(assumptions.map(({ condition }) => system.condition(condition, state).holds));
+        const isAllowed = all(assumptions.map(({ condition }) => system.condition(condition, state)));
         return this.#ask(not(isAllowed)).kind === "unsat" ? values : "unknown";
       } catch (error) {
         if (error instanceof RangeError) return "unknown";

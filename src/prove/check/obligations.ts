@@ -66,7 +66,7 @@ export class Obligations {
   }
 
   hypothesis(invariant: number): Term {
-    return cached(this.#hypotheses, invariant, () => this.system.claim(invariant, this.before).holds);
+    return cached(this.#hypotheses, invariant, () => this.system.claim(invariant, this.before));
   }
 
   /** The obligations of a claim cover only the branches without a fault. `errors` and `room` exclude the others. */
@@ -118,7 +118,7 @@ export class Obligations {
     const { next } = step ?? this.initial;
     if (step === undefined && system.model.claims[claim]?.kind === "step invariant") return true;
     const isAboutState = step === undefined || isInvariant(claim, system.model);
-    return (isAboutState ? system.claim(claim, next) : system.claim(claim, this.before, next)).holds;
+    return isAboutState ? system.claim(claim, next) : system.claim(claim, this.before, next);
   }
 
   #titleOf(goal: Goal): string {

@@ -44,7 +44,7 @@ export function restrictionsOf(system: System): readonly Restriction[] {
 export function declaredRestrictions(system: System): readonly Restriction[] {
   const assumed = orderOf(system.model).map(system.model.assumptions, ({ condition, span }) => ({
     text: quoteOnOneLine(span, withTree(system.model)),
-    term: system.condition(condition, { values: [] }).holds,
+    term: system.condition(condition, { values: [] }),
   }));
   return [...[...system.constants.keys()].flatMap((name) => typeRestrictions(system, name)), ...assumed];
 }

@@ -108,7 +108,7 @@ export class ConjectureEncoder {
     const { system, before, initial } = this.obligations;
     return expressions.flatMap((expr, index) => {
       if (!this.#suitsEverySize(texts[index] as string)) return [];
-      const holds = (state: SymbolicState): Term => system.condition(expr, state, { model }).holds;
+      const holds = (state: SymbolicState): Term => system.condition(expr, state, { model });
       return (
         unlessRefused(() => ({
           lemma: lemmas[index] as Lemma,

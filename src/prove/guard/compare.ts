@@ -215,7 +215,7 @@ class Comparer {
       const truth = this.#whole.truthOf(claim, states.at(-2), present(states.at(-1)));
       this.#record(name, truth !== undefined);
       if (truth === undefined) continue;
-      const encodeClaim = () => this.system.claim(claim, this.#fresh[0], states[1] && this.#fresh[1]).holds;
+      const encodeClaim = () => this.system.claim(claim, this.#fresh[0], states[1] && this.#fresh[1]);
       this.#compareTruth(name, cached(this.#claims, `${claim} ${states.length}`, encodeClaim), truth === true, sample);
     }
   }

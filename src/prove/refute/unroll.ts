@@ -65,7 +65,7 @@ export class Unrolling {
     const { kind } = present(this.system.model.claims[goal]);
     if (last === undefined || (before === undefined && (this.far || kind === "step invariant"))) return false;
     const isOfState = before === undefined || kind === "invariant" || kind === "inductive invariant";
-    return not((isOfState ? this.system.claim(goal, last) : this.system.claim(goal, before, last)).holds);
+    return not(isOfState ? this.system.claim(goal, last) : this.system.claim(goal, before, last));
   }
 
   #extend(): void {
