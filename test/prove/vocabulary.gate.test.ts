@@ -53,7 +53,7 @@ describe("the vocabulary", () => {
     const { binders, atoms } = present(vocabulary.scopes[1]);
     const terms = atoms.flatMap((atom) => [atom.text, atom.negated].map((text) => ({ ...atom, text, guards: [] })));
     const [reader, viewer] = [new TermReader([{ binders, terms }], shop), new Viewer(vocabulary, shop)];
-    const { states } = viewer.sample({ seed: 1, claims: [] });
+    const { states } = viewer.sample();
     expect(states.length).toBeGreaterThan(20);
     for (const state of states) {
       const rows: number[][] = [];
@@ -64,8 +64,8 @@ describe("the vocabulary", () => {
   });
 
   test("is sampled beyond the constraints", () => {
-    const { violation } = new Viewer(vocabulary, shop).sample({ seed: 1, claims: [0] });
-    expect([violation?.claim, violation?.state.values[0]]).toEqual([0, 0]);
+    const { states } = new Viewer(vocabulary, shop).sample();
+    expect(states.map(({ values }) => values[0])).toContain(0);
   });
 });
 

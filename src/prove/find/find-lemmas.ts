@@ -198,12 +198,7 @@ export class LemmaFinder {
     if (sampled !== undefined) return sampled;
     const { vocabulary, learner } = this.#languageOf(problem);
     const viewer = new Viewer(vocabulary, problem.model);
-    const { views, states } = viewer.sample({
-      seed: 1,
-      claims: [],
-      effort: vocabulary.isDeep ? 0.5 : 1,
-      stop: () => deadline.isOver,
-    });
+    const { views, states } = viewer.sample(vocabulary.isDeep ? 0.5 : 1, () => deadline.isOver);
     learner.allow(views);
     const candidates = this.#pool.filter(({ origin }) => origin === undefined);
     const refuted = falseCandidates(candidates, problem.model, states);

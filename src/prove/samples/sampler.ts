@@ -39,7 +39,7 @@ const LONG_WALK = 160;
 /** A walk ends at a state that takes this share of the work, because its collections have grown large. */
 const HEAVY_SHARE = 1 / 600;
 
-/** Visits distinct reachable states: the nearest ones, then those of random walks. Each run continues the last one. */
+/** Visits distinct reachable states: the nearest ones, then those of random walks. It runs once. */
 export class Sampler {
   readonly #initial: () => Branches;
   readonly #seen = new Set<string>();
@@ -63,16 +63,14 @@ export class Sampler {
   }
 
   run(sampling: Sampling): void {
-    this.#work = 0;
-    this.#states = 0;
-    if (this.#seen.size === 0) this.#searchBreadthFirst(sampling);
+    this.#searchBreadthFirst(sampling);
     const random = new Random(sampling.seed);
     while (sampling.isDeep && !this.#isExhausted && this.#mayContinue(sampling, DEEP_SHARE))
       for (const state of this.#walkDeeply(LONG_WALK, random)) if (!this.#visit(state, sampling)) break;
     while (!this.#isExhausted && this.#mayContinue(sampling, 1)) this.#walk(sampling, random);
   }
 
-  /** Returns further states, of deep walks that are a little longer than those of the last run. */
+  /** Returns further states, of deep walks that are a little longer than those of the run. */
   draw(count: number, seed: number): State[] {
     if (this.#deepWalks === 0) return [];
     const length = (1.5 * [...this.#taken.values()].reduce((sum, each) => sum + each, 0)) / this.#deepWalks;

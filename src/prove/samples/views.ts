@@ -1,30 +1,17 @@
 import { present } from "../../base/present.js";
-import { resultOrFault } from "../../engine/transition-system.js";
 import type { Model } from "../../steps/model.js";
-import { holds } from "../../typed/interpreter/semantics/expressions.js";
-import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
+import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Program } from "../../typed/program/program.js";
 import { isTrueIn, type Reading, type RowTest, rowTestOf, type Vocabulary } from "../vocabulary/atom.js";
 import { Sampler, type Visit } from "./sampler.js";
 import { TermReader } from "./term-reader.js";
 
-export interface SampleOptions {
-  readonly seed: number;
-  /** Indices of invariants. They are evaluated in the states that have a new view. */
-  readonly claims: readonly number[];
-  /** 1, the default, takes about a second. */
-  readonly effort?: number | undefined;
-  readonly stop?: (() => boolean) | undefined;
-}
-
-/** The results of all calls of `sample` so far. */
 export interface Samples {
   /** The distinct views, by scope. */
   readonly views: Int32Array[][];
   /** The states that had a new view. */
   readonly states: State[];
-  readonly violation?: { readonly claim: number; readonly state: State } | undefined;
 }
 
 const WORK = 2_500_000;
@@ -67,25 +54,12 @@ export class Viewer {
     return views;
   }
 
-  sample({ seed, claims, effort = 1, stop }: SampleOptions): Samples {
-    let violation: Samples["violation"];
-    const visit = (state: State): Visit => {
-      const result = this.#add(state);
-      const claim = result.isNovel ? claims.find((each) => this.#isViolated(each, state)) : undefined;
-      if (claim !== undefined) violation ??= { claim, state };
-      return result;
-    };
-    const isOver = (): boolean => violation !== undefined || stop?.() === true;
-    this.#sampler ??= new Sampler(this.#program);
-    this.#sampler.run({
-      seed,
-      work: effort * WORK,
-      states: effort * STATES,
-      isDeep: this.#isDeep,
-      stop: isOver,
-      visit,
-    });
-    return { views: this.#views.map((views) => [...views.values()]), states: [...this.#states], violation };
+  /** Call it once. An effort of 1 takes about a second. */
+  sample(effort = 1, stop?: () => boolean): Samples {
+    const visit = (state: State): Visit => this.#add(state);
+    this.#sampler = new Sampler(this.#program);
+    this.#sampler.run({ seed: 1, work: effort * WORK, states: effort * STATES, isDeep: this.#isDeep, stop, visit });
+    return { views: this.#views.map((views) => [...views.values()]), states: this.#states };
   }
 
   /** Reachable states without views. Testing one lemma in a state is far cheaper than viewing it. */
@@ -108,12 +82,6 @@ export class Viewer {
     });
     if (isNovel) this.#states.push(state);
     return { isNovel, work: work + this.#reader.work };
-  }
-
-  #isViolated(index: number, { values }: State): boolean {
-    const { kind, predicate } = present(this.#program.model.claims[index]);
-    if (predicate === undefined || (kind !== "invariant" && kind !== "inductive invariant")) return false;
-    return resultOrFault(() => holds(predicate, new Frame(this.#program, values))) !== true;
   }
 }
 
