@@ -32,7 +32,7 @@ it("withholds the proof of a false claim whose encoding lacks a step", () => {
 it("lists a wrong step as unconfirmed if the solver gives up on it", () => {
   const text = "spec S\nvar x: int = 0\naction Up { x := x + 1 }\naction Draw { pick n in 1..1000000 { x := n } }";
   const [model, wrong] = [modelOf(text), encode(modelOf(text.replace("1000000", "999999")), {})];
-  const weak: Solver = { name: "weak", open: (options) => solver.open({ ...options, resources: 1 }) };
+  const weak: Solver = { open: (options) => solver.open({ ...options, resources: 1 }) };
   expect(compareEncoding(wrong, [], { solver, model }).difference).toContain("Draw");
   expect(compareEncoding(wrong, [], { solver: weak, model })).toMatchObject({
     difference: undefined,

@@ -25,7 +25,7 @@ import { AMPLE_SECONDS, ample, testSolver } from "./support.js";
 
 const z3 = await testSolver();
 /** Skips the search for a real solution, which an open obligation does not need. */
-const solver: Solver = { name: z3.name, open: (options) => z3.open({ ...options, confirm: false }) };
+const solver: Solver = { open: (options) => z3.open({ ...options, confirm: false }) };
 const effort = { deadline: ample(), querySeconds: AMPLE_SECONDS };
 
 const problemOf = (body: string, other = "") =>
@@ -222,7 +222,7 @@ describe("the verdict", () => {
   });
 
   it("needs the answer unsat", () => {
-    const weak: Solver = { name: "weak", open: () => z3.open({ resources: 1 }) };
+    const weak: Solver = { open: () => z3.open({ resources: 1 }) };
     const induction = new Induction(inductionOf(encode(problemOf(body).model)).obligations, weak);
     expect(induction.failuresAmong([0], effort).get(0)?.kind).toBe("unknown");
     expect(induction.isDischarged([0])).toBe(false);

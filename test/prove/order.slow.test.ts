@@ -24,7 +24,7 @@ function solverInputOf(text: string, every: readonly string[], argued: readonly 
   };
   const model = new Problem({ text }).withPremises(argued).modelForEvery(every);
   const system = encode(model, { room: BAGS });
-  const recorder = z3Solver("recorder", () => ({ run, close: () => undefined }));
+  const recorder = z3Solver(() => ({ run, close: () => undefined }));
   const induction = new Induction(new Obligations(system, system.assumptions), recorder);
   expect(induction.failuresAmong(provableClaims(model), effort).size).toBe(0);
   expect(sent.join()).toContain("check-sat");

@@ -51,7 +51,7 @@ describe("terms", () => {
 
 describe("an answer of the solver", () => {
   const answering = (answer: string, close = () => {}) =>
-    z3Solver("mock", () => ({
+    z3Solver(() => ({
       run: (commands) => (commands.includes("check-sat") ? answer : commands.includes("get-info") ? "(:rlimit 1)" : ""),
       close,
     }));

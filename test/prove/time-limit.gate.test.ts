@@ -23,7 +23,7 @@ it("names the time limit wherever it stops a proof", async () => {
       if (left-- <= 0) throw new OutOfTime();
       return solver.open(options);
     };
-    const result = await prove({ text }, { name: "stopped", open }, { seconds: AMPLE_SECONDS, isInductionOnly: true });
+    const result = await prove({ text }, { open }, { seconds: AMPLE_SECONDS, isInductionOnly: true });
     if (result.status === "proved") break;
     expect(result).toMatchObject({ status: "undecided", cut: { kind: "time" } });
   }

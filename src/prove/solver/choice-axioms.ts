@@ -121,5 +121,5 @@ function withAxioms(session: Session): Session {
 
 /** Returns a solver that adds the axioms to each query. */
 export function withChoiceAxioms(solver: Solver): Solver {
-  return { name: solver.name, open: (options) => withAxioms(solver.open(options)) };
+  return { open: (options) => withAxioms(solver.open(options)) };
 }

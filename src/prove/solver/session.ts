@@ -57,8 +57,6 @@ export interface Session {
 }
 
 export interface Solver {
-  /** The name and the version. */
-  readonly name: string;
   /** The options are the defaults of each `check`. */
   open(options?: CheckOptions): Session;
 }

@@ -31,8 +31,7 @@ export function solverOf(z3: Z3Instance, onCrash?: () => void): Solver {
       throw crash;
     }
   }
-  const version = /\d+\.\d+\.\d+/.exec(z3.ccall("Z3_get_full_version", "string", [], []))?.[0];
-  return z3Solver(`Z3 ${version}`, () => {
+  return z3Solver(() => {
     const { run, close } = guarded(() => newContext(z3));
     return { run: (commands) => guarded(() => run(commands)), close: () => guarded(close) };
   });

@@ -155,7 +155,7 @@ describe("a second try with deeper instances", () => {
       };
       return session;
     };
-    return { failures: failuresOfInduction(text, premises, { name: solver.name, open }), deep };
+    return { failures: failuresOfInduction(text, premises, { open }), deep };
   }
 
   /** It takes a chain of 32 witnesses to see that some rank is at most 0. */

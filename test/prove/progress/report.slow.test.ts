@@ -77,7 +77,6 @@ describe("the report on a line without an answer", () => {
   const HARD = 7919;
   /** It gives up on each query with that number, and on others after little work. The real one takes seconds. */
   const weakSolver: Solver = {
-    name: solver.name,
     open(defaults) {
       const session = solver.open(defaults);
       const check = session.check.bind(session);
@@ -91,7 +90,6 @@ describe("the report on a line without an answer", () => {
 
   /** It confirms no solution, and each session gives up after a doubtful one. */
   const doubtfulSolver: Solver = {
-    name: solver.name,
     open(defaults) {
       const session = solver.open({ ...defaults, confirm: false });
       const check = session.check.bind(session);
