@@ -131,9 +131,9 @@ invariant Safe: forall a, b in Proc: P(a) at use and P(b) at use => a == b`);
 test("the lemmas of a ticket lock for three processes are inductive for five", () => {
   const problem = new Problem({ text: readFileSync("specs/proofs/ticket_lock.steps", "utf8") });
   const finder = new LemmaFinder(solver, { every: "N" });
-  const { lemmas } = finder.find(problem.withConstant("N", 3), { claims: [0], deadline });
+  const { lemmas } = finder.find(problem.at({ N: 3 }), { claims: [0], deadline });
   const { text } = finder.declare(problem, lemmas);
-  expect(inductiveClaims(problem.withConstant("N", 5), text)).toEqual(["MutualExclusion", "Reason"]);
+  expect(inductiveClaims(problem.at({ N: 5 }), text)).toEqual(["MutualExclusion", "Reason"]);
   expect(lemmas.length).toBeLessThanOrEqual(7);
 });
 

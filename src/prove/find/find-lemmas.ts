@@ -186,7 +186,7 @@ export class LemmaFinder {
     const viewer = this.#sample(problem, size, deadline);
     for (const other of [size - 2, size - 1, size + 1]) {
       if (!(other >= 1) || this.#viewers.has(other)) continue;
-      const resized = problem.withConstant(every, other);
+      const resized = problem.at({ [every]: other });
       const { model } = resized.compilation;
       if (model !== undefined && !hasTooManySets(model)) this.#sample(resized, other, deadline);
     }
