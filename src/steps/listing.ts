@@ -79,17 +79,21 @@ function foldWith(given: Given, root: ast.Expr, { tree, source }: Model): Folded
     if (result) return { ...result, settings: [...new Set([...settings, ...namesOfNumbers(parts, result)])] };
     let [text, position] = ["", expr.span.start];
     const level = levelIn(expr);
+    let isOpen = false;
     const pairs = children.map((child, at) => ({ child, part: parts[at] ?? literal(false) }));
     for (const { child, part } of pairs.sort((one, other) => one.child.span.start - other.child.span.start)) {
       const isOperand = level < ATOM || ("target" in expr && expr.target === child);
-      const isLoose = isOperand && part.level < levelIn(child) && part.level <= level;
+      const isNew = part.level !== levelIn(child) && part.text !== toOneLine(source.slice(child.span));
+      const isLoose = isOperand && isNew && part.level <= level;
+      // A quantifier or an `if` at the end would take in whatever follows.
+      isOpen = part.level === 0 && !isLoose && child.span.end === expr.span.end;
       text += source.slice({ start: position, end: child.span.start }) + (isLoose ? `(${part.text})` : part.text);
       position = child.span.end;
     }
     text = toOneLine(text + source.slice({ start: position, end: expr.span.end }));
     const isVariant = expr.kind === "name" && variants.some((each) => each.name.text === name);
     const value = expr.kind === "bool" || expr.kind === "int" ? expr.value : isVariant ? name : undefined;
-    return { text, level, value, settings: [...new Set(settings)] };
+    return { text, level: isOpen ? 0 : level, value, settings: [...new Set(settings)] };
   }
 
   /** Returns undefined unless the name is a constant with a simple value, or a definition that folding changes. */

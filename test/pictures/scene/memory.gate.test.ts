@@ -89,6 +89,13 @@ describe("the constants of a model", () => {
     ["def ok(k: int) = Fast and exists i in 1..2: i > k", "ok(i)", "ok(i)"],
     ["def ok(k: int): bool = k == 0 or (Fast and ok(k - 1))", "x == 0 or ok(i)", /^x == 0 or /],
     ["", "x < Limit", "x < 3"],
+    ["", "x < 2 * if Fast then x + 1 else 0", "x < 2 * (x + 1)"],
+    ["", "x > 0 and if Fast then x == 1 or x == 2 else false", "x > 0 and (x == 1 or x == 2)"],
+    [
+      "def ok = Fast and x > 0 and exists j in {1}: j > x",
+      "ok or x > 5",
+      "(x > 0 and exists j in {1}: j > x) or x > 5",
+    ],
   ])("keep the meaning with %s, of %s", (definition, condition, expected) => {
     const text = `spec S
       type Kind = a | b
