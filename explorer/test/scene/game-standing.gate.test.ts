@@ -57,6 +57,18 @@ describe("the standing of a game", () => {
     expect(await barAfter(spec, "Write", "Store", "Answer", "Read", "Cut")).toMatch(/^good: ✓ Available held/);
   });
 
+  it.each([
+    [2000, 1999, /^✗ You broke Low/],
+    [2000, -1, /^This game does not begin in an initial state/],
+    [200_000, -1, /^This game is not known to begin in an initial state/],
+  ])("among %i initial states, checks a start with %i", async (count, value, expected) => {
+    const spec = specOf(`spec S  var n: int in 1..${count}  var up: bool = false
+      action Go { up := true }  invariant Low: not up`);
+    const stepper = await stepperOf(spec);
+    const start = { ...present(stepper.initialStates(1)[0]), values: [value, false] };
+    expect((await standingOf({ spec, walk: { start, steps: stepper.steps(start) } })).text).toMatch(expected);
+  });
+
   it("goes on where only a crash is enabled", async () => {
     const spec = specOf(`spec K  var up: bool = true  done when true  property Stable: eventually always up
 fair process S { boot: up := true  serve: when false  on crash { up := false  goto boot } }`);

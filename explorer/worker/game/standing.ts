@@ -4,7 +4,7 @@ import { present } from "../../../src/base/present.js";
 import type { Engine } from "../../../src/engine/engine.js";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import type { Fault, Truth } from "../../../src/engine/transition-system.js";
+import { type Fault, type Truth, visitBranches } from "../../../src/engine/transition-system.js";
 import { engineOf } from "../../../src/explore/engine-of.js";
 import type { Stepper } from "../../../src/explore/stepper.js";
 import { engineFactoryOf } from "../../../src/languages.js";
@@ -59,7 +59,7 @@ interface LoopTurn {
 
 /** The names of more claims would leave no room for the hint. */
 const MAX_NAMED = 3;
-const MAX_COMPARED_STARTS = 1000;
+const MAX_COMPARED_STARTS = 100_000;
 /** Begins the name of the fair action that empties a store buffer. */
 const FLUSH = "flush ";
 const UNDECIDED = "undecided until you stop, or close a loop by returning to an earlier state";
@@ -78,9 +78,8 @@ export async function standingOf({ spec, walk, last }: StandingRequest): Promise
 
 function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk, last?: LastMove): Result {
   const { model } = stepper;
-  const initial = stepper.initialStates(MAX_COMPARED_STARTS);
-  if (initial.length < MAX_COMPARED_STARTS && !initial.some(({ values }) => isSameDatum(values, walk.start.values)))
-    return { text: "This game does not begin in an initial state, so it decides no claim.", tone: "" };
+  const doubt = doubtAboutStart(model, walk);
+  if (doubt !== undefined) return { text: `This game ${doubt} in an initial state, so it decides no claim.`, tone: "" };
   if (engineOf(model).dependsOnPath?.())
     return { text: "The steps of this spec depend on more than its state, so it needs a check.", tone: "" };
   const evaluated = evaluateAlong(model, walk);
@@ -104,6 +103,19 @@ function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk, last?: Last
   const note = say(aside, "is broken, but is no goal of this model", "are broken, but are no goals of this model");
   const tone = note ? "" : result.tone;
   return { text: [tone === "good" ? "✓" : "", result.text, note].filter(Boolean).join(" "), tone, mayStop };
+}
+
+/** A walk can also begin in a counterexample to induction. */
+function doubtAboutStart(model: Outline, { start }: Walk): string | undefined {
+  const engine = engineOf(model);
+  let doubt: string | undefined = "does not begin";
+  visitBranches(engine.system, undefined, (state, branch) => {
+    if (isSameDatum(engine.values(state), start.values)) doubt = undefined;
+    else if (branch >= MAX_COMPARED_STARTS) doubt = "is not known to begin";
+    else return true;
+    return false;
+  });
+  return doubt;
 }
 
 /** Returns undefined unless the behaviour violates a goal, be it fair or not. */
