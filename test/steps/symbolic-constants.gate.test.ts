@@ -113,6 +113,11 @@ describe("the comparison of sizes", () => {
     expect(differenceOfSizes([modelOf(text), atSize(2), atSize(300)])).toBeUndefined();
   });
 
+  test("accepts a `receive` whose key is the constant", () => {
+    const spec = "channel c: 1..N of bool max 1  action Take { receive _ from c[N] }";
+    expect(differenceOfSizes([atSize(2, spec), atSize(3, spec)])).toBeUndefined();
+  });
+
   test("finds a bound that was folded, at its place", () => {
     const found = differenceOfSizes([2, 3].map((size) => atSize(size, `var x: 0..${size} = 0`)));
     expect(found?.source?.text.slice(found.span?.start, found.span?.end)).toBe("var x: 0..2 = 0");
