@@ -88,7 +88,7 @@ function formatAsFigure(
 }
 
 function displayOf({ color, full = false, lanes, model }: FormatTraceOptions<unknown>) {
-  return { style: color ? coloured : plain, full, lanes, receivers: model?.receivers };
+  return { style: color ? coloured : plain, full, lanes, receivers: model?.allReceivers };
 }
 
 function formatOf<Format extends string>({ format }: FormatOptions<string>, all: readonly Format[]): Format | "text" {
@@ -137,7 +137,7 @@ export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): str
     const format = formatOf(options, traceFormats);
     if (isFigureFormat(format)) return formatAsFigure({ trace }, format, options);
     if (format === "text") return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
-    return formatForTool({ title: "trace", trace }, format, "", options.model?.receivers);
+    return formatForTool({ title: "trace", trace }, format, "", options.model?.allReceivers);
   });
 }
 

@@ -121,7 +121,7 @@ function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
   const [start, earlier] = [walk.steps[first - 1]?.state ?? walk.start, walk.steps.slice(first)];
   const described = enabled.map((step) => {
     const trace = withMessageSlots(stepper.trace(start, [...earlier, step]), stepper.model);
-    const diagram = drawSpaceTime(trace, step.state ? undefined : step.step, [], stepper.model.receivers);
+    const diagram = drawSpaceTime(trace, step.state ? undefined : step.step, [], stepper.model.allReceivers);
     const account = lazyAccountsOf(trace, diagram)(earlier.length + 1);
     const messages = account?.messages.map((message) => ({ ...message, sent: undefined })) ?? [];
     const phrases = account ? phrasesOf({ ...account, messages, races: [], missed: [] }) : [];

@@ -51,7 +51,7 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   interrupt.release();
   const claim = result.claims.find(({ kind, name }) => kind !== "deadlock" && name === command.claim);
   if (claim === undefined) throw new Error("internal error: the claim has no result");
-  const shown = { ...command, style: styleFor(process.stdout), source: model.source, receivers: model.receivers };
+  const shown = { ...command, style: styleFor(process.stdout), source: model.source, receivers: model.allReceivers };
   if (command.format === "json") writeOut(formatJson(result, model.source, undefined, diagnostics));
   else writeOut(formatInduction(result, claim, shown));
   if (claim.status === "fails" || result.faults.length > 0) return status.fails;

@@ -61,7 +61,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   send({ kind: "begun", seconds: undefined, isResumed: false });
   interrupt.release();
   const warnings = withoutAccepted(diagnostics, command.pluscal);
-  const { source, receivers } = model;
+  const { source, allReceivers: receivers } = model;
   const display = { ...command, warnings, style: styleFor(process.stdout), source, receivers };
   if (isFigureFormat(format)) {
     const style = styleFor(process.stderr);

@@ -23,7 +23,7 @@ export async function describeMoves({ spec, walk }: { readonly spec: SpecInput; 
   const stepper = await stepperOf(spec);
   return inLanguage(stepper.about.language, () => {
     const trace = stepper.trace(walk.start, walk.steps);
-    const accountOf = lazyAccountsOf(trace, drawSpaceTime(trace, undefined, [], stepper.model.receivers));
+    const accountOf = lazyAccountsOf(trace, drawSpaceTime(trace, undefined, [], stepper.model.allReceivers));
     return walk.steps.map(({ step }, at): PastMove => {
       const account = accountOf(at + 1);
       const phrases = account ? rowPhrasesOf(account) : [];

@@ -25,7 +25,7 @@ export async function roadsOfSteps({ spec, walk, steps, letters }: RoadsRequest)
   const trace = stepper.trace(walk.start, [...walk.steps, ...lookAhead(stepper, walk)]);
   const successors = steps.flatMap((step) => stepper.trace(now, [step]).states.slice(-1));
   const { faults } = inLanguage(trace.language, () => {
-    const cast = castOf(trace, model, drawSpaceTime(trace, undefined, [], model.receivers));
+    const cast = castOf(trace, model, drawSpaceTime(trace, undefined, [], model.allReceivers));
     // The cuts of a state depend only on its values, and on those of the first state.
     return faultsOf({ ...trace, states: [...trace.states, ...successors] }, model, cast, letters);
   });

@@ -105,7 +105,7 @@ export function orderSteps(
 ) {
   const waiting = drawn ?? listWaiting(trace, model, {});
   const idle = [...(drawn ?? []).map(({ participant }) => participant), ...others];
-  const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
+  const diagram = drawSpaceTime(trace, options.failing, idle, model.allReceivers);
   const { participants: columns, steps, inTransit } = diagram;
   const accounts = accountsOf(trace, diagram);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));

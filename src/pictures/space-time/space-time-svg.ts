@@ -49,7 +49,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const { loop, omitted: first = 0 } = trace;
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
   const waiting = loop || options.violated === "deadlock" ? listWaiting(trace, model, options) : undefined;
-  const active = why && drawSpaceTime(trace, options.failing, [], model.receivers);
+  const active = why && drawSpaceTime(trace, options.failing, [], model.allReceivers);
   const witnesses = why && active ? findWitnesses(trace, active, why, model.source.allText) : [];
   const { causality: found, findColumn, steps, accounts } = orderSteps(trace, model, options, waiting, witnesses);
   const starved = why && findStarvedBand({ trace, causality: found, findColumn }, why, waiting);

@@ -70,7 +70,7 @@ export function selectionOf(model: Outline | undefined, claims: readonly string[
   return {
     chosen: hasOtherConstants(model?.source) ? undefined : model?.chosen,
     outline: model,
-    receivers: model?.receivers,
+    receivers: model?.allReceivers,
     hasWitnesses: isSelectedByName,
     expectedToFail: model ? expectedToFail(model) : new Set<string>(),
     isSelectedByName,

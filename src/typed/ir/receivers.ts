@@ -5,12 +5,18 @@ import { eachStatement, statementsIn } from "./visit.js";
 
 /** Adds the receivers that the text determines. Only diagrams use them. */
 export function withReceivers<M extends Model>(model: M): M {
-  const receivers = model.channels.flatMap(({ name }, at): NonNullable<Model["receivers"]> => {
+  const allReceivers = model.channels.flatMap(({ name }, at) => {
     const readers = readersOf(at, model);
     const isByKey = readers.every(({ key }) => key?.length === 1 && key[0] === true);
     return readers[0] === undefined ? [] : [{ channel: name, process: readers[0].lane, isByKey, readers }];
   });
-  return receivers.length === 0 ? model : { ...model, receivers };
+  const receivers = allReceivers.flatMap(({ readers, ...entry }) => {
+    const owner = model.processes.find(({ name }) => readers.every(({ lane }) => lane === name));
+    const isOwn = owner?.parameter ? entry.isByKey : owner && readers.every(({ key }) => key?.length === 0);
+    if (isOwn && owner?.labels.every(({ by }) => by === undefined)) return entry;
+    return readers.some(({ varies }) => varies) ? [] : { ...entry, isByKey: false, readers };
+  });
+  return { ...model, allReceivers, ...(receivers.length > 0 && { receivers }) };
 }
 
 function readersOf(channel: number, model: Model): readonly Reader[] {

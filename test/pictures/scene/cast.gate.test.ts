@@ -203,3 +203,43 @@ describe("a value that only travels in messages is no participant", () => {
     expect(cards).toEqual(columns);
   });
 });
+
+describe("a scene does not wait for states that the check has not expanded", () => {
+  it.each([
+    ["a wide choice in its last state", "wide: pick k in 1..30000000 { a := k }"],
+    ["a wide choice further on", "near: skip  wide: pick k in 1..30000000 { a := k }"],
+    ["a value that doubles beyond a constraint", "grow: while true { s := s ++ s ++ s }"],
+  ])("with %s", async (_, rest) => {
+    const text = `spec S
+      var a: int = 0
+      var s: seq of int = [1]
+      process P(i in 1..2) { first: a := 1  ${rest} }
+      constraint Short: len(s) < 4
+      invariant Zero: a == 0`;
+    expect((await castOf(compile(text))).cards).toEqual(["P(1)", "P(2)"]);
+  });
+
+  it("with a wide choice in TLA+", async () => {
+    const text = `---- MODULE Wide ----
+EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == IF x < 3 THEN x' = x + 1 ELSE x' \\in 1..3000000
+Zero == x = 0
+====`;
+    expect((await castOf(tla(text, "INIT Init NEXT Next INVARIANT Zero"))).cards).toBeUndefined();
+  });
+});
+
+it("`Model.receivers` has only the channels with known receivers", () => {
+  const { model } = compile(`spec S
+    channel own: 1..2 of bool
+    channel shared of bool
+    channel last of bool
+    process P(i in 1..2) { one: receive _ from own[i]  two: receive _ from shared }
+    action Take { receive _ from last }`);
+  expect(model?.receivers).toEqual([
+    { channel: "own", process: "P", isByKey: true },
+    { channel: "last", process: "Take", isByKey: false, readers: [expect.objectContaining({ lane: "Take" })] },
+  ]);
+});

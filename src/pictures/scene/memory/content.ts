@@ -9,6 +9,7 @@ import type { ProcessPosition } from "../../../engine/step-code.js";
 import { engineOf } from "../../../explore/engine-of.js";
 import { describeObstacles } from "../../../explore/runs/refusals.js";
 import { createStepper } from "../../../explore/stepper.js";
+import { isSmall } from "../../../explore/survey.js";
 import { formatProcess } from "../../../report/algorithm-state.js";
 import { groupBy, hasForm, isEqual } from "../../../report/plain-data.js";
 import { sanitize } from "../../../report/printable-text.js";
@@ -168,7 +169,7 @@ function listCells({ variables, states, language }: Trace): readonly (Place & { 
 }
 
 function waitsIn(state: TraceState, model: Outline): ReadonlyMap<string, string> {
-  const blocked = createStepper(model).blocked(state);
+  const blocked = isSmall(state.values, model) ? createStepper(model).blocked(state) : [];
   const byProcess = groupBy(blocked, ({ process, name, ways }) =>
     formatProcess(process ?? { name, arguments: ways[0]?.arguments ?? [] }),
   );
