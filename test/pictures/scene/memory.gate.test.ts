@@ -115,6 +115,26 @@ describe("the constants of a model", () => {
 });
 
 describe("PlusCal", () => {
+  it("shows the code beside a comment, and none inside it", async () => {
+    const text = `---- MODULE M ----
+(* --algorithm M {
+variables x = 0;
+process (P \\in {1, 2}) {
+  one: x := 1;
+  (* earlier (* and wrong *):
+     x := 2;
+  *)
+  two:
+    (* now *) x := 3;
+    skip
+}
+} *)
+Zero == x = 0
+====`;
+    const lines = linesOf(present(await tla(text, "INVARIANT Zero")));
+    expect(lines.map(({ label, text }) => `${label} ${text}`)).toEqual(["one x := 1;", "two x := 3;", " skip"]);
+  });
+
   it("has procedures, locals and the values of switches", async () => {
     const text = String.raw`
 ---- MODULE M ----

@@ -20,7 +20,7 @@ export interface CodeLine extends Span {
   readonly isChanged: boolean;
 }
 
-const COMMENT = /\/\/|\\\*|\(\*/;
+const COMMENT = /\/\/|\\\*/;
 
 /** Leaves out lines without code. A label joins the next line, and a closing brace the previous one. */
 export function codeOf({ span, procedure, labels, blocks, rewordings }: Listing, { source }: Outline): Code {

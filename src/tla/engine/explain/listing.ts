@@ -5,6 +5,8 @@ import { allStatements, type Statement } from "../../pluscal/tree.js";
 import type { TlaModel } from "../model.js";
 
 const CLOSER = /^[\s;]*(\}|end\s+(while|if|either|with)\b)/;
+/** A string, a comment up to the end of its line, a comment in brackets that may have others inside, or a word. */
+const TOKEN = /"(?:\\.|[^"\\])*"|\\\*.*|\(\*(?:\(\*[\s\S]*?\*\)|[\s\S])*?\*\)|\w+/g;
 
 /** Returns the code around a label. A constant that is `TRUE` or `FALSE` has its value beside each use. */
 export function listingAt(label: Span, { source, constants }: TlaModel): Listing | undefined {
@@ -28,10 +30,12 @@ export function listingAt(label: Span, { source, constants }: TlaModel): Listing
     if (closer === "" || (closer.endsWith("}") && text.split("{").length <= text.split("}").length)) break;
     end += closer.length;
   }
-  const rewordings = [...source.slice({ start, end }).matchAll(/\w+/g)].flatMap(({ 0: text, index }) => {
+  const rewordings = [...source.slice({ start, end }).matchAll(TOKEN)].flatMap(({ 0: text, index }) => {
+    const span = { start: start + index, end: start + index + text.length };
+    if (text.startsWith("(*")) return { ...span, text: "", settings: [] };
     const value = constants.find(({ name }) => name === text)?.value;
     const settings = [`${text} = ${value ? "TRUE" : "FALSE"}`];
-    return typeof value === "boolean" ? { start: start + index, end: start + index + text.length, text, settings } : [];
+    return typeof value === "boolean" ? { ...span, text, settings } : [];
   });
   const procedure = routine.kind === "procedure" ? routine.name : undefined;
   return { span: { start, end }, procedure, labels: labels.map(({ span }) => span), blocks, rewordings };
