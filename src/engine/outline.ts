@@ -5,7 +5,7 @@ import type { PlusCalUsed } from "../base/pluscal.js";
 import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
 import type { Linearizable } from "./history.js";
-import type { DeclaredLanes, Reader } from "./lanes.js";
+import type { DeclaredLanes, Receiver } from "./lanes.js";
 import type { Language } from "./language.js";
 import type { ReductionUsed } from "./reduction.js";
 
@@ -104,16 +104,6 @@ interface AbstractOutline {
 
 interface MayBeFair {
   readonly fairness: "none" | "weak" | "strong";
-}
-
-/** The steps that receive from a channel. */
-export interface Receiver {
-  readonly channel: string;
-  readonly process: string;
-  /** True if the key of a mailbox is the parameter of its receiver. */
-  readonly isByKey: boolean;
-  /** `process` is the lane of the first of them. */
-  readonly readers?: readonly Reader[];
 }
 
 export interface ProcessOutline {

@@ -1,5 +1,6 @@
 import type { Source } from "../../base/source.js";
-import type { Outline, Receiver } from "../../engine/outline.js";
+import type { Receiver } from "../../engine/lanes.js";
+import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import { hasOtherConstants } from "../expected-result.js";

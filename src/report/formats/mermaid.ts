@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import type { Receiver } from "../../engine/outline.js";
+import type { Receiver } from "../../engine/lanes.js";
 import { explainHistory } from "../history/phrases.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { tagsOf } from "../messages/step-tags.js";

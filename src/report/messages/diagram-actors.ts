@@ -1,7 +1,6 @@
 import { type End, endNamedBy } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
-import { fieldPart, type LaneSet, laneIn, type Reader } from "../../engine/lanes.js";
-import type { Receiver } from "../../engine/outline.js";
+import { fieldPart, type LaneSet, laneIn, type Reader, type Receiver } from "../../engine/lanes.js";
 import type { AlgorithmProcess, MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
-import type { Receiver } from "../../engine/outline.js";
+import type { Receiver } from "../../engine/lanes.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { partsOf } from "../state.js";
