@@ -34,7 +34,7 @@ describe("the manual", () => {
         ...declaredModels(read(path)).map((name) => `model=${name}`),
         ...declaredRuns(read(path)).map(({ name }) => `run=${name}`),
       ]
-        .flatMap((anchor) => [anchor, `${anchor}&scene`, `${anchor}&play`])
+        .flatMap((anchor) => [anchor, `${anchor}&scene`, `${anchor}&play`, `${anchor}&diagram`])
         .concat("scene", "play", "graph");
     // test/specs/lessons.slow.test.ts follows the links to proofs.
     const toModels = links.filter(({ anchor = "" }) => !/^proof(&|$)/.test(anchor));
