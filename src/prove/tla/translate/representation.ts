@@ -8,7 +8,7 @@ import type { Interval } from "./bounds.js";
 /** A string or a model value, as `toDatum` gives it. */
 export type Atom = { readonly string: string } | { readonly variant: string };
 
-interface RepresentedField {
+export interface RepresentedField {
   readonly name: string;
   readonly id: string;
   readonly of: Representation;
