@@ -18,13 +18,19 @@ export function decodeState(values: readonly Datum[], model: Model): State {
       const datum = values[slot] ?? null;
       try {
         const value = fromDatum(datum, variable.type);
-        if (isValueOf(value, variable) && JSON.stringify(toDatum(value)) === JSON.stringify(datum)) return value;
+        if (isValueOf(value, variable) && isWrittenAs(toDatum(value), JSON.stringify(datum))) return value;
       } catch {
         // Reported below.
       }
       throw new RangeError(`the value of ${variable.name} is not one of its type`);
     }),
   );
+}
+
+/** The first saved runs lack the `fields` of variants. */
+function isWrittenAs(datum: Datum, json: string): boolean {
+  const withoutFields = (key: string, part: unknown): unknown => (key === "fields" ? undefined : part);
+  return JSON.stringify(datum) === json || JSON.stringify(datum, withoutFields) === json;
 }
 
 /** Labels and locals of a process are functions of its members. Its parameter's type may have more values. */
