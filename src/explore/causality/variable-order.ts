@@ -38,7 +38,9 @@ interface Conflict {
 export function withVariables(own: Causality, accesses: readonly (readonly SharedAccess[])[]): Causality {
   const arrows: CausalArrow[] = [];
   const uses = new VariableUses();
-  const pasts = new Pasts(own.events.length);
+  /** For each event, the events before it, as a row of bits. */
+  const pasts: bigint[] = [];
+  const withPast = (event: number): bigint => (pasts[event] ?? 0n) | (1n << BigInt(event));
   const seen = new Set<string>();
   const isNews = (conflict: Conflict): boolean => {
     const { earlier, later, pair, part } = conflict;
@@ -49,20 +51,21 @@ export function withVariables(own: Causality, accesses: readonly (readonly Share
   };
   const events = own.events.map((event, at): CausalEvent => {
     const after = [...event.after];
-    for (const other of after) pasts.add(at, other);
+    let past = after.reduce((bits, other) => bits | withPast(other), 0n);
     const found = uses.add(at, event.column, accesses[event.state - 1] ?? []);
     // The latest come first, because they imply earlier ones.
     found.sort((left, right) => right.earlier.event - left.earlier.event);
     for (const conflicts of groupBy(found, ({ earlier }) => String(earlier.event)).values()) {
       const from = conflicts[0].earlier.event;
       const news = conflicts.filter(isNews);
-      const isNeeded = !pasts.has(at, from);
+      const isNeeded = ((past >> BigInt(from)) & 1n) === 0n;
       if (isNeeded) {
         after.push(from);
-        pasts.add(at, from);
+        past |= withPast(from);
       }
       if (isNeeded || news.length > 0) arrows.push(arrowOf(conflicts, news.length > 0 ? news : conflicts));
     }
+    pasts[at] = past;
     return { ...event, after };
   });
   return { ...own, events, arrows: [...own.arrows, ...arrows] };
@@ -121,37 +124,13 @@ function formatValue({ earlier, pair, part }: Conflict): string {
   return part.process === undefined ? `${part.text} = ${value}` : `${part.process} at ${value}`;
 }
 
-/** For each event, the events before it, as rows of bits. */
-class Pasts {
-  readonly #words: number;
-  readonly #bits: Uint32Array;
-
-  constructor(events: number) {
-    this.#words = Math.ceil(events / 32);
-    this.#bits = new Uint32Array(events * this.#words);
-  }
-
-  has(event: number, other: number): boolean {
-    return ((this.#bits[event * this.#words + (other >>> 5)] ?? 0) & (1 << other)) !== 0;
-  }
-
-  /** Adds `other` and its past to the past of `event`. */
-  add(event: number, other: number): void {
-    const [bits, row, otherRow] = [this.#bits, event * this.#words, other * this.#words];
-    for (let word = 0; word <= other >>> 5; word++) {
-      const own = word === other >>> 5 ? 1 << other : 0;
-      bits[row + word] = (bits[row + word] ?? 0) | (bits[otherRow + word] ?? 0) | own;
-    }
-  }
-}
-
 /** The last uses of a variable, or of one element of it. */
 interface LastUses {
-  write: Use | undefined;
+  readonly write: Use | undefined;
   /** The last read of each participant since the last write, by column. */
   readonly reads: Map<number, Use>;
   /** Messages sent, received and lost since the last write. Only reads of the whole mailbox are ordered with them. */
-  messages: Use[];
+  readonly messages: Use[];
 }
 
 class VariableUses {
@@ -196,11 +175,7 @@ class VariableUses {
     const last = cached(parts, key, (): LastUses => ({ write: undefined, reads: new Map(), messages: [] }));
     if (kind === "read") last.reads.set(use.column, use);
     else if (kind === "message") last.messages.push(use);
-    else {
-      last.write = use;
-      last.reads.clear();
-      last.messages = [];
-    }
+    else parts.set(key, { write: use, reads: new Map(), messages: [] });
   }
 }
 
