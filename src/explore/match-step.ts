@@ -9,7 +9,7 @@ import { formatActor, formatStep } from "../report/step.js";
 import { formatBrief, formatKey } from "../report/values.js";
 import { actionsOf, engineOf, waitsOf } from "./engine-of.js";
 import { LabelMapping } from "./label-mapping.js";
-import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";
+import { countWaits, findOtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";
 import { differencesOf, namedParts, type Parts, valueKey } from "./state-differences.js";
 import { ChoiceComparison, isSameActor } from "./step-choices.js";
 import { cellsReadBy, isSameStep, sameStepsAs } from "./step-effects.js";
@@ -47,11 +47,11 @@ export class StepMatcher {
   readonly #trace: Trace;
   readonly #engine: Engine<unknown>;
   readonly #choices: ChoiceComparison;
-  readonly #others: OtherBranches | undefined;
+  readonly #original: Outline | undefined;
 
   /** `of`: the model of the trace, if it is known. */
   constructor(stepper: Stepper, trace: Trace, of: Outline | undefined) {
-    this.#others = of && new OtherBranches(of);
+    this.#original = of;
     this.#stepper = stepper;
     this.#trace = trace;
     this.#engine = engineOf(stepper.model);
@@ -125,7 +125,7 @@ export class StepMatcher {
     if (same.length > 1) return mismatch("ambiguous", ["several steps make its choices and have its effect"], same);
 
     const allWaits = this.#waits(state, (step) => isSameActor(step, old) && this.#choices.agree(old, step));
-    const others = this.#others?.of(recorded) ?? { enabled: [], waits: [] };
+    const others = (this.#original && findOtherBranches(this.#original, recorded)) ?? { enabled: [], waits: [] };
     // A condition that blocked another branch in the trace does not block the recorded one.
     const waits = waitsBeyond(allWaits, others.waits);
     const [first] = candidates;

@@ -12,27 +12,22 @@ export interface RecordedStep {
   readonly after: Pick<TraceState, "values"> | undefined;
 }
 
-/** Finds the branches that a recorded step did not take in its own model, among those that agree with its choices. */
-export class OtherBranches {
-  readonly #choices: ChoiceComparison;
-
-  constructor(readonly model: Outline) {
-    this.#choices = new ChoiceComparison(model);
-  }
-
-  /** Returns undefined if the step does not start in a state of the model. */
-  of({ step: taken, before, after }: RecordedStep): { enabled: RecordedStep[]; waits: readonly Wait[] } | undefined {
-    const isRival = (step: TraceStep): boolean => isSameActor(step, taken) && this.#choices.agree(taken, step);
-    return unlessThrown([RangeError], () => {
-      const engine = engineOf(this.model);
-      const state = engine.stateOf(before.values);
-      const enabled = engine.branches(state).flatMap(({ step, next }) => {
-        const values = isRival(step) ? valuesOf(engine, next) : undefined;
-        return values === undefined || isSameDatum(values, after?.values) ? [] : [{ step, before, after: { values } }];
-      });
-      return { enabled, waits: waitsOf(engine, state, isRival) };
+/**
+ * Finds the branches that a recorded step did not take in its own model, among those that agree with its choices.
+ * Returns undefined if the step does not start in a state of the model.
+ */
+export function findOtherBranches(model: Outline, { step: taken, before, after }: RecordedStep) {
+  const choices = new ChoiceComparison(model);
+  const isRival = (step: TraceStep): boolean => isSameActor(step, taken) && choices.agree(taken, step);
+  return unlessThrown([RangeError], () => {
+    const engine = engineOf(model);
+    const state = engine.stateOf(before.values);
+    const enabled = engine.branches(state).flatMap(({ step, next }): RecordedStep[] => {
+      const values = isRival(step) ? valuesOf(engine, next) : undefined;
+      return values === undefined || isSameDatum(values, after?.values) ? [] : [{ step, before, after: { values } }];
     });
-  }
+    return { enabled, waits: waitsOf(engine, state, isRival) };
+  });
 }
 
 /** Returns the conditions, compared by their text, that block more branches among `waits` than among `known`. */
