@@ -25,6 +25,10 @@ export function overlaps(one: Box, other: Box): boolean {
   );
 }
 
+export function isInside({ x, y }: Point, box: Box): boolean {
+  return overlaps({ x, y, width: 0, height: 0 }, box);
+}
+
 export function between(from: Point, to: Point, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }

@@ -14,7 +14,7 @@ export interface LayoutEngine {
   layout(graph: LayoutGraph): unknown;
 }
 
-interface LayoutGraph {
+export interface LayoutGraph {
   setGraph(label: object): unknown;
   setDefaultEdgeLabel(label: () => object): unknown;
   setNode(name: string, label: object): unknown;
@@ -161,7 +161,7 @@ function drawText(lines: readonly string[], x: number, top: number): string[] {
 }
 
 /** Draws a smooth line: a curve through the middle of each two points. */
-function pathOf(points: readonly Point[]): string {
+export function pathOf(points: readonly Point[]): string {
   const place = ({ x, y }: Point): string => `${formatPixels(x)} ${formatPixels(y)}`;
   const [first, ...others] = points;
   const last = others.pop();

@@ -1,20 +1,13 @@
 import { widthOf } from "../report/printable-text.js";
 import type { Edge, Graph } from "../report/state-tables/blocks.js";
-import type { Point, Size } from "./geometry.js";
+import { grow, isInside, type Point, type Size } from "./geometry.js";
+import { type LayoutGraph, pathOf } from "./graph-svg.js";
 
 /* Places the nodes of a graph: on a circle, or in layers with dagre. Distances are pixels at a font of 12 pixels. */
 
 export interface Dagre {
-  readonly graphlib: { readonly Graph: new (options: { multigraph: boolean }) => Plan };
-  layout(plan: Plan, options: { disableOptimalOrderHeuristic: boolean }): unknown;
-}
-
-interface Plan {
-  setGraph(label: object): unknown;
-  setNode(name: string, label: object): unknown;
-  setEdge(from: string, to: string, label: object, name: string): unknown;
-  node(name: string): Point;
-  edge(from: string, to: string, name: string): Partial<Point> & { readonly points: readonly Point[] };
+  readonly graphlib: { readonly Graph: new (options: { multigraph: boolean }) => LayoutGraph };
+  layout(plan: LayoutGraph, options: { disableOptimalOrderHeuristic: boolean }): unknown;
 }
 
 type Line = { readonly text: string; readonly old?: string | undefined };
@@ -131,10 +124,8 @@ function routeBetween(from: Box, to: Box, bend: number, boxes: readonly Box[]): 
   });
   const isClear = (distance: number): boolean =>
     [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8].every((share) => {
-      const { x, y } = beside(2 * share * (1 - share) * distance, share);
-      const isInside = (box: Box) =>
-        Math.abs(x - box.x) < box.width / 2 + 2 && Math.abs(y - box.y) < box.height / 2 + 2;
-      return !boxes.some((box) => box !== from && box !== to && isInside(box));
+      const point = beside(2 * share * (1 - share) * distance, share);
+      return !boxes.some((box) => box !== from && box !== to && isInside(point, grow(box, 2)));
     });
   const distance = [0, 25, 50, 75, 100].map((more) => bend + more).find(isClear) ?? bend;
   const control = beside(distance);
@@ -167,17 +158,8 @@ function frame(boxes: readonly Box[], routes: readonly (Route & { readonly edge:
 
 /** Returns a smooth path that has the inner points as its control points, and the corners of the arrowhead. */
 function drawArrow(points: readonly Point[]): { readonly path: string; readonly head: string } {
-  const [first = { x: 0, y: 0 }, ...rest] = points;
-  const [tip = first, last = first] = points.toReversed();
-  const curves = rest.slice(0, -1).map((control, at) => {
-    const next = rest[at + 1] ?? tip;
-    const end = next === tip ? tip : { x: (control.x + next.x) / 2, y: (control.y + next.y) / 2 };
-    return `Q${control.x} ${control.y} ${end.x} ${end.y}`;
-  });
+  const [tip = { x: 0, y: 0 }, last = tip] = points.toReversed();
   const angle = Math.atan2(tip.y - last.y, tip.x - last.x);
   const corner = (turn: number) => `${tip.x - 8 * Math.cos(angle + turn)},${tip.y - 8 * Math.sin(angle + turn)}`;
-  return {
-    path: `M${first.x} ${first.y}${curves.join("") || `L${tip.x} ${tip.y}`}`,
-    head: `${tip.x},${tip.y} ${corner(0.4)} ${corner(-0.4)}`,
-  };
+  return { path: pathOf(points), head: `${tip.x},${tip.y} ${corner(0.4)} ${corner(-0.4)}` };
 }

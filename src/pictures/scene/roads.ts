@@ -7,6 +7,7 @@ import {
   cutOut,
   distance,
   grow,
+  isInside,
   type Line,
   lengthOf,
   overlaps,
@@ -306,8 +307,4 @@ function findSpot(area: Box, lane: Line, text: Text, wish: Wish, best: Spot | un
     }
   }
   return best;
-}
-
-function isInside({ x, y }: Point, box: Box): boolean {
-  return overlaps({ x, y, width: 0, height: 0 }, box);
 }
