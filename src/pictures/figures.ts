@@ -36,18 +36,10 @@ export function formatFigure(
   }
 }
 
-function formatPicture(
-  { title, trace, failing, violated, why, history, error, variant }: Figure,
-  model: Outline,
-): string {
+function formatPicture({ title, trace, variant, ...failure }: Figure, model: Outline): string {
+  const { error, violated } = failure;
   // The default title names a violation or an error, but no witness, and no counterexample to induction.
   const isNamed = title === undefined || error !== undefined || (violated !== undefined && !trace.arbitrary);
-  return formatSpaceTimeSvg(trace, model, {
-    title: isNamed && !variant ? undefined : `${model.name}: ${title}`,
-    failing,
-    violated,
-    why,
-    history,
-    error,
-  });
+  const heading = isNamed && !variant ? undefined : `${model.name}: ${title}`;
+  return formatSpaceTimeSvg(trace, model, { ...failure, title: heading });
 }

@@ -10,15 +10,8 @@ import { abridge, type Font, wrap } from "./text.js";
  * its unreachable states, and all others. The others have no dots.
  */
 
-const COLOURS = {
-  panel: PALETTE.panel,
-  text: PALETTE.text,
-  muted: PALETTE.muted,
-  bad: PALETTE.bad,
-  good: "#1a7238",
-  weak: "#6b3fc4",
-};
-export type SetColours = Readonly<typeof COLOURS>;
+export type SetColours = Readonly<Record<"panel" | "text" | "muted" | "bad" | "good" | "weak", string>>;
+const COLOURS: SetColours = { ...PALETTE, good: "#1a7238", weak: "#6b3fc4" };
 
 const LABEL: Font = { size: 13, lineHeight: 20, isBold: true };
 const NOTE: Font = { size: 12, lineHeight: 17, isBold: false };

@@ -133,13 +133,18 @@ export function abridge(text: string, font: Font, width: number): Text {
 
 function wrapParagraph(text: string, font: Font, width: number): readonly string[] {
   if (measure(text, font) <= width) return text.trim() === "" ? [] : [text.trim().replace(/ +/g, " ")];
+  return fill(wordsOf(text, font, width), " ", font, width);
+}
+
+/** Joins as many parts in each line as fit. */
+function fill(parts: readonly string[], separator: string, font: Font, width: number): readonly string[] {
   const lines: string[] = [];
-  const space = measure(" ", font);
+  const space = measure(separator, font);
   let used = Number.POSITIVE_INFINITY;
-  for (const word of wordsOf(text, font, width)) {
-    const own = measure(word, font);
+  for (const part of parts) {
+    const own = measure(part, font);
     const isJoined = used + space + own <= width;
-    lines.push(isJoined ? `${lines.pop()} ${word}` : word);
+    lines.push(isJoined ? lines.pop() + separator + part : part);
     used = isJoined ? used + space + own : own;
   }
   return lines;
@@ -182,14 +187,7 @@ function wordsOf(text: string, font: Font, width: number, longest = Math.max(wid
 
 /** Breaks after a parenthesis or between the words of a name, if these fit. */
 function breakWord(word: string, font: Font, width: number): readonly string[] {
-  const pieces: string[] = [];
-  let used = Number.POSITIVE_INFINITY;
   const parts = word.split(/(?<=[(_])|(?<=\p{Ll})(?=\p{Lu})/u);
-  for (const part of parts.flatMap((each) => (measure(each, font) <= width ? [each] : [...each]))) {
-    const own = measure(part, font);
-    const isJoined = used + own <= width;
-    pieces.push(isJoined ? pieces.pop() + part : part);
-    used = isJoined ? used + own : own;
-  }
-  return pieces;
+  const fitting = parts.flatMap((each) => (measure(each, font) <= width ? [each] : [...each]));
+  return fill(fitting, "", font, width);
 }

@@ -12,8 +12,6 @@ const MAX_ROUNDS = 6;
 /** Spare room stretches the rows by at most this factor. */
 const MAX_STRETCH = 2;
 
-type GrowingExtent = Record<keyof Extent, number>;
-
 export interface AlignedRuns {
   readonly layouts: readonly Layout[];
   /** One for each row of the comparison, below the headers. */
@@ -66,11 +64,11 @@ export function alignRuns(
 function layOutRun(
   story: Story,
   states: readonly (number | undefined)[],
-  shared: readonly GrowingExtent[],
+  shared: readonly Extent[],
   width: number,
   form: Form,
 ): Layout {
-  const rows: GrowingExtent[] = [];
+  const rows: Extent[] = [];
   let last = 0;
   let skipped = 0;
   for (const [at, state] of states.entries()) {

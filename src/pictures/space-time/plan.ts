@@ -1,3 +1,4 @@
+import { sum } from "../../report/state-tables/blocks.js";
 import { wrap } from "../text.js";
 import type { Room, Story } from "./layout.js";
 import { type Extent, gapsOf, measureParts, type Parts } from "./parts.js";
@@ -102,8 +103,4 @@ export function stack(
     };
   });
   return place(parts, lanes, numbersX, extents);
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, each) => total + each, 0);
 }

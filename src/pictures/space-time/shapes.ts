@@ -58,9 +58,9 @@ export function drawHeader({ columns }: Layout, palette: Palette): readonly Shap
   return columns.map(({ name, slant, label, colour }) => {
     const own = colourOf(colour, palette);
     return group("column", [
-      ...(slant === 0 ? drawLabel(name, own) : [drawSlanted(name, slant, own)]),
+      ...(slant === 0 ? centred(name.text, name.box, own) : [drawSlanted(name, slant, own)]),
       ...drawBox(label.box, { fill: own, "fill-opacity": 0.12, rx: 9 }),
-      ...drawLabel(label, palette.text),
+      ...centred(label.text, label.box, palette.text),
     ]);
   });
 }
@@ -96,7 +96,7 @@ export function drawArrow({ style, tone, pieces, label }: PlacedArrow, palette: 
   return group(`arrow ${style.replace(" ", "-")}`, [
     ...(pieces.length === 0 ? [] : drawLine(style, pieces, palette, style === "message" ? weight : undefined)),
     ...drawBox(label.box, { fill: palette[fill], stroke: palette[edge], rx }),
-    ...drawLabel(label, palette[ink]),
+    ...centred(label.text, label.box, palette[ink]),
   ]);
 }
 
@@ -108,14 +108,14 @@ function drawNode(node: PlacedNode, palette: Palette): readonly Shape[] {
   const { kind, box, text } = node;
   const own = colourOf(node.colour, palette);
   if (kind === "loss") return [drawCross(box, palette)];
-  if (kind === "crash") return [drawTornBox(box, palette), ...drawLabel(node, palette.panel)];
+  if (kind === "crash") return [drawTornBox(box, palette), ...centred(text, box, palette.panel)];
   if (text.lines.length === 0) return drawBox(box, { fill: own, stroke: palette.panel, rx: box.width / 2 });
   const { fill, edge, ink } = {
     step: { fill: palette.panel, edge: own, ink: own },
     marked: { fill: palette.mark, edge: own, ink: palette.onMark },
     fault: { fill: palette.bad, edge: palette.bad, ink: palette.panel },
   }[kind];
-  return [...drawBox(box, { fill, stroke: edge, "stroke-width": 1.5, rx: 9 }), ...drawLabel(node, ink)];
+  return [...drawBox(box, { fill, stroke: edge, "stroke-width": 1.5, rx: 9 }), ...centred(text, box, ink)];
 }
 
 /** Draws the number and the texts of a row. */
@@ -213,8 +213,8 @@ export function group(name: string, content: readonly Shape[], attributes: Shape
   return { tag: "g", attributes: { class: name, ...attributes }, content };
 }
 
-function drawLabel({ box, text }: PlacedLabel, fill: string): readonly Shape[] {
-  return drawText(text, box.x, box.y - text.height / 2, fill, "middle");
+export function centred(text: Text, { x, y }: Point, fill: string): readonly Shape[] {
+  return drawText(text, x, y - text.height / 2, fill, "middle");
 }
 
 function drawSlanted({ box: { x, y }, text }: PlacedLabel, degrees: number, fill: string): Shape {
@@ -228,11 +228,8 @@ function drawBox({ x, y, width, height }: Box, look: Shape["attributes"]): reado
 
 function drawLine(style: ArrowStyle, pieces: readonly Line[], palette: Palette, weight = 1.3): readonly Shape[] {
   const { colour, dashes, head } = LOOKS[style];
-  const { attributes } = stroke(pieces, palette[colour], style === "write-write" ? 2 : weight);
-  const line: Shape = {
-    tag: "path",
-    attributes: { ...attributes, class: "line", ...(dashes && { "stroke-dasharray": dashes }) },
-  };
+  const look = { class: "line", ...(dashes && { "stroke-dasharray": dashes }) };
+  const line = stroke(pieces, palette[colour], style === "write-write" ? 2 : weight, look);
   return head === "none" ? [line] : [line, drawHead(pieces.at(-1) ?? [], head, palette[colour], palette)];
 }
 
@@ -256,10 +253,10 @@ function drawCross({ x, y }: Point, palette: Palette): Shape {
   return stroke(diagonals, palette.text, 2.5);
 }
 
-function stroke(lines: readonly Line[], colour: string, width: number): Shape {
+function stroke(lines: readonly Line[], colour: string, width: number, look: Shape["attributes"] = {}): Shape {
   const d = pathOf(lines);
   const ends = { "stroke-linecap": "round", "stroke-linejoin": "round" };
-  return { tag: "path", attributes: { d, fill: "none", stroke: colour, "stroke-width": width, ...ends } };
+  return { tag: "path", attributes: { d, fill: "none", stroke: colour, "stroke-width": width, ...ends, ...look } };
 }
 
 function round(length: number): number {
