@@ -154,5 +154,5 @@ export function orderSteps(
   const own = { ...labelled, ...(waiting && { waits: columns.map((_, at) => waitsIn(at).map(({ text }) => text)) }) };
   const ordered: Causality =
     order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
-  return { causality: ordered, findColumn, steps, accounts };
+  return { causality: ordered, findColumn, diagram, accounts };
 }

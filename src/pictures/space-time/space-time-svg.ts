@@ -51,10 +51,11 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const waiting = loop || options.violated === "deadlock" ? listWaiting(trace, model, options) : undefined;
   const active = why && drawSpaceTime(trace, options.failing, [], model.allReceivers);
   const witnesses = why && active ? findWitnesses(trace, active, why, model.source.allText) : [];
-  const { causality: found, findColumn, steps, accounts } = orderSteps(trace, model, options, waiting, witnesses);
+  const { causality: found, findColumn, diagram, accounts } = orderSteps(trace, model, options, waiting, witnesses);
   const starved = why && findStarvedBand({ trace, causality: found, findColumn }, why, waiting);
   const changes = why && findClaimChanges(trace, model, why, causes);
-  const crashes = findCrashes(steps);
+  const crashes = findCrashes(diagram.steps);
+  const ofEvents = found.events.map(({ state }) => present(accounts[state]));
   const told = found.events.map((event) => factsOf(event, present(accounts[event.state]), changes?.[event.state]));
   const nearest = waiting?.find(({ isNearest }) => isNearest);
   const story: Story = {
@@ -77,11 +78,10 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
       ...findBands({ trace, causality: found, findColumn, changes }, causes, starved, loop ? [] : witnesses),
       ...(options.violated === "deadlock" ? findWaitingBands({ trace, causality: found, findColumn }, model) : []),
     ],
-    marks: found.events.map(({ state }) => (steps[state] && tagsOf(steps[state].step).join(", ")) || undefined),
+    marks: ofEvents.map(({ step }) => tagsOf(step).join(", ") || undefined),
     crashes: found.events.map(({ state }) => crashes[state]),
     changes: told.map(({ parts }) => parts),
   };
-  const ofEvents = found.events.map(({ state }) => present(accounts[state]));
   return withMemoryLane(story, { trace, accounts: ofEvents, findColumn });
 }
 
