@@ -32,6 +32,17 @@ export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): Read
   return groups;
 }
 
+/** Splits a list into runs of neighbours. `joins` says whether an item belongs to the run before it. */
+export function groupRuns<T>(items: readonly T[], joins: (run: readonly [T, ...T[]], item: T) => boolean) {
+  const runs: [T, ...T[]][] = [];
+  for (const item of items) {
+    const run = runs.at(-1);
+    if (run !== undefined && joins(run, item)) run.push(item);
+    else runs.push([item]);
+  }
+  return runs;
+}
+
 /** Returns the difference of two bags. */
 export function without<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
   const counts = new Map<string, number>();

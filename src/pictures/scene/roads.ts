@@ -1,4 +1,4 @@
-import { groupBy } from "../../report/plain-data.js";
+import { groupBy, groupRuns } from "../../report/plain-data.js";
 import {
   type Box,
   between,
@@ -240,14 +240,8 @@ export function placeLetters(ground: Ground, frame: number) {
 
 /** Equal messages in a row become one, and those beyond `count` a number. The one that arrives comes first. */
 function fold(letters: readonly Travelling[], count: number): readonly Travelling[] {
-  const runs: [Travelling, ...Travelling[]][] = [];
-  for (const letter of letters.toSorted(
-    (one, other) => Number(other.phase === "ending") - Number(one.phase === "ending"),
-  )) {
-    const last = runs.at(-1);
-    if (last?.[0].label === letter.label && last[0].phase === letter.phase) last.push(letter);
-    else runs.push([letter]);
-  }
+  const queue = letters.toSorted((one, other) => Number(other.phase === "ending") - Number(one.phase === "ending"));
+  const runs = groupRuns(queue, ([first], { label, phase }) => first.label === label && first.phase === phase);
   const postsOf = (all: readonly Travelling[]) =>
     all.flatMap(({ phase, posts = [] }) => (phase === "sent" || phase === "waiting" ? posts : []));
   const shown = runs.slice(0, count).map((run) => {

@@ -1,4 +1,4 @@
-import { groupBy, hasForm, isSameDatum } from "../plain-data.js";
+import { groupBy, groupRuns, hasForm, isSameDatum } from "../plain-data.js";
 import { formatDatum } from "../values.js";
 import { type Context, fitWidths, type Heading, hasChange, PADDING, sum, type Table, widest } from "./blocks.js";
 import { cellOf, limit, MAX_COLUMNS, MAX_ROWS, widthOfCell } from "./cell.js";
@@ -127,15 +127,7 @@ function describe(columns: readonly Column[]) {
 }
 
 function splitToFit(columns: readonly Column[], room: number): readonly (readonly Column[])[] {
-  const chunks: Column[][] = [];
-  for (const column of columns) {
-    const last = chunks.at(-1);
-    const isFitting =
-      last !== undefined && sum([...last, column].map((each) => leastWithHeading(each) + PADDING)) <= room;
-    if (isFitting) last.push(column);
-    else chunks.push([column]);
-  }
-  return chunks;
+  return groupRuns(columns, (run, next) => sum([...run, next].map((each) => leastWithHeading(each) + PADDING)) <= room);
 }
 
 /** Returns undefined if the table does not fit. */

@@ -1,5 +1,5 @@
 import type { Datum } from "../../engine/datum.js";
-import { hasForm, isSameDatum } from "../plain-data.js";
+import { groupRuns, hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { type Context, fitWidths, PADDING, type Row, sum, type Table, widest } from "./blocks.js";
@@ -71,12 +71,7 @@ function collectionEntries(value: Datum | undefined, before: Datum | undefined, 
 }
 
 function countEqual(entries: readonly Entry[]): readonly Entry[] {
-  const runs: [Entry, ...Entry[]][] = [];
-  for (const entry of entries) {
-    const run = runs.at(-1);
-    if (run?.[0].heading === entry.heading && isSameDatum(run[0].value, entry.value)) run.push(entry);
-    else runs.push([entry]);
-  }
+  const runs = groupRuns(entries, ([one], next) => one.heading === next.heading && isSameDatum(one.value, next.value));
   return runs.map((run) => {
     const [count, old] = ["removed", "added"].map((other) => run.filter(({ mark }) => mark !== other).length);
     const mark = count === 0 ? "removed" : old === 0 ? "added" : undefined;
