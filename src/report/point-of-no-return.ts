@@ -1,6 +1,6 @@
 import { MAX_STATES } from "../check/point-of-no-return.js";
 import { asLabelStep } from "../engine/label-step.js";
-import type { Avoidable, Choices, ClaimResult, OtherChoice, Trace, TraceStep } from "../engine/result.js";
+import type { Avoidable, Choices, ClaimResult, OtherChoice, Trace } from "../engine/result.js";
 import { formatClaimName } from "./claims.js";
 import { groupDigits, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
@@ -61,9 +61,8 @@ function formatOthers(others: readonly OtherChoice[], trace: Trace, at: number):
 
 /** A step with a sentence shows its choices only if the sentence is not unique. */
 function formatChoice({ step }: OtherChoice, all: readonly OtherChoice[]): string {
-  const format = (each: TraceStep, choices = ""): string => formatSentenceFirst(each, choices);
-  const isUnique = all.filter((other) => format(other.step) === format(step)).length < 2;
-  return format(step, step.says !== undefined && isUnique ? "" : formatChoices(step));
+  const isUnique = all.filter((other) => formatSentenceFirst(other.step) === formatSentenceFirst(step)).length < 2;
+  return formatSentenceFirst(step, step.says !== undefined && isUnique ? "" : formatChoices(step));
 }
 
 /** Returns the effects of a step whose name does not determine them. */

@@ -100,9 +100,7 @@ export class Lanes {
     const step = this.#diagram.steps[index];
     if (step === undefined) return this.idle;
     if (step.actor === undefined) return step.step.kind === "lose" ? this.drawMessages(index, [0]) : this.idle;
-    const signs = [...this.#empty];
-    signs[this.#column(step.actor)] = this.#signOf(index);
-    return signs.join("");
+    return [...this.#empty].with(this.#column(step.actor), this.#signOf(index)).join("");
   }
 
   /** Returns the lanes beside some messages of that step, counted from 0. */

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import { hasForm } from "../plain-data.js";
 import { currentNotation, formatDatum, formatKey } from "../values.js";
@@ -72,9 +73,8 @@ export class Shape {
     if ("function" in datum) {
       for (const [key, value] of datum.function) {
         const text = formatKey(key);
-        const known = this.keys.get(text) ?? { key, isUsed: false };
+        const known = cached(this.keys, text, () => ({ key, isUsed: false }));
         known.isUsed ||= !isBlank(value);
-        this.keys.set(text, known);
         width += text.length + this.element.add(value) + entrySigns;
       }
     } else if ("set" in datum || "seq" in datum) {
@@ -86,8 +86,7 @@ export class Shape {
       const fields = fieldsOf(datum);
       const hasNames = "record" in datum || ("variant" in datum && fields.length > 2);
       for (const [name, value] of fields) {
-        const field = this.fields.get(name) ?? new Shape();
-        this.fields.set(name, field);
+        const field = cached(this.fields, name, () => new Shape());
         if (name === KIND && hasForm(value, "variant")) width += field.#addName(value.variant);
         else width += field.add(value) + 2 + (hasNames ? name.length + fieldArrow.length : 0);
       }
