@@ -113,3 +113,21 @@ export function pointAt(line: Line, length: number): Point {
 export function lengthOf(line: Line): number {
   return line.reduce((sum, to, at) => (at === 0 ? 0 : sum + distance(line[at - 1] ?? to, to)), 0);
 }
+
+/** Draws a smooth line: a curve through the middle of each two points. */
+export function pathOf(points: readonly Point[]): string {
+  const place = ({ x, y }: Point): string => `${formatPixels(x)} ${formatPixels(y)}`;
+  const [first, ...others] = points;
+  const last = others.pop();
+  if (first === undefined || last === undefined) return "";
+  const curves = others.map((point, at) => {
+    const next = others[at + 1];
+    const end = next === undefined ? last : { x: (point.x + next.x) / 2, y: (point.y + next.y) / 2 };
+    return `Q${place(point)} ${place(end)}`;
+  });
+  return `M${place(first)}${curves.length === 0 ? `L${place(last)}` : curves.join("")}`;
+}
+
+export function formatPixels(length: number): string {
+  return String(Math.round(10 * length) / 10);
+}

@@ -1,6 +1,6 @@
 import type { StateGraph } from "../explore/state-graph.js";
-import type { Point } from "./geometry.js";
-import { formatPixels, type GraphLayout, type LayoutEngine } from "./graph-svg.js";
+import { formatPixels, type Point } from "./geometry.js";
+import type { GraphLayout, LayoutEngine } from "./graph-svg.js";
 
 /*
  * A compact layout without text: each node is a dot, in the row of its distance from the initial states. Only edges to

@@ -5,8 +5,9 @@ import { groupBy } from "../report/plain-data.js";
 import { escapeXml, sanitize } from "../report/printable-text.js";
 import { plain } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
+import { formatPixels } from "./geometry.js";
 import { curve, type Dot, layoutDots } from "./graph-dots.js";
-import { formatPixels, type GraphLayout, type LayoutEngine } from "./graph-svg.js";
+import type { GraphLayout, LayoutEngine } from "./graph-svg.js";
 import { emphasisOf, formatNodeLines, shortestFailure } from "./graph-text.js";
 import { type Text, wrap } from "./text.js";
 

@@ -1,6 +1,6 @@
 import type { GraphEdge, GraphNode, StateGraph } from "../explore/state-graph.js";
 import { escapeXml, widthOf } from "../report/printable-text.js";
-import type { Point, Size } from "./geometry.js";
+import { formatPixels, type Point, pathOf, type Size } from "./geometry.js";
 import { emphasisOf, formatEdgeLines, formatNodeLines, shortestFailure } from "./graph-text.js";
 
 /*
@@ -158,22 +158,4 @@ function drawText(lines: readonly string[], x: number, top: number): string[] {
   return lines.map(
     (line, at) => `<text x="${formatPixels(x)}" y="${formatPixels(top + at * LINE + FONT)}">${escapeXml(line)}</text>`,
   );
-}
-
-/** Draws a smooth line: a curve through the middle of each two points. */
-export function pathOf(points: readonly Point[]): string {
-  const place = ({ x, y }: Point): string => `${formatPixels(x)} ${formatPixels(y)}`;
-  const [first, ...others] = points;
-  const last = others.pop();
-  if (first === undefined || last === undefined) return "";
-  const curves = others.map((point, at) => {
-    const next = others[at + 1];
-    const end = next === undefined ? last : { x: (point.x + next.x) / 2, y: (point.y + next.y) / 2 };
-    return `Q${place(point)} ${place(end)}`;
-  });
-  return `M${place(first)}${curves.length === 0 ? `L${place(last)}` : curves.join("")}`;
-}
-
-export function formatPixels(length: number): string {
-  return String(Math.round(10 * length) / 10);
 }

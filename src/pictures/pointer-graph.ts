@@ -1,7 +1,7 @@
 import { widthOf } from "../report/printable-text.js";
 import type { Edge, Graph } from "../report/state-tables/blocks.js";
-import { grow, isInside, type Point, type Size } from "./geometry.js";
-import { type LayoutGraph, pathOf } from "./graph-svg.js";
+import { grow, isInside, type Point, pathOf, type Size } from "./geometry.js";
+import type { LayoutGraph } from "./graph-svg.js";
 
 /* Places the nodes of a graph: on a circle, or in layers with dagre. Distances are pixels at a font of 12 pixels. */
 
