@@ -74,6 +74,7 @@ export function describeFigure(result: CheckResult): string {
 export function listTraces(
   result: Pick<CheckResult, "faults" | "claims" | "constraints" | "countsAfterDeadlock" | "run">,
 ): TitledTrace[] {
+  const others = result.claims.filter((claim) => !isWalk(claim));
   return [
     ...result.faults.map((fault) => ({
       title: formatFaultTitle(fault),
@@ -82,27 +83,22 @@ export function listTraces(
       error: formatFaultTitle(fault),
     })),
     // The counterexamples of a walk are only parts of it.
-    ...listClaimTraces(result.claims.filter(isWalk), "holds", "is reached").map((each) =>
+    ...listClaimTraces(result.claims.filter(isWalk), "holds").map((each) =>
       result.run ? { ...each, title: `The run ${sanitize(result.run.name)}` } : each,
     ),
-    ...listClaimTraces(inOrderOfTraces(result), "fails", "fails"),
-    ...listClaimTraces(
-      result.claims.filter((claim) => !isWalk(claim)),
-      "holds",
-      "is reached",
-    ),
+    ...listClaimTraces(inOrderOfTraces(result), "fails"),
+    ...listClaimTraces(others, "holds"),
     ...result.constraints.flatMap(({ name, example }) =>
       example === undefined ? [] : [{ title: `outside ${name}`, trace: example }],
     ),
   ];
 }
 
-function listClaimTraces(claims: CheckResult["claims"], status: "fails" | "holds", verb: string): TitledTrace[] {
+function listClaimTraces(claims: CheckResult["claims"], status: "fails" | "holds"): TitledTrace[] {
   return claims.flatMap((claim): TitledTrace[] => {
     if (claim.status !== status || claim.trace === undefined) return [];
-    const title = claim.trace.arbitrary
-      ? `${formatClaimName(claim)} is not inductive`
-      : `${formatClaimName(claim)} ${verb}`;
+    const verb = claim.trace.arbitrary ? "is not inductive" : status === "fails" ? "fails" : "is reached";
+    const title = `${formatClaimName(claim)} ${verb}`;
     const violated = status === "fails" ? claim.name : undefined;
     if (claim.kind === "deadlock")
       return [{ title: "deadlock", trace: claim.trace, violated, notes: formatBlocked(claim.waits ?? []) }];

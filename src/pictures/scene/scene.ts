@@ -113,8 +113,8 @@ function fitMemory(scene: PlainScene, memory: Memory, size: Size, isForced: bool
 /** Draws the frame with this index, or else the last. */
 export function drawScene(stage: Stage, index: number, palette: Palette): DrawnScene {
   const { scene, layout } = stage;
-  if (!scene.memory || !layout) return drawMessages(stage, index, palette);
   const at = index in scene.frames ? index : scene.frames.length - 1;
+  if (!scene.memory || !layout) return drawMessages(stage, at, palette);
   const bare = drawMessages({ ...stage, scene: { ...scene, cards: [] }, cards: [] }, at, palette);
   const { shapes, buffers } = drawMemory({ scene, memory: scene.memory, layout, palette, at });
   return { shapes: [...bare.shapes, ...shapes], messages: [], buffers };

@@ -63,7 +63,8 @@ export function keyedTables(parts: readonly Part[], context: Context): readonly 
   const common = { idle, omittedRows: used.length - keys.length, omittedColumns: 0 };
   const headingOf = (key: string): string => formatDatum(known.get(key)?.key ?? null);
   const keyWidth = Math.min(MAX_UNWRAPPED_WIDTH, widest(used.slice(-MAX_ROWS).concat(keys).map(headingOf)));
-  const chunks = splitToFit(read, context.room - keyWidth - PADDING);
+  const widthOfAll = (columns: readonly Column[]) => sum(columns.map((each) => leastWithHeading(each) + PADDING));
+  const chunks = groupRuns(read, (run, next) => widthOfAll([...run, next]) <= context.room - keyWidth - PADDING);
   const turned = chunks.length > 1 ? withKeysAsColumns(read, keys, keyWidth, context.room) : undefined;
   if (turned !== undefined) return [{ ...describe(read), ...common, ...turned, isChanged: hasChange(turned.rows) }];
   return chunks.map((chunk, at) => {
@@ -124,10 +125,6 @@ function describe(columns: readonly Column[]) {
     name: columns.map(({ part }) => part.name).join(", "),
     title: owners.length === 0 ? undefined : [...new Set(owners)].join(", "),
   } as const;
-}
-
-function splitToFit(columns: readonly Column[], room: number): readonly (readonly Column[])[] {
-  return groupRuns(columns, (run, next) => sum([...run, next].map((each) => leastWithHeading(each) + PADDING)) <= room);
 }
 
 /** Returns undefined if the table does not fit. */
