@@ -193,16 +193,12 @@ class Messages {
   readonly #equal = new Map<string, SentMessage[]>();
 
   constructor(initial: readonly MessageEvent[]) {
-    for (const event of initial) this.#add(createMessage(event));
+    for (const event of initial) this.#add(event);
   }
 
   transfer(event: MessageEvent | SetEvent, actor: string | undefined, state: number): MessageTransfer {
     const { kind } = event;
-    if (kind === "send") {
-      const message = createMessage(event, actor, state);
-      this.#add(message);
-      return { kind, message };
-    }
+    if (kind === "send") return { kind, message: this.#add(event, actor, state) };
     const message = this.#findOldest(event);
     if (kind === "lose") {
       message.isLost = true;
@@ -215,16 +211,18 @@ class Messages {
   /** Adds a copy that the same step has sent as the original. */
   duplicate(event: MessageEvent): void {
     const { sender, sent } = this.#findOldest(event);
-    this.#add(createMessage(event, sender, sent));
+    this.#add(event, sender, sent);
   }
 
   inTransit(): readonly SentMessage[] {
     return this.#all.filter(isInTransit);
   }
 
-  #add(message: SentMessage): void {
+  #add(event: MessageEvent, sender?: string, sent?: number): SentMessage {
+    const message = createMessage(event, sender, sent);
     this.#all.push(message);
-    cached(this.#equal, identify(message.event), () => []).push(message);
+    cached(this.#equal, identify(event), () => []).push(message);
+    return message;
   }
 
   /** Returns the oldest of several equal messages. If none is in transit, a copy of a received one. */
