@@ -5,11 +5,10 @@ import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { MappedPart } from "../ir/ir.js";
 import type { RefinedModel } from "../program/atoms.js";
 import { withBoundsFor } from "../values/bounded-types.js";
-import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
-import { same } from "../values/value.js";
 import type { FunctionContext } from "./context/function-context.js";
 import { ModuleContext } from "./context/module-context.js";
+import { rankOfKey } from "./expressions/access.js";
 import { evaluate } from "./expressions/expressions.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { Actors } from "./steps/actor-numbers.js";
@@ -132,11 +131,10 @@ function writeVariable(
     writePart(part, place, f);
     return;
   }
-  const keys = valuesOf(kindOf(type, "function").key);
+  const keys = kindOf(type, "function").key;
   for (const [member, argument] of present(members[slot])) {
     f.bindConstant(parameter, withBoundsFor(argument, parameter.type), argument);
-    const at = keys.findIndex((key) => same(key, member));
-    writePart(part, element(place, at, f), f);
+    writePart(part, element(place, rankOfKey(member, keys), f), f);
   }
 }
 

@@ -16,17 +16,16 @@ import { Module } from "../../wasm/module-builder.js";
 import type { Type } from "../ir/ir.js";
 import type { ExprChoices, ExprPart } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
-import { kindOf } from "../values/infer-bounds.js";
 import type { Value } from "../values/value.js";
 import { FunctionContext } from "./context/function-context.js";
 import { ModuleContext } from "./context/module-context.js";
-import { rankOfKey } from "./expressions/access.js";
+import { memberPlace } from "./expressions/access.js";
 import { writeTruth } from "./invariants.js";
 import { isScratch, layoutOf } from "./layout/state-layout.js";
 import { hasInterned, imageOf, wordsOf, wordsOfImage } from "./layout/value-encoding.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { emittingIn, expand } from "./steps/successors.js";
-import { element, inMemory, type Place, read, write } from "./values/places.js";
+import { inMemory, read, write } from "./values/places.js";
 
 /** The most memory of a module with the images of all values. */
 const MAX_BYTES = 1 << 26;
@@ -155,7 +154,8 @@ function writeChoose(at: number, { context, choices, state, truths, tables }: Se
   const [index] = code.parameters;
   const [image, truth, all] = code.locals("i32", "i32", "i32");
   const cell = present(choices.cells[at]);
-  const place = placeOfCell(cell, state, f);
+  f.frame = state;
+  const place = memberPlace(cell.slot, cell.key, f);
   const table = cached(tables, cell.slot, () => context.storeWords(imagesOf(cell, place.type, context)));
   const [bytes, before] = [4 * wordsOf(place.type), truths + 4 * at];
   code.get(index).elementAddress(bytes, table).set(image);
@@ -174,13 +174,6 @@ function writeChoose(at: number, { context, choices, state, truths, tables }: Se
 
 function writePart({ expr, names }: ExprPart, frame: number, context: ModuleContext): Callee {
   return writeTruth(expr, { context, frame, counting: undefined }, names);
-}
-
-function placeOfCell({ slot, key }: InductionCell<Value>, state: number, f: FunctionContext): Place {
-  const { type, bit } = f.context.slot(slot);
-  const variable = inMemory(type, undefined, state, bit);
-  if (key === undefined) return variable;
-  return element(variable, rankOfKey(key, kindOf(type, "function").key), f);
 }
 
 function imagesOf(cell: InductionCell<Value>, type: Type, { end }: ModuleContext): Uint32Array {

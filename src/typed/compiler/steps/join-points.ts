@@ -49,10 +49,7 @@ function writeJoinPoint(continuation: Continuation, f: FunctionContext, branch: 
   const frames = new Frames(f.context);
   const defined = f.context.function(types, ["i32"]);
   const callee = new FunctionContext(f.context, defined.code, undefined, frames);
-  callee.continueFrom(
-    f,
-    names.map(([number]) => number),
-  );
+  callee.continueFrom(f, [...f.names.keys()]);
   callee.frame = frames.at(0);
   callee.live = f.live && [];
   const write = (): void => {

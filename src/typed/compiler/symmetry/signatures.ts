@@ -4,7 +4,6 @@ import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Type } from "../../ir/ir.js";
-import { membersOf } from "../../program/program.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
 import { firstMembersOf, HASH_OF_NONE, MIX, mix, positionOfItem, VALUE_POSITION } from "../../symmetry/signatures.js";
 import type { TypeOf } from "../../values/bounded-types.js";
@@ -13,13 +12,13 @@ import { symmetricIn } from "../../values/permute.js";
 import { setOfSorted } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import { isInterned, isWide, nodeElementOf } from "../layout/value-encoding.js";
-import { elementIn, forEachElement, popNode, pushLength } from "../values/heap-nodes.js";
+import { keysOf } from "../layout/state-layout.js";
+import { isInterned, isWide } from "../layout/value-encoding.js";
+import { elementIn, popNode, pushLength } from "../values/heap-nodes.js";
 import {
   element,
   ifPresent,
   inMemory,
-  itemIn,
   itemsIn,
   type Place,
   payloadIn,
@@ -29,6 +28,7 @@ import {
   readToLocal,
 } from "../values/places.js";
 import { fromRank } from "../values/rank.js";
+import { forEachEntry } from "../values/sparse-maps.js";
 
 /* Computes the signatures of members, as src/typed/symmetry/signatures.ts defines them. */
 
@@ -56,10 +56,10 @@ export function writeSignatures(
 
 /** For a label or local of a process that lacks some keys of its type, returns the address of a word for each key. */
 function storeKeys(slot: number, context: ModuleContext): number | undefined {
-  const [{ role }, { type }] = [present(context.model.variables[slot]), context.slot(slot)];
-  if (!("process" in role) || type.kind !== "function") return undefined;
-  if (context.model.processes[role.process]?.parameter === undefined) return undefined;
-  const members = setOfSorted(membersOf(role.process, context.program));
+  const keys = keysOf(present(context.model.variables[slot]), context.program);
+  const { type } = context.slot(slot);
+  if (keys === undefined || type.kind !== "function") return undefined;
+  const members = setOfSorted(keys);
   if (members.size === sizeOf(type.key)) return undefined;
   return context.storeWords(Uint32Array.from(valuesOf(type.key), (key) => Number(members.has(key))));
 }
@@ -263,8 +263,7 @@ class Signer {
   ): void {
     const { f } = this;
     if (isInterned(type)) {
-      read(place, f);
-      forEachElement(popNode(f), nodeElementOf(type), f, (entry) => body(itemIn(entry, 0), itemIn(entry, 1)));
+      forEachEntry(place, f, body);
       return;
     }
     f.forEachIndex(sizeOf(type.key), (at) =>

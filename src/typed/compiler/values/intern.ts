@@ -140,42 +140,40 @@ function pushBucket(code: Code, hash: Local): void {
 
 /** `allocate(bytes)` returns the address of zeroed heap memory. `bytes` is a multiple of 4. Traps if memory is full. */
 function defineAllocate(context: ModuleContext): DefinedFunction {
-  return context.define("allocate", ["i32"], ["i32"], ({ code }, bytes) => allocate(code, bytes));
-}
-
-function allocate(code: Code, bytes: Local): void {
-  const [at, end, pages] = code.locals("i32", "i32", "i32");
-  code.i32(heap.next).get(bytes).atomic("i32.atomic.rmw.add").tee(at).get(bytes).op("i32.add").tee(end);
-  code.i32(heap.end).atomic("i32.atomic.load").op("i32.gt_u");
-  code.if("none", () => {
-    code.get(end).i32(MAX_ADDRESS).op("i32.gt_u");
-    code.if("none", () => reportFull(code));
-    computeMissingPages(code, end, pages);
-    code.get(pages).i32(0).op("i32.gt_s");
+  return context.define("allocate", ["i32"], ["i32"], ({ code }, bytes) => {
+    const [at, end, pages] = code.locals("i32", "i32", "i32");
+    code.i32(heap.next).get(bytes).atomic("i32.atomic.rmw.add").tee(at).get(bytes).op("i32.add").tee(end);
+    code.i32(heap.end).atomic("i32.atomic.load").op("i32.gt_u");
     code.if("none", () => {
-      code.get(pages).i32(EXTRA_PAGES).op("i32.add").memoryGrow().i32(-1).op("i32.eq");
+      code.get(end).i32(MAX_ADDRESS).op("i32.gt_u");
+      code.if("none", () => reportFull(code));
+      computeMissingPages(code, end, pages);
+      code.get(pages).i32(0).op("i32.gt_s");
       code.if("none", () => {
-        // Another thread may have grown it meanwhile.
-        computeMissingPages(code, end, pages);
-        code.get(pages).i32(0).op("i32.gt_s");
+        code.get(pages).i32(EXTRA_PAGES).op("i32.add").memoryGrow().i32(-1).op("i32.eq");
         code.if("none", () => {
-          code.get(pages).memoryGrow().i32(-1).op("i32.eq");
-          code.if("none", () => reportFull(code));
+          // Another thread may have grown it meanwhile.
+          computeMissingPages(code, end, pages);
+          code.get(pages).i32(0).op("i32.gt_s");
+          code.if("none", () => {
+            code.get(pages).memoryGrow().i32(-1).op("i32.eq");
+            code.if("none", () => reportFull(code));
+          });
         });
       });
+      code.i32(heap.end);
+      code
+        .memorySize()
+        .i32(MAX_ADDRESS >>> 16)
+        .memorySize()
+        .i32(MAX_ADDRESS >>> 16);
+      code.op("i32.lt_u", "select").i32(16).op("i32.shl").atomic("i32.atomic.store");
     });
-    code.i32(heap.end);
-    code
-      .memorySize()
-      .i32(MAX_ADDRESS >>> 16)
-      .memorySize()
-      .i32(MAX_ADDRESS >>> 16);
-    code.op("i32.lt_u", "select").i32(16).op("i32.shl").atomic("i32.atomic.store");
+    // A limit of 0 becomes the greatest number.
+    code.get(end).i32(heap.limit).memory("i32.load").i32(1).op("i32.sub", "i32.gt_u");
+    code.if("none", () => reportFull(code));
+    code.get(at);
   });
-  // A limit of 0 becomes the greatest number.
-  code.get(end).i32(heap.limit).memory("i32.load").i32(1).op("i32.sub", "i32.gt_u");
-  code.if("none", () => reportFull(code));
-  code.get(at);
 }
 
 function computeMissingPages(code: Code, end: Local, pages: Local): void {
@@ -189,32 +187,31 @@ export function reportFull(code: Code): void {
 
 /** `rehash()` enlarges the hash table if there are more nodes than buckets. No other thread may use the heap. */
 function defineRehash(context: ModuleContext): DefinedFunction {
-  return context.define("rehash", [], [], ({ code }) => enlargeTable(code, defineAllocate(context)));
-}
-
-function enlargeTable(code: Code, allocator: DefinedFunction): void {
-  const [count, buckets, bucket, old] = code.locals("i32", "i32", "i32", "i32");
-  const [node, next, words, address] = code.locals("i32", "i32", "i32", "i32");
-  code.i32(heap.mask).memory("i32.load").i32(1).op("i32.add").set(count);
-  code.get(count).i32(heap.count).memory("i32.load").op("i32.ge_u");
-  code.if("none", () => code.op("return"));
-  code.i32(heap.buckets).memory("i32.load").set(old);
-  code.get(count).i32(4).op("i32.shl").call(allocator).set(buckets);
-  code.i32(heap.buckets).get(buckets).memory("i32.store");
-  code.i32(heap.mask).get(count).i32(2).op("i32.shl").i32(1).op("i32.sub").memory("i32.store");
-  code.for(bucket, 0, count, () => {
-    pushWordAddress(code, old, bucket);
-    code.memory("i32.load").set(node);
-    code.repeat((done) => {
-      code.get(node).op("i32.eqz").brIf(done);
-      code.get(node).memory("i32.load").set(next);
-      code.get(node).memory("i32.load", WORD_COUNT).set(words);
-      code.get(node).i32(NODE_HEADER).op("i32.add").set(address);
-      pushBucketOfWords(code, address, words);
-      code.set(address);
-      code.get(node).get(address).memory("i32.load").memory("i32.store");
-      code.get(address).get(node).memory("i32.store");
-      code.get(next).set(node);
+  return context.define("rehash", [], [], ({ code }) => {
+    const allocator = defineAllocate(context);
+    const [count, buckets, bucket, old] = code.locals("i32", "i32", "i32", "i32");
+    const [node, next, words, address] = code.locals("i32", "i32", "i32", "i32");
+    code.i32(heap.mask).memory("i32.load").i32(1).op("i32.add").set(count);
+    code.get(count).i32(heap.count).memory("i32.load").op("i32.ge_u");
+    code.if("none", () => code.op("return"));
+    code.i32(heap.buckets).memory("i32.load").set(old);
+    code.get(count).i32(4).op("i32.shl").call(allocator).set(buckets);
+    code.i32(heap.buckets).get(buckets).memory("i32.store");
+    code.i32(heap.mask).get(count).i32(2).op("i32.shl").i32(1).op("i32.sub").memory("i32.store");
+    code.for(bucket, 0, count, () => {
+      pushWordAddress(code, old, bucket);
+      code.memory("i32.load").set(node);
+      code.repeat((done) => {
+        code.get(node).op("i32.eqz").brIf(done);
+        code.get(node).memory("i32.load").set(next);
+        code.get(node).memory("i32.load", WORD_COUNT).set(words);
+        code.get(node).i32(NODE_HEADER).op("i32.add").set(address);
+        pushBucketOfWords(code, address, words);
+        code.set(address);
+        code.get(node).get(address).memory("i32.load").memory("i32.store");
+        code.get(address).get(node).memory("i32.store");
+        code.get(next).set(node);
+      });
     });
   });
 }
