@@ -3,7 +3,7 @@ import { type ArmSet, hasArm, wordsFor } from "../../engine/arms.js";
 import { withoutCrash } from "../ir/crashes.js";
 import type { Block, Fairness, Model, Statement, StepReference } from "../ir/ir.js";
 import { fairGroupsOf } from "../ir/steps.js";
-import { statementsIn, targetsIn } from "../ir/visit.js";
+import { hasStatement, targetsIn } from "../ir/visit.js";
 import type { Program } from "./program.js";
 
 /*
@@ -47,9 +47,7 @@ function mayStay(body: Block, label: number): boolean {
 }
 
 function mayBranch(body: Block): boolean {
-  return statementsIn(withoutCrash(body)).some(
-    ({ kind }) => kind === "either" || kind === "pick" || kind === "receive",
-  );
+  return hasStatement(withoutCrash(body), ({ kind }) => kind === "either" || kind === "pick" || kind === "receive");
 }
 
 const mailboxWords = new WeakMap<Model, number>();
@@ -58,9 +56,7 @@ const mailboxWords = new WeakMap<Model, number>();
 export function firstMailboxWordOf(model: Model): number {
   return cached(mailboxWords, model, () => {
     const isFormerChoice = (each: Statement) => each.kind === "either" || (each.kind === "pick" && !each.isOfLoop);
-    const hasUnusedWord = [...fairChoicesOf(model)].some((body) =>
-      statementsIn(withoutCrash(body)).some(isFormerChoice),
-    );
+    const hasUnusedWord = [...fairChoicesOf(model)].some((body) => hasStatement(withoutCrash(body), isFormerChoice));
     return wordsFor(model.arms?.length ?? 0) + (hasUnusedWord ? 1 : 0);
   });
 }

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { isCall } from "../ir/analysis/call-graph.js";
 import type { Binder, Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../ir/ir.js";
+import { setOf } from "../ir/terms.js";
 import { withChildren, withParts } from "../ir/visit.js";
 import type { Program } from "../program/program.js";
 import { MAX_SET_SIZE } from "../values/domain.js";
@@ -150,13 +151,7 @@ class EagerRewriter {
     const { binders, body, span } = expr;
     const first = binders.findIndex(({ set }) => this.#evaluated.hasSymmetricValues(set.type));
     const value: Binding = { number: this.#bindings++, name: "", type: body.type };
-    const set: Expr = {
-      kind: "map",
-      binders: binders.slice(first),
-      element: body,
-      type: { kind: "set", of: body.type },
-      span,
-    };
+    const set: Expr = { kind: "map", binders: binders.slice(first), element: body, type: setOf(body.type), span };
     return {
       ...expr,
       binders: [...binders.slice(0, first), { patterns: [{ kind: "binding", binding: value }], set }],

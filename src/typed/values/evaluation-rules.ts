@@ -4,7 +4,7 @@ import { type Component, callGraphOf } from "../ir/analysis/call-graph.js";
 import { ownLevelOf } from "../ir/analysis/levels.js";
 import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
 import type { Binding, Expr, Model } from "../ir/ir.js";
-import { childrenOf, eachExpr, hasPart, namesBoundBy } from "../ir/visit.js";
+import { allParts, childrenOf, eachExpr, hasPart, namesBoundBy } from "../ir/visit.js";
 import { hasCollections } from "./domain.js";
 
 /*
@@ -133,9 +133,7 @@ export function namesIn(expr: Expr): readonly Binding[] {
 
 /** Returns the names that occur in an expression and are bound outside it. */
 export function freeNamesIn(expr: Expr): readonly Binding[] {
-  const inner = new Set<number>();
-  eachExpr(expr, (part) => {
-    for (const { number } of namesBoundBy(part)) inner.add(number);
-  });
+  const bound = allParts(expr, []).flatMap(namesBoundBy);
+  const inner = new Set(bound.map(({ number }) => number));
   return namesIn(expr).filter(({ number }) => !inner.has(number));
 }

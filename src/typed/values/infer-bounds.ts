@@ -160,7 +160,8 @@ export class Typing {
         this.bindAll(expr.binders);
         return { kind: "set", of: this.of(expr.element) };
       case "function":
-        return this.#ofFunction(expr);
+        this.bindAll(expr.binders);
+        return this.#ofFunctionTo(this.of(expr.body), expr);
       case "entries":
         return this.#ofEntries(expr);
       case "fold":
@@ -274,11 +275,6 @@ export class Typing {
       accumulated = iteration < MAX_ITERATIONS ? next : widen(accumulated, next);
     }
     return accumulated;
-  }
-
-  #ofFunction(expr: ExprNode<"function">): Type {
-    this.bindAll(expr.binders);
-    return this.#ofFunctionTo(this.of(expr.body), expr);
   }
 
   #ofEntries(expr: ExprNode<"entries">): Type {

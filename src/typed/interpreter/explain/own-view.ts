@@ -1,5 +1,5 @@
 import { present } from "../../../base/present.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { catchFault } from "../../../engine/transition-system.js";
 import { componentsOf, type Type } from "../../ir/ir.js";
 import { unwrapped } from "../../values/bounded-types.js";
 import { asProduct, same, type Value } from "../../values/value.js";
@@ -51,12 +51,7 @@ export class OwnView {
 
   /** Another process may have removed the place, such as an element of a sequence. */
   #attempt(slot: number, change: () => void): void {
-    try {
-      change();
-    } catch (error) {
-      if (!(error instanceof EvaluationFault)) throw error;
-      this.#lost.add(slot);
-    }
+    catchFault(change, () => this.#lost.add(slot));
   }
 
   #apply({ kind, slot, path, value, frame }: Use): void {

@@ -156,20 +156,16 @@ class PredicateExplainer {
   #explainQuantifier(expr: ExprNode<"quantifier">, isAlone: boolean): void {
     const isExists = expr.quantifier === "exists";
     let left = MAX_CASES;
-    const named = (binding: Binding): NamedValue => ({
-      name: binding.name,
-      value: toDatum(this.frame.lookUp(binding)),
-    });
+    const named = (): readonly NamedValue[] => this.frame.describeNames(namesOfBinders(expr.binders));
     const goesOn = (): boolean =>
-      --left >= 0 &&
-      (holds(expr.body, this.frame) !== isExists || this.isPassed?.(namesOfBinders(expr.binders).map(named)) === true);
+      --left >= 0 && (holds(expr.body, this.frame) !== isExists || this.isPassed?.(named()) === true);
     const hasWitness = !forEachChoice(expr.binders, this.frame, goesOn) && left >= 0;
     if (hasWitness && this.#tryBind(namesOfBinders(expr.binders))) this.explain(expr.body, isAlone);
     else this.#addLeaf(expr);
     if (hasWitness || this.cases === undefined) return;
     left = MAX_LISTED_CASES;
     forEachChoice(expr.binders, this.frame, () => {
-      const values = new Map(namesOfBinders(expr.binders).map((each) => [each.name, datumText(named(each).value)]));
+      const values = new Map(named().map(({ name, value }) => [name, datumText(value)]));
       const fill = (text: string) => text.replace(/(?<![.\p{L}\d_])[\p{L}\d_]+/gu, (word) => values.get(word) ?? word);
       const own = new PredicateExplainer(this.frame);
       own.explain(expr.body, false);

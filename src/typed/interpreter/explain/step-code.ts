@@ -19,7 +19,9 @@ type SpansOf = (step: TraceStep, executed: readonly Executed[]) => readonly Span
 export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<State> {
   const { model } = system.program;
   const plainAccesses = (all: readonly ValueAccess[] = []): readonly Access[] =>
-    all.filter(({ slot }) => !isInternal(present(model.variables[slot]))).map(plainAccess);
+    all
+      .filter(({ slot }) => !isInternal(present(model.variables[slot])))
+      .map(({ kind, slot, key }) => ({ kind, slot, key: key === undefined ? undefined : toDatum(key) }));
   return {
     branches: (state, like) =>
       describeBranches(system, state, instanceOf(like, model)).map((branch) => ({
@@ -56,10 +58,6 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
 
 function actionOf(step: TraceStep, { actions }: Model): Model["actions"][number] | undefined {
   return actions.find(({ name }) => step.kind === "action" && name === step.name);
-}
-
-function plainAccess({ kind, slot, key }: ValueAccess): Access {
-  return { kind, slot, key: key === undefined ? undefined : toDatum(key) };
 }
 
 /** Undefined if the model has no such action or process, or its parameters have other types. */

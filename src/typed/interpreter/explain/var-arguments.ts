@@ -1,5 +1,6 @@
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { expressionText } from "../../../engine/datum-text.js";
-import { catchFault, type Part } from "../../../engine/transition-system.js";
+import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { CallSite, Expr } from "../../ir/ir.js";
 import { eachExpr } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
@@ -19,11 +20,9 @@ export function argumentNamer(exprs: readonly Expr[], frame: Frame, running: Run
     if (!varParameters.some(({ start, end }) => start === expr.span.start && end === expr.span.end)) return;
     const name = frame.text(expr.span);
     // The parts of an argument come after it, and may have its span.
-    if (!places.has(name))
-      places.set(
-        name,
-        unlessFault(() => describePlace(expr, frame, running)),
-      );
+    if (places.has(name)) return;
+    const place = unlessThrown([EvaluationFault], () => describePlace(expr, frame, running));
+    places.set(name, place);
   };
   for (const expr of exprs) eachExpr(expr, visit);
   return (text: string): string => text.replace(WORDS, (word) => places.get(word) ?? word);
@@ -39,12 +38,8 @@ export function describeOpenCall(call: CallSite, frame: Frame, running: RunningP
     return { target: parameter.target, text: "text" in argument ? argument.text : expressionText(argument.value) };
   });
   const parts = given.flatMap(({ target, text }): Part[] => {
-    const value = target && unlessFault(() => toDatum(evaluate(target, frame)));
+    const value = target && unlessThrown([EvaluationFault], () => toDatum(evaluate(target, frame)));
     return value === undefined ? [] : [{ text, value }];
   });
   return { span: call.span, text: `${call.procedure}(${given.map(({ text }) => text).join(", ")})`, parts };
-}
-
-function unlessFault<T>(compute: () => T): T | undefined {
-  return catchFault(compute, () => undefined);
 }

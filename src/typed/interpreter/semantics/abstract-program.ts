@@ -1,25 +1,18 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
-import { briefText } from "../../../engine/datum-text.js";
 import { catchFault, EvaluationFault } from "../../../engine/transition-system.js";
 import { constantFaults, differentConstant, missingMember } from "../../ir/constant-errors.js";
 import type { GivenConstants } from "../../ir/ir.js";
 import { type Conversion, type MappedPart, type Model, type Refinement, typeName } from "../../ir/ir.js";
 import { membersOf, type Program } from "../../program/program.js";
-import { toDatum } from "../../values/datum.js";
 import { same, type Value } from "../../values/value.js";
+import { valueText } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import { Frame } from "./frame.js";
 import { programOf } from "./program.js";
 
 /* The abstract spec of a refinement, with the constants of the spec that refines it. */
-
-const MAX_TEXT_LENGTH = 100;
-
-function textOf(value: Value): string {
-  return briefText(toDatum(value), MAX_TEXT_LENGTH);
-}
 
 /** @throws EvaluationFault of the kind `range`, at the span of the conversion, if the value has no counterpart */
 export function convert(value: Value, conversion: Conversion | undefined, frame: Frame): Value {
@@ -33,7 +26,7 @@ export function convert(value: Value, conversion: Conversion | undefined, frame:
         throw new EvaluationFault(fault);
       // The parts of a conversion have no text of their own to quote.
       const { span, type } = body;
-      const message = `\`${frame.text(span)}\` is ${textOf(value)}, which is not of type \`${typeName(type)}\``;
+      const message = `\`${frame.text(span)}\` is ${valueText(value)}, which is not of type \`${typeName(type)}\``;
       throw new EvaluationFault({ kind: "range", message, span, parts: [] });
     },
   );
@@ -105,7 +98,7 @@ function wrongConstants({ abstract, constants }: MappedConstants, program: Progr
     const own = evaluate(value, frame);
     if (counterpartOf(own, conversion, frame) !== undefined) return [];
     const { name, type } = present(abstract.constants[at]);
-    return [differentConstant(value.span, name, `of type \`${typeName(type)}\``, `\`${textOf(own)}\``)];
+    return [differentConstant(value.span, name, `of type \`${typeName(type)}\``, `\`${valueText(own)}\``)];
   });
 }
 
@@ -121,6 +114,6 @@ function missingMembers(refinement: Refinement, program: Program): readonly Diag
       return own === undefined || ours?.some((other) => same(other, own)) === false;
     });
     if (missing === undefined) return [];
-    return [missingMember(value.span, present(abstract.model.processes[process]).name, textOf(missing))];
+    return [missingMember(value.span, present(abstract.model.processes[process]).name, valueText(missing))];
   });
 }

@@ -175,7 +175,7 @@ function callText({ definition, values }: Activation): string {
 /** Maximum length of a value in a message. The parts of the error have the whole value. */
 const MAX_VALUE_LENGTH = 100;
 
-function valueText(value: Value): string {
+export function valueText(value: Value): string {
   return briefText(toDatum(value), MAX_VALUE_LENGTH);
 }
 

@@ -176,9 +176,8 @@ class AccessLog {
 
   /** The first log is left out, because the parameters of all actions are evaluated in it. */
   witnesses(): readonly Witness[] {
-    const parts: Witness[][] = [];
-    for (let log: AccessLog = this; log.shared !== undefined; log = log.shared) parts.push(log.#witnesses);
-    return parts.reverse().flat();
+    const logs = this.#chain().slice(1);
+    return logs.flatMap((log) => log.#witnesses);
   }
 
   all(): readonly Access[] {

@@ -1,15 +1,14 @@
 import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
-import { briefText } from "../../../engine/datum-text.js";
 import { EvaluationFault, resultOrFault } from "../../../engine/transition-system.js";
 import { assumptionFails, constantFaults } from "../../ir/constant-errors.js";
 import type { Expr, Model, Process } from "../../ir/ir.js";
 import { allParts } from "../../ir/visit.js";
 import type { Program } from "../../program/program.js";
-import { toDatum } from "../../values/datum.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
 import { asSet, denseFunction, elementsOf, product, type Value } from "../../values/value.js";
+import { valueText } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import { Frame } from "./frame.js";
 import { withinWork } from "./work.js";
@@ -28,13 +27,11 @@ export function examineConstants(model: Model): readonly Diagnostic[] {
   }
 }
 
-const MAX_TEXT_LENGTH = 100;
-
 /** Lists the constants in an assumption with their values: `N = 1`. */
 function constantsIn(condition: Expr, { model, constants }: Program): readonly string[] {
   const used = new Set(allParts(condition, []).flatMap((expr) => (expr.kind === "constant" ? expr.index : [])));
   return [...used].map((index) => {
-    const value = briefText(toDatum(present(constants[index])), MAX_TEXT_LENGTH);
+    const value = valueText(present(constants[index]));
     return `\`${present(model.constants[index]).name} = ${value}\``;
   });
 }

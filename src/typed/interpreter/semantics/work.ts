@@ -1,6 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import type { Expr } from "../../ir/ir.js";
-import { hasPart } from "../../ir/visit.js";
+import { allParts } from "../../ir/visit.js";
 import { FunctionValue, Product, type Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
 
@@ -108,10 +108,8 @@ export function evaluateLoop<E extends Expr, T>(
   // The interpreter describes an error. The loops inside this one are then outermost.
   if (value === undefined) return interpret(expr, frame);
   if (accesses !== undefined) {
-    hasPart(expr, program.model.definitions, (part) => {
+    for (const part of allParts(expr, program.model.definitions))
       if (part.kind === "variable") accesses.add("read", part.slot, undefined);
-      return false;
-    });
   }
   return value;
 }

@@ -21,9 +21,7 @@ import type { RequiredArguments } from "../semantics/successors.js";
 import { FairMessages } from "./fair-loss.js";
 
 /** A member of a declared group: an action or process with its arguments, where undefined allows any value. */
-interface Member {
-  readonly kind: "action" | "process";
-  readonly index: number;
+interface Member extends Pick<StepReference, "kind" | "index"> {
   readonly wanted: RequiredArguments;
   readonly part: StepPart | undefined;
 }

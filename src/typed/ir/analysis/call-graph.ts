@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
 import { cyclicComponents } from "../../../base/components.js";
-import type { Binding, Definition, Expr, ExprNode } from "../ir.js";
+import type { Binding, Definition, Expr, ExprNode, Model } from "../ir.js";
 import { allParts, eachExpr, namesBoundBy } from "../visit.js";
 
 /*
@@ -32,17 +32,13 @@ export interface CallGraph {
   readonly belowRecursion: ReadonlySet<Expr>;
 }
 
-interface Definitions {
-  readonly definitions: readonly Definition[];
-}
-
 const graphs = new WeakMap<readonly Definition[], CallGraph>();
 
-export function callGraphOf({ definitions }: Definitions): CallGraph {
+export function callGraphOf({ definitions }: Pick<Model, "definitions">): CallGraph {
   return cached(graphs, definitions, buildCallGraph);
 }
 
-export function isRecursive(definition: number, model: Definitions): boolean {
+export function isRecursive(definition: number, model: Pick<Model, "definitions">): boolean {
   return model.definitions[definition]?.result !== undefined;
 }
 
