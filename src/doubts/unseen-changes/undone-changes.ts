@@ -6,7 +6,7 @@ import type { Span } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Model, withDeadlockAllowed } from "../../steps/model.js";
 import { joined } from "../../steps/partial-order/conditions.js";
-import { AccessWalk } from "../../typed/ir/analysis/accesses.js";
+import { AccessWalk, type StateAccess } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Statement, StatementNode, StepReference } from "../../typed/ir/ir.js";
 import { allSteps, withBodies } from "../../typed/ir/steps.js";
 import { blocksOf, ownExpressions, replaceStatements, statementsIn, unchecked } from "../../typed/ir/visit.js";
@@ -139,11 +139,8 @@ function raisesAndLowers({ first, second, place }: Pair): boolean {
 
 function isReadBy(expr: Expr, places: readonly Place[], model: Model): boolean {
   const read: Place[] = [];
-  new AccessWalk(model, {
-    access(each) {
-      if (each.mode === "read") read.push(placeOf(each, model));
-    },
-  }).visitExpr(expr);
+  const access = (each: StateAccess) => each.mode === "read" && read.push(placeOf(each, model));
+  new AccessWalk(model, { access }).visitExpr(expr);
   return read.some((each) => places.some((place) => isOverlapping(each, place)));
 }
 
