@@ -3,6 +3,7 @@ import { lineBreakOf } from "../../base/editor/propose-fixes.js";
 import type { Source } from "../../base/source.js";
 import type { CrashEdit } from "../../engine/crash-caveat.js";
 import type * as ast from "../syntax/ast.js";
+import { lineBefore } from "../syntax/tokens.js";
 import type { Body, RepairWriter } from "./repairs.js";
 
 /* The edits that follow a hint. Only an editor builds them, and it offers those that remove their error. */
@@ -38,16 +39,10 @@ export function insertion(offset: number, text: string): Edit {
   return replacement(offset, offset, text);
 }
 
-/** Returns the text of a line up to an offset. */
-function lineBefore(inTable: number, table: Source): string {
-  const { source, start } = table.fileAt(inTable);
-  const [{ text }, offset] = [source, inTable - start];
-  return text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
-}
-
 /** Returns the space between a statement and a new neighbour: a line break, if only a label precedes it in its line. */
 export function gapAt({ span }: ast.Node, source: Source): string {
-  const before = lineBefore(span.start, source);
+  const file = source.fileAt(span.start);
+  const before = lineBefore(file.source.text, span.start - file.start);
   return /^\s*([\p{L}\d_]+:\s*)?$/u.test(before) ? lineBreakOf(source) + before.replace(/\S/g, " ") : "  ";
 }
 

@@ -59,8 +59,7 @@ function initialOf(phrase: Node): Initial {
 }
 
 function varOf(phrase: Node): VarDeclaration {
-  const [, name, type, initial] = phrase.children;
-  if (name === undefined || type === undefined || initial === undefined) throw new Error("a variable has three parts");
+  const [name, type, initial] = [phrase.child(1), phrase.child(2), phrase.child(3)];
   return { kind: "var", name: nameOf(name), type: typeOf(type), initial: initialOf(initial), ...baseOf(phrase) };
 }
 

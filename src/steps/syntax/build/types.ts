@@ -5,9 +5,7 @@ import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
 import { exprOf, listOf, nameOf, optional, spanOf, typeOf } from "./ohm-nodes.js";
 
 function fieldOf(node: Node): FieldDeclaration {
-  const [name, , type] = node.children;
-  if (name === undefined || type === undefined) throw new Error("a field has a name and a type");
-  return { name: nameOf(name), type: typeOf(type), span: spanOf(node) };
+  return { name: nameOf(node.child(0)), type: typeOf(node.child(2)), span: spanOf(node) };
 }
 
 function fieldsOf(parenthesised: Node): readonly FieldDeclaration[] {

@@ -6,7 +6,7 @@ import { type RepairedToken, replace } from "./parse-failure.js";
 /* Signs of programming languages whose neighbours decide whether the language has a form with the same value. */
 
 /** Returns the index after a token, or after the brackets that it opens. */
-function skip(tokens: readonly Token[], start: number): number {
+export function skip(tokens: readonly Token[], start: number): number {
   let [at, depth] = [start, 0];
   for (let token = tokens[at]; token && (at === start || depth > 0); token = tokens[++at]) depth += nestingOf(token);
   return at;

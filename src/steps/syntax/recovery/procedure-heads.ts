@@ -1,6 +1,7 @@
 import { isReserved } from "../errors.js";
 import { STATEMENT_KEYWORDS } from "../statement-kinds.js";
 import { lineBefore, nestingOf, type Token } from "../tokens.js";
+import { skip } from "./exact-rewrites.js";
 
 /* Finds the declarations that are meant as procedures, macros or definitions, with heads of any language. */
 
@@ -71,8 +72,8 @@ function headAt(text: string, tokens: readonly Token[], keyword: number): Head |
   const name = textAt(keyword + 1);
   const beginsLine = isFirstOnLine(first) || textAt(first - 1) === "atomic";
   if (tokens[keyword + 1]?.kind !== "word" || isReserved(name) || !beginsLine) return undefined;
-  const afterParameters = textAt(keyword + 2) === "(" ? endOf(tokens, keyword + 2) + 1 : keyword + 2;
-  for (let open = afterParameters; open < tokens.length; open = endOf(tokens, open) + 1) {
+  const afterParameters = textAt(keyword + 2) === "(" ? skip(tokens, keyword + 2) : keyword + 2;
+  for (let open = afterParameters; open < tokens.length; open = skip(tokens, open)) {
     if (textAt(open) === ":" && isFirstOnLine(open + 1)) {
       const isOutdented = ({ span }: Token, at: number) => at > open && text[span.start - 1] === "\n";
       const next = tokens.findIndex((token, at) => token.kind === "end" || isOutdented(token, at));
@@ -80,20 +81,10 @@ function headAt(text: string, tokens: readonly Token[], keyword: number): Head |
     }
     const isRecord = [":", "->", "of", "returns"].includes(textAt(open - 1));
     if (textAt(open) === "{" && !isRecord)
-      return { first, keyword, name, afterParameters, open, close: endOf(tokens, open) };
+      return { first, keyword, name, afterParameters, open, close: skip(tokens, open) - 1 };
     if (["=", "==", ":="].includes(textAt(open)) || isFirstOnLine(open)) break;
   }
   return undefined;
-}
-
-/** Returns the index of the bracket that closes a token, or that of the token if it opens none. */
-function endOf(tokens: readonly Token[], start: number): number {
-  let depth = 0;
-  const length = tokens.slice(start).findIndex((token) => {
-    depth += nestingOf(token);
-    return depth <= 0;
-  });
-  return length < 0 ? tokens.length - 1 : start + length;
 }
 
 const AFTER_LABELS = [...STATEMENT_KEYWORDS.filter((word) => !["if", "match"].includes(word)), "await"];
@@ -107,7 +98,7 @@ function isLabel(tokens: readonly Token[], at: number): boolean {
   if (["var", "case"].includes(textAt(at - 1))) return false;
   if (isOperand && ![";", ":", "true", "false", "none", "skip"].includes(textAt(at - 1))) return false;
   let sign = at + 3;
-  while (["[", "."].includes(textAt(sign))) sign = textAt(sign) === "." ? sign + 2 : endOf(tokens, sign) + 1;
+  while (["[", "."].includes(textAt(sign))) sign = textAt(sign) === "." ? sign + 2 : skip(tokens, sign);
   const isAssignment = textAt(sign) === ":=" || ["+=", "-="].includes(textAt(sign) + textAt(sign + 1));
   const isIf =
     textAt(at + 2) === "if" && tokens.slice(at).find(({ text }) => ["{", "then"].includes(text))?.text === "{";

@@ -1,7 +1,7 @@
 import { type Diagnostic, inTextOrder } from "../../../base/diagnostic.js";
 import { limits } from "../../../base/limits.js";
 import { completeModule } from "../../../base/pasted-text.js";
-import type { Source, Span } from "../../../base/source.js";
+import { characterAt, type Source, type Span } from "../../../base/source.js";
 import {
   bracesAroundSpec,
   emptyFile,
@@ -226,6 +226,6 @@ function repairPiece(text: TracedText, rule: StartRule, names: Names): Piece {
   } catch (problem) {
     if (!(problem instanceof RangeError)) throw problem;
     const start = problem instanceof TooDeep ? problem.offset : 0;
-    return { diagnostics: [nestedTooDeeply(draft.original({ start, end: start + 1 }))], text, isComplete: false };
+    return { diagnostics: [nestedTooDeeply(originalSpan(draft.traced, characterAt(start)))], text, isComplete: false };
   }
 }

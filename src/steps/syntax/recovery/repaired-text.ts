@@ -173,10 +173,6 @@ export class Draft {
     return this.#isIncomplete;
   }
 
-  original(span: Span): Span {
-    return originalSpan(this.#traced, span);
-  }
-
   #beforeEdits(ordered: readonly Edit[], failure: number): number {
     let offset = failure;
     for (const { start, end, text } of ordered.toReversed()) {
