@@ -5,6 +5,7 @@ import { matches } from "../../typed/interpreter/semantics/binders.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { elementsIn, iterate } from "../../typed/interpreter/semantics/sets.js";
+import { crashIn } from "../../typed/ir/crashes.js";
 import type { Binder, Block, Expr, Pattern, Statement } from "../../typed/ir/ir.js";
 import { bindingsOf, blocksOf, childrenOf, hasPart, ownExpressions } from "../../typed/ir/visit.js";
 import { membersOf, type Program } from "../../typed/program/program.js";
@@ -17,9 +18,7 @@ import type { Value } from "../../typed/values/value.js";
  */
 export function mayReadOwnFrames(program: Program): boolean {
   return program.model.processes.some(({ parameter, labels }, process) => {
-    const crashes = labels.flatMap(({ body: [first] }) =>
-      first?.kind === "either" && first.hasCrash ? first.branches.slice(1) : [],
-    );
+    const crashes = labels.map(({ body }) => crashIn(body));
     const members = parameter === undefined ? [undefined] : membersOf(process, program);
     return members.some((member) => {
       const reads = new OwnReads(new Frame(program, []), process, member);

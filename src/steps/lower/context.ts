@@ -342,7 +342,7 @@ export class Context {
         };
       case "variants":
       case "symmetric":
-        return this.#namedType(type.declaration);
+        return cached(this.#named, type.declaration, (declaration) => this.#declarationType(declaration));
       case "record":
         return {
           kind: "record",
@@ -369,10 +369,6 @@ export class Context {
       case "unknown":
         return this.#instance.substitution.get(type) ?? this.givenTypes.get(type) ?? { kind: "bool" };
     }
-  }
-
-  #namedType(declaration: ast.TypeDeclaration): ir.Type {
-    return cached(this.#named, declaration, () => this.#declarationType(declaration));
   }
 
   #declarationType(declaration: ast.TypeDeclaration): ir.Type {

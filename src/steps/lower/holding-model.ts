@@ -1,6 +1,7 @@
 import type { ChosenModel } from "../../base/claims.js";
 import type { Source } from "../../base/source.js";
 import type { ModelDeclaration } from "../syntax/ast.js";
+import { memoryChoiceOf } from "../syntax/memory.js";
 
 /**
  * Finds the model to try after an expected failure. The best one checks the claims that fail, under the same `memory`:
@@ -22,8 +23,8 @@ export function findHoldingModel(
     const checksFailure = omitted.length < failing.length || expectsDeadlock(chosen);
     // The expected failure would refute this model too.
     if (checksFailure && settingsOf(model, source) === settingsOf(chosen, source)) return [];
-    const level = levelOf(model);
-    const memoryDistance = level === levelOf(chosen) ? 0 : level === undefined ? 2 : 1;
+    const level = memoryChoiceOf(model)?.level;
+    const memoryDistance = level === memoryChoiceOf(chosen)?.level ? 0 : level === undefined ? 2 : 1;
     const distance = 3 * omitted.length + memoryDistance;
     return [{ holding: { name: model.name.text, omitted }, distance }];
   });
@@ -42,10 +43,6 @@ function expectsDeadlock({ expectations }: ModelDeclaration): boolean {
 
 function expectsFailure(model: ModelDeclaration): boolean {
   return expectsDeadlock(model) || claimsOf(model, "fails").length > 0;
-}
-
-function levelOf({ memory = [] }: ModelDeclaration): string | undefined {
-  return memory.find((line) => line.kind === "memory")?.level;
 }
 
 /** Models with equal settings have the same states. */

@@ -96,10 +96,6 @@ function addBindings(expr: ir.Expr, numbers: Set<number>): void {
   eachExpr(expr, (part) => part.kind === "binding" && numbers.add(part.binding.number));
 }
 
-function isPrime({ kind }: ir.Expr): boolean {
-  return kind === "prime";
-}
-
 function isOfStep(expr: ir.Expr): boolean {
   return ownLevelOf(expr) === "step";
 }
@@ -126,14 +122,14 @@ function addSources(expr: ir.Expr, later: Set<number>, definitions: readonly ir.
 function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
   const uses: Uses = { byName: new Set(), primed: new Set(), later: new Set() };
   eachExpr(body, (operator) => {
-    if (!isPrime(operator) && ownLevelOf(operator) !== "temporal") return;
+    if (operator.kind !== "prime" && ownLevelOf(operator) !== "temporal") return;
     eachChild(operator, (operand) => {
       const hasState = hasPart(operand, definitions, readsState);
       eachExpr(operand, (part) => {
         if (part.kind !== "binding") return;
         uses.later.add(part.binding.number);
         if (!hasState) uses.byName.add(part.binding.number);
-        if (isPrime(operator)) uses.primed.add(part.binding.number);
+        if (operator.kind === "prime") uses.primed.add(part.binding.number);
       });
     });
   });

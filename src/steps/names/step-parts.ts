@@ -1,5 +1,7 @@
+import { closureOf } from "../../base/closure.js";
 import { ambiguousPart, fairCrash, unknownPart } from "../errors/step-parts.js";
 import { crashOf } from "../processes/labels.js";
+import { macroOf } from "../processes/late-waits.js";
 import type * as ast from "../syntax/ast.js";
 import { branchNamesOf } from "../syntax/narration.js";
 import { stepGroupsIn } from "../syntax/progress.js";
@@ -48,15 +50,8 @@ export function followBranchPath<Node>(
 
 /** Returns the names of the branches in a body, and in the macros that it uses. */
 function branchesOf(r: NameResolver, { declaration }: ActionSymbol | Routine): readonly string[] {
-  const names: ast.Name[] = [];
-  // Iteration over a set includes the elements added meanwhile.
-  const bodies = new Set([declaration.body]);
-  for (const body of bodies) {
-    for (const statement of statementsIn(body)) {
-      if (statement.kind === "either") names.push(...branchNamesOf(statement));
-      const used = statement.kind === "macro" ? r.symbolOf.get(statement.name) : undefined;
-      if (used?.kind === "macro") bodies.add(used.declaration.body);
-    }
-  }
-  return names.map(({ text }) => text);
+  const bodyOf = (use: ast.Statement) => (use.kind === "macro" && macroOf(use, r)?.body) || [];
+  const bodies = closureOf([declaration.body], (body) => statementsIn(body).flatMap(bodyOf));
+  const choices = [...bodies].flatMap(statementsIn).filter(({ kind }) => kind === "either");
+  return choices.flatMap(branchNamesOf).map(({ text }) => text);
 }

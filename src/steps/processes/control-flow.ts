@@ -144,13 +144,9 @@ export function controlFlowOf({ body }: Routine["declaration"], control: Control
   return solver;
 }
 
-function reachableLabels(flow: ControlFlow): ReadonlySet<string> {
-  return closureOf([ENTRY, CRASH], (label) => flow.next.get(label));
-}
-
 export function findUnreachable(process: Routine["declaration"], control: Control): readonly Diagnostic[] {
   const flow = controlFlowOf(process, control);
-  const labels = reachableLabels(flow);
+  const labels = closureOf([ENTRY, CRASH], (label) => flow.next.get(label));
   const reached = new Set([...labels].flatMap((label) => [...(flow.statements.get(label) ?? [])]));
   const isReached = (s: ast.Statement) => (s.kind === "label" ? labels.has(s.name.text) : reached.has(s));
   const found = statementsIn(process.body).flatMap((s) =>

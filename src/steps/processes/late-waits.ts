@@ -53,7 +53,7 @@ export function findWaitPlaces(
   return places;
 }
 
-export function macroOf({ name }: ast.StatementNode<"macro">, { symbolOf }: ResolvedSpec) {
+export function macroOf({ name }: ast.StatementNode<"macro">, { symbolOf }: Pick<ResolvedSpec, "symbolOf">) {
   const symbol = symbolOf.get(name);
   return symbol?.kind === "macro" ? symbol.declaration : undefined;
 }

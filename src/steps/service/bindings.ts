@@ -4,12 +4,12 @@ import type * as ast from "../syntax/ast.js";
 import { leadingPatterns } from "../syntax/progress.js";
 import {
   blocksOf,
+  declarationStatements,
   expressionsIn,
   localsOf,
   namesIn,
   patternsBoundBy,
   patternsOf,
-  statementsIn,
   testedPatterns,
 } from "../syntax/visit.js";
 
@@ -32,8 +32,7 @@ export function boundAt(d: ast.Declaration, offset: number, resolved: ResolvedSp
 
 /** Returns the names that a declaration binds in any of its steps. */
 export function boundIn(d: ast.Declaration): readonly string[] {
-  const statements = "body" in d && "statements" in d.body ? statementsIn(d.body) : [];
-  return [...new Set([...parametersOf(d), ...textsIn(statements.flatMap(patternsBoundBy))])];
+  return [...new Set([...parametersOf(d), ...textsIn(declarationStatements(d).flatMap(patternsBoundBy))])];
 }
 
 function parametersOf(d: ast.Declaration): readonly string[] {

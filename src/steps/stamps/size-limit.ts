@@ -30,7 +30,7 @@ export function withSizeLimit(model: Model, max = MAX_SIZE, channels: readonly C
     const keyType = channels.find((each) => each.slot === slot)?.key;
     const keys = members ? t.renamed(members) : keyType && t.domain(keyType);
     const whole = t.place({ slot, path: [] });
-    return keys ? limitsOfEach(keys, max, t, (key) => t.apply(whole, key)) : limitsOf(whole, max, t);
+    return keys ? forAll(keys, t, (key) => limitsOf(t.apply(whole, key), max, t)) : limitsOf(whole, max, t);
   });
   if (conditions.length === 0) return model;
   const limit: Constraint = { name: SIZE_LIMIT, doc: undefined, predicate: t.all(conditions), span: t.span };
@@ -48,7 +48,7 @@ function limitsOf(value: Expr, max: number, t: Builder): readonly Expr[] {
     case "function":
       return [
         ...limitIf(isUnbounded(type.key), t.size(t.keys(value))),
-        ...limitsOfEach(t.keys(value), max, t, (key) => t.apply(value, key)),
+        ...forAll(t.keys(value), t, (key) => limitsOf(t.apply(value, key), max, t)),
       ];
     case "record":
       return type.fields.flatMap((_, at) => limitsOf(t.field(value, at), max, t));
@@ -59,8 +59,4 @@ function limitsOf(value: Expr, max: number, t: Builder): readonly Expr[] {
     default:
       return [];
   }
-}
-
-function limitsOfEach(keys: Expr, max: number, t: Builder, valueAt: (key: Expr) => Expr): readonly Expr[] {
-  return forAll(keys, t, (key) => limitsOf(valueAt(key), max, t));
 }

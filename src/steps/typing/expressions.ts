@@ -242,9 +242,6 @@ function inferMatch(t: Inference, e: ast.ExprNode<"match">, hint: Type | undefin
 
 /** Reports `x == none` if x is never `none`. */
 export function checkComparedToNone(t: Inference, value: ast.Expr, type: Type, other: ast.Expr): void {
-  if (other.kind !== "none") return;
-  const pruned = t.types.prune(type);
-  if (pruned.kind !== "option" && pruned.kind !== "unknown") {
-    t.report(neverNone(other.span, value, t.describe.value(pruned)));
-  }
+  if (other.kind !== "none" || mayBeNone(t, type)) return;
+  t.report(neverNone(other.span, value, t.describe.value(t.types.prune(type))));
 }
