@@ -70,6 +70,35 @@ describe("a card", () => {
   });
 });
 
+describe("the mark of a read", () => {
+  const text = `spec S
+    var x: 0..9 = 0
+    process P(i in 1..2) {
+      look: when x < 9
+      rest: skip
+      put: x := 5
+      add: x := x + 1
+    }`;
+
+  it.each([
+    ["1", { frame: 1, cells: [0] }],
+    ["11", { frame: 1, cells: [0] }],
+    ["1121", undefined],
+    ["1111", undefined],
+    ["11112", { frame: 5, cells: [0] }],
+  ])("is only around the value that was read: %s", (processes, read) => {
+    expect(lastOf(sceneAfter(text, undefined, processes)).read).toEqual(read);
+  });
+
+  it("is pale after its step, like that of a write", () => {
+    const svgAfter = (processes: string) => formatSceneSvg(sceneAfter(text, undefined, processes), processes.length);
+    expect(svgAfter("1")).toContain(">P(1) read<");
+    expect(svgAfter("1")).not.toContain(' opacity="0.25"');
+    expect(svgAfter("11")).toMatch(/ opacity="0.25".*>last read</s);
+    expect(svgAfter("1112")).toMatch(/ opacity="0.25".*>P\(2\) read<.*>last write</s);
+  });
+});
+
 describe("the constants of a model", () => {
   it.each([
     ["bakery", "paper", "when not choosing[j]", ""],

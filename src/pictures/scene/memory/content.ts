@@ -43,7 +43,7 @@ export interface MemoryFrame {
   readonly processes: readonly ProcessState[];
   /** One for each cell. */
   readonly values: readonly string[];
-  /** The latest accesses, in this step or an earlier one. */
+  /** The latest accesses, in this step or an earlier one. A write takes its cells out of the read. */
   readonly read: Access | undefined;
   readonly write: Access | undefined;
 }
@@ -120,14 +120,16 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, last: Trace
     const old = trace.states[frame - 1]?.values ?? [];
     const accesses = step ? accessesOf(trace, step).filter((each) => !each.isAssumed && !isFromBuffer(each, old)) : [];
     const arrived = isOfMemory(step) ? step?.buffered?.[0]?.place : undefined;
-    const accessOf = (kind: "read" | "write"): Access | undefined => {
-      const touched = cells.flatMap((cell, at) => {
-        const isNew = before !== undefined && !isEqual(valueAt(old, cell), valueAt(now.values, cell));
-        const isListed = accesses.some((each) => each.kind === kind && isOverlapping(each, cell));
-        return isListed || (kind === "write" && (isNew || cell.name === arrived)) ? at : [];
-      });
-      return touched.length === 0 ? before?.[kind] : { frame, cells: touched };
-    };
+    const isListed = (kind: "read" | "write", cell: Place): boolean =>
+      accesses.some((each) => each.kind === kind && isOverlapping(each, cell));
+    const written = cells.flatMap((cell, at) => {
+      const isNew = before !== undefined && !isEqual(valueAt(old, cell), valueAt(now.values, cell));
+      return isNew || isListed("write", cell) || cell.name === arrived ? at : [];
+    });
+    const seen = cells.flatMap((cell, at) => (isListed("read", cell) ? at : []));
+    const latest = seen.length > 0 ? { frame, cells: seen } : before?.read;
+    const kept = latest?.cells.filter((at) => !written.includes(at)) ?? [];
+    const read = latest && kept.length > 0 ? { ...latest, cells: kept } : undefined;
     const waits = waitsIn(now, model);
     const processes = listProcesses(model, trace, now.values).map((position, at): ProcessState => {
       const [name, place] = [formatProcess(position.process), locate(position.span)];
@@ -149,7 +151,7 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, last: Trace
         buffer: bufferOf(name, trace, now.values),
       };
     });
-    frames.push({ processes, values, read: accessOf("read"), write: accessOf("write") });
+    frames.push({ processes, values, read, write: written.length > 0 ? { frame, cells: written } : before?.write });
   }
   return { codes: listed.map(([, code]) => code), cells: cells.map(({ name }) => name), frames };
 }

@@ -8,7 +8,7 @@ import { PAD, titleOf } from "../stage.js";
 import type { Access, Memory } from "./content.js";
 import { heightOf, type MemoryLayout, placeValue, sum } from "./layout.js";
 
-/* Draws processes and their memory. Yellow is the last write, and orange a line that the model changes. */
+/* Draws processes and their memory. Yellow is a write, pale if it is old, and orange a line that the model changes. */
 
 interface Pen {
   readonly scene: Scene;
@@ -126,10 +126,10 @@ function drawCells(pen: Pen): Shape {
     const card = scene.cards[cardOf(access)];
     return card ? colourOf(card.colour, palette) : palette.text;
   };
-  const mark = (box: Box, access: Access | undefined): Shape =>
-    access === write
-      ? rect(box, { fill: palette.mark, rx: 4 })
-      : rect(box, { fill: "none", stroke: colourFor(access), "stroke-width": 2.5, rx: 4 });
+  const mark = (box: Box, access: Access): Shape => {
+    const look = access === write ? { fill: palette.mark } : { fill: "none", stroke: colourFor(access) };
+    return rect(box, { ...look, "stroke-width": 2.5, rx: 4, opacity: access.frame === at ? 1 : 0.25 });
+  };
   const arrow = (cell: Box, access: Access): readonly Shape[] => {
     const card = layout.cards[cardOf(access)];
     if (card === undefined || card.x === cell.x || access.frame !== at) return [];
@@ -152,7 +152,7 @@ function drawCells(pen: Pen): Shape {
     const { text, isBelow } = placeValue(name, values[cell] ?? "", font, panel);
     const [box, y] = [bandOf(panel, bottom + 1, height - 2, 4), bottom + 3];
     const marks = [write, read].flatMap((access) => (access?.cells.includes(cell) ? access : []));
-    const ink = write && marks.includes(write) ? palette.onMark : palette.text;
+    const ink = write?.frame === at && marks.includes(write) ? palette.onMark : palette.text;
     bottom += height;
     return group(["cell", ...marks.map((each) => (each === write ? "last-write" : "last-read"))].join(" "), [
       ...marks.flatMap((access) => [mark(box, access), ...arrow(box, access)]),
@@ -164,7 +164,8 @@ function drawCells(pen: Pen): Shape {
   const legend = [read, write].flatMap((access, row) => {
     const y = top + panel.height - 5 - (2 - row) * small.lineHeight;
     const named = wrap([`${actorOf(access)} ${row === 0 ? "read" : "wrote"}`], small, Infinity);
-    const text = named.width + 21 <= right - left ? named : trim(row === 0 ? "last read" : "last write");
+    const isNamed = access?.frame === at && named.width + 21 <= right - left;
+    const text = isNamed ? named : trim(row === 0 ? "last read" : "last write");
     const sample = { x: left + 7, y: y + small.lineHeight / 2, width: 14, height: 11 };
     return access ? [mark(sample, access), ...drawText(text, left + 21, y, palette.muted)] : [];
   });
