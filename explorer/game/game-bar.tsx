@@ -6,6 +6,7 @@ import type { Walk } from "../types.js";
 import type { Standing } from "../worker/game/standing.js";
 import type { Turn } from "../worker/game.js";
 import { lastMoveOf, play, startGame, stop } from "./game.js";
+import { hintOf } from "./hint.js";
 import { Offer } from "./offer.jsx";
 import { Review, RightModel } from "./win.jsx";
 
@@ -25,8 +26,6 @@ type Known = Omit<Standing, "goals"> & Partial<Standing>;
 const MAX_GOALS = 2;
 /** About the characters of names and sentences that fit into one line of a projector. */
 const MAX_GOAL_LINE = 85;
-/** After more moves, the player knows what to click. */
-const HINTED_MOVES = 2;
 const BLANK: Known = { text: "", tone: "", mayStop: false };
 
 /** Stands in place of the verdict during a game: the goal, the claims, what to do next, and the way back. */
@@ -51,7 +50,7 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
       <h2 class="hidden">Game</h2>
       {goals && !isWon && <Goals goals={goals} />}
       <p role="status">
-        <strong>{news}</strong> {turn && !isWon && hintOf(shown, turn)}
+        <strong>{news}</strong> {turn && !isWon && hintOf(walk, turn, shown.view.ending)}
         {isFresh && mayStop && " You may loop back to an earlier state, or stop."}
       </p>
       {isWon && <RightModel session={session} spec={shown.spec} />}
@@ -126,15 +125,4 @@ function useStanding(session: Session, { spec }: Shown, walk: Walk): Known {
   const latest = useRef(BLANK);
   if (reply !== undefined) latest.current = reply.value ?? { ...BLANK, text: `No claim was checked: ${reply.error}` };
   return latest.current;
-}
-
-function hintOf({ view: { ending }, position }: Shown, { moves, starts }: Turn): string {
-  if (typeof ending === "object" && "outside" in ending) return `The check ends here, at ${ending.outside}.`;
-  if (moves.length === 0) return "The run is over.";
-  if (position > HINTED_MOVES) return "";
-  if (starts.length > 0) return "Choose the start, then click a card.";
-  if (moves.some(({ loses }) => loses.length > 0)) return "Click a message, its ✕, or a card.";
-  return moves.some(({ receives }) => receives.length > 0)
-    ? "Click a message or a card."
-    : "Click a card to take its step.";
 }

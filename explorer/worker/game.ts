@@ -53,6 +53,8 @@ export interface Turn {
   readonly starts: readonly StartChoice[];
   /** False if there are more initial states than those. */
   readonly hasAllStarts: boolean;
+  /** True if no move is left, and a new game can have another start. */
+  readonly hasOtherStarts: boolean;
 }
 
 interface GameRequest {
@@ -63,11 +65,15 @@ interface GameRequest {
 export async function turnAfter({ spec, walk }: GameRequest): Promise<Turn> {
   const stepper = await stepperOf(spec);
   const initial = walk.steps.length === 0 ? stepper.initialStates(MAX_STARTS + 1) : [];
-  return inLanguage(stepper.about.language, () => ({
-    moves: listMoves(stepper, walk),
-    starts: listStarts(stepper, walk.start, initial),
-    hasAllStarts: initial.length <= MAX_STARTS,
-  }));
+  return inLanguage(stepper.about.language, () => {
+    const moves = listMoves(stepper, walk);
+    return {
+      moves,
+      starts: listStarts(stepper, walk.start, initial),
+      hasAllStarts: initial.length <= MAX_STARTS,
+      hasOtherStarts: moves.length === 0 && stepper.initialStates(2).length > 1,
+    };
+  });
 }
 
 /** Returns the steps up to the next choice, the end of the run, or a broken goal. */

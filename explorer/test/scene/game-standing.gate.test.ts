@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
+import { hintOf } from "../../game/hint.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";
 import { describeState } from "../../worker/describe-state.js";
@@ -296,6 +297,22 @@ describe("a game of shared memory", () => {
   it("names the process of PlusCal that fairness demands", async () => {
     const spec = specIn("explorer/test/scene/specs/Spin.tla", "SPECIFICATION Spec PROPERTY Served");
     expect(await barAfter(spec, "take", "give")).toMatch(/^plain: No win.* demands a step of Clock in the loop/);
+  });
+});
+
+describe("the hint of a game", () => {
+  async function hintAfter(spec: SpecInput, ...moves: readonly string[]): Promise<string> {
+    const game = await play(spec, moves);
+    return hintOf(game.walk, await turnAfter(game));
+  }
+
+  it("leads to the other starts, if there are any", async () => {
+    const from = (start: string) =>
+      specOf(`spec S  var n: 0..1 = ${start}  var up: bool = false  action Go { when not up  up := true }`);
+    expect(await hintAfter(from("any"))).toMatch(/^The start is part of the puzzle/);
+    expect(await hintAfter(from("any"), "Go")).toBe("The run is over. Try another start: press New game.");
+    expect(await hintAfter(from("0"))).toBe("Click a card to take its step.");
+    expect(await hintAfter(from("0"), "Go")).toBe("The run is over.");
   });
 });
 
