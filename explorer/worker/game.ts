@@ -12,7 +12,7 @@ import { phrasesOf } from "../../src/report/steps/step-phrases.js";
 import { formatDatum, inLanguage } from "../../src/report/values.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
-import { goalBrokenBy, stepsFrom } from "./game/goals.js";
+import { goalBrokenBy, isTerminated, stepsFrom } from "./game/goals.js";
 import { type Switched, switchesOf } from "./game/switches.js";
 
 /* What a player of the scene can do after a walk. */
@@ -81,7 +81,7 @@ export async function forcedSteps({ spec, walk }: GameRequest): Promise<readonly
   const stepper = await stepperOf(spec);
   const steps: StepperStep[] = [];
   while (steps.length < MAX_FORCED && goalBrokenBy(steps.at(-1), stepper.model, spec) === undefined) {
-    const [only, other] = stepsFrom(steps.at(-1)?.state ?? lastStateOf(walk), stepper);
+    const [only, other] = movesFrom(steps.at(-1)?.state ?? lastStateOf(walk), stepper);
     if (only?.state === undefined || other !== undefined) break;
     steps.push(only);
   }
@@ -121,8 +121,12 @@ function lastStateOf({ start, steps }: Walk): StepperState {
   return steps.at(-1)?.state ?? start;
 }
 
+function movesFrom(state: StepperState, stepper: Stepper): readonly StepperStep[] {
+  return isTerminated(state, stepper) ? [] : stepsFrom(state, stepper);
+}
+
 function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
-  const enabled = stepsFrom(lastStateOf(walk), stepper);
+  const enabled = movesFrom(lastStateOf(walk), stepper);
   const first = Math.max(0, walk.steps.length - Math.floor(MAX_EARLIER_STEPS / enabled.length));
   const [start, earlier] = [walk.steps[first - 1]?.state ?? walk.start, walk.steps.slice(first)];
   const described = enabled.map((step) => {

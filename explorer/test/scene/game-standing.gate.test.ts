@@ -262,7 +262,7 @@ describe("a game of shared memory", () => {
     expect(await dijkstra("starves", turns("2 1 1111"))).toMatch(/demands a step of P\(2\) in the loop/);
     expect(await dijkstra("starves", turns("1 2222222 2 1111"))).toMatch(/^✗ You broke NoStarvation/);
     expect(await dijkstra("starves", STARVING)).toBe(
-      "✗ You broke NoStarvation: moves 3 to 13 repeat for ever, and that is fair.",
+      "✗ You broke NoStarvation for P(1): moves 3 to 13 repeat for ever, and that is fair.",
     );
     expect(await dijkstra("paper", STARVING)).toMatch(/Progress survives this loop. NoStarvation is broken, but/);
   });
@@ -292,6 +292,22 @@ describe("a game of shared memory", () => {
     expect(await barAfter(spec, ...turns("00 11 0"))).toMatch(/^bad: ✗ You broke the assertion in line 7 with move 5/);
     expect(await barAfter(spec, ...turns("01"), "flush")).not.toMatch(/^bad/);
     expect(await barAfter(spec, ...turns("01"), "flush", "flush")).toMatch(/^bad: ✗ Deadlock/);
+  });
+
+  it("is over when all processes of PlusCal are done", async () => {
+    const once = (name: string) => specIn("explorer/test/scene/specs/Once.tla", `SPECIFICATION Spec PROPERTY ${name}`);
+    expect(await barAfter(once("Both"), "add")).toMatch(/^plain: Both is undecided/);
+    expect(await barAfter(once("Both"), "add", "add")).toBe("good: ✓ Both held.");
+    expect(await barAfter(once("Each"), "add", "add")).toMatch(/^bad: ✗ You broke Each for n = 3: nothing more/);
+    expect(await forcedSteps(await play(once("Both"), ["add"]))).toHaveLength(1);
+    expect((await turnAfter(await play(once("Both"), ["add", "add"]))).moves).toEqual([]);
+  });
+
+  it("says that a step without a change does not count for fairness", async () => {
+    const spec = specOf(`spec S  var on: bool = false  property Never: eventually false
+fair process P(i in 1..2) { go: either again { goto go } or flip { on := not on  goto go } }`);
+    expect(await barAfter(spec, "again")).toMatch(/a step of P\(1\).* Move 1 changes nothing, so it does not count\.$/);
+    expect(await barAfter(spec, "flip", "again", "flip")).toMatch(/demands a step of P\(2\) in the loop\.$/);
   });
 
   it("names the process of PlusCal that fairness demands", async () => {

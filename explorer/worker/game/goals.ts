@@ -1,10 +1,12 @@
 import type { StepperState, StepperStep } from "everystep";
 import { present } from "../../../src/base/present.js";
 import { selectClaims } from "../../../src/check/select-claims.js";
+import { asLabelStep } from "../../../src/engine/label-step.js";
 import type { ClaimOutline, Outline } from "../../../src/engine/outline.js";
 import { engineOf } from "../../../src/explore/engine-of.js";
 import type { Stepper } from "../../../src/explore/stepper.js";
 import { formatOneLine } from "../../../src/report/explain-violation.js";
+import { isSameDatum } from "../../../src/report/plain-data.js";
 import { sanitize } from "../../../src/report/printable-text.js";
 import type { SpecInput } from "../../types.js";
 
@@ -54,6 +56,14 @@ export function stepsFrom(state: StepperState, stepper: Stepper): readonly Stepp
   const unknown = [...new Set(steps.flatMap(({ breaks }) => breaks))].filter((name) => needsPath(name, stepper.model));
   if (unknown.length === 0) return steps;
   return steps.map((step) => ({ ...step, breaks: step.breaks.filter((name) => !unknown.includes(name)) }));
+}
+
+/** True if a TLA+ module can only stutter, and no process does so. PlusCal has such a step after its end. */
+export function isTerminated(state: StepperState, stepper: Stepper): boolean {
+  if (stepper.about.language !== "tla" || stepper.ending(state) !== undefined) return false;
+  const isIdle = (next: StepperStep): boolean =>
+    asLabelStep(next.step).kind !== "label" && isSameDatum(next.state?.values, state.values);
+  return stepper.steps(state).every(isIdle);
 }
 
 /** Returns each name with the first sentence of its comment, or else its formula. Expected failures come first. */

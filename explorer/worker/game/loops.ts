@@ -5,7 +5,7 @@ import { starvedBy } from "../../../src/check/temporal/confirm-lasso.js";
 import type { Engine } from "../../../src/engine/engine.js";
 import type { Formula } from "../../../src/engine/ltl.js";
 import type { TraceStep } from "../../../src/engine/result.js";
-import { type Property, TooManyCases } from "../../../src/engine/temporal.js";
+import { type Conjunct, type Property, TooManyCases } from "../../../src/engine/temporal.js";
 import { FaultAt, type Truth } from "../../../src/engine/transition-system.js";
 import { identify } from "../../../src/explore/stepper.js";
 import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../../src/liveness/lasso.js";
@@ -18,7 +18,12 @@ import type { Walk } from "../../types.js";
 /** `since`: the index of the state from which the behaviour repeats. It is undefined for a bad prefix. */
 export type PropertyStanding =
   /** `isFairByStates`: true if formulas state the fairness, which see no difference between moves with one effect. */
-  | { readonly kind: "broken"; readonly since: number | undefined; readonly isFairByStates?: boolean }
+  | {
+      readonly kind: "broken";
+      readonly since: number | undefined;
+      readonly part: Conjunct;
+      readonly isFairByStates?: boolean;
+    }
   /** The behaviour violates the property, but fairness rules it out. */
   | { readonly kind: "unfair"; readonly since: number; readonly owed: readonly string[] }
   | { readonly kind: "holds"; readonly since: number }
@@ -82,7 +87,8 @@ export class GamePath<S> {
       conjuncts.map(({ formula }) => truthOn(lasso, formulas.withStutterValue(formula, true)));
     const assumed = assumptions?.conjuncts ?? [];
     // Under assumed formulas, a bad prefix may have no fair continuation.
-    if (assumed.length === 0 && truthsOn(this.#prefix()).includes(FALSE)) return { kind: "broken", since: undefined };
+    const early = assumed.length === 0 ? conjuncts[truthsOn(this.#prefix()).indexOf(FALSE)] : undefined;
+    if (early !== undefined) return { kind: "broken", since: undefined, part: early };
     const standings = this.#lassos(isStopped).map((lasso): PropertyStanding => {
       const since = present(this.#changes[lasso.start]);
       const truths = truthsOn(lasso);
@@ -93,9 +99,10 @@ export class GamePath<S> {
           .filter(({ formula }) => truthOn(lasso, formula) !== TRUE)
           .map(({ name, span }) => name ?? model.source.slice(span)),
       ];
-      if (!truths.includes(FALSE) || semantics.fairnessFault !== undefined) return { kind: "unchecked" };
+      const part = conjuncts[truths.indexOf(FALSE)];
+      if (part === undefined || semantics.fairnessFault !== undefined) return { kind: "unchecked" };
       if (owed.length > 0) return { kind: "unfair", since, owed };
-      return { kind: "broken", since, isFairByStates: assumed.length > 0 };
+      return { kind: "broken", since, part, isFairByStates: assumed.length > 0 };
     });
     const first = (kind: string) => standings.find((each) => each.kind === kind);
     return first("broken") ?? first("unfair") ?? first("unchecked") ?? first("holds") ?? { kind: "open" };

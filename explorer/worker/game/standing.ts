@@ -4,6 +4,7 @@ import { present } from "../../../src/base/present.js";
 import type { Engine } from "../../../src/engine/engine.js";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import type { Conjunct } from "../../../src/engine/temporal.js";
 import { type Fault, type Truth, visitBranches } from "../../../src/engine/transition-system.js";
 import { engineOf } from "../../../src/explore/engine-of.js";
 import type { Stepper } from "../../../src/explore/stepper.js";
@@ -13,10 +14,10 @@ import { joinWords, pluralize } from "../../../src/report/phrases.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { sanitize } from "../../../src/report/printable-text.js";
 import { formatStep } from "../../../src/report/step.js";
-import { formatArguments, inLanguage } from "../../../src/report/values.js";
+import { formatArguments, formatBindings, inLanguage } from "../../../src/report/values.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../compile.js";
-import { claimsOfGame, describeGoals, type GameClaims, namesOf } from "./goals.js";
+import { claimsOfGame, describeGoals, type GameClaims, isTerminated, namesOf } from "./goals.js";
 import { GamePath, type PropertyStanding, statesAlong } from "./loops.js";
 
 /* What a game has shown about the claims of its spec. */
@@ -88,7 +89,7 @@ function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk, last?: Last
 
   const now = walk.steps.at(-1)?.state ?? walk.start;
   // A run may end where a process can still crash.
-  const isOver = stepper.ending(now) === "done" && stepper.steps(now).length === 0;
+  const isOver = (stepper.ending(now) === "done" && stepper.steps(now).length === 0) || isTerminated(now, stepper);
   const end = isOver ? "over" : last === "stop" ? last : undefined;
   const properties = checkProperties(model, [...claims.goals, ...claims.others], walk, end !== undefined);
   const ofGoals = properties.filter(({ claim }) => claims.goals.includes(claim));
@@ -123,7 +124,7 @@ function judgeLoop(stepper: Stepper, goals: readonly Checked[], walk: Walk, end?
   const found = goals.find((each) => each.kind === "broken") ?? goals.find((each) => each.kind === "unfair");
   if (found === undefined) return undefined;
   const { since } = found;
-  const win = `✗ You broke ${namesOf([found.claim], stepper.model)}`;
+  const win = `✗ You broke ${namesOf([found.claim], stepper.model)}${found.kind === "broken" ? describeCase(found.part) : ""}`;
   if (since === undefined) return { text: `${win}.`, tone: "bad" };
 
   const { length } = walk.steps;
@@ -137,13 +138,31 @@ function judgeLoop(stepper: Stepper, goals: readonly Checked[], walk: Walk, end?
   if (found.kind === "unfair") {
     const owed = [...new Set(found.owed.map((name) => describeOwed(formatOneLine(name), turns)))];
     const demand = sanitize(joinWords(owed.slice(0, MAX_NAMED)));
-    return { text: `No win if ${behaviour}: fairness demands ${demand}${end ? "" : " in the loop"}.`, tone: "" };
+    const isIdle = ({ move }: LoopTurn, at: number): boolean =>
+      move !== undefined &&
+      isSameDatum(move.state?.values, states[since + at]?.values) &&
+      found.owed.some((name) => name.includes(processOf(move) ?? move.actor));
+    const idle = turns.findIndex(isIdle);
+    const note = idle < 0 ? "" : ` Move ${since + idle + 1} changes nothing, so it does not count.`;
+    return { text: `No win if ${behaviour}: fairness demands ${demand}${end ? "" : " in the loop"}.${note}`, tone: "" };
   }
   // Fairness may demand that step.
   if (turns.some(({ enabled }) => enabled.some(({ fault }) => fault)))
     return { text: "A step has an error here, so this decides no property. Take that step.", tone: "" };
   const twin = found.isFairByStates ? describeTwin(turns, since) : "";
   return { text: `${win}: ${behaviour}${end ? "" : ", and that is fair"}.${twin}`, tone: "bad" };
+}
+
+/** Names the case of a `forall`: `for i = 2`, or `for P(2)` if the formula asks where `P(i)` is. */
+function describeCase({ bindings, clause }: Conjunct): string {
+  const named = bindings.filter(({ name }) => name !== "");
+  if (named.length === 0) return "";
+  const processes = [...clause().text.matchAll(/([\p{L}\d_]+)\(([^()]+)\) at /gu)];
+  const cases = named.map((binding) => {
+    const process = processes.find(([, , argument]) => argument === binding.name)?.[1];
+    return process ? process + formatArguments([binding.value]) : formatBindings([binding]);
+  });
+  return ` for ${sanitize(cases.join(", "))}`;
 }
 
 /** The condition of a fair group only matters to a player whose loop has some step of that group's actors. */
