@@ -1,3 +1,4 @@
+import { isOfMemory } from "../../src/engine/memory/buffers.js";
 import type { Ending } from "../../src/explore/stepper.js";
 import type { Walk } from "../types.js";
 import type { Turn } from "../worker/game.js";
@@ -12,6 +13,11 @@ export function hintOf({ steps }: Walk, { moves, starts, hasOtherStarts }: Turn,
     const advice = steps.length === 0 ? " Try another start." : " Try another start: press New game.";
     return `The run is over.${hasOtherStarts ? advice : ""}`;
   }
+  const isFlush = ({ step }: Walk["steps"][number]): boolean => isOfMemory(step);
+  if (moves.some(({ step }) => isFlush(step)) && !steps.some(isFlush))
+    return moves.every(({ step }) => isFlush(step))
+      ? "Click a store buffer to let a write out."
+      : "Click a card, or a store buffer to let a write out.";
   if (steps.length > HINTED_MOVES) return "";
   if (starts.length > 0) return "The start is part of the puzzle. Choose it, then click a card.";
   if (moves.some(({ loses }) => loses.length > 0)) return "Click a message, its ✕, or a card.";

@@ -322,6 +322,13 @@ describe("the hint of a game", () => {
     return hintOf(game.walk, await turnAfter(game));
   }
 
+  it("names the store buffers until a write has left one", async () => {
+    const [spec, moves] = [example("bakery", "x86"), ["P(1):", "P(1):", "P(1):"]];
+    expect(await hintAfter(spec)).toBe("Click a card to take its step.");
+    expect(await hintAfter(spec, ...moves)).toBe("Click a card, or a store buffer to let a write out.");
+    expect(await hintAfter(spec, ...moves, "flush")).toBe("");
+  });
+
   it("leads to the other starts, if there are any", async () => {
     const from = (start: string) =>
       specOf(`spec S  var n: 0..1 = ${start}  var up: bool = false  action Go { when not up  up := true }`);
