@@ -33,10 +33,15 @@ export function listingAt(label: Span, model: Model): Listing | undefined {
   if (routine === undefined || statements[0] === undefined) return undefined;
   const labels = visit.labelsIn(routine.body);
   const inside = ({ span }: ast.Block): Span => ({ start: span.start + 1, end: span.end - 1 });
-  const code = statements.filter(({ kind }) => kind !== "label").flatMap(visit.statementExpressions);
+  const code = statements.filter(({ kind }) => kind !== "label");
+  // Only spaces separate two statements on one line, and a picture does not keep those.
+  const joined = code.filter(({ span }) =>
+    /^[ \t]+[^\s};/]/.test(model.source.slice({ ...routine.span, start: span.end })),
+  );
   const rewordings = [
     ...labels.flatMap(({ name, span, says }) => (says ? { ...span, text: `${name.text}:`, settings: [] } : [])),
-    ...code.flatMap((expr) => reword(expr, model)),
+    ...code.flatMap(visit.statementExpressions).flatMap((expr) => reword(expr, model)),
+    ...joined.map(({ span: { end } }) => ({ start: end, end, text: ";", settings: [] })),
   ];
   return {
     span: { start: statements[0].span.start, end: routine.span.end - 1 },

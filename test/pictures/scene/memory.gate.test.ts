@@ -66,7 +66,22 @@ describe("a card", () => {
       "one: add(n + i)",
       "put: n := n + k",
     ]);
-    expect(lastOf(sceneAfter(text, undefined, "22")).processes[1]).toMatchObject({ words: "done", code: -1 });
+    expect(lastOf(sceneAfter(text, undefined, "22")).processes[1]).toMatchObject({ words: "done", code: 0, line: -1 });
+    const svg = formatSceneSvg(sceneAfter(text, undefined, "22"), 2);
+    expect([svg.match(/>add\(n \+ i\)</g)?.length, svg.match(/next-line/g)?.length]).toEqual([2, 1]);
+  });
+
+  it("separates the statements of one line", () => {
+    const text = `spec S
+      var a: 0..9 = 0
+      process P(i in 1..2) {
+        one: either { when a > 8  a := 0 } or { skip }  // a comment
+        two: if a == 0 { a := 1 } else { a := 2 }  goto one
+      }`;
+    expect(linesOf(sceneAfter(text, undefined)).map((line) => line.text)).toEqual([
+      "either { when a > 8; a := 0 } or { skip } // a comment",
+      "if a == 0 { a := 1 } else { a := 2 }; goto one",
+    ]);
   });
 });
 

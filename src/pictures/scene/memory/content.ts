@@ -55,7 +55,7 @@ export interface Access {
 }
 
 export interface ProcessState {
-  /** Indices of its code, and of the next line in that. Both are -1 if it is done. */
+  /** Indices of its code, and of the next line in that. The line is -1 if it is done. */
   readonly code: number;
   readonly line: number;
   /** What a `show` says about it, and the procedure that it is in. */
@@ -143,7 +143,7 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, last: Trace
         !position.span && "done",
       ];
       return {
-        ...place,
+        ...(position.span ? place : { code: frames[0]?.processes[at]?.code ?? -1, line: -1 }),
         words: words.filter(Boolean).join(" · "),
         locals: formatLocals(position, trace, now.values),
         reads: reads.get(name)?.length ? `has read: ${reads.get(name)?.join(", ")}` : "",
