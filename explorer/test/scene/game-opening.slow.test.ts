@@ -87,6 +87,8 @@ describe.skipIf(chromium === undefined)("a link to a game", () => {
 
   it("breaks the three generals in seven clicks, reviews the moves, and leads to the four", async () => {
     const page = await opened.open(THREE, PROJECTOR);
+    // The goal takes a line above the button.
+    await expectText(page, ".game-bar .goal").toContain("Obedience");
     const chooser = button(page, /^Choose traitor/);
     await chooser.click();
     await expectText(page, ".choices [aria-current=true]").toContain("Romanos");
