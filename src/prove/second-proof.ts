@@ -1,6 +1,6 @@
 import type { ProveEdited } from "../doubts/second-proof.js";
 import { editFiles } from "../engine/crash-caveat.js";
-import { type Problem, type ProofInput, ProofRefused } from "./problem.js";
+import { type Problem, type ProofInput, unlessProofRefused } from "./problem.js";
 import type { ProofResult } from "./result.js";
 
 /** The seconds of work that the second proof may take beyond the work of the first. */
@@ -11,12 +11,5 @@ export function proverOfEdits(
   { input, model }: Problem,
   prove: (input: ProofInput) => Promise<ProofResult>,
 ): ProveEdited {
-  return async (edits) => {
-    try {
-      return await prove({ ...input, ...editFiles(edits, model.source, input.files ?? []) });
-    } catch (error) {
-      if (!(error instanceof ProofRefused)) throw error;
-      return undefined;
-    }
-  };
+  return (edits) => unlessProofRefused(() => prove({ ...input, ...editFiles(edits, model.source, input.files ?? []) }));
 }

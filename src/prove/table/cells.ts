@@ -9,7 +9,7 @@ import { type Goal, isHypothesis, type Obligation } from "../check/obligations.j
 import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
 import { mayBeBag } from "../encode/spec.js";
-import { BAGS, Unencodable } from "../encode/system.js";
+import { BAGS, unlessRefused } from "../encode/system.js";
 import type { Problem, Size } from "../problem.js";
 import { isSmall } from "../proof-state.js";
 import type { ProofVerdict } from "../result.js";
@@ -95,7 +95,7 @@ export class CellChecker {
     const model = at && !isSmall(at) ? undefined : (at ? problem.at(at) : problem).compilation.model;
     if (model === undefined) return { ...unconfirmed, at };
     const deadline = this.task.deadline.renewed(COUNTEREXAMPLE_SECONDS);
-    try {
+    const explain = (): TableCell => {
       const find = (from?: State) => {
         const search = { induction: this.#at(at), deadline, ...(from && { from }) };
         return transition === "all"
@@ -113,10 +113,8 @@ export class CellChecker {
       });
       if (!isGiven) return unconfirmed;
       return { ...value, counterexample: withSize(found, at, this.task), firstState: real && "reachable" };
-    } catch (error) {
-      if (error instanceof Unencodable) return unconfirmed;
-      throw error;
-    }
+    };
+    return unlessRefused(explain) ?? unconfirmed;
   }
 
   conclude(): ProofVerdict {

@@ -7,7 +7,7 @@ import { causeOf } from "../../base/cause.js";
 import { withCheapCompiling } from "../../wasm/size-limits.js";
 import { Deadline } from "../deadline.js";
 import type { ProofOptions } from "../options.js";
-import { ProofRefused } from "../problem.js";
+import { unlessProofRefused } from "../problem.js";
 import { searchBriefly } from "../refute/refute.js";
 import { type ProofResult, type ProofVerdict, worstOf } from "../result.js";
 import type { Choices } from "./translate/translation.js";
@@ -37,35 +37,26 @@ const isFinal = (result: ProofResult): boolean =>
 export async function proveForEveryChoice(prepare: Prepare, onProgress: ProofOptions["onProgress"]) {
   const unique = prepare("unique");
   if (!unique.proof.mayFreeChoices) return unique.run(onProgress);
-  const first = await orRefusal(() => unique.run(onProgress));
-  if (first instanceof ProofRefused) return prepare("any").run(onProgress);
+  const first = await unlessProofRefused(() => unique.run(onProgress));
+  if (first === undefined) return prepare("any").run(onProgress);
   const mayGain = isOpen(first.errors) || first.claims.some(({ refusal }) => refusal);
   if (isFinal(first) || !mayGain) return first;
 
   const improve = async (known: ProofResult, choices: Choices, claims: readonly string[]) => {
-    const improved = await orRefusal(async () => {
+    const improved = await unlessProofRefused(async () => {
       const { run } = prepare(choices, claims);
       const merge = (later: ProofResult) => merged(known, later, choices);
       return merge(await run(({ activity, result }) => onProgress?.({ activity, result: merge(result) })));
     });
-    return improved instanceof ProofRefused ? known : improved;
+    return improved ?? known;
   };
   const names = first.claims.flatMap(({ name, status }) => (status === "fails" ? [] : name));
   if (!verdictsOf(first).some(hasSeveral)) return improve(first, "any", names);
-  const hopeful = await orRefusal(() => survivorsOf(names, prepare("last").proof));
-  if (hopeful instanceof ProofRefused) return first;
+  const hopeful = await unlessProofRefused(() => survivorsOf(names, prepare("last").proof));
+  if (hopeful === undefined) return first;
   const second = hopeful.length > 0 || names.length === 0 ? await improve(first, "any", hopeful) : first;
   const open = second.claims.filter(isOpen).map(({ name }) => name);
   return isFinal(second) ? second : improve(second, "first", open);
-}
-
-async function orRefusal<T>(run: () => Promise<T>): Promise<T | ProofRefused> {
-  try {
-    return await run();
-  } catch (error) {
-    if (error instanceof ProofRefused) return error;
-    throw error;
-  }
 }
 
 /** Returns the claims that a brief search does not break. A search for lemmas is slow to give up on the others. */

@@ -9,7 +9,7 @@ import { CompleteSearch, ERRORS } from "../finite/complete-search.js";
 import { hasOpenVerdict, settle } from "../finite/settle.js";
 import { withFindings } from "../finite/small-search.js";
 import { DEFAULT_PROOF_SECONDS, type ProverOptions } from "../options.js";
-import { ProofRefused } from "../problem.js";
+import { ProofRefused, unlessProofRefused } from "../problem.js";
 import { prove } from "../prove.js";
 import {
   type ClaimProof,
@@ -127,15 +127,12 @@ async function proveTask(
     status === "proved" && method !== "search" ? name : [],
   );
   const again = { claims: [...proved, lemmas.name], every, seconds, isInductionOnly: true };
-  let verdict: ProofVerdict | undefined;
-  try {
+  const verdict = await unlessProofRefused(async () => {
     const extended = taskOf(withLemmas(task.proof.model.spec.input, lemmas), again, task.proof.choices);
     extended.proof.comparesParts = false;
     const pasted = resultOf(await run(extended, again, LEMMA_SECONDS), extended);
-    verdict = pasted.claims.find(({ name }) => name === lemmas.name);
-  } catch (error) {
-    if (!(error instanceof ProofRefused)) throw error;
-  }
+    return pasted.claims.find(({ name }) => name === lemmas.name);
+  });
   return {
     ...result,
     lemmas: verdict?.status === "proved" ? lemmas : undefined,
