@@ -1,9 +1,7 @@
-import type { CheckResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import type { Deadline } from "../deadline.js";
 import { encode } from "../encode/encode.js";
 import { Unencodable } from "../encode/system.js";
-import type { ProofVerdict } from "../result.js";
 import type { Session, Solver } from "../solver/session.js";
 import { searchBreadthFirst } from "./breadth.js";
 import { membersOf, walkCompiled } from "./compiled-walks.js";
@@ -16,16 +14,6 @@ import { climb, walkRandomly } from "./walks.js";
 
 /* Searches for real counterexamples at a fixed size. Constraints and unbounded overflows are ignored. */
 
-export interface Refutations {
-  /** By index into `Model.claims`. Each verdict is `fails`. */
-  readonly claims: ReadonlyMap<number, ProofVerdict>;
-  readonly errors: ProofVerdict | undefined;
-  /** True if all states were visited, so that there is no further counterexample. */
-  readonly isExhaustive: boolean;
-  readonly states: number;
-  readonly searched: CheckResult | undefined;
-}
-
 const FEW_STATES = 50_000;
 const MANY_STATES = 5_000_000;
 const FIRST_TURN_SECONDS = 0.25;
@@ -36,7 +24,7 @@ const SHORTENING_SECONDS = 10;
 const SAMPLED_WALKS_PER_SECOND = 60;
 
 /** Visits the states near the initial ones. */
-export async function searchBriefly(model: Model, claims: readonly number[], deadline: Deadline): Promise<Refutations> {
+export async function searchBriefly(model: Model, claims: readonly number[], deadline: Deadline): Promise<Goals> {
   const goals = new Goals(model, claims);
   await searchBreadthFirst(goals, FEW_STATES, deadline);
   return goals;

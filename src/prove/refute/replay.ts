@@ -30,6 +30,7 @@ const MAX_STEP_WORK = 50_000_000;
 
 /** The goals of a search, and the counterexamples so far. */
 export class Goals {
+  /** By index into `Model.claims`. Each verdict is `fails`. */
   readonly claims = new Map<number, ProofVerdict>();
   errors: ProofVerdict | undefined;
   /** True if a search has visited all states, so that no other one can find more. */

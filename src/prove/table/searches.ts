@@ -10,7 +10,8 @@ import { Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
 import { partialSearchOf, smallSearchOf } from "../finite/small-search.js";
 import type { Problem, Size } from "../problem.js";
-import { DeepSearch, type Refutations, searchBriefly } from "../refute/refute.js";
+import { DeepSearch, searchBriefly } from "../refute/refute.js";
+import type { Goals } from "../refute/replay.js";
 import type { ProofVerdict, SmallSearch } from "../result.js";
 import type { Solver } from "../solver/session.js";
 import type { Subject } from "../verdicts.js";
@@ -20,14 +21,14 @@ const BRIEF_SECONDS = 0.3;
 const DEEP_SECONDS = 2;
 const FEW_STATES = 5000;
 
-function violationIn({ claims, errors }: Refutations, subject: Subject): ProofVerdict | undefined {
+function violationIn({ claims, errors }: Goals, subject: Subject): ProofVerdict | undefined {
   return subject === "errors" ? errors : claims.get(subject);
 }
 
 /** What searches of the reachable states say about the rows. The size is undefined if no integer is symbolic. */
 export class Searches {
   readonly violations = new Map<Subject, { readonly verdict: ProofVerdict; readonly at: Size | undefined }>();
-  readonly #results = new Map<Size | undefined, Refutations>();
+  readonly #results = new Map<Size | undefined, Goals>();
   readonly #reachability = new Map<Size | undefined, (trace: Trace) => TableCell["firstState"]>();
 
   constructor(
@@ -105,7 +106,7 @@ export class Searches {
     return model && !hasTooManySets(model) ? model : undefined;
   }
 
-  #record(result: Refutations, at: Size | undefined): void {
+  #record(result: Goals, at: Size | undefined): void {
     const lengthOf = (verdict?: ProofVerdict): number => verdict?.trace?.states.length ?? Number.POSITIVE_INFINITY;
     for (const subject of [...this.claims, "errors" as const]) {
       const verdict = violationIn(result, subject);
