@@ -7,14 +7,6 @@ import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Lemma } from "./lemma.js";
 
-/**
- * Returns the ready-made lemmas that are false in one of the states. Views cannot refute them, and a search for the
- * support of a false lemma makes many useless ones.
- */
-export function falseCandidates(candidates: readonly Lemma[], model: Model, states: readonly State[]): Lemma[] {
-  return candidates.filter((lemma) => refutingState(lemma, model, states) !== undefined);
-}
-
 /** Returns the first state in which a lemma is not true. */
 export function refutingState({ text }: Lemma, model: Model, states: readonly State[]): State | undefined {
   if (states.length === 0) return undefined;

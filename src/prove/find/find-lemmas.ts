@@ -8,7 +8,7 @@ import type { FoundInvariant } from "../result.js";
 import { Viewer } from "../samples/views.js";
 import { type Solver, withSession } from "../solver/session.js";
 import { mayWiden, type Vocabulary, vocabularyOf } from "../vocabulary/vocabulary.js";
-import { falseCandidates } from "./candidates.js";
+import { refutingState } from "./candidates.js";
 import { type Conjecture, ConjectureEncoder } from "./conjectures.js";
 import { formatInvariant } from "./format-invariant.js";
 import { Learner } from "./learner.js";
@@ -200,9 +200,8 @@ export class LemmaFinder {
     const viewer = new Viewer(vocabulary, problem.model);
     const { views, states } = viewer.sample(vocabulary.isDeep ? 0.5 : 1, () => deadline.isOver);
     learner.allow(views);
-    const candidates = this.#pool.filter(({ origin }) => origin === undefined);
-    const refuted = falseCandidates(candidates, problem.model, states);
-    this.#pool = this.#pool.filter((lemma) => !refuted.includes(lemma));
+    // Views cannot refute ready-made lemmas, and a search for the support of a false lemma makes many useless ones.
+    this.#pool = this.#pool.filter((lemma) => lemma.origin || !refutingState(lemma, problem.model, states));
     if (!deadline.isOver) this.#viewers.set(size, viewer);
     return viewer;
   }

@@ -2,7 +2,6 @@ import { present } from "../../base/present.js";
 import type { Model } from "../../steps/model.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import type { Program } from "../../typed/program/program.js";
 import { isTrueIn, type Reading, type RowTest, rowTestOf, type Vocabulary } from "../vocabulary/atom.js";
 import { Sampler, type Visit } from "./sampler.js";
 import { TermReader } from "./term-reader.js";
@@ -22,7 +21,6 @@ const ATOM_WORK = 1 / 16;
 
 /** Computes views. A view has the truth of a scope's atoms for one binding: atom a is bit a & 31 of word a >> 5. */
 export class Viewer {
-  readonly #program: Program;
   readonly #reader: TermReader;
   readonly #tests: readonly (readonly RowTest[])[];
   /** By scope and hash. A collision loses a sample, which can only cost a wrong guess. */
@@ -41,7 +39,6 @@ export class Viewer {
       return { binders, terms, tests: atoms.map(({ test }) => rowTestOf(test, terms)) };
     });
     this.#isDeep = isDeep;
-    this.#program = programOf(model);
     this.#reader = new TermReader(read, model);
     this.#tests = read.map(({ tests }) => tests);
     this.#views = scopes.map(() => new Map());
@@ -57,7 +54,7 @@ export class Viewer {
   /** Call it once. An effort of 1 takes about a second. */
   sample(effort = 1, stop?: () => boolean): Samples {
     const visit = (state: State): Visit => this.#add(state);
-    this.#sampler = new Sampler(this.#program);
+    this.#sampler = new Sampler(programOf(this.model));
     this.#sampler.run({ seed: 1, work: effort * WORK, states: effort * STATES, isDeep: this.#isDeep, stop, visit });
     return { views: this.#views.map((views) => [...views.values()]), states: this.#states };
   }

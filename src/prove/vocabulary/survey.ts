@@ -161,8 +161,9 @@ export class Survey {
     if (!(isScalar({ type }) || type.kind === "bool") || sizeOf(type) > MAX_INDEX_SIZE) return;
     if (this.indexOf(type, sort) !== undefined) return;
     const sets = [...this.flow.expressions].filter(([expr, of]) => expr.type.kind === "set" && of.element.is(sort));
+    const isName = (expr: Expr): boolean => this.#declared.has(this.textOf(expr));
     const written =
-      sets.find(([expr]) => expr.kind === "domain" && typeName(expr.of) === typeName(type) && this.#isName(expr)) ??
+      sets.find(([expr]) => expr.kind === "domain" && typeName(expr.of) === typeName(type) && isName(expr)) ??
       sets.find(([expr]) => this.#isIntervalOf(expr, type));
     const text = written && this.textOf(written[0]);
     this.indices.push({ set: this.#symbolicSet(type, text) ?? text ?? typeName(type), type, sort, size: sizeOf(type) });
@@ -177,10 +178,6 @@ export class Survey {
       each.kind === "type" && isRange(this.textOf(each.definition)) ? [each.name.text] : [],
     );
     return names.find((name) => name === written) ?? names[0] ?? range;
-  }
-
-  #isName(expr: Expr): boolean {
-    return this.#declared.has(this.textOf(expr));
   }
 
   #isIntervalOf(expr: Expr, type: Type): boolean {

@@ -2,7 +2,6 @@ import { present } from "../../base/present.js";
 import type { Expr } from "../../typed/ir/ir.js";
 import { childrenOf } from "../../typed/ir/visit.js";
 import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
-import { orderOf } from "../order/structural-order.js";
 import { contentsOf } from "./collections.js";
 import { placesOf } from "./places.js";
 import { namesIn } from "./scopes.js";
@@ -70,18 +69,18 @@ function countedSet(expr: Expr | undefined, survey: Survey): Expr | undefined {
 }
 
 /** Returns the names of the constant sets. */
-function fixedSets({ model }: Survey): string[] {
+function fixedSets({ model, order }: Survey): string[] {
   const isConstant = (name: string): boolean =>
     model.tree.spec.declarations.some((each) => each.kind === "const" && each.name.text === name);
-  return orderOf(model)
+  return order
     .sorted([...model.constants, ...model.variables])
     .flatMap(({ name, type }) => (type.kind === "set" && isConstant(name) ? [name] : []));
 }
 
 /** Returns `p in Traitors`. It is cheap, because most lemmas about a quorum protocol are about loyal processes. */
 export function faultTerms(scope: readonly Bound[], survey: Survey): Term[] {
-  const { model, flow } = survey;
-  return orderOf(model)
+  const { model, flow, order } = survey;
+  return order
     .sortedBy(model.proof?.sets?.slots ?? [], (slot) => model.variables[slot])
     .flatMap((slot) => {
       const { name } = present(model.variables[slot]);
