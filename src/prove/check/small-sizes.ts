@@ -6,7 +6,7 @@ import type { Deadline } from "../deadline.js";
 import { type Problem, type Size, sizeFrom } from "../problem.js";
 import type { Session } from "../solver/session.js";
 import { all, eq, ge, le, type Term } from "../terms/term.js";
-import { leastSize, leastValue, orderedConstants } from "./small-values.js";
+import { leastSize, leastSolution, orderedConstants } from "./small-values.js";
 
 /* Chooses the fixed sizes of a proof for every N. They serve guards and searches: any allowed size would be right. */
 
@@ -148,7 +148,7 @@ function leastValues(constant: Term, count: number, given: Term, { session, dead
     const formulas = [given, last === undefined || ge(constant, last + 1)];
     const answer = session.check(formulas, deadline.limits);
     if (answer.kind !== "sat") break;
-    values.push(leastValue(session, formulas, constant, answer.solution, deadline));
+    values.push(Number(leastSolution(session, formulas, constant, answer.solution, deadline).value(constant)));
   }
   return values;
 }

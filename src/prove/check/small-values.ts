@@ -3,23 +3,12 @@ import { type Size, sizeFrom } from "../problem.js";
 import type { Session, Solution } from "../solver/session.js";
 import { le, nodesOf, not, oldestFirst, sum, type Term, type TermNode, within } from "../terms/term.js";
 
-/** Returns the least value of a term in the solutions of some formulas, or the least one found in time. */
-export function leastValue(
-  session: Session,
-  formulas: readonly Term[],
-  term: Term,
-  known: Solution,
-  deadline: Deadline,
-): number {
-  return Number(leastSolution(session, formulas, term, known, deadline).value(term));
-}
-
 /** `System.constants` has the order of the text, but its terms were made in structural order. */
 export function orderedConstants(constants: ReadonlyMap<string, Term>): [name: string, term: Term][] {
   return oldestFirst(constants, ([, term]) => term);
 }
 
-/** Like `leastValue`, for the sum of the symbolic constants. */
+/** Like `leastSolution`, for the sum of the symbolic constants. */
 export function leastSize(
   session: Session,
   formulas: readonly Term[],
@@ -40,6 +29,7 @@ export function leastSize(
 /** The solver may name a size of many thousands although a small one exists, so this bound is tried first. */
 const SMALL = 16;
 
+/** Returns the solution of some formulas with the least value of a term, or the least one found in time. */
 export function leastSolution(
   session: Session,
   formulas: readonly Term[],
