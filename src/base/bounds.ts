@@ -83,3 +83,17 @@ export function formatBounds(bounds: Bounds): string {
   const byEvents = EVENT_BOUNDS.filter((name) => bounds[name] !== undefined).map((name) => `${name}=${bounds[name]}`);
   return [...listAxes(bounds).map((axis) => `${axis}=${boundOf(bounds, axis)}`), ...byEvents].join(",");
 }
+
+/**
+ * Returns the least number above `tooLow` that is enough, by bisection. Each greater one has to be enough too. It tests
+ * neither end.
+ */
+export function leastEnough(tooLow: number, enough: number, isEnough: (bound: number) => boolean): number {
+  let [low, high] = [tooLow, enough];
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2);
+    if (isEnough(middle)) high = middle;
+    else low = middle;
+  }
+  return high;
+}

@@ -1,3 +1,5 @@
+import { leastEnough } from "./bounds.js";
+
 /** A half-open range of offsets (UTF-16 code units) into the text of one source, or of one of its other files. */
 export interface Span {
   readonly start: number;
@@ -109,14 +111,7 @@ export class Source {
     const offset = this.origin(characterAt(inTable)).start;
     const { source, start } = this.fileAt(offset);
     if (start > 0) return source.lineOf(offset - start);
-    let low = 0;
-    let high = this.#lineStarts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if ((this.#lineStarts[middle] ?? 0) <= offset) low = middle;
-      else high = middle - 1;
-    }
-    return low + 1;
+    return leastEnough(0, this.#lineStarts.length, (line) => (this.#lineStarts[line] ?? 0) > offset);
   }
 
   position(inTable: number): Position {

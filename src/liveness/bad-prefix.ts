@@ -1,3 +1,4 @@
+import { leastEnough } from "../base/bounds.js";
 import { present } from "../base/present.js";
 import type { Formula, Formulas } from "../engine/ltl.js";
 import { FALSE, type Lasso, truthsAlong } from "./lasso.js";
@@ -19,14 +20,9 @@ export function badPrefixOf(
   const iterations = iterationsToRefute(formula, formulas);
   const period = mayRepeat && present(lasso.steps.at(-1)) >= 0 ? lasso.states.length - lasso.start : 0;
   const isBad = (length: number): boolean => truthsAlong(unroll(lasso, length), formula, formulas, truths)[0] === FALSE;
-  let bad = lasso.states.length + (iterations - 1) * period;
+  const bad = lasso.states.length + (iterations - 1) * period;
   if (iterations === 0 || !isBad(bad)) return undefined;
-  for (let harmless = 0; harmless + 1 < bad; ) {
-    const middle = Math.floor((harmless + bad) / 2);
-    if (isBad(middle)) bad = middle;
-    else harmless = middle;
-  }
-  return unroll(lasso, bad);
+  return unroll(lasso, leastEnough(0, bad, isBad));
 }
 
 /** Each nested temporal operator can need one more iteration of a loop. Returns 0 if no prefix refutes the formula. */

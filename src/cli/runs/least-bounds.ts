@@ -1,4 +1,4 @@
-import { type Bounds, listAxes, withBound } from "../../base/bounds.js";
+import { type Bounds, leastEnough, listAxes, withBound } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
@@ -49,12 +49,7 @@ function withLeastNumbers({ counters, ...others }: Bounds): Bounds {
 function findLeast(isEnough: (bound: number) => boolean): number {
   let [low, high] = [-1, 0];
   while (!isEnough(high)) [low, high] = [high, 2 * high + 1];
-  while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
-    if (isEnough(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
+  return leastEnough(low, high, isEnough);
 }
 
 function boundsByEvents({ states, variables }: Trace): Bounds {

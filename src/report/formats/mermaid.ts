@@ -1,3 +1,4 @@
+import { leastEnough } from "../../base/bounds.js";
 import { cached } from "../../base/cached.js";
 import type { Receiver } from "../../engine/lanes.js";
 import { explainHistory } from "../history/phrases.js";
@@ -34,15 +35,10 @@ export function formatMermaid(titled: TitledTrace, receivers?: readonly Receiver
   const accounts = new Map<number, StepAccount | undefined>();
   const draw = (count: number): string =>
     drawSteps(titled, diagram, (state) => cached(accounts, state, accountAt), count);
-  let [fitting, excessive] = [0, Math.min(diagram.steps.length, MAX_STEPS)];
-  const whole = draw(excessive);
-  if (whole.length <= MAX_TEXT) return whole;
-  while (excessive - fitting > 1) {
-    const middle = Math.floor((fitting + excessive) / 2);
-    if (draw(middle).length <= MAX_TEXT) fitting = middle;
-    else excessive = middle;
-  }
-  return draw(fitting);
+  const most = Math.min(diagram.steps.length, MAX_STEPS);
+  const whole = draw(most);
+  if (whole.length <= MAX_TEXT || most === 0) return whole;
+  return draw(leastEnough(0, most, (count) => draw(count).length > MAX_TEXT) - 1);
 }
 
 /** A line of the diagram, or the text of a note over all participants. */

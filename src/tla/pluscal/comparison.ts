@@ -3,6 +3,7 @@
  * count, but the alignment of bullets does. Versions of `pcal.trans` differ in the order of the variables, in `x' = x`
  * for `UNCHANGED x`, and in whether `Terminating` has a name. These do not count, nor do the lines of assertions.
  */
+import { leastEnough } from "../../base/bounds.js";
 import { cover, type Origin, type Span } from "../../base/source.js";
 import type { Expression, Unit } from "../syntax/ast.js";
 import { type Token, tokenize } from "../syntax/lexer.js";
@@ -134,11 +135,5 @@ export function moveOrigins(origins: readonly Origin[], made: Parts, written: Pa
 
 /** Counts the tokens before a place, by bisection. A generated algorithm has hundreds of thousands. */
 export function countWhile(tokens: readonly Span[], isBefore: (token: Span) => boolean): number {
-  let low = 0;
-  for (let high = tokens.length; low < high; ) {
-    const middle = (low + high) >> 1;
-    if (isBefore(tokens[middle] as Span)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return leastEnough(-1, tokens.length, (at) => !isBefore(tokens[at] as Span));
 }

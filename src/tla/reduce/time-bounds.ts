@@ -1,3 +1,4 @@
+import { leastEnough } from "../../base/bounds.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import type { TimeBound } from "../../engine/outline.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -103,11 +104,7 @@ function boundOf({ expr, constraint }: TimedConjunct, { spec, effects }: Machine
   let quiet = 0;
   let seconds = 1;
   while (seconds < MAX_SECONDS && isQuietAt(seconds)) [quiet, seconds] = [seconds, 2 * seconds + 1];
-  while (seconds - quiet > 1) {
-    const middle = Math.floor((quiet + seconds) / 2);
-    if (isQuietAt(middle)) quiet = middle;
-    else seconds = middle;
-  }
+  seconds = leastEnough(quiet, seconds, (each) => !isQuietAt(each));
   const { isTrue, hasExited, lines } = outcomeAt(seconds);
   // A constraint that becomes true again lets the search go on.
   if (!hasExited && (isTrue || outcomeAt(Math.min(seconds + 1, MAX_SECONDS)).isTrue)) refuse();

@@ -1,3 +1,4 @@
+import { leastEnough } from "../../../base/bounds.js";
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isSwitchedOff } from "../../../base/shortcuts.js";
@@ -134,14 +135,10 @@ function writeFinder({ spec, heap, options }: Machine, engine: Engine<State>, op
 
 /** Returns the branches of a state, or of `Init`, by which the search has found new states. */
 function newBranchesOf(states: NumberedStates, from: number | undefined): ReadonlySet<number> {
-  let [low, high] = [0, from === undefined ? 0 : states.length];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if ((states.arrival(middle).from ?? -1) < present(from)) low = middle + 1;
-    else high = middle;
-  }
+  const first =
+    from === undefined ? 0 : leastEnough(-1, states.length, (at) => (states.arrival(at).from ?? -1) >= from);
   const branches = new Set<number>();
-  for (let at = low; at < states.length && states.arrival(at).from === from; at++)
+  for (let at = first; at < states.length && states.arrival(at).from === from; at++)
     branches.add(states.arrival(at).branch);
   return branches;
 }
