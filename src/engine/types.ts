@@ -75,6 +75,16 @@ export function componentsOf(type: Type): readonly Type[] {
   }
 }
 
+/** Returns one list for each variant, or the only one of a record or tuple. */
+export function fieldTypesOf(type: Type): readonly (readonly Type[])[] {
+  if (type.kind !== "variants") return [componentsOf(type)];
+  return type.variants.map(({ fields }) => fields.map((field) => field.type));
+}
+
+export function unwrapped(type: Type): Type {
+  return type.kind === "option" ? type.of : type;
+}
+
 /** Returns the type with each of its parts replaced. */
 export function mapComponents(type: Type, replace: (part: Type) => Type): Type {
   const replaceFields = (fields: readonly FieldType[]): readonly FieldType[] =>

@@ -1,6 +1,5 @@
 import { present } from "../../base/present.js";
-import type { ExprNode, Type } from "../../typed/ir/ir.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
+import { type ExprNode, type Type, unwrapped } from "../../typed/ir/ir.js";
 import { hasCollections } from "../../typed/values/domain.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { all, and, implies, ite, le, max, min, not, or, sum } from "../terms/term.js";

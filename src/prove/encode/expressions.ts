@@ -1,8 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
-import type { Expr, ExprNode, Pattern, Type } from "../../typed/ir/ir.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
+import { type Expr, type ExprNode, type Pattern, type Type, unwrapped } from "../../typed/ir/ir.js";
 import { areDisjoint } from "../order/model-graph.js";
 import { and, eq, implies, lt, neg, not, or, some, type Term } from "../terms/term.js";
 import { evaluateBuiltin } from "./builtins.js";

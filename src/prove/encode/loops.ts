@@ -1,8 +1,7 @@
 import { present } from "../../base/present.js";
 import { isTemporary } from "../../typed/ir/analysis/scopes.js";
-import type { StatementNode, Type } from "../../typed/ir/ir.js";
+import { type StatementNode, type Type, unwrapped } from "../../typed/ir/ir.js";
 import { statementsIn } from "../../typed/ir/visit.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import type { Term, Variable } from "../terms/term.js";
 import {

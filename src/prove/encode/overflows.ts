@@ -11,11 +11,11 @@ import {
   type Pattern,
   type Statement,
   type Type,
+  unwrapped,
 } from "../../typed/ir/ir.js";
 import { sizeOf } from "../../typed/ir/sizes.js";
 import { eachChild, eachStatement, hasPart, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { initialExprOf } from "../../typed/program/program.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
 import { MAX_SET_SIZE, MAX_STORED_INT } from "../../typed/values/domain.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { combine, greatestIn, join, MAX_INT, type Magnitude, magnitudeOfType, partOf, widen } from "./magnitudes.js";

@@ -1,8 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Access, Binder, Block, Channel, Pattern, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
-import { componentsOf } from "../../typed/ir/ir.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
+import { componentsOf, unwrapped } from "../../typed/ir/ir.js";
 import type { Term, Variable } from "../terms/term.js";
 import {
   and,

@@ -8,8 +8,7 @@ import { evaluate, holds } from "../../typed/interpreter/semantics/expressions.j
 import { Frame, State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { blankIn, type ScopeFact, scopeFactsOf } from "../../typed/ir/analysis/scopes.js";
-import type { Model, Type } from "../../typed/ir/ir.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
+import { type Model, type Type, unwrapped } from "../../typed/ir/ir.js";
 import { functionFrom, isSparse, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import {
   asProduct,

@@ -15,10 +15,9 @@ import type {
   Stepper,
   Type,
 } from "../../typed/ir/ir.js";
-import { componentsOf, type ExprNode, type FieldType } from "../../typed/ir/ir.js";
+import { componentsOf, type ExprNode, type FieldType, fieldTypesOf, unwrapped } from "../../typed/ir/ir.js";
 import { blocksOf, childrenOf, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { initialExprOf } from "../../typed/program/program.js";
-import { unwrapped } from "../../typed/values/bounded-types.js";
 import { Graph, type Vertex } from "./graph.js";
 
 /** The symbols of a variant and of its fields. A record is a single variant. */
@@ -53,11 +52,6 @@ export function areDisjoint(arms: readonly { readonly pattern: Pattern }[]): boo
   return (
     new Set(arms.flatMap(({ pattern }) => (pattern.kind === "variant" ? pattern.variant : []))).size === arms.length
   );
-}
-
-function fieldTypesOf(type: Type): readonly (readonly Type[])[] {
-  if (type.kind !== "variants") return [componentsOf(type)];
-  return type.variants.map(({ fields }) => fields.map((field) => field.type));
 }
 
 function labelOf(node: { readonly kind: string } & { readonly [Key in (typeof ATTRIBUTES)[number]]?: unknown }) {

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { unwrapped } from "../../typed/ir/ir.js";
 import { WILDCARD } from "../../typed/ir/terms.js";
 import { type BindingSymbol, type Call, isTemporary } from "../names/symbols.js";
 import { hasSteps, isEndless, isLoop } from "../processes/paths.js";
@@ -25,7 +26,7 @@ import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
 import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
 import { noteGuest, type Place } from "./places.js";
-import { lowerAssignment, lowerTarget, nonOptional } from "./targets.js";
+import { lowerAssignment, lowerTarget } from "./targets.js";
 import { flagsOf, lowerForInStep, lowerTemporary, raiseFlag, unless } from "./temporaries.js";
 import { bindVarParameter } from "./var-parameters.js";
 import { bindsNames, lowerBindingWhen, lowerToMatch } from "./variant-tests.js";
@@ -172,7 +173,7 @@ function lowerStatement(
 /** Lowers `x += e` like `x := x + e`, or for a set like `x := x union e`. */
 function lowerIncrement(statement: ast.StatementNode<"assign">, operator: "+" | "-", context: Context): ir.Statement {
   const { target, value, span } = statement;
-  if (nonOptional(context.typeOf(target)).kind === "set")
+  if (unwrapped(context.typeOf(target)).kind === "set")
     return lowerAssignment({ ...statement, value: setOperationOf(statement) }, context);
   const { slot, path, type } = lowerTarget(target, context);
   const sides = { left: lowerValue(target, context), right: lowerValue(value, context) };

@@ -1,4 +1,5 @@
 import type * as ir from "../../typed/ir/ir.js";
+import { unwrapped } from "../../typed/ir/ir.js";
 import type * as ast from "../syntax/ast.js";
 import { fieldIndex, fieldType, lowerKey, lowerPosition } from "./access.js";
 import { targetOfLasting } from "./calls/lasting-names.js";
@@ -24,7 +25,7 @@ export function lowerTarget(
       return lowerTarget(target.inner, context, storedKey);
     case "index": {
       const outer = lowerTarget(target.target, context, storedKey);
-      const type = nonOptional(outer.type);
+      const type = unwrapped(outer.type);
       const { span } = target;
       if (type.kind === "seq") {
         const index = storedKey?.(target) ?? lowerPosition(target.keys, context);
@@ -39,17 +40,13 @@ export function lowerTarget(
     }
     case "field": {
       const outer = lowerTarget(target.target, context, storedKey);
-      const type = nonOptional(outer.type);
+      const type = unwrapped(outer.type);
       const field = fieldIndex(type, target.name.text);
       return extend(outer, { kind: "field", field, span: target.span }, fieldType(type, field));
     }
     default:
       return lowerRoot(asKind(target, "name"), context);
   }
-}
-
-export function nonOptional(type: ir.Type): ir.Type {
-  return type.kind === "option" ? type.of : type;
 }
 
 function extend(outer: Target, access: ir.Access, type: ir.Type): Target {

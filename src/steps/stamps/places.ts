@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import { countWork } from "../../typed/interpreter/semantics/work.js";
-import { componentsOf, type Type } from "../../typed/ir/ir.js";
+import { componentsOf, fieldTypesOf, type Type } from "../../typed/ir/ir.js";
 import {
   asProduct,
   asSet,
@@ -13,7 +13,7 @@ import {
 } from "../../typed/values/value.js";
 import type { Places, StampFamily } from "../model.js";
 import { type Site, siteOfElement, siteOfField, siteOfSlot, siteOfValue } from "./owners/sites.js";
-import { type Family, fieldTypesOf, isLeaf, type Shape } from "./shapes.js";
+import { type Family, isLeaf, type Shape } from "./shapes.js";
 
 /** A stamp that starts above this may overflow within the reach of a search. */
 export const MAX_INITIAL = 1_000_000;

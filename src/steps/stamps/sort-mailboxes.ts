@@ -1,8 +1,8 @@
 import { ORDERS } from "../../base/channel-order.js";
-import { type Access, type Block, componentsOf, type Expr, type Type } from "../../typed/ir/ir.js";
+import { type Access, type Block, componentsOf, type Expr, fieldTypesOf, type Type } from "../../typed/ir/ir.js";
 import { type Builder, blockOf } from "../memory/terms.js";
 import type { StampFamily } from "../model.js";
-import { fieldTypesOf, isUnbounded } from "./shapes.js";
+import { isUnbounded } from "./shapes.js";
 
 /** Stamps that merge, or that have different owners, can change the order of messages. So all are sent again. */
 export function sortMailboxes(family: StampFamily, t: Builder): Block {

@@ -1,10 +1,9 @@
 import { present } from "../../base/present.js";
-import { componentsOf, type Expr, type Pattern, type Type } from "../../typed/ir/ir.js";
+import { componentsOf, type Expr, fieldTypesOf, type Pattern, type Type } from "../../typed/ir/ir.js";
 import type { Builder } from "../memory/terms.js";
 import type { Places } from "../model.js";
 import { type Site, siteOfElement, siteOfField, siteOfValue } from "./owners/sites.js";
 import { placesAt } from "./places.js";
-import { fieldTypesOf } from "./shapes.js";
 
 /** Returns what becomes of one stamp. */
 export type Visit = (stamp: Expr, site: Site<Expr>) => Expr;

@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { componentsOf } from "../../engine/types.js";
-import { ALL_INTS, mapComponents, type Type } from "../ir/ir.js";
+import { ALL_INTS, mapComponents, type Type, unwrapped } from "../ir/ir.js";
 import { hasType, isSparse, MAX_STORED_INT, MIN_STORED_INT } from "./domain.js";
 import { asProduct, asSequence, asSet, entriesOf, SparseMap, type Value } from "./value.js";
 
@@ -121,10 +121,6 @@ export function widen(from: Type, to: Type): Type {
   if (to.kind === "range") return ALL_INTS;
   if (from.kind !== "seq" || to.kind !== "seq") return combine(from, to, widen);
   return { kind: "seq", of: widen(from.of, to.of), max: from.max === to.max ? to.max : undefined };
-}
-
-export function unwrapped(type: Type): Type {
-  return type.kind === "option" ? type.of : type;
 }
 
 export function isEmptyType(type: Type): boolean {

@@ -10,6 +10,7 @@ import {
   type Model,
   type Pattern,
   type Type,
+  unwrapped,
   withAllInts,
 } from "../ir/ir.js";
 import { eachBinding, subpatternsOf } from "../ir/visit.js";
@@ -25,7 +26,6 @@ import {
   mapIndexed,
   range,
   type TypeOf,
-  unwrapped,
   widen,
   withBounds,
 } from "./bounded-types.js";

@@ -12,7 +12,6 @@ import { allExpressions, localsOf, namesIn, rootOf, statementsIn } from "../../s
 import { ConstantError } from "../bounds.js";
 import { asKind, type Context, INT, lookUp } from "../context.js";
 import { withAnyBounds, withoutMax } from "../range-checks.js";
-import { nonOptional } from "../targets.js";
 import { type Cell, type CellRequest, cellFor } from "./cells.js";
 import { type Copy, type Layout, type Position, statementsAround } from "./copies.js";
 import { declaredTypeOf, mayExceedType, withNonEmptyRanges } from "./inferred-types.js";
@@ -63,7 +62,7 @@ function allocateCall({ use, procedure }: Call, copy: Copy, context: Context): v
     if (parameter.isVariable) {
       for (const [depth, index] of indicesIn(argument).entries()) {
         if (index.keys.every((key) => isStable(key, copy, context, isUnchanged))) continue;
-        const outer = nonOptional(declaredTypeOf(index.target, caller, context));
+        const outer = ir.unwrapped(declaredTypeOf(index.target, caller, context));
         const type = outer.kind === "function" ? outer.key : INT;
         allocate(index, declaration, { name: `${name}.key${depth + 1}`, type, kind: "hidden" }, copy, context);
       }
@@ -90,7 +89,7 @@ function allocateLoop(loop: For, copy: Copy, context: Context): void {
   for (const name of names)
     allocate(name, loop, { name: name.text, type: widen(typeOfName(name, context)), kind: "named" }, copy, context);
   if (countedRange(loop, copy, context) !== undefined || hasStableSet(loop, copy, context)) return;
-  const values = widen(nonOptional(context.typeOf(set)));
+  const values = widen(ir.unwrapped(context.typeOf(set)));
   const root = rootOf(set);
   // Only a declared `max` is known to hold.
   const isDeclared = root !== undefined && ["variable", "local"].includes(context.symbol(root).kind);

@@ -7,7 +7,6 @@ import type * as ast from "../../syntax/ast.js";
 import { allExpressions, rangeIn, rootOf, statementExpressions, statementsIn } from "../../syntax/visit.js";
 import { fieldIndex, fieldType } from "../access.js";
 import { asKind, type Context } from "../context.js";
-import { nonOptional } from "../targets.js";
 import type { Copy } from "./copies.js";
 
 /*
@@ -30,7 +29,7 @@ export function declaredTypeOf(e: ast.Expr, copy: Copy, context: Context): ir.Ty
   if (argument !== undefined) return declaredTypeOf(argument, present(copy.caller).copy, context);
   const root = rootOf(e);
   if ((e.kind === "index" || e.kind === "field") && root && uncheckedArgument(root, copy, context)) {
-    const outer = nonOptional(declaredTypeOf(e.target, copy, context));
+    const outer = ir.unwrapped(declaredTypeOf(e.target, copy, context));
     if (e.kind === "field" && outer.kind === "record") return fieldType(outer, fieldIndex(outer, e.name.text));
     if (outer.kind === "function") return outer.value;
     if (e.kind === "index" && outer.kind === "seq" && rangeIn(e.keys) === undefined) return outer.of;

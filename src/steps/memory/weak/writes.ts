@@ -1,8 +1,7 @@
 import { present } from "../../../base/present.js";
 import { KEY_GAP } from "../../../engine/memory/buffers.js";
-import { type Access, componentsOf, type Expr, type Pattern, type Type } from "../../../typed/ir/ir.js";
+import { type Access, componentsOf, type Expr, type Pattern, type Type, unwrapped } from "../../../typed/ir/ir.js";
 import { INT, WILDCARD } from "../../../typed/ir/terms.js";
-import { unwrapped } from "../../../typed/values/bounded-types.js";
 import { keysOf, type Place, withKeys } from "../cells.js";
 import type { Builder } from "../terms.js";
 

@@ -1,10 +1,17 @@
 import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { programOf } from "../../../typed/interpreter/semantics/program.js";
-import { type Binder, componentsOf, type Expr, type ExprNode, type Model, type Pattern } from "../../../typed/ir/ir.js";
+import {
+  type Binder,
+  componentsOf,
+  type Expr,
+  type ExprNode,
+  type Model,
+  type Pattern,
+  unwrapped,
+} from "../../../typed/ir/ir.js";
 import { eachChild, subpatternsOf } from "../../../typed/ir/visit.js";
 import { isTotal } from "../../../typed/symmetry/totality.js";
-import { unwrapped } from "../../../typed/values/bounded-types.js";
 import { summaryOf } from "../../../typed/values/evaluation-rules.js";
 import { withAnyBounds } from "../../lower/range-checks.js";
 import { TooComplex } from "../shapes.js";

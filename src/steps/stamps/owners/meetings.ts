@@ -1,7 +1,6 @@
 import { present } from "../../../base/present.js";
-import { componentsOf, type Type } from "../../../typed/ir/ir.js";
-import { unwrapped } from "../../../typed/values/bounded-types.js";
-import { fieldTypesOf, isUnbounded } from "../shapes.js";
+import { componentsOf, fieldTypesOf, type Type, unwrapped } from "../../../typed/ir/ir.js";
+import { isUnbounded } from "../shapes.js";
 import { type Site, siteOfElement, siteOfField } from "./sites.js";
 import { type Facts, type Origin, type Symbolic, type Symbols, siteAtKey, type Term } from "./symbols.js";
 

@@ -1,10 +1,10 @@
 import { isStackOverflow } from "../../../base/limits.js";
 import { present } from "../../../base/present.js";
-import { componentsOf, type Type, typeName } from "../../../typed/ir/ir.js";
+import { componentsOf, fieldTypesOf, type Type, typeName } from "../../../typed/ir/ir.js";
 import type { Model, Places, StampFamily } from "../../model.js";
 import { placesAt } from "../places.js";
 import type { Rule } from "../rule.js";
-import { fieldTypesOf, TooComplex } from "../shapes.js";
+import { TooComplex } from "../shapes.js";
 import type { Meetings } from "./meetings.js";
 import { type Site, siteOfElement, siteOfField, siteOfSlot, siteOfValue } from "./sites.js";
 import { findMeetings } from "./steps.js";

@@ -1,6 +1,6 @@
 import { present } from "../../../base/present.js";
-import { componentsOf, type Type } from "../../../typed/ir/ir.js";
-import { fieldTypesOf, isUnbounded } from "../shapes.js";
+import { componentsOf, fieldTypesOf, type Type } from "../../../typed/ir/ir.js";
+import { isUnbounded } from "../shapes.js";
 
 /* An *atom* of a stored stamp is a key on the way to it, or a plain field beside that way. */
 

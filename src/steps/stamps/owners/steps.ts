@@ -1,7 +1,6 @@
 import { present } from "../../../base/present.js";
-import { type Block, componentsOf, type Statement, type StatementNode } from "../../../typed/ir/ir.js";
+import { type Block, componentsOf, type Statement, type StatementNode, unwrapped } from "../../../typed/ir/ir.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
-import { unwrapped } from "../../../typed/values/bounded-types.js";
 import type { Model } from "../../model.js";
 import { TooComplex } from "../shapes.js";
 import { Evaluator, type Scope, withFacts } from "./expressions.js";

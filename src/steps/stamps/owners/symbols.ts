@@ -1,8 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
-import { componentsOf, type Type } from "../../../typed/ir/ir.js";
-import { unwrapped } from "../../../typed/values/bounded-types.js";
-import { fieldTypesOf, isUnbounded, TooComplex } from "../shapes.js";
+import { componentsOf, fieldTypesOf, type Type, unwrapped } from "../../../typed/ir/ir.js";
+import { isUnbounded, TooComplex } from "../shapes.js";
 import { type Site, siteOfElement, siteOfField, siteOfValue } from "./sites.js";
 
 const MAX_WORK = 400_000;

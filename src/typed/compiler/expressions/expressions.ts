@@ -1,8 +1,8 @@
 import { present } from "../../../base/present.js";
 import type { Label, Local } from "../../../wasm/function-builder.js";
-import type { Expr, ExprNode, Type } from "../../ir/ir.js";
+import { type Expr, type ExprNode, type Type, unwrapped } from "../../ir/ir.js";
 import { childrenOf } from "../../ir/visit.js";
-import { BOOL, isEmptyType, unwrapped, withBounds } from "../../values/bounded-types.js";
+import { BOOL, isEmptyType, withBounds } from "../../values/bounded-types.js";
 import { isSparse } from "../../values/domain.js";
 import { isEvaluatedOnce } from "../../values/evaluation-rules.js";
 import { kindOf } from "../../values/infer-bounds.js";

@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
-import type { Type } from "../../ir/ir.js";
+import { type Type, unwrapped } from "../../ir/ir.js";
 import { membersOf } from "../../program/program.js";
 import {
   isExact,
@@ -11,7 +11,7 @@ import {
   type StateSymmetry,
   sketchType,
 } from "../../symmetry/orbits.js";
-import { elementsOf, unwrapped } from "../../values/bounded-types.js";
+import { elementsOf } from "../../values/bounded-types.js";
 import { sizeOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { symmetricIn } from "../../values/permute.js";

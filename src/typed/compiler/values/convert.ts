@@ -1,8 +1,8 @@
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
-import type { Type } from "../../ir/ir.js";
-import { isEmptyType, isSameType, isSubtype, type TypeOf, unwrapped } from "../../values/bounded-types.js";
+import { type Type, unwrapped } from "../../ir/ir.js";
+import { isEmptyType, isSameType, isSubtype, type TypeOf } from "../../values/bounded-types.js";
 import { domainOf, isSparse, sizeOf } from "../../values/domain.js";
 import { kindOf, maxLength } from "../../values/infer-bounds.js";
 import type { FunctionContext } from "../context/function-context.js";

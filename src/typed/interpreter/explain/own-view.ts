@@ -1,7 +1,6 @@
 import { present } from "../../../base/present.js";
 import { catchFault } from "../../../engine/transition-system.js";
-import { componentsOf, type Type } from "../../ir/ir.js";
-import { unwrapped } from "../../values/bounded-types.js";
+import { componentsOf, type Type, unwrapped } from "../../ir/ir.js";
 import { asProduct, same, type Value } from "../../values/value.js";
 import { update } from "../semantics/access.js";
 import type { RunningProcess } from "../semantics/branches.js";
