@@ -161,6 +161,10 @@ export function isInside(inner: Span | undefined, outer: Span): boolean {
   return inner !== undefined && outer.start <= inner.start && inner.end <= outer.end;
 }
 
+export function hasOffset({ start, end }: Span, offset: number): boolean {
+  return start <= offset && offset <= end;
+}
+
 export function characterAt(offset: number): Span {
   return { start: offset, end: offset + 1 };
 }

@@ -6,8 +6,8 @@ import type { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { hasCrashes, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Binder, Block, Expr, Model, Statement } from "../../typed/ir/ir.js";
 import { allSteps } from "../../typed/ir/steps.js";
-import { hasPart, hasStatement, ownExpressions } from "../../typed/ir/visit.js";
-import { hasSend, type KnownValues } from "./known-values.js";
+import { hasPart, hasSend, hasStatement, ownExpressions } from "../../typed/ir/visit.js";
+import type { KnownValues } from "./known-values.js";
 
 /** Without `on crash`, only the name of an action, a branch or a variable shows that a spec has crashes. */
 const CRASH = /crash|^(alive|dead|die|kill)$/i;

@@ -121,7 +121,3 @@ export class KnownValues {
     return unlessThrown([EvaluationFault, UnboundName], () => withinWork(MAX_WORK, compute));
   }
 }
-
-export function hasSend(block: Block): boolean {
-  return hasStatement(block, ({ kind }) => kind === "send");
-}

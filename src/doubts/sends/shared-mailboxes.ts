@@ -16,10 +16,10 @@ import {
   type Type,
   typeName,
 } from "../../typed/ir/ir.js";
-import { bindingsOf, childrenOf, eachStatement } from "../../typed/ir/visit.js";
+import { bindingsOf, childrenOf, eachStatement, hasSend } from "../../typed/ir/visit.js";
 import { toDatum } from "../../typed/values/datum.js";
 import type { Value } from "../../typed/values/value.js";
-import { hasSend, type KnownValues } from "./known-values.js";
+import type { KnownValues } from "./known-values.js";
 
 interface Sender {
   readonly owner: Action | Process;

@@ -31,10 +31,6 @@ export function isLimitMark(name: string): boolean {
   return / within \d+ limits$/.test(name);
 }
 
-export function sends(body: Block): boolean {
-  return hasStatement(body, ({ kind }) => kind === "send");
-}
-
 export function receives(body: Block): boolean {
   return hasStatement(body, ({ kind }) => kind === "receive");
 }

@@ -5,12 +5,12 @@ import { asPlainInvariant } from "../../engine/outline.js";
 import { isInternal, shownName } from "../../engine/scopes.js";
 import type { Block, Claim, Expr, Type } from "../../typed/ir/ir.js";
 import { allStatements } from "../../typed/ir/steps.js";
-import { hasPart, ownExpressions, withChildren } from "../../typed/ir/visit.js";
+import { hasPart, hasSend, ownExpressions, withChildren } from "../../typed/ir/visit.js";
 import { Builder } from "../memory/terms.js";
 import { type Model, withTree } from "../model.js";
 import { inVariable, listsAtMost, messagesAtMost, numbersAtLeast, numbersAtMost, type Test } from "./conditions.js";
 import { type Counter, countersOf, isChannel, listUnread } from "./counters.js";
-import { besideOthers, isLimitMark, listSteps, receives, sends, withinLimits, withMarks, withRoom } from "./marks.js";
+import { besideOthers, isLimitMark, listSteps, receives, withinLimits, withMarks, withRoom } from "./marks.js";
 import { Rising } from "./rising-bounds.js";
 import { isTestedDespite } from "./tested-parts.js";
 
@@ -41,7 +41,7 @@ export function rungsOf(model: Model): Rungs {
     ...new Set(listSteps(model).flatMap(({ name, body }) => (isSought(body) ? name : []))),
   ];
   const [steps, handlers] = [namesOf(() => true), namesOf(receives)];
-  const senders = namesOf(sends).filter((name) => !handlers.includes(name));
+  const senders = namesOf(hasSend).filter((name) => !handlers.includes(name));
   const roomMarks = senders.flatMap((name) => [besideOthers(name), withRoom(name)]);
 
   const nameOf = (slot: number): string => `\`${shownName(present(model.variables[slot]))}\``;

@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import { hasOffset } from "../../base/source.js";
 import type { Control, ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { leadingPatterns } from "../syntax/progress.js";
@@ -105,8 +105,4 @@ function armAt(arms: readonly ast.Arm<ast.Expr>[], offset: number): readonly ast
 
 function textsIn(patterns: readonly ast.Pattern[]): readonly string[] {
   return patterns.flatMap(namesIn).map(({ text }) => text);
-}
-
-function hasOffset({ start, end }: Span, offset: number): boolean {
-  return start <= offset && offset <= end;
 }

@@ -44,7 +44,3 @@ export interface Inside {
   /** The fields of records, by their offsets. */
   readonly fields: Map<number, string>;
 }
-
-export function isAround({ start, end }: Span, offset: number): boolean {
-  return start <= offset && offset <= end;
-}

@@ -1,13 +1,13 @@
 import { rangeOf } from "../../base/editor/positions.js";
 import type { DocumentSymbol } from "../../base/editor/protocol.js";
-import { isInside, Source, type Span } from "../../base/source.js";
+import { hasOffset, isInside, Source, type Span } from "../../base/source.js";
 import { findMarkers } from "../pluscal/markers.js";
 import type { Module, Name } from "../syntax/ast.js";
 import { nameOf } from "../syntax/cursor.js";
 import type { Token } from "../syntax/lexer.js";
 import { addedNames, scanAlgorithm, translatedNames } from "./algorithm.js";
 import { scanUnits } from "./bound-names.js";
-import { type Declared, type Inside, isAround, KINDS } from "./declared.js";
+import { type Declared, type Inside, KINDS } from "./declared.js";
 import { algorithmTokens, tokensOf } from "./tokens.js";
 import { declaredBy, parseBody } from "./units.js";
 
@@ -81,7 +81,7 @@ class FileIndex implements Inside {
   }
 
   isInAlgorithm(offset: number): boolean {
-    return this.algorithm !== undefined && isAround(this.algorithm.span, offset);
+    return this.algorithm !== undefined && hasOffset(this.algorithm.span, offset);
   }
 
   #read(text: string, start: number): Token[] {

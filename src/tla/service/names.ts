@@ -1,6 +1,7 @@
+import { hasOffset } from "../../base/source.js";
 import { nameOf } from "../syntax/cursor.js";
 import type { Token } from "../syntax/lexer.js";
-import { type Declared, isAround } from "./declared.js";
+import type { Declared } from "./declared.js";
 import type { ModuleIndex, TlaFile } from "./file.js";
 import type { Files } from "./files.js";
 import { partnerOf } from "./tokens.js";
@@ -48,7 +49,7 @@ export class Names {
   localsAt(offset: number): Found[] {
     const { file } = this;
     const { scoped, algorithm } = file.index;
-    const around = scoped.filter((each) => isAround(each, offset)).sort((one, other) => other.start - one.start);
+    const around = scoped.filter((each) => hasOffset(each, offset)).sort((one, other) => other.start - one.start);
     const ofAlgorithm = file.index.isInAlgorithm(offset) ? (algorithm?.children ?? []) : [];
     return [...around.map((each) => each.declared), ...ofAlgorithm].map((declared) => ({ file, declared }));
   }
@@ -56,7 +57,7 @@ export class Names {
   /** Returns the names of the modules around an offset, also those that are declared below it. */
   globalsAt(offset: number): Table[] {
     const { modules, outermost } = this.root.index;
-    const around = this.file.isConfig ? [] : modules.filter(({ span }) => isAround(span, offset));
+    const around = this.file.isConfig ? [] : modules.filter(({ span }) => hasOffset(span, offset));
     const chosen = around.length > 0 ? around : outermost.slice(0, 1);
     return chosen.map((declared) => this.#tableOf({ file: this.root, declared }));
   }

@@ -251,6 +251,10 @@ export function hasStatement(block: Block, isSought: (statement: Statement) => b
   return block.some((each) => isSought(each) || blocksOf(each).some((inner) => hasStatement(inner, isSought)));
 }
 
+export function hasSend(block: Block): boolean {
+  return hasStatement(block, ({ kind }) => kind === "send");
+}
+
 /** Returns the label of each `goto` in a block. */
 export function targetsIn(body: Block): readonly number[] {
   return statementsIn(body).flatMap((each) => (each.kind === "goto" ? [each.label] : []));
