@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { sum } from "../../../report/state-tables/blocks.js";
 import type { Box } from "../../geometry.js";
 import { colourOf, drawText, group, type Palette, type Shape } from "../../space-time/shapes.js";
 import { abridge, wrap } from "../../text.js";
@@ -6,7 +7,7 @@ import type { Scene } from "../frames.js";
 import { headOf, path, rect } from "../shapes.js";
 import { PAD, titleOf } from "../stage.js";
 import type { Access, Memory } from "./content.js";
-import { heightOf, type MemoryLayout, placeValue, sum } from "./layout.js";
+import { heightOf, type MemoryLayout, placeValue } from "./layout.js";
 
 /* Draws processes and their memory. Yellow is a write, pale if it is old, and orange a line that the model changes. */
 

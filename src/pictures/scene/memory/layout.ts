@@ -1,3 +1,4 @@
+import { sum } from "../../../report/state-tables/blocks.js";
 import type { Box, Size } from "../../geometry.js";
 import { type Font, type Text, wrap } from "../../text.js";
 import { PAD, SIDE, type Stage } from "../stage.js";
@@ -65,10 +66,6 @@ export function layOutMemory(memory: Memory, stage: Stage, isForced: boolean): M
 /** True if at most a third of the lines are wrapped. */
 function isTidy(lines: readonly PlacedLine[]): boolean {
   return 3 * lines.filter(({ text }) => text.lines.length > 1).length <= lines.length;
-}
-
-export function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, each) => total + each, 0);
 }
 
 export function heightOf(parts: readonly Pick<Size, "height">[]): number {
