@@ -1,4 +1,4 @@
-import type { Explanation, Failing, Loop, Trace } from "../engine/result.js";
+import type { Explanation, Failing, Trace } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";
 import { fits, REPORT_WIDTH } from "./fill-lines.js";
 import { pluralize } from "./phrases.js";
@@ -6,22 +6,12 @@ import { padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 import { formatBindings, formatBrief } from "./values.js";
 
-/** The parts of an explanation that only a lasso has. */
-export interface LoopExplanation {
-  /** Sentences that say where the behaviour violates the claim. */
-  readonly failing: readonly string[];
-  /** The state in which the parts have their listed values: ` in state 5`. */
-  readonly position: string;
-}
-
-/** Formats a claim, the witnesses for its value, and the parts that decide it with their values. */
-export function formatWhyLines(
-  name: string,
-  why: Explanation,
-  where: string,
-  style: Style,
-  { failing, position }: LoopExplanation = { failing: [], position: "" },
-): string[] {
+/**
+ * Formats a claim, the witnesses for its value, and the parts that decide it with their values. With a trace, it also
+ * says where the behaviour violates the claim, and in which state the parts have their listed values.
+ */
+export function formatWhyLines(name: string, why: Explanation, where: string, style: Style, trace?: Trace): string[] {
+  const position = trace ? positionOfParts(why, trace) : "";
   const value = why.value ? style.good("true") : style.bad("false");
   // The body of `flushed` binds a value without a name.
   const bindings = why.bindings.filter((binding) => binding.name !== "");
@@ -29,7 +19,7 @@ export function formatWhyLines(
   return [
     `${style.strong("Why:")} ${sanitize(name)} is ${value} ${where}${witnesses}`,
     ...formatClaim(why.text),
-    ...failing.map((text) => `     ${text}`),
+    ...(trace ? (why.failing ?? []).map((each) => `     ${formatFailing(each, trace)}`) : []),
     ...((position === "" && formatGroupedParts(why, style)) || formatPartLines(why, style, position)),
   ];
 }
@@ -108,9 +98,9 @@ export function quote(text: string): string {
   return `\`${formatOneLine(text)}\``;
 }
 
-/** Returns the loop of a trace. A bad prefix gets one that is empty. */
-function loopOf({ loop, states }: Trace): Loop {
-  return loop ?? { start: states.length - 1, back: undefined, fairness: [] };
+/** Returns the first state of the loop of a trace. A bad prefix gets an empty loop at its end. */
+function loopStartOf({ loop, states }: Trace): number {
+  return loop?.start ?? states.length - 1;
 }
 
 /** Returns a sentence that says where a behaviour violates a claim. */
@@ -120,12 +110,11 @@ export function formatFailing(failing: Failing, trace: Trace): string {
   if (failing.kind === "and so on") {
     return `and so on, for ${pluralize(failing.count, "more case")}${names === "" ? "" : ` with ${names}`}`;
   }
-  const sentence =
-    formatFailure(failing, trace, loopOf(trace)) + (failing.again ? ", in the next iteration of the loop" : "");
+  const sentence = formatFailure(failing, trace) + (failing.again ? ", in the next iteration of the loop" : "");
   return names === "" ? sentence : `for ${names}: ${sentence}`;
 }
 
-function formatFailure(failing: Exclude<Failing, { readonly kind: "and so on" }>, trace: Trace, loop: Loop): string {
+function formatFailure(failing: Exclude<Failing, { readonly kind: "and so on" }>, trace: Trace): string {
   switch (failing.kind) {
     case "leads to nothing":
       return (
@@ -136,27 +125,23 @@ function formatFailure(failing: Exclude<Failing, { readonly kind: "and so on" }>
       return formatNotUntil(failing);
     case "not before":
     case "not before of step":
-      return formatNotBefore(failing, formatTransition(failing.state, trace.states.length, loop.start));
+      return formatNotBefore(failing, formatTransition(failing.state, trace));
     case "no more":
-      return `from state ${loop.start} on, ${quote(failing.text)} is never true again`;
+      return `from state ${loopStartOf(trace)} on, ${quote(failing.text)} is never true again`;
     case "no more of step":
-      return `from state ${loop.start} on, ${quote(failing.text)} is true of no step`;
+      return `from state ${loopStartOf(trace)} on, ${quote(failing.text)} is true of no step`;
     default:
-      return formatInOneState(failing, trace, loop);
+      return formatInOneState(failing, trace);
   }
 }
 
 type InOneState = Extract<Failing, { readonly state: number; readonly text: string }>;
 
-function formatInOneState(
-  failing: Exclude<InOneState, { readonly from: number }>,
-  { states }: Trace,
-  { start, back }: Loop,
-): string {
+function formatInOneState(failing: Exclude<InOneState, { readonly from: number }>, trace: Trace): string {
   const { state } = failing;
   const text = quote(failing.text);
   const from = state === 0 ? "" : `${formatFrom(state)}on, `;
-  const step = formatTransition(state, states.length, start);
+  const step = formatTransition(state, trace);
   switch (failing.kind) {
     case "false":
       return `in state ${state} ${text} is false`;
@@ -175,7 +160,7 @@ function formatInOneState(
     case "never true of step":
       return `${from}${text} is true of no step`;
     case "false again": {
-      const later = back === undefined ? "stays so" : "again in each iteration of the loop";
+      const later = trace.loop?.back === undefined ? "stays so" : "again in each iteration of the loop";
       return `in state ${state} ${text} is false, and ${later}`;
     }
     case "false again of step":
@@ -184,14 +169,14 @@ function formatInOneState(
 }
 
 /** Returns the state in which parts of a formula have their listed values, as a phrase after `where`. */
-export function positionOfParts({ partsOf }: Explanation, trace: Trace): string {
+function positionOfParts({ partsOf }: Explanation, trace: Trace): string {
   if (partsOf === undefined) return "";
   const { state, step } = partsOf;
-  return step ? ` along ${formatTransition(state, trace.states.length, loopOf(trace).start)}` : ` in state ${state}`;
+  return step ? ` along ${formatTransition(state, trace)}` : ` in state ${state}`;
 }
 
-function formatTransition(state: number, states: number, start: number): string {
-  const next = state + 1 < states ? `to state ${state + 1}` : `back to state ${start}`;
+function formatTransition(state: number, trace: Trace): string {
+  const next = state + 1 < trace.states.length ? `to state ${state + 1}` : `back to state ${loopStartOf(trace)}`;
   return `the step from state ${state} ${next}`;
 }
 

@@ -67,16 +67,12 @@ function formatWorkerRow({ expand, probe, accept, idle }: WorkerProfile, index: 
 
 function formatStepTable(steps: readonly StepProfile[]): readonly string[] {
   const sorted = steps.toSorted((one, other) => (other.seconds ?? 0) - (one.seconds ?? 0));
-  const rows = sorted.map(({ name, tried, taken }) => [sanitize(name), groupDigits(tried), groupDigits(taken)]);
-  const head = ["step", "tried", "taken"];
-  if (steps.every(({ seconds }) => seconds === undefined)) return formatTable([head, ...rows]);
-  return formatTable([
-    [...head, "ns per try", "time"],
-    ...rows.map((row, index) => [...row, ...formatTimeCells(sorted[index])]),
-  ]);
+  const times = steps.some(({ seconds }) => seconds !== undefined) ? ["ns per try", "time"] : [];
+  return formatTable([["step", "tried", "taken", ...times], ...sorted.map(formatStepRow)]);
 }
 
-function formatTimeCells(step: StepProfile | undefined): readonly string[] {
-  if (step?.seconds === undefined || step.tried === 0) return ["", ""];
-  return [groupDigits(Math.round((step.seconds * 1e9) / step.tried)), formatDuration(step.seconds)];
+function formatStepRow({ name, tried, taken, seconds }: StepProfile): readonly string[] {
+  const counts = [sanitize(name), groupDigits(tried), groupDigits(taken)];
+  if (seconds === undefined || tried === 0) return counts;
+  return [...counts, groupDigits(Math.round((seconds * 1e9) / tried)), formatDuration(seconds)];
 }

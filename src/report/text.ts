@@ -5,7 +5,7 @@ import { wordsOf } from "../doubts/words.js";
 import type { Finding } from "../engine/finding.js";
 import { WIDE_STEP } from "../engine/note.js";
 import { type Caveat, listRemarks, type Remark, withoutRemarks } from "../engine/remark.js";
-import type { CheckResult, ClaimResult, Explanation, FaultResult, NamedValue, Trace } from "../engine/result.js";
+import type { CheckResult, ClaimResult, FaultResult, NamedValue, Trace } from "../engine/result.js";
 import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { describeUndecided } from "./advice/crashes.js";
@@ -21,7 +21,7 @@ import {
   isOnlyFailure,
 } from "./claims.js";
 import { failsAsExpected, formatHoldingModel, hasOtherConstants, listExpectedBounds } from "./expected-result.js";
-import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
+import { formatWhyLines } from "./explain-violation.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { foldRepeats, formatFindingLines, formatNoteLines } from "./findings.js";
 import { formatHistoryLines } from "./history/text.js";
@@ -276,7 +276,7 @@ export function formatClaimBlock(
   const claimed = claim.doc && claim.status === "fails" ? `It claims: ${claim.doc}` : claim.doc;
   const doc = [...formatCommentLines(comment), ...formatCommentLines(claimed).map(style.faint)];
   const where = formatWhere(claim, states - 1);
-  const why = claim.why && formatWhyLines(name, claim.why, where, style, explainLoop(claim.why, claim.trace));
+  const why = claim.why && formatWhyLines(name, claim.why, where, style, claim.trace);
   const reason = why === undefined ? formatReasonLines(claim, style) : ["", ...why];
   const note = claim.kind === "always possible" && claim.reason !== undefined ? [sanitize(claim.reason)] : [];
   const deadlock =
@@ -357,13 +357,8 @@ function formatCrashOnlyLines(claim: ClaimResult, options: TraceOptions): string
     "",
     ...formatTraceLines(trace, { ...options, causes: [why, ...why.parts] }),
     "",
-    ...formatWhyLines(name, why, where, style, explainLoop(why, trace)),
+    ...formatWhyLines(name, why, where, style, trace),
   ];
-}
-
-function explainLoop(why: Explanation, trace: Trace): LoopExplanation {
-  const failing = (why.failing ?? []).map((each) => formatFailing(each, trace));
-  return { failing, position: positionOfParts(why, trace) };
 }
 
 function formatReasonLines({ kind, reason }: ClaimResult, style: Style): string[] {
