@@ -79,8 +79,7 @@ export async function projectCompiled(
   const nodeOf = new Map<number, number>();
   for (const [key, { first, states, isInitial }] of groups) {
     if (builder.size > maxNodes) break;
-    const state = search.path(first).at(-1)?.state;
-    if (state === undefined) throw new Error("internal error: a state without a path");
+    const { state } = present(search.path(first).at(-1));
     const isStuck = isInConstraints(state, system) && view.stuck.has(key);
     const isEnd = isStuck && system.mayTerminate(state) !== false;
     nodeOf.set(key, builder.add(state, states, { isInitial, isEnd, isDeadlock: isStuck && !isEnd }));

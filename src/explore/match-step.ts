@@ -75,12 +75,7 @@ export class StepMatcher {
   onlyStep(of: TraceStep, state: StepperState): Match {
     const own = distinct(this.#stepper.steps(state).filter(({ step }) => isSameActor(step, of)));
     const [step] = own;
-    if (step === undefined)
-      return blocked(
-        this.#waits(state, (each) => isSameActor(each, of)),
-        [],
-        [],
-      );
+    if (step === undefined) return blocked(this.#waits(state, (each) => isSameActor(each, of)));
     if (own.length > 1)
       return mismatch("ambiguous", [`the added label ${sanitize(step.step.from ?? "")} has several steps`], own);
     return step.fault === undefined
@@ -131,7 +126,7 @@ export class StepMatcher {
     const [first] = candidates;
     if (first === undefined) {
       const shown = waits.length > 0 ? waits : allWaits;
-      return blocked(shown, shown.length > 0 ? [] : [this.#whyNone(old, state, own)], own);
+      return shown.length > 0 ? blocked(shown, own) : mismatch("blocked", [this.#whyNone(old, state, own)], own);
     }
     const unblocked = countWaits(others.waits, allWaits);
     const branches = own.filter(({ step }) => isSameDatum(step.arguments, first.step.arguments));
@@ -150,7 +145,7 @@ export class StepMatcher {
       return { kind: "step", step: similar[0], notes: ["a guess: the only branch that changes the same variables"] };
     // An enabled branch that the other branches do not account for may be the recorded one, with another effect.
     const unknown = candidates.filter((each) => !isOther(each, "paths"));
-    if (waits.length > 0 && similar.length === 0 && unknown.length <= unblocked) return blocked(waits, [], own);
+    if (waits.length > 0 && similar.length === 0 && unknown.length <= unblocked) return blocked(waits, own);
     const reasons = ["no enabled branch has its effect", ...formatBlocked(waits)];
     return { kind: "ambiguous", reasons, waits, instead: candidates };
   }
@@ -253,8 +248,8 @@ export function mismatch(
   return { kind, reasons, waits: [], instead };
 }
 
-function blocked(waits: readonly Wait[], reasons: readonly string[], instead: readonly StepperStep[]): Mismatch {
-  return { kind: "blocked", reasons: [...formatBlocked(waits), ...reasons], waits, instead };
+function blocked(waits: readonly Wait[], instead: readonly StepperStep[] = []): Mismatch {
+  return { kind: "blocked", reasons: formatBlocked(waits), waits, instead };
 }
 
 /** Under `memory`, the cell that a step reads next is one of its choices. */

@@ -5,7 +5,7 @@ import type { ProcessOutline } from "../engine/outline.js";
 import { formatBlockedLines } from "../report/blocked-steps.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "../report/fill-lines.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
-import { hasForm } from "../report/plain-data.js";
+import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
 import { formatShowLines } from "../report/show-lines.js";
 import { formatFixedLines, partsOf } from "../report/state.js";
@@ -103,9 +103,7 @@ export function changesOf({ step, changes }: StepperStep): readonly string[] {
 }
 
 function effectsOf(step: StepperStep, before: StepperState): readonly string[] {
-  const { state } = step;
-  const isSame = state !== undefined && JSON.stringify(state.values) === JSON.stringify(before.values);
-  return isSame ? ["nothing changes"] : changesOf(step);
+  return isSameDatum(step.state?.values, before.values) ? ["nothing changes"] : changesOf(step);
 }
 
 /** `violated`: the claims that are false before the step. */
