@@ -1,6 +1,7 @@
 import type { RemarkEvidence } from "../../engine/remark.js";
 import type { CheckVariant, QuestionContext } from "../../engine/remarks/doubt.js";
-import type { CheckResult, EngineUsed, Trace, TraceStep } from "../../engine/result.js";
+import type { CheckResult, EngineUsed, TraceStep } from "../../engine/result.js";
+import { stepsOf } from "../shared/claims.js";
 import type { SizedModel } from "./split-variants.js";
 
 /** A failure of one claim, or of an assertion. */
@@ -137,13 +138,8 @@ export class RaceSearch {
 
 function raceIn({ claims, faults }: RemarkEvidence, work: number): Race | undefined {
   const failed = claims.find(({ kind, status }) => status === "fails" && kind !== "deadlock");
-  if (failed?.trace) return { claim: failed.name, steps: stepsOf(failed.trace), claims: [failed], faults: [], work };
+  if (failed?.trace) return { claim: failed.name, steps: stepsOf(failed), claims: [failed], faults: [], work };
   const assertion = faults.find(({ fault }) => fault.kind === "assert");
   if (assertion?.step === undefined) return undefined;
-  const steps = [...stepsOf(assertion.trace), assertion.step];
-  return { claim: undefined, steps, claims: [], faults: [assertion], work };
-}
-
-function stepsOf({ states }: Trace): TraceStep[] {
-  return states.flatMap(({ step }) => step ?? []);
+  return { claim: undefined, steps: stepsOf(assertion), claims: [], faults: [assertion], work };
 }

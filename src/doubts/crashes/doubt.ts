@@ -2,10 +2,10 @@ import { isGranted } from "../../check/outcome/grant-holds.js";
 import type { CrashCaveatKind } from "../../engine/crash-caveat.js";
 import { type Caveat, withRemarks } from "../../engine/remark.js";
 import type { Amendment, Doubt, Question } from "../../engine/remarks/doubt.js";
-import type { CheckResult, ClaimResult, FaultResult, TraceStep } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import { locationOf } from "../../search/verdicts.js";
 import type { Model } from "../../steps/model.js";
-import { undecidedIn } from "../shared/claims.js";
+import { stepsOf, undecidedIn } from "../shared/claims.js";
 import { type CrashVariant, crashVariant } from "./variants.js";
 
 /*
@@ -78,11 +78,4 @@ function caveatOf(question: CrashQuestion, found: CheckResult): Caveat | undefin
   const open = lost.filter(({ status }) => status !== "fails");
   const undecided = undecidedIn(found, open, variant.excluded?.reason);
   return { code: kind, claims, faults, undecided, repair: variant.repair?.([...claims, ...faults].flatMap(stepsOf)) };
-}
-
-/** Includes the step that closes a loop, or that ends in an error. */
-export function stepsOf(found: Pick<ClaimResult, "trace"> | FaultResult): TraceStep[] {
-  const { states = [], loop } = found.trace ?? {};
-  const last = "step" in found ? found.step : loop?.back;
-  return [...states.map(({ step }) => step), last].filter((step) => step !== undefined);
 }

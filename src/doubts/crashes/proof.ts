@@ -13,8 +13,8 @@ import type {
   ProveEdited,
   SecondProof,
 } from "../second-proof.js";
+import { stepsOf } from "../shared/claims.js";
 import { findSharingRefinements } from "./crash-at-done.js";
-import { stepsOf } from "./doubt.js";
 import { findEndingProcesses } from "./exits.js";
 import { lastLabelOf, lastLabelRepair } from "./repairs.js";
 

@@ -21,13 +21,10 @@ import { toDatum } from "../../typed/values/datum.js";
 import type { Value } from "../../typed/values/value.js";
 import type { KnownValues } from "./known-values.js";
 
-interface Sender {
+interface Send {
   readonly owner: Action | Process;
   /** The member of the process, or the node for which the action runs. */
   readonly node: string | undefined;
-}
-
-interface Send extends Sender {
   readonly statement: Statement;
   /** The items of the key. Undefined stands for an unknown one. */
   readonly key: readonly (string | undefined)[];
@@ -60,7 +57,7 @@ function listSends(known: KnownValues): Map<number, Map<string, Send>> {
   const { model } = known.program;
   const sends = new Map<number, Map<string, Send>>();
   const isSend = ({ kind }: Statement): boolean => kind === "send";
-  const add = (owner: Sender["owner"], parameter: Binding | undefined, body: Block, start: Frame): void => {
+  const add = (owner: Send["owner"], parameter: Binding | undefined, body: Block, start: Frame): void => {
     if (!hasSend(body)) return;
     const node = textOf(parameter && start.environment[parameter.number]);
     known.follow(body, start.copy(), isSend, (statement, frame) => {
@@ -79,10 +76,6 @@ function listSends(known: KnownValues): Map<number, Map<string, Send>> {
     for (const frame of choicesOf() ?? choicesOf(1) ?? [known.start]) add(action, node, action.body, frame);
   }
   return sends;
-}
-
-function bodiesOf(owner: Sender["owner"]): Block[] {
-  return "labels" in owner ? owner.labels.map(({ body }) => body) : [owner.body];
 }
 
 function itemsOf(key: Expr | undefined): readonly Expr[] {
@@ -141,7 +134,7 @@ function mayMeet({ key }: Send, { key: other }: Send): boolean {
 }
 
 /** An action without a node belongs to the sender with which it shares a variable, like `Send` and `Resend`. */
-function areDifferent(one: Sender, other: Sender, model: Model): boolean {
+function areDifferent(one: Send, other: Send, model: Model): boolean {
   if (one.owner === other.owner) return one.node !== other.node;
   if ("labels" in one.owner && "labels" in other.owner) return true;
   if (one.node !== undefined && other.node !== undefined) return one.node !== other.node;
@@ -150,9 +143,9 @@ function areDifferent(one: Sender, other: Sender, model: Model): boolean {
 }
 
 /** Returns the variables that the steps name, except channels and functions, whose entries have different owners. */
-function slotsOf(owner: Sender["owner"], { variables }: Model): number[] {
+function slotsOf(owner: Send["owner"], { variables }: Model): number[] {
   const slots = new Set<number>();
-  eachStatement(bodiesOf(owner).flat(), {
+  eachStatement("labels" in owner ? owner.labels.flatMap(({ body }) => body) : owner.body, {
     statement: (each) => each.kind === "assign" && slots.add(each.slot),
     expr: (part) => part.kind === "variable" && slots.add(part.slot),
   });

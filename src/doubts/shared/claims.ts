@@ -1,7 +1,7 @@
 import { isGranted } from "../../check/outcome/grant-holds.js";
 import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import { isOfForm, type RemarkEvidence, withoutRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult, CrashCaveat, FaultResult } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, CrashCaveat, FaultResult, TraceStep } from "../../engine/result.js";
 
 export const DEADLOCK = "deadlock";
 
@@ -47,4 +47,11 @@ export function failuresBefore(edits: readonly CrashEdit[], { claims, faults }: 
     claims: claims.map((each) => ({ ...each, span: each.span && spanBefore(edits, each.span) })),
     faults: faults.map((each) => ({ ...each, fault: { ...each.fault, span: spanBefore(edits, each.fault.span) } })),
   };
+}
+
+/** Includes the step that closes a loop, or that ends in an error. */
+export function stepsOf(found: Pick<ClaimResult, "trace"> | FaultResult): TraceStep[] {
+  const { states = [], loop } = found.trace ?? {};
+  const last = "step" in found ? found.step : loop?.back;
+  return [...states.map(({ step }) => step), last].filter((step) => step !== undefined);
 }

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { TransitionSystem } from "../../engine/transition-system.js";
+import { isInConstraints } from "../../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../../search/visited-set.js";
 
 const MAX_INITIAL = 1000;
@@ -38,13 +39,11 @@ export function sampleOf<S>(system: TransitionSystem<S>, maxSteps = MAX_STEPS): 
 function* statesOf<S>(system: TransitionSystem<S>, maxSteps: number, onComplete: () => void): Generator<S> {
   if (system.hasEffects) return;
   const visited = new VisitedSet(system);
-  const constraints = Array.from({ length: system.constraints }, (_, index) => index);
   const open: S[] = [];
   let steps = 0;
   const add = (state: S, limit: number): boolean => {
     const { size } = visited;
-    const isInside = constraints.every((index) => system.constraint(index, state) === true);
-    if (isInside && visited.add(state, NOWHERE, 0) === size) open.push(state);
+    if (isInConstraints(state, system) && visited.add(state, NOWHERE, 0) === size) open.push(state);
     return ++steps < limit;
   };
   system.initial({ state: (state) => add(state, MAX_INITIAL), fault: () => false });

@@ -22,15 +22,13 @@ export function busyWaitGoalsOf(spec: Spec): (goal: BusyWaitGoal) => { spec: Spe
   const loops = loopsOf(edges, shared, spec);
   const work = loops.filter(({ whole }) => whole.counts && !whole.isOpenedByCount && !whole.isOpenedByOther);
   const waits = loops.filter((loop) => !work.includes(loop) && loop.idle.length > 0);
+  const describeAll = (chosen: readonly Loop[]) => chosen.map((each) => describe(each, edges, spec));
   const spinning = (chosen: readonly Loop[], watched: readonly Declaration[]) => {
     const isWork = (edge: Edge, loop: Loop): boolean =>
       work.some((each) => isWithin(each, loop) && each.body.includes(edge));
     const idle = [...new Set(chosen.flatMap((loop) => loop.idle.filter((edge) => !isWork(edge, loop))))];
     if (!maySpin(idle, edges, watched)) return undefined;
-    return {
-      spec: withGoal(spec, flow, edges, idle, { watched }),
-      loops: chosen.map((each) => describe(each, edges, spec)),
-    };
+    return { spec: withGoal(spec, flow, edges, idle, { watched }), loops: describeAll(chosen) };
   };
   return (goal) => {
     if (goal === "waits" || goal === "main loops")
@@ -52,10 +50,7 @@ export function busyWaitGoalsOf(spec: Spec): (goal: BusyWaitGoal) => { spec: Spe
     const exits = changing.filter((loop, at) => !changing.slice(at + 1).some((each) => isWithin(loop, each)));
     if (exits.length === 0) return undefined;
     const bodies = exits.flatMap(({ body }) => body);
-    return {
-      spec: withGoal(spec, flow, edges, bodies, { exits }),
-      loops: exits.map((each) => describe(each, edges, spec)),
-    };
+    return { spec: withGoal(spec, flow, edges, bodies, { exits }), loops: describeAll(exits) };
   };
 }
 

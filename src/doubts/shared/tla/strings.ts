@@ -11,26 +11,22 @@ const MIN_ABBREVIATION = 3;
 
 /** Knows which strings can occur in a state: those that `Init` and `Next` name, or can build. */
 export class StateStrings {
-  readonly #values = new Set<string>();
-  readonly #fields = new Set<string>();
-  readonly #natives = new Set<string>();
+  readonly #exprs: readonly Expr[];
+  readonly #values: ReadonlySet<string>;
   readonly #isOpen: boolean;
 
   constructor({ specification, init, next, input }: Spec) {
-    for (const expr of reachedBy([specification, init, next])) {
-      if (expr.kind === "string") this.#values.add(expr.value);
-      if (expr.kind === "native") this.#natives.add(expr.name);
-      if ("fields" in expr) for (const { name } of expr.fields) this.#fields.add(name);
-    }
-    this.#isOpen = input.data !== undefined || [...this.#natives].some((name) => FORMATTING.test(name));
+    this.#exprs = reachedBy([specification, init, next]);
+    this.#values = new Set(this.#exprs.flatMap((expr) => (expr.kind === "string" ? expr.value : [])));
+    this.#isOpen = input.data !== undefined;
   }
 
   /** Returns the literals that a claim only compares with other values, none of which can be equal. */
   absentIn(claim: Expr): ReadonlyMap<string, Literal> {
     const { compared, others } = stringsIn(claim);
-    const natives = new Set(this.#natives);
-    const known = [...this.#values, ...this.#fields];
-    for (const expr of others) {
+    const natives = new Set<string>();
+    const known: string[] = [];
+    for (const expr of [...this.#exprs, ...others]) {
       if (expr.kind === "string") known.push(expr.value);
       if (expr.kind === "native") natives.add(expr.name);
       if ("fields" in expr) known.push(...expr.fields.map(({ name }) => name));

@@ -11,11 +11,7 @@ import { raisesAlarm } from "./alarms.js";
 export function withoutDeliberate(machine: Machine, result: CheckResult): readonly Finding[] {
   const findings = listRemarks("finding", result);
   const idle = findings.flatMap((each) => (each.code === "step never taken" ? [each] : []));
-  let analysis: SwitchedOff | undefined;
-  const actions = (): SwitchedOff => {
-    analysis ??= analysisOf(machine, new Set(idle.map(({ name }) => name)));
-    return analysis;
-  };
+  const actions = (): SwitchedOff => analysisOf(machine, new Set(idle.map(({ name }) => name)));
   const isDeliberate = (finding: Finding): boolean => {
     if (finding.code === "step changes nothing")
       return !hasPrime(machine, finding.name) || actions().isMeantToStutter(finding.name);
