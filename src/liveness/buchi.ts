@@ -54,16 +54,13 @@ export function automatonOf(formula: Formula, formulas: Formulas, maxEffort = Nu
   const alternatives: Alternative[] = [];
   const known = new Map<string, number>();
   const numbersOf = (obligations: readonly Formula[]): number[] =>
-    coverOf(obligations, formulas, spend).map((branch) => {
-      const key = keyOf(branch);
-      return cached(known, key, () => alternatives.push(branch) - 1);
-    });
+    coverOf(obligations, formulas, spend).map((branch) =>
+      cached(known, keyOf(branch), () => alternatives.push(branch) - 1),
+    );
   const covers = new Map<string, readonly number[]>();
   const initial = numbersOf([formula]);
   const nodes: AutomatonNode[] = [];
-  for (let at = 0; at < alternatives.length; at++) {
-    const branch = alternatives[at];
-    if (branch === undefined) break;
+  for (const branch of alternatives) {
     const next = cached(covers, branch.next.join(), () => numbersOf(branch.next));
     const literals = branch.literals.map((each) => literalOf(each, formulas));
     nodes.push({

@@ -69,10 +69,6 @@ export class GroupBits {
     if (fair.enabledIn !== undefined) this.#isFair.fill(0);
   }
 
-  none(): Uint32Array {
-    return new Uint32Array(this.words);
-  }
-
   enabledIn(state: number, word: number): number {
     if (this.#enabled !== undefined) return this.#enabled.at(state * this.words + word);
     if (this.#given !== undefined) return this.#given(state, word);
@@ -103,7 +99,7 @@ export class GroupBits {
   }
 
   #of(groups: readonly number[]): Uint32Array {
-    const bits = this.none();
+    const bits = new Uint32Array(this.words);
     for (const group of groups) {
       const word = Math.floor(group / BITS);
       bits[word] = (bits[word] ?? 0) | (1 << (group % BITS));

@@ -33,12 +33,9 @@ export interface Persistence {
 /** Returns the behaviours that satisfy a formula, if they are of this kind. */
 export function persistenceOf(formula: Formula, formulas: Formulas): Persistence | undefined {
   const node = formulas.node(formula);
-  if (node.kind === "until" && node.left === formulas.true) {
-    const parts = partsOf(node.right, formulas);
-    return parts && { ...parts, mayBeginAnywhere: true };
-  }
-  const parts = partsOf(formula, formulas);
-  return parts && { ...parts, mayBeginAnywhere: false };
+  const mayBeginAnywhere = node.kind === "until" && node.left === formulas.true;
+  const parts = partsOf(mayBeginAnywhere ? node.right : formula, formulas);
+  return parts && { ...parts, mayBeginAnywhere };
 }
 
 /**

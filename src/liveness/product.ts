@@ -1,3 +1,4 @@
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Literal } from "../engine/ltl.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { FaultAt } from "../engine/transition-system.js";
@@ -20,12 +21,7 @@ export const STOPPING = -1;
 
 /** True if a bad prefix ends in an open state. Errors there do not count: the state may be outside a constraint. */
 export function mayEndIn(node: AutomatonNode | undefined, isAllowed: () => boolean): boolean {
-  try {
-    return node?.isFinal === true && isAllowed();
-  } catch (error) {
-    if (error instanceof FaultAt) return false;
-    throw error;
-  }
+  return node?.isFinal === true && unlessThrown([FaultAt], isAllowed) === true;
 }
 
 /** Returns the nearest vertex with a final node. The path to it is a bad prefix. */

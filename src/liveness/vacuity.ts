@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { Formula, FormulaNode, Formulas } from "../engine/ltl.js";
 import type { PredicateTable } from "./product.js";
 import { isValid } from "./refute.js";
@@ -108,17 +109,13 @@ export function isImmediate(formula: Formula, formulas: Formulas, graph: States,
       case "until":
         return isImmediateIn(node.right, state);
       case "release":
-        return isEverywhere(node.right);
+        return cached(everywhere, node.right, isEverywhere);
     }
   }
 
   function isEverywhere(part: Formula): boolean {
-    const known = everywhere.get(part);
-    if (known !== undefined) return known;
-    let isTrue = true;
-    for (let state = 0; isTrue && state < graph.states; state++) isTrue = isImmediateIn(part, state);
-    everywhere.set(part, isTrue);
-    return isTrue;
+    for (let state = 0; state < graph.states; state++) if (!isImmediateIn(part, state)) return false;
+    return true;
   }
 
   return graph.initial.every((state) => isImmediateIn(formula, state));
