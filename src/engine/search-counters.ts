@@ -54,6 +54,10 @@ export class SearchCounters {
     return this.states - this.expanded;
   }
 
+  isAtDepthLimit(maxDepth: number | undefined): boolean {
+    return maxDepth !== undefined && this.level >= maxDepth && this.unexplored > 0;
+  }
+
   /** False if the search may have ended among the initial states. No state is expanded before all are found. */
   get hasAllInitialStates(): boolean {
     const hasEndedLater = this.end === "exhausted" || this.end === "max-depth";

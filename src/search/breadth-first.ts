@@ -135,7 +135,7 @@ export class BreadthFirst<S> {
     this.verdicts.endLevel();
     this.counters.enterFirstLevel();
     this.#levelEnd = this.store.size;
-    if (this.#atDepthLimit()) this.counters.end ??= "max-depth";
+    if (this.counters.isAtDepthLimit(this.#options.maxDepth)) this.counters.end ??= "max-depth";
     if (this.counters.end === undefined) this.#options.onActivity?.();
   }
 
@@ -158,13 +158,8 @@ export class BreadthFirst<S> {
     this.#levelEnd = this.store.size;
     this.counters.level += 1;
     if (this.#next === this.#levelEnd) this.counters.end = "exhausted";
-    else if (this.#atDepthLimit()) this.counters.end = "max-depth";
+    else if (this.counters.isAtDepthLimit(this.#options.maxDepth)) this.counters.end = "max-depth";
     return this.counters.end === undefined;
-  }
-
-  #atDepthLimit(): boolean {
-    const { maxDepth } = this.#options;
-    return maxDepth !== undefined && this.counters.level >= maxDepth && this.counters.unexplored > 0;
   }
 
   #checkState(state: S, id: number): void {
