@@ -89,8 +89,7 @@ export class Avoidance<S> {
       this.#onPath.delete(visit.number);
       const verdict = visit.isOpen ? OPEN : NO;
       this.#verdicts[visit.number] = verdict;
-      const above = this.#path.at(-1);
-      if (above !== undefined) above.isOpen ||= visit.isOpen;
+      this.#applyVerdict(verdict);
       return;
     }
     if (this.#onPath.has(next)) this.#leaveAll(YES);

@@ -142,14 +142,13 @@ export function stepTo<S>(
   from: S | undefined,
   branch: number,
 ): { readonly state: S } | { readonly fault: Fault } | undefined {
-  let left = branch;
   let found: { readonly state: S } | { readonly fault: Fault } | undefined;
-  const onEnd = (result: { readonly state: S } | { readonly fault: Fault }): boolean => {
-    if (left-- === 0) found = result;
+  const onEnd = (result: typeof found, at: number): boolean => {
+    if (at === branch) found = result;
     return found === undefined;
   };
-  const state = (reached: S): boolean => onEnd({ state: reached });
-  const fault = (error: Fault): boolean => onEnd({ fault: error });
+  const state = (reached: S, at: number): boolean => onEnd({ state: reached }, at);
+  const fault = (error: Fault, at: number): boolean => onEnd({ fault: error }, at);
   visitBranches(system, from, state, fault);
   return found;
 }

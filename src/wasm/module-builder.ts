@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import { Bytes } from "./bytes.js";
 import { type Callee, Code, type Global } from "./function-builder.js";
 import { type ValueType, valueTypes } from "./opcodes.js";
@@ -31,7 +32,7 @@ export interface DefinedFunction<Parameters extends readonly ValueType[] = reado
 export class Module {
   /** Writes the first instructions of each loop, in the functions that are defined from now on. */
   inEachIteration: ((code: Code) => void) | undefined;
-  readonly #types: string[] = [];
+  readonly #types = new Map<string, number>();
   readonly #signatures: Signature[] = [];
   readonly #imports: { readonly module: string; readonly name: string; readonly type: number }[] = [];
   readonly #functions: FunctionEntry[] = [];
@@ -138,10 +139,7 @@ export class Module {
 
   #indexOfType(signature: Signature): number {
     const key = `${signature.parameters.join()}>${signature.results.join()}`;
-    const known = this.#types.indexOf(key);
-    if (known >= 0) return known;
-    this.#types.push(key);
-    return this.#signatures.push(signature) - 1;
+    return cached(this.#types, key, () => this.#signatures.push(signature) - 1);
   }
 }
 

@@ -86,7 +86,7 @@ export class GraphWorker {
     for (let more = blocks, from = first; more > 0 && from < end; more--, from += BLOCK) {
       const count = Math.min(BLOCK, end - from);
       if (!this.#expand(from, count)) return;
-      this.#edges.add(this.#block, count, this.#predicates);
+      this.#edges.add(this.#block, count);
       if (this.#block.hasOwnHeap) this.#block.makeRoom();
     }
   }
@@ -148,7 +148,7 @@ export class EdgeBuffer implements StepSource {
   }
 
   /** Appends the steps of `count` states of a block, and the truths of the first `predicates` predicates. */
-  add(block: GraphBlock, count: number, predicates: number): void {
+  add(block: GraphBlock, count: number): void {
     const [states = 0, before = 0] = this.#counts;
     const ends = block.ends(count);
     const steps = ends[count - 1] ?? 0;
@@ -156,9 +156,7 @@ export class EdgeBuffer implements StepSource {
     this.#targets.set(block.stepTargets(steps), before);
     this.#actors.set(block.actors(steps, false), before);
     this.#actorBytes.set(block.actors(steps, true), before);
-    for (let predicate = 0; predicate < predicates; predicate++) {
-      this.#truths[predicate]?.set(block.latestTruths(predicate, count), states);
-    }
+    for (const [predicate, truths] of this.#truths.entries()) truths.set(block.latestTruths(predicate, count), states);
     this.#counts.set([states + count, before + steps]);
   }
 

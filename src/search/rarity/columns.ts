@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { combine, isInBag, isLargeTree, KIND, lossyCache, type Tree } from "../../engine/abi/value-tree.js";
 import type { Ground } from "./ground.js";
 
@@ -17,7 +18,6 @@ const MAX_PATH = 3;
 const KEY = -1;
 
 export interface Column {
-  readonly variable: number;
   readonly path: readonly number[];
   /** The `leaf` or the position of each key. A column without keys has one cell. */
   readonly keys: readonly number[] | undefined;
@@ -51,7 +51,7 @@ export class Columns {
   constructor(ground: Ground) {
     for (let variable = 0; variable < ground.variables; variable++) {
       const first = this.all.length;
-      this.#split(variable, ground.treeOf(variable), [], undefined, ground.variables - variable);
+      this.#split(ground.treeOf(variable), [], undefined, ground.variables - variable);
       const own = this.all.slice(first);
       const cache = lossyCache<readonly ColumnValue[]>(11, (values) =>
         values.some(({ cells }) => cells.some(isLargeTree)),
@@ -93,21 +93,19 @@ export class Columns {
   }
 
   /** @param left the variables from this one on, which need a column each */
-  #split(variable: number, value: Tree, path: readonly number[], keys: Column["keys"], left: number): void {
+  #split(value: Tree, path: readonly number[], keys: Column["keys"], left: number): void {
     const { kind, parts } = value;
     const [first] = parts;
     const hasRoom = this.all.length + parts.length + left < MAX_COLUMNS;
     const isFunction = (kind === KIND.map || kind === KIND.list) && parts.length > 1 && parts.length <= MAX_CELLS;
     if (kind === KIND.record && first && path.length < MAX_PATH && hasRoom)
-      for (const [at, part] of parts.entries()) this.#split(variable, part, [...path, at], keys, left);
+      for (const [at, part] of parts.entries()) this.#split(part, [...path, at], keys, left);
     else if (first && isFunction && keys === undefined) {
       const own = parts.map((_, at) => (value.keys[at]?.kind === KIND.name ? value.keys[at].leaf : at));
-      this.#split(variable, first, [...path, KEY], own, left);
+      this.#split(first, [...path, KEY], own, left);
     } else if (this.all.length < MAX_COLUMNS) {
-      const sets = this.#keySets;
-      if (keys && !sets.has(keys.join())) sets.set(keys.join(), sets.size);
-      const keySet = sets.get(keys?.join() ?? "") ?? -1;
-      this.all.push({ variable, path, keys, keySet, cells: keys?.length ?? 1, first: undefined, places: new Map() });
+      const keySet = keys ? cached(this.#keySets, keys.join(), () => this.#keySets.size) : -1;
+      this.all.push({ path, keys, keySet, cells: keys?.length ?? 1, first: undefined, places: new Map() });
     }
   }
 }

@@ -41,13 +41,11 @@ export function instantiateKernel(words64: number, isShared: boolean, memory: Me
 
 /** Returns the code of a kernel, which each thread writes once. */
 export function prepareKernel(words64: number, isShared: boolean, keyWords64 = words64): Uint8Array<ArrayBuffer> {
-  return cached(kernels, `${words64} ${keyWords64} ${isShared}`, () => writeKernel(words64, isShared, keyWords64));
-}
-
-export function writeKernel(words64: number, isShared: boolean, keyWords64 = words64): Uint8Array<ArrayBuffer> {
-  const module = new Module(importedMemory(MAX_PAGES, isShared));
-  writeLookUps(module, words64, keyWords64);
-  writeGrowth(module, words64);
-  writeDrain(module, words64, keyWords64);
-  return module.encode();
+  return cached(kernels, `${words64} ${keyWords64} ${isShared}`, () => {
+    const module = new Module(importedMemory(MAX_PAGES, isShared));
+    writeLookUps(module, words64, keyWords64);
+    writeGrowth(module, words64);
+    writeDrain(module, words64, keyWords64);
+    return module.encode();
+  });
 }
