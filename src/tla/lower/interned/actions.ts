@@ -14,10 +14,10 @@ import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
 import { isBranchingFormula } from "../../evaluate/membership/hidden-errors.js";
 import { isCountedOnce, isRecursiveCall, placeOf, primed, unfold } from "../../evaluate/unfold.js";
-import { eachCase } from "./binders.js";
+import { eachCase, withValues } from "./binders.js";
 import { unchanged } from "./expressions.js";
 import { Frame } from "./frame.js";
-import { type MemoryCell, withCells } from "./procedures.js";
+import type { MemoryCell } from "./procedures.js";
 import { built, fail, halt, itemOf, push, STOPPED, sizeOf, someItem, TUPLE_MARK } from "./runtime/nodes.js";
 import { equal } from "./runtime/sets.js";
 import {
@@ -226,11 +226,10 @@ function forall(term: TermOf<"forall">, goal: Goal, rest: Word): Word {
     later(() => drop(procedures.call(key, given, (cells) => ({ body: inTurn(from(cells), 0), inputs: [] }))));
   const from = (parameters: readonly MemoryCell[]): Word => {
     const [list, position] = parameters.map(({ address }) => load(address)) as [Word, Word];
-    const cells = names.map(() => procedures.cell());
-    const stores = cells.map(({ address }, at) => store(address, itemOf(list, plus(position, at))));
-    const inner = { expr: body, scope: withCells(term.scope, names, cells) };
+    const values = names.map((_, at) => itemOf(list, plus(position, at)));
     const others = proceed(list, plus(position, names.length));
-    return either(less(position, sizeOf(list)), inTurn(...stores, action(inner, goal, others)), rest);
+    const first = withValues(term.scope, names, values, frame, (scope) => action({ expr: body, scope }, goal, others));
+    return either(less(position, sizeOf(list)), first, rest);
   };
   return proceed(cases, 0);
 }

@@ -3,7 +3,6 @@ import type { Local } from "../../../wasm/function-builder.js";
 import type { Binder } from "../../core.js";
 import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
 import type { Frame } from "./frame.js";
-import { withCells } from "./procedures.js";
 import { asTuple, fail, failed, halt, itemOf, sizeOf, someItem } from "./runtime/nodes.js";
 import {
   all,
@@ -26,6 +25,7 @@ import { isMoved } from "./symmetry.js";
 
 /* Loops over the values of binders. As in TLC, the first binder varies fastest. */
 
+type Names = Binder["names"];
 type Body = (scope: Scope) => Word;
 
 function split(tuple: Word, size: number, body: (parts: readonly Word[]) => Word): Word {
@@ -34,13 +34,17 @@ function split(tuple: Word, size: number, body: (parts: readonly Word[]) => Word
   );
 }
 
+/** Stores the values in new cells for the names. */
+export function withValues(scope: Scope, names: Names, values: readonly Word[], frame: Frame, body: Body): Word {
+  const cells = names.map(() => frame.unit.procedures.cell());
+  const stores = cells.map(({ address }, at) => store(address, present(values[at])));
+  const inner = scope.with(names.map((name, at) => [name, { kind: "cell", cell: present(cells[at]) }]));
+  return inTurn(...stores, body(inner));
+}
+
 export function bind(scope: Scope, { names, isTuple }: Binder, value: Word, frame: Frame, body: Body): Word {
-  const withValues = (values: readonly Word[]): Word => {
-    const cells = names.map(() => frame.unit.procedures.cell());
-    const stores = cells.map(({ address }, at) => store(address, present(values[at])));
-    return inTurn(...stores, body(withCells(scope, names, cells)));
-  };
-  return later(() => (isTuple ? split(value, names.length, withValues) : withValues([value])));
+  const bindAll = (values: readonly Word[]): Word => withValues(scope, names, values, frame, body);
+  return later(() => (isTuple ? split(value, names.length, bindAll) : bindAll([value])));
 }
 
 /** The key of a function with several binders is a tuple. */

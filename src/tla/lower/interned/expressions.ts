@@ -12,28 +12,13 @@ import type { Binding } from "../../evaluate/scope.js";
 import { symmetricTable } from "../../evaluate/symmetry/tables.js";
 import { definitionOf, homeOf, isRecursiveCall, unfold } from "../../evaluate/unfold.js";
 import { UNSET } from "../../values/index.js";
-import { bindKey, choose, someCase } from "./binders.js";
+import { bindKey, choose, someCase, withValues } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { comparison, native } from "./natives.js";
-import { withCells } from "./procedures.js";
 import { apply, fieldOf, indexOfKey, markFor, replaceAt, tupleOf } from "./runtime/functions.js";
 import { asFunction, built, eachItem, fail, failed, itemOf, push, truthOf } from "./runtime/nodes.js";
 import { equal } from "./runtime/sets.js";
-import {
-  all,
-  allNamed,
-  any,
-  choice,
-  inTurn,
-  less,
-  load,
-  named,
-  not,
-  same,
-  store,
-  type Word,
-  when,
-} from "./runtime/words.js";
+import { all, allNamed, any, choice, inTurn, less, load, named, not, same, type Word, when } from "./runtime/words.js";
 import { inclusion, membership, setValue, withKeys } from "./sets.js";
 
 /** Compiles a term that is neither a constant, a variable, a bound name nor a formula. */
@@ -194,11 +179,8 @@ function application(term: TermOf<"apply">, frame: Frame): Word {
 /** A key outside the domain is a warning, so it fails. */
 function updated(old: Word, update: Update, path: readonly Expr[], term: Term, frame: Frame): Word {
   const [key, ...rest] = path;
-  if (key === undefined) {
-    const cell = frame.unit.procedures.cell();
-    const scope = withCells(term.scope, [update.old], [cell]);
-    return inTurn(store(cell.address, old), frame.value({ expr: update.value, scope }));
-  }
+  if (key === undefined)
+    return withValues(term.scope, [update.old], [old], frame, (scope) => frame.value({ expr: update.value, scope }));
   return allNamed([asFunction(old), frame.value(part(term, key))], (f, given) =>
     named(indexOfKey(f, given), (at) =>
       choice(less(at, 0), failed, replaceAt(f, at, updated(itemOf(f, at), update, rest, term, frame))),

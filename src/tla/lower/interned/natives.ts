@@ -2,13 +2,13 @@ import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import { isSymmetricNative } from "../../evaluate/asymmetry.js";
-import { is, part, type TermOf } from "../../evaluate/index.js";
+import { is, part, type Scope, type TermOf } from "../../evaluate/index.js";
 import { nativeOf, UNREAD_WRITE } from "../../library/index.js";
+import { withValues } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { FOLDS, OPERATIONS, type Operator } from "./library.js";
-import { withCells } from "./procedures.js";
 import { fail, failed, numberOf, TRUE } from "./runtime/nodes.js";
-import { allNamed, any, drop, instruction, inTurn, named, not, store, type Word, when } from "./runtime/words.js";
+import { allNamed, any, drop, instruction, inTurn, named, not, type Word, when } from "./runtime/words.js";
 import { builtFromForm } from "./sets.js";
 import { hasModelValues } from "./symmetry.js";
 
@@ -22,12 +22,8 @@ export function comparison(term: TermOf<"native">, frame: Frame): Word {
 }
 
 function operatorOf({ expr: { parameters, body }, scope }: TermOf<"lambda">, frame: Frame): Operator {
-  return (...values) =>
-    allNamed(values, (...given) => {
-      const cells = parameters.map(() => frame.unit.procedures.cell());
-      const stores = cells.map(({ address }, at) => store(address, present(given[at])));
-      return inTurn(...stores, frame.value({ expr: body, scope: withCells(scope, parameters, cells) }));
-    });
+  const valueIn = (inner: Scope): Word => frame.value({ expr: body, scope: inner });
+  return (...values) => allNamed(values, (...given) => withValues(scope, parameters, given, frame, valueIn));
 }
 
 export function native(term: TermOf<"native">, frame: Frame): Word {

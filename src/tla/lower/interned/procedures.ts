@@ -3,9 +3,7 @@ import { present } from "../../../base/present.js";
 import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Callee, Local } from "../../../wasm/function-builder.js";
-import type { Parameter } from "../../core.js";
 import { Cell } from "../../evaluate/context.js";
-import type { Scope } from "../../evaluate/index.js";
 import { remembered } from "./runtime/caches.js";
 import { fail, failed, halt, push, slot, top } from "./runtime/nodes.js";
 import {
@@ -42,10 +40,6 @@ export class MemoryCell extends Cell {
   constructor(readonly address: number) {
     super();
   }
-}
-
-export function withCells(scope: Scope, names: readonly Parameter[], cells: readonly Cell[]): Scope {
-  return scope.with(names.map((name, at) => [name, { kind: "cell", cell: present(cells[at]) }]));
 }
 
 /** The function that `Procedures.call` writes. */
