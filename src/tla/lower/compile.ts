@@ -14,7 +14,7 @@ import { predicateMask } from "../../typed/compiler/steps/footprint-masks.js";
 import type { Callee } from "../../wasm/function-builder.js";
 import type { LoweredCode } from "./code.js";
 import { writeExpand } from "./expand.js";
-import { predicatesOf, withStateProbes, withStepProbes } from "./probes.js";
+import { allProbes, withStateProbes, withStepProbes } from "./probes.js";
 import { statePredicatesOf } from "./temporal/graph.js";
 
 export interface CompileLoweredOptions {
@@ -72,7 +72,7 @@ function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileL
     arms,
     checkState: withStateProbes(writeCheckState(claims, evaluation), stateProbes, evaluation, arms.address),
     checkedBits: lowered.hasFootprints
-      ? predicateMask([...predicates, ...predicatesOf(stateProbes)], context)
+      ? predicateMask([...predicates, ...allProbes(stateProbes).map(({ isUnmet }) => isUnmet)], context)
       : undefined,
     mayTerminate: writeMayTerminate(evaluation),
     tried: context.storeWords(Uint32Array.from(lowered.machine.transitions, () => 1)),

@@ -14,8 +14,8 @@ export interface LoweredProbe {
   readonly inner: readonly LoweredProbe[];
 }
 
-export function predicatesOf(probes: readonly LoweredProbe[]): readonly Expr[] {
-  return probes.flatMap(({ isUnmet, inner }) => [isUnmet, ...predicatesOf(inner)]);
+export function allProbes(probes: readonly LoweredProbe[]): readonly LoweredProbe[] {
+  return probes.flatMap((probe) => [probe, ...allProbes(probe.inner)]);
 }
 
 /** @param arms the address of `Counters.arms` */
@@ -53,13 +53,9 @@ export function withStepProbes(
   return defined;
 }
 
-function armsOf(probes: readonly LoweredProbe[]): readonly number[] {
-  return probes.flatMap(({ arm, inner }) => [arm, ...armsOf(inner)]);
-}
-
 function writeUntilMet(probes: readonly LoweredProbe[], code: Code, arms: number, write: () => void): void {
   code.i32(0);
-  for (const [word, mask] of masksOf(armsOf(probes)))
+  for (const [word, mask] of masksOf(allProbes(probes).map(({ arm }) => arm)))
     code
       .i32(arms + 4 * word)
       .memory("i32.load")

@@ -94,7 +94,7 @@ export class ConstantFlow {
   }
 }
 
-export function openBodyOf({ expr: { binders, body }, scope }: TermOf<"exists"> | TermOf<"forall">): Term {
+export function openBodyOf({ expr: { binders, body }, scope }: TermOf<"exists" | "forall" | "image">): Term {
   const names = binders.flatMap((binder) => binder.names);
   return { expr: body, scope: scope.with(names.map((name) => [name, { kind: "cell", cell: new Cell() }])) };
 }

@@ -46,9 +46,7 @@ export class Keys {
     const { expr, scope } = binding.term;
     if (expr.kind === "call" && expr.target.kind === "parameter" && expr.args.length === 0)
       return this.#ofBinding(scope.get(expr.target));
-    const id = this.#ofBindings.get(binding) ?? this.#idOf(this.of(binding.term));
-    this.#ofBindings.set(binding, id);
-    return id;
+    return cached(this.#ofBindings, binding, () => this.#idOf(this.of(binding.term)));
   }
 
   #idOf(item: unknown): number {

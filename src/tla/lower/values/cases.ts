@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { FALSE, fromInteger, functionOf, sortedSetOf, TRUE, tupleOf, UNSET, type Value } from "../../values/index.js";
 import { ALWAYS, and, equals, firstOf, type Guarded, grouped, literal, NEVER, type Node, not } from "../terms/index.js";
 import { membersOf, numberOf, requireFew, storable } from "./access.js";
@@ -35,9 +36,7 @@ export function combinations<T>(run: Run, lists: readonly (readonly Guarded<T>[]
 /** The guards exclude each other. */
 export function casesOf(run: Run, value: Symbolic): Cases {
   if (value.form === "constant") return [{ guard: ALWAYS, value: value.value }];
-  const cases = known.get(value) ?? possible(listCases(run, storable(run, value)));
-  known.set(value, cases);
-  return cases;
+  return cached(known, value, () => possible(listCases(run, storable(run, value))));
 }
 
 /** Estimates the length of `casesOf`, without listing them. */
@@ -84,7 +83,8 @@ function listCases(run: Run, value: Symbolic): Cases {
         value: fromInteger(heap, n),
       }));
     case "function":
-      return value.length === undefined ? functionCases(run, value) : sequenceCases(run, value, value.length);
+      if (value.length !== undefined) return sequenceCases(run, value, value.length);
+      return functionsFrom(run, value.entries, (entry) => casesOf(run, entry));
     default:
       return subsetCases(run, guardedOf(membersOf(run, value)), not);
   }
@@ -115,10 +115,6 @@ function sequenceCases(run: Run, { entries }: Table, length: Node): Cases {
       combinations(run, [[{ guard: equals(length, literal(size)), value: UNSET }], ...items.slice(0, size)]),
     )
     .map(({ guard, value }) => ({ guard, value: tupleOf(run.heap, value.slice(1)) }));
-}
-
-function functionCases(run: Run, { entries }: Table): Cases {
-  return functionsFrom(run, entries, (value) => casesOf(run, value));
 }
 
 /** Lists the functions that have, at each key whose guard holds, one of the values that `range` gives for it. */

@@ -77,7 +77,8 @@ function requireListable(run: Run, value: Symbolic): void {
   if (!isListable(run, value)) throw new Unsupported("an infinite set that depends on the state", undefined);
 }
 
-function unite(run: Run, parts: readonly Guarded<Members>[]): Single {
+function unite(run: Run, sets: readonly Guarded<Symbolic>[], listMembers: typeof membersOf): Single {
+  const parts = run.map(sets, (part) => listMembers(run, part));
   const guards = new Map(
     keysOfAll(
       run,
@@ -107,22 +108,12 @@ function uniteItems(run: Run, parts: readonly Guarded<Symbolic>[]): Single | und
 export function union(run: Run, parts: readonly Guarded<Symbolic>[]): Single {
   const listed = uniteItems(run, parts);
   if (listed !== undefined) return listed;
-  const built = unite(
-    run,
-    run.map(parts, (part) => builtPart(run, part)),
-  );
+  const built = unite(run, parts, builtPart);
   if (parts.every(({ value }) => isBuilt(run, value))) return built;
   for (const { value } of parts) requireListable(run, value);
   return described({
     has: (element) => some(parts.map(({ guard, value }) => run.andThen(guard, () => contains(run, value, element)))),
-    list: () =>
-      membersOf(
-        run,
-        unite(
-          run,
-          run.map(parts, (part) => membersOf(run, part)),
-        ),
-      ),
+    list: () => membersOf(run, unite(run, parts, membersOf)),
     built: () => membersOf(run, built),
   });
 }
