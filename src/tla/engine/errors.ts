@@ -56,8 +56,8 @@ export function invariantInSpecification(span: Span): Diagnostic {
 }
 
 /** `what` is in backquotes. */
-export function unsupported(span: Span, what: string, hint?: string): Diagnostic {
-  return error("E1003", span, `${what} is not supported`, { hint });
+export function unsupported(span: Span, what: string): Diagnostic {
+  return error("E1003", span, `${what} is not supported`);
 }
 
 export function mixedVariables(mixture: Mixture): Diagnostic {

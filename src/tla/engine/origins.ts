@@ -65,8 +65,7 @@ class Origins {
     const { expr } = term;
     if (expr.kind === "angle")
       return joined("every", [negated(this.#unchanged(term, expr.subscript)), this.stepsOf(part(term, expr.action))]);
-    const { instances } = splitNext(this.#evaluator, { term: action, name: "", span: expr.span });
-    const tests = instances.map((each) => this.#ofDisjunct(each.term, depth));
+    const tests = this.#disjunctsOf(action).map((each) => this.#ofDisjunct(each, depth));
     return joined("some", tests);
   }
 

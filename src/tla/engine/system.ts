@@ -22,7 +22,7 @@ import { probedClaims, stateProbesOf } from "./vacuity/probes.js";
 /** A walk draws again this often while its random values rule out all initial states. */
 const MAX_INITIAL_DRAWS = 1000;
 
-type InitialVisitor = Parameters<TransitionSystem<State>["initial"]>[0];
+export type InitialVisitor = Parameters<TransitionSystem<State>["initial"]>[0];
 
 /** A branch out of a state. `instance` is an index into `Machine.instances`. */
 export type Ending = { readonly transition: number; readonly instance: number } & (

@@ -1,5 +1,6 @@
 import { DiagnosticError } from "../../base/diagnostic-error.js";
-import { catchFault } from "../../engine/transition-system.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
+import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
 import { type Case, type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 
@@ -42,10 +43,7 @@ export function isConstant(evaluator: Evaluator, term: Term): boolean {
 export function constantCases(evaluator: Evaluator, term: Term, most?: number): readonly Conjunct[] | undefined {
   const { binders } = term.expr as ExprNode<"forall" | "exists">;
   if (!binders.every(({ set }) => set !== undefined && isConstant(evaluator, part(term, set)))) return undefined;
-  return catchFault(
-    () => evaluator.cases(term, most),
-    () => undefined,
-  );
+  return unlessThrown([EvaluationFault], () => evaluator.cases(term, most));
 }
 
 /**

@@ -62,10 +62,6 @@ export const builtIns: ReadonlyMap<string, BuiltIn> = new Map<string, BuiltIn>([
   ...Object.entries(BINARY).map(([name, operator]): [string, BuiltIn] => [name, { arity: 2, make: binary(operator) }]),
 ]);
 
-export function isBuiltIn(name: string): boolean {
-  return builtIns.has(name);
-}
-
 const spellings = new Map([...Object.entries(UNARY), ...Object.entries(BINARY)].map(([name, each]) => [each, name]));
 
 /** The name of a built-in operator of the tree. */

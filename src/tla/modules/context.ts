@@ -1,7 +1,7 @@
 import type { Span } from "../../base/source.js";
 import type { Definition, Expr, Name, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
-import { isBuiltIn } from "./built-ins.js";
+import { builtIns } from "./built-ins.js";
 import type { Loader } from "./loader.js";
 import { codes, type Problems, quote } from "./problems.js";
 import type { Entry, Module } from "./scope.js";
@@ -74,7 +74,7 @@ export function definitionOf({ text, span }: ast.Name, module: string, body: Exp
 
 /** Reports a name that is in use. Returns true if it is free. */
 export function checkFree({ module, problems, loader }: Context, { text, span }: ast.Name): boolean {
-  if (isBuiltIn(text)) {
+  if (builtIns.has(text)) {
     problems.report(codes.twice, span, `${quote(text)} is built into TLA+, and cannot be defined`);
     return false;
   }

@@ -56,7 +56,8 @@ export function bindSections(
       const isVariable = "body" in target && target.body.kind === "call" && target.body.target.kind === "variable";
       const problem = isVariable ? "is a variable" : "has no next-state action";
       const message = `the specification ${quote(name.text)} ${problem}`;
-      const code = isVariable || hasClaims(config) ? codes.config : codes.noNext;
+      const hasClaims = config.invariants.length + config.properties.length > 0;
+      const code = isVariable || hasClaims ? codes.config : codes.noNext;
       context.problems.report(code, name.span, message, { hint: REFUSED[section]?.[Level.action] });
     }
     return namedOf(target, name.span);
@@ -90,10 +91,6 @@ export function bindSections(
   }
   checkBehaviour(context, config, sections.invariants.length + sections.properties.length > 0, configSpan);
   return sections;
-}
-
-function hasClaims({ invariants, properties }: ast.Config): boolean {
-  return invariants.length + properties.length > 0;
 }
 
 function namedOf(target: Definition | Declaration, span: Span): Named {

@@ -1,7 +1,8 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
-import type { Definition, Expr, Name, Named, Spec } from "../core.js";
+import type { Definition, Expr, Named, Spec } from "../core.js";
 import { type Call, callsIn, type Key, keyFinder } from "../engine/registers/keys.js";
 import { aroundSearch, bodyOf, reachedFrom, searchedIn, UNREAD_WRITE } from "../evaluate/index.js";
+import { isUseOf } from "./patterns.js";
 
 /*
  * Finds the registers that only their own counting reads. A `TLCSet` of one becomes an operator that evaluates its
@@ -43,7 +44,7 @@ export function dropUnreadWrites(spec: Spec): void {
     for (const key of keysIn(callsIn(reachedFrom([expr]), "TLCGet"))) if (!started.has(key)) observed.add(key);
     const isLoop = expr.kind === "forall" && expr.binders.length === 1;
     const [write] = callsIn([isLoop ? expr.body : expr], "TLCSet");
-    if (write && (!isLoop || isCallOf(write.args[0], expr.binders[0]?.names[0])))
+    if (write && (!isLoop || isUseOf(write.args[0], expr.binders[0]?.names[0])))
       for (const key of keysIn([write])) started.add(key);
   };
   for (const expr of exprsOf([...spec.assumptions, spec.specification ?? spec.init])) start(expr, 0);
@@ -65,17 +66,13 @@ export function dropUnreadWrites(spec: Spec): void {
   }
 }
 
-function isCallOf(expr: Expr | undefined, name: Name | undefined): boolean {
-  return expr?.kind === "call" && expr.target === name && expr.args.length === 0;
-}
-
 /** Returns the reads of its own register in the value of a write. Undefined unless it is a count with small steps. */
 function ownReadsOf(value: Expr | undefined, write: Call): readonly Call[] | undefined {
   if (value?.kind === "integer") return value.value <= MAX_STEP ? [] : undefined;
   const [[read], [sum]] = [callsIn([value], "TLCGet"), callsIn([value], "+")];
   if (read !== undefined) {
     const [key, own] = [read.args[0], write.args[0]];
-    if (key?.kind === "call") return isCallOf(own, key.target) ? [read] : undefined;
+    if (key?.kind === "call") return key.args.length === 0 && isUseOf(own, key.target) ? [read] : undefined;
     return key && own && "value" in key && "value" in own && key.value === own.value ? [read] : undefined;
   }
   const parts = value?.kind === "if" ? [value.then, value.else] : sum?.args;

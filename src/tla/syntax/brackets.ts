@@ -59,7 +59,9 @@ export function parseBrackets(cursor: Cursor): Expression {
   if (isBoundAhead(cursor)) {
     const bounds = cursor.list(parseBound);
     cursor.expect("|->", opening);
-    return { kind: "function", bounds, body: parseLast(cursor, opening), span: cursor.from(opening) };
+    const body = parseExpression(cursor);
+    cursor.expect("]", opening);
+    return { kind: "function", bounds, body, span: cursor.from(opening) };
   }
   const head = parseExpression(cursor);
   if (cursor.accept("->")) {
@@ -81,12 +83,6 @@ export function parseBrackets(cursor: Cursor): Expression {
   throw syntaxError({ start: opening.start, end: cursor.token.end }, "these square brackets form no expression", {
     hint,
   });
-}
-
-function parseLast(cursor: Cursor, opening: Token): Expression {
-  const last = parseExpression(cursor);
-  cursor.expect("]", opening);
-  return last;
 }
 
 function parseField(cursor: Cursor, separator: string): Field {

@@ -11,7 +11,7 @@ import { oneLine } from "../engine/explain/text.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { mayDisagreeWithNext, type OriginTest, originsOf } from "../engine/origins.js";
 import { load, type State } from "../engine/state.js";
-import { TlaSystem } from "../engine/system.js";
+import { type InitialVisitor, TlaSystem } from "../engine/system.js";
 import { unfolded } from "../engine/terms.js";
 import { part } from "../evaluate/index.js";
 import type { TlaAtom } from "./atoms.js";
@@ -45,7 +45,6 @@ interface Made {
 }
 
 type InitialBranch = { readonly state: State } | { readonly fault: Fault };
-type InitialVisitor = Parameters<TlaSystem["initial"]>[0];
 
 export class RecordedSystem extends TlaSystem {
   /** Why the truth of some atom is not known, as a clause. */

@@ -147,7 +147,8 @@ export class Translator {
     }
     if (operator !== "implies" && operator !== "leadsTo") return undefined;
     const left = side(expr.left, operator === "implies" ? NEGATED[allowed] : "angle");
-    if (operator === "implies" && left.formula === formulas.false) return constant(text, formulas.true, term);
+    if (operator === "implies" && left.formula === formulas.false)
+      return { kind: "predicate", text, formula: formulas.true, isOfStep: false, part: term };
     const right = side(expr.right, operator === "implies" ? allowed : "angle");
     const node = formulas.node(left.formula);
     if (node.kind === "literal" && node.about === "state" && !node.isNegated)
@@ -274,8 +275,4 @@ export class Translator {
 
 function unary(operator: "not" | "enabled", operand: Expr): Expr {
   return { kind: "unary", operator, operand, span: operand.span };
-}
-
-function constant(text: string, formula: Formula, part: Term): Clause {
-  return { kind: "predicate", text, formula, isOfStep: false, part };
 }

@@ -4,7 +4,7 @@ import type { ProcessPosition } from "../../../engine/step-code.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
 import { part } from "../../evaluate/index.js";
-import { isProcessSet } from "../../pluscal/declarations.js";
+import { isProcessSet, localsOf } from "../../pluscal/declarations.js";
 import { findLabels, type Label } from "../../pluscal/labels.js";
 import { allStatements, type Routine } from "../../pluscal/tree.js";
 import { toText } from "../../values/index.js";
@@ -131,11 +131,8 @@ export class Processes {
     return [...this.#starts.values()].map((start) => {
       const name = this.#labelIn(state, start);
       const label = this.#labelsAround(start.label.span.start).find((each) => each.name === name);
-      const locals = [start.label, label ?? start.label].flatMap(({ routine }) => [
-        routine.parameters,
-        routine.variables,
-      ]);
-      return { process: start.process, span: label?.span, locals: locals.flat().map((each) => each.name) };
+      const locals = [start.label, label ?? start.label].flatMap(({ routine }) => localsOf(routine));
+      return { process: start.process, span: label?.span, locals: locals.map((each) => each.name) };
     });
   }
 
@@ -160,7 +157,7 @@ export class Processes {
   }
 
   #ownerOf(variable: string): Routine | undefined {
-    return this.#routines.find((each) => [...each.parameters, ...each.variables].some(({ name }) => name === variable));
+    return this.#routines.find((each) => localsOf(each).some(({ name }) => name === variable));
   }
 
   /** Loads a state, and returns the label at which the process of a place is. */
