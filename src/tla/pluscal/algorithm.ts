@@ -84,14 +84,12 @@ export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Ch
 
 /** True if a check takes the fairness of a translation for that of a flag, without a record. */
 export function showsFairnessFlag(text: string): boolean {
-  const markers = findMarkers(text);
-  if (markers?.body === undefined) return false;
-  const { isOnlyByFlags, guessed } = compare({ text, start: 0, copyStart: 0, ...markers }, markers.body);
+  const { isOnlyByFlags, guessed } = flagsOfTranslation(text) ?? {};
   return isOnlyByFlags === true && guessed?.fairness !== undefined;
 }
 
 /** Returns the flags that a file records or shows. Undefined if it has no algorithm that can be translated. */
-export function flagsOfTranslation(text: string): Pick<Compared, "flags" | "guessed"> | undefined {
+export function flagsOfTranslation(text: string): Pick<Compared, "flags" | "guessed" | "isOnlyByFlags"> | undefined {
   const markers = findMarkers(text);
   const compared = markers?.body && compare({ text, start: 0, copyStart: 0, ...markers }, markers.body);
   return compared?.translation && compared;

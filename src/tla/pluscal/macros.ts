@@ -3,6 +3,7 @@ import type { Note } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { declaredTwice, refuse, tooLarge, unassignableArgument, unknownName, wrongArgumentCount } from "./errors.js";
 import { concatenate, freeWords, substituteWords } from "./formulas.js";
+import { duplicates } from "./rules.js";
 import {
   type Assignment,
   allStatements,
@@ -42,11 +43,7 @@ export class Macros {
   define(macro: Macro): void {
     const other = this.#macros.get(macro.name);
     if (other !== undefined) refuse(declaredTwice(macro, other.span));
-    const seen = new Map<string, Span>();
-    for (const parameter of macro.parameters) {
-      if (seen.has(parameter.name)) refuse(declaredTwice(parameter, seen.get(parameter.name)));
-      seen.set(parameter.name, parameter.span);
-    }
+    for (const error of duplicates(macro.parameters)) refuse(error);
     for (const { binder } of allStatements(macro.body)) this.#withs.add(binder);
     this.#macros.set(macro.name, macro);
   }

@@ -31,7 +31,7 @@ function byName(items: readonly Named[]): ReadonlyMap<string, Named> {
   return new Map(items.map((item) => [item.name, item]));
 }
 
-function* duplicates(items: readonly Named[], outer: ReadonlyMap<string, Named> = new Map()): Errors {
+export function* duplicates(items: readonly Named[], outer: ReadonlyMap<string, Named> = new Map()): Errors {
   const seen = new Map<string, Named>();
   for (const item of items) {
     const other = seen.get(item.name) ?? outer.get(item.name);
