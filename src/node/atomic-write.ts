@@ -53,7 +53,7 @@ export interface ReplaceOptions {
 export function replaceFile(path: string, write: (file: number) => void, options: ReplaceOptions = {}): void {
   const old = statSync(path, { throwIfNoEntry: false });
   if (old !== undefined && !old.isFile()) {
-    writeTo(path, constants.O_WRONLY, write);
+    withOpenFile(path, constants.O_WRONLY, write);
     return;
   }
   const { mode = 0o666, spare } = options;
@@ -63,8 +63,8 @@ export function replaceFile(path: string, write: (file: number) => void, options
   const draft = join(dirname(target), `${draftStart(target)}${process.pid}_${randomUUID()}.tmp`);
   let isComplete = false;
   try {
-    if (old === undefined) writeTo(draft, "wx", write, mode);
-    else writeTo(draft, "wx", (file) => writeWithOwner(old, file, write, spare === undefined), 0o600);
+    if (old === undefined) withOpenFile(draft, "wx", write, mode);
+    else withOpenFile(draft, "wx", (file) => writeWithOwner(old, file, write, spare === undefined), 0o600);
     isComplete = true;
     renamePatiently(draft, target);
   } catch (error) {
@@ -101,10 +101,10 @@ export function isOpenAs(path: string, file: number): boolean {
   return named.dev === open.dev && named.ino === open.ino;
 }
 
-function writeTo(path: string, flags: string | number, write: (file: number) => void, mode?: number): void {
+export function withOpenFile<T>(path: string, flags: string | number, use: (file: number) => T, mode?: number): T {
   const file = openSync(path, flags, mode);
   try {
-    write(file);
+    return use(file);
   } finally {
     closeSync(file);
   }
@@ -151,7 +151,7 @@ function draftStart(target: string): string {
 /** Writes to the existing file. If the new content does not fit on the disk, restores the old content. */
 function overwrite(target: string, write: (file: number) => void): void {
   const old = readFileSync(target);
-  writeTo(target, "r+", (file) => {
+  withOpenFile(target, "r+", (file) => {
     try {
       ftruncateSync(file, 0);
       write(file);

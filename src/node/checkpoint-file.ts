@@ -4,7 +4,8 @@ import { Packr } from "msgpackr";
 import { fromReleased } from "../engine/remarks/released-fields.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
-import { replaceFile } from "./atomic-write.js";
+import { replaceFile, withOpenFile } from "./atomic-write.js";
+import { attempt } from "./attempt.js";
 import { BlockReader, BlockWriter, DamagedFile } from "./checksummed-blocks.js";
 import {
   type CallError,
@@ -61,7 +62,8 @@ export function saveCheckpoint(path: string, head: Omit<SavedHead, "search">, se
       fsyncSync(file);
     };
     replaceFile(path, write, { mode: 0o600, spare: spareOf(path) });
-    syncFolder(dirname(path));
+    // Syncing the folder makes the new name durable. Not every system supports it.
+    attempt(() => withOpenFile(dirname(path), "r", fsyncSync));
     return undefined;
   } catch (error) {
     const code = errorCode(error);
@@ -109,17 +111,6 @@ function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): 
   writer.end();
 }
 
-/** Syncing the folder makes the new name durable. Not every system supports it. */
-function syncFolder(folder: string): void {
-  try {
-    const file = openSync(folder, "r");
-    fsyncSync(file);
-    closeSync(file);
-  } catch (error) {
-    if (errorCode(error) === undefined) throw error;
-  }
-}
-
 export class OpenCheckpoint implements Checkpoint {
   readonly path: string;
   readonly fileHead: SavedHead;
@@ -132,7 +123,7 @@ export class OpenCheckpoint implements Checkpoint {
   constructor(path: string, onEnd?: () => void) {
     this.#onEnd = onEnd;
     this.path = path;
-    this.#file = openForReading(path);
+    this.#file = this.#describeErrors(() => openSync(path, "r"));
     this.#reader = new BlockReader(this.#file);
     try {
       this.fileHead = this.#describeErrors(() => this.#readHead());
@@ -218,14 +209,6 @@ function validResult(result: unknown): CheckResult {
   const wrong = findInconsistentTrace(run.result);
   if (wrong !== undefined) throw new DamagedFile(`\`result.${wrong}\` is invalid`);
   return fromReleased(run.result);
-}
-
-function openForReading(path: string): number {
-  try {
-    return openSync(path, "r");
-  } catch (error) {
-    throw readError(path, error);
-  }
 }
 
 function unpackHead(bytes: Uint8Array): unknown {

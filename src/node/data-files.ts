@@ -1,9 +1,9 @@
-import { closeSync, constants, existsSync, mkdirSync, openSync, readlinkSync, realpathSync, statSync } from "node:fs";
+import { constants, existsSync, mkdirSync, readlinkSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { quoteForShell } from "../base/advised-command.js";
 import { limits } from "../base/limits.js";
 import type { DataHost, WriteMode } from "../tla/core.js";
-import { writeFully } from "./atomic-write.js";
+import { withOpenFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import { confinedVariables, inheritedVariables } from "./data-variables.js";
 import { callError, unreadable } from "./errors.js";
@@ -87,12 +87,8 @@ function write(file: string, text: string, { existing, missing }: WriteMode): bo
   written.add(file);
   orCannotWrite(file, () => {
     if (!isThere) mkdirSync(dirname(file), { recursive: true });
-    const opened = openSync(file, O_WRONLY | O_CREAT | O_NOFOLLOW | FLAGS[existing]);
-    try {
-      writeFully(opened, Buffer.from(text));
-    } finally {
-      closeSync(opened);
-    }
+    const flags = O_WRONLY | O_CREAT | O_NOFOLLOW | FLAGS[existing];
+    withOpenFile(file, flags, (opened) => writeFully(opened, Buffer.from(text)));
   });
   return true;
 }

@@ -1,6 +1,6 @@
-import { closeSync, openSync, readSync, statSync } from "node:fs";
+import { readSync, statSync } from "node:fs";
 import { beginsAsSpec, specOfPart } from "../steps/compile.js";
-import { followLinks } from "./atomic-write.js";
+import { followLinks, withOpenFile } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import { type CallError, cannotWrite } from "./errors.js";
 import { isSameFile, orCannotWrite, refuseUnwritable, utf16Of } from "./files.js";
@@ -41,7 +41,7 @@ export function refuseOutput(path: string, output: Output, inputs: readonly stri
   const target = orCannotWrite(path, () => followLinks(path));
   if (inputs.some((input) => isSameFile(target, input))) throw cannotWrite(path, "the command reads it");
   if (existing === undefined) return;
-  const start = attempt(() => readStart(target));
+  const start = attempt(() => withOpenFile(target, "r", readStart));
   if (start !== undefined && output.isOwn?.(start)) return;
   if (output.foreign !== undefined) throw output.foreign(path);
   if (SPEC_NAME.test(path) || SPEC_NAME.test(target) || isSpecText(start ?? ""))
@@ -53,13 +53,8 @@ function isSpecText(text: string): boolean {
   return beginsAsSpec(text) || specOfPart(text) !== undefined;
 }
 
-function readStart(path: string): string {
-  const file = openSync(path, "r");
-  try {
-    const buffer = Buffer.alloc(START_BYTES);
-    const bytes = buffer.subarray(0, readSync(file, buffer));
-    return new TextDecoder(utf16Of(bytes)).decode(bytes);
-  } finally {
-    closeSync(file);
-  }
+function readStart(file: number): string {
+  const buffer = Buffer.alloc(START_BYTES);
+  const bytes = buffer.subarray(0, readSync(file, buffer));
+  return new TextDecoder(utf16Of(bytes)).decode(bytes);
 }

@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { closeSync, openSync, readSync } from "node:fs";
+import { readSync } from "node:fs";
 import { type FileHandle, link, mkdir, open, readdir, readFile, realpath, rm, rmdir } from "node:fs/promises";
 import { constants } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
+import { withOpenFile } from "../../node/atomic-write.js";
 import { errorCode } from "../../node/errors.js";
 import { confined, type Store, StoreError } from "../../search/cluster/store.js";
 
@@ -20,7 +21,7 @@ export class FolderStore implements Store {
     return this.#attempt("read", async () => {
       const path = join(this.#root, confined(name));
       try {
-        return range === undefined ? await readFile(path) : readRange(path, range);
+        return range === undefined ? await readFile(path) : withOpenFile(path, "r", (file) => readRange(file, range));
       } catch (error) {
         return ignore("ENOENT")(error);
       }
@@ -132,17 +133,12 @@ function ignore(code: string): (error: unknown) => undefined {
 }
 
 /** A job reads thousands of small ranges in a thread of its own. Asynchronous calls would cost more than the reads. */
-function readRange(path: string, { start, length }: { start: number; length: number }): Uint8Array {
-  const file = openSync(path, "r");
-  try {
-    const bytes = Buffer.allocUnsafeSlow(length);
-    let done = 0;
-    for (let count = 1; done < length && count > 0; done += count)
-      count = readSync(file, bytes, done, length - done, start + done);
-    return bytes.subarray(0, done);
-  } finally {
-    closeSync(file);
-  }
+function readRange(file: number, { start, length }: { start: number; length: number }): Uint8Array {
+  const bytes = Buffer.allocUnsafeSlow(length);
+  let done = 0;
+  for (let count = 1; done < length && count > 0; done += count)
+    count = readSync(file, bytes, done, length - done, start + done);
+  return bytes.subarray(0, done);
 }
 
 /** Makes the names in a folder durable. Windows and some network file systems cannot, and need not. */
