@@ -1,4 +1,5 @@
 import { limits } from "../base/limits.js";
+import { attempt } from "../node/attempt.js";
 import { groupDigits } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { hintFor, malformedLog, quote, unknownInLog } from "./errors.js";
@@ -97,12 +98,8 @@ export function isTooDeep(value: unknown, depth = 0): boolean {
 function parseLine(text: string, number: number, { name, ignore }: LogSource): Entry {
   const place = (): string => placeOf({ number, isItf: false }, name);
   const malformed = (problem: string) => malformedLog(place(), problem, `the line is ${truncate(sanitize(text), 200)}`);
-  let line: unknown;
-  try {
-    line = JSON.parse(text);
-  } catch {
-    throw malformed("it is not JSON, and a log has one whole object a line");
-  }
+  const line: unknown = attempt(() => JSON.parse(text));
+  if (line === undefined) throw malformed("it is not JSON, and a log has one whole object a line");
   if (!isObject(line)) throw malformed("it is not an object");
   if (text.length > 2 * limits.nesting.value && isTooDeep(line)) throw malformed("it is nested too deeply");
   for (const member in line) {

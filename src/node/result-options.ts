@@ -48,13 +48,9 @@ export function specPathOf({ file, path }: CheckSettings, named: string | undefi
  *
  * @throws CallError E0764 if the command gives another value
  */
-export function restoreFlags({ path, fileHead: { asked: settings } }: OpenCheckpoint, flags: CheckFlags): CheckFlags {
-  const saved = optionsOf(settings);
-  const current = optionsOf(settingsOf(settings.file, "", flags));
-  for (const [name, value] of current) {
-    const before = saved.get(name);
-    if (value !== undefined && value !== before) throw differentOptions(path, before ?? `no \`${name}\``, value);
-  }
+export function restoreFlags(checkpoint: OpenCheckpoint, flags: CheckFlags): CheckFlags {
+  const settings = checkpoint.fileHead.asked;
+  refuseDifferentOptions(checkpoint, settingsOf(settings.file, "", flags), true);
   // Only these members of the file become options.
   const { root, model, config, library, claims, maxStates, maxDepth, symmetry } = settings;
   const constants = Object.fromEntries(settings.constants);
@@ -83,9 +79,11 @@ export function restoreFlags({ path, fileHead: { asked: settings } }: OpenCheckp
 export function refuseDifferentOptions(
   { path, fileHead: { asked: settings } }: OpenCheckpoint,
   current: CheckSettings,
+  mayOmit = false,
 ): void {
   const saved = optionsOf(settings);
   for (const [name, value] of optionsOf(current)) {
+    if (mayOmit && value === undefined) continue;
     const before = saved.get(name);
     if (value !== before) throw differentOptions(path, before ?? `no \`${name}\``, value ?? `no \`${name}\``);
   }

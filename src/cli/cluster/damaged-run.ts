@@ -30,7 +30,8 @@ export function isDamage(error: unknown): boolean {
 export async function findFoldersOfDamagedRun(store: Store): Promise<RunFolder[] | undefined> {
   const text = new TextDecoder().decode(await store.get(RUN_FILE));
   const hasHeader = /^\{"everystep":\d+,"checksum":/.test(text);
-  if (!hasHeader && isJson(text)) return undefined;
+  const isJson = attempt(() => JSON.parse(text)) !== undefined;
+  if (!hasHeader && isJson) return undefined;
   const folders = new Map<string, RunFolder>();
   for (const name of await store.list("")) {
     const id = JSON_OF_SEARCH.exec(name)?.[1];
@@ -46,8 +47,4 @@ async function isIntact(store: Store, name: string): Promise<boolean> {
     if (isDamage(error)) return false;
     throw error;
   }
-}
-
-function isJson(text: string): boolean {
-  return attempt(() => JSON.parse(text)) !== undefined;
 }
