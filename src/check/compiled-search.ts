@@ -23,7 +23,7 @@ import { LoweredGuard } from "./lowered/guard.js";
 import type { Effort } from "./outcome/profile.js";
 import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";
 import { type EventOptions, ReplayedEvents } from "./replayed-events.js";
-import { type CompiledGraph, compiledGraph } from "./temporal/compiled-graph.js";
+import { CompiledGraph } from "./temporal/compiled-graph.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
 import { StepLabels } from "./temporal/step-labels.js";
 
@@ -187,7 +187,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
       state: (state: number) => this.state(state),
       decode: (state: number) => this.engine.stateOf(present(this.#search.valuesOf(state))),
     };
-    return compiledGraph(source, claims, semantics, stop);
+    return new CompiledGraph(source, claims, semantics, stop);
   }
 
   abstractSteps(refined: RefinedSpec): AbstractSteps | undefined {

@@ -36,8 +36,11 @@ export async function findPointsOfNoReturn<S>(
 ): Promise<FailureChoices> {
   const { verdicts } = search;
   const claims = new Map<number | "deadlock", Choices>();
-  const analysePath = (path: readonly PathState<S>[], forbidden: Forbidden<S>, failing?: number): Promise<Choices> =>
-    analyse(new ChoiceAnalysis(engine, path, forbidden, failing), stop);
+  const analysePath = async (path: readonly PathState<S>[], forbidden: Forbidden<S>, failing?: number) => {
+    const analysis = new ChoiceAnalysis(engine, path, forbidden, failing);
+    await runSliced(analysis.advance(), stop);
+    return analysis.choices;
+  };
   if (verdicts.deadlock !== undefined)
     claims.set("deadlock", await analysePath(search.path(verdicts.deadlock), forbiddenDeadlock(engine)));
   for (const [index, found] of verdicts.violations.entries()) {
@@ -86,11 +89,6 @@ function forbiddenError<S>({ system }: Engine<S>, fault: Fault, during: During):
     case "init":
       return undefined;
   }
-}
-
-async function analyse<S>(choosing: ChoiceAnalysis<S>, stop: () => boolean): Promise<Choices> {
-  await runSliced(choosing.advance(), stop);
-  return choosing.choices;
 }
 
 /** An alternative to the step that the trace takes. It changes the state. */

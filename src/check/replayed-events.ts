@@ -184,23 +184,13 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   /** Repeats an event of a search that this process has not run. */
-  protected restoreEvent([kind, ...numbers]: SearchEvent): void {
+  protected restoreEvent([kind, first = 0, second = 0, third = 0, fourth = 0]: SearchEvent): void {
     this.#isRestoring = true;
-    this.#replayEvent(kind, numbers);
+    if (kind === "verdict") this.onVerdict(first, second, third, fourth);
+    else if (kind === "step") this.onStepVerdict(third, fourth, first, second);
+    else if (kind === "faulted") this.onError(first, second, third, fourth);
+    else if (kind === "stuck") this.onDeadlock(first, second);
     this.#isRestoring = false;
-  }
-
-  #replayEvent(kind: SearchEvent[0], [first = 0, second = 0, third = 0, fourth = 0]: readonly number[]): void {
-    switch (kind) {
-      case "verdict":
-        return void this.onVerdict(first, second, third, fourth);
-      case "step":
-        return void this.onStepVerdict(third, fourth, first, second);
-      case "faulted":
-        return void this.onError(first, second, third, fourth);
-      case "stuck":
-        return void this.onDeadlock(first, second);
-    }
   }
 
   #addEvent(key: string, event: SearchEvent): void {

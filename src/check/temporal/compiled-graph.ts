@@ -50,16 +50,6 @@ type Stop = (() => boolean) | undefined;
 /** The conditions of fairness take some milliseconds for this many states. */
 const STATES_PER_SLICE = 1 << 13;
 
-export function compiledGraph<S>(
-  source: CompiledSource<S>,
-  claims: readonly number[],
-  semantics: TemporalSemantics<S>,
-  stop: Stop,
-): CompiledGraph<S> {
-  const requested = new Map(claims.map((claim) => [claim, requestedPredicates(claim, source.engine, semantics)]));
-  return new CompiledGraph(source, requested, semantics, stop);
-}
-
 interface RequestedPredicate {
   readonly atom: Atom;
   /** `actor`: a predicate of steps whose value follows from the actor. */
@@ -132,12 +122,15 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
    */
   constructor(
     source: CompiledSource<S>,
-    requested: ReadonlyMap<number, readonly RequestedPredicate[]>,
+    claims: readonly number[],
     semantics: TemporalSemantics<S>,
     stop: Stop,
     previous?: CompiledGraph<S>,
   ) {
-    const { retained } = source;
+    const { engine, retained } = source;
+    const requested = previous
+      ? previous.#requested
+      : new Map(claims.map((claim) => [claim, requestedPredicates(claim, engine, semantics)]));
     this.isComplete = retained.isComplete;
     this.#source = source;
     this.#semantics = semantics;
@@ -196,7 +189,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.#built.grow(retained);
     this.#stepTable?.grow(retained);
     for (const steps of this.#mappedSteps.values()) steps.grow(retained);
-    return new CompiledGraph({ ...this.#source, retained }, this.#requested, this.#semantics, stop, this);
+    return new CompiledGraph({ ...this.#source, retained }, this.claims, this.#semantics, stop, this);
   }
 
   /** Gives up all memory. The graph cannot be used afterwards. */
