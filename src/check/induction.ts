@@ -7,9 +7,9 @@ import { inTimeSlices } from "../engine/time-slices.js";
 import type { Fault } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
 import { CompiledInduction } from "../search/induction/compiled-induction.js";
-import type { Threads } from "../search/runtime/team.js";
 import { locationOf } from "../search/verdicts.js";
 import { Random } from "../search/walk/random-walk.js";
+import type { CheckOptions } from "./options.js";
 import { claimOf, hasNoViolation, type Outcome, undecidedOutcome } from "./outcome/claim-outcome.js";
 import { coverageOf, cuttingConstraints, grantHolds } from "./outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
@@ -42,11 +42,8 @@ export interface InductionProgress {
 const MAX_CHOICES = 5_000_000;
 const SAMPLES = 10_000;
 
-export interface InductiveOptions {
-  readonly induct?: InductOptions | undefined;
+export interface InductiveOptions extends Pick<CheckOptions, "induct" | "workers" | "threads"> {
   readonly isCompiled: boolean;
-  readonly workers?: number | undefined;
-  readonly threads?: Threads | undefined;
   readonly stop?: (() => boolean) | undefined;
 }
 

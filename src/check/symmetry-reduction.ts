@@ -1,5 +1,6 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
+import { unlessThrown } from "../base/unless-thrown.js";
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
 import type { ClaimOutline } from "../engine/outline.js";
 import { excerptOf } from "../engine/outline.js";
@@ -15,9 +16,10 @@ import {
   visitBranches,
 } from "../engine/transition-system.js";
 import { findStep, OrbitMismatch, OrbitSystem, unpermuted } from "../search/orbit-system.js";
-import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
+import type { SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
 import type { FoundFault, Verdicts } from "../search/verdicts.js";
+import type { CheckOptions } from "./options.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
 import { propertyOrbits } from "./temporal/orbit-claims.js";
@@ -121,13 +123,8 @@ export function reductionOf<S>(
     // A state is verified after its successors are found, so a search can end at a successor that no real state has.
     verify: (search) => {
       verified.add(search);
-      try {
-        reduction.resultFor(search);
-        return undefined;
-      } catch (error) {
-        if (!(error instanceof OrbitMismatch)) throw error;
-        return brokenBy("a trace up to symmetry is no trace of the spec");
-      }
+      const confirmed = unlessThrown([OrbitMismatch], () => reduction.resultFor(search));
+      return confirmed === undefined ? brokenBy("a trace up to symmetry is no trace of the spec") : undefined;
     },
   };
 }
@@ -153,10 +150,7 @@ function describeError<S>(text: string, { counters: { end }, verdicts }: SearchR
   return `because \`${text}\` is an error for values that no state has (${advice})`;
 }
 
-export interface ReductionOptions {
-  readonly symmetry?: boolean | undefined;
-  readonly induct?: object | undefined;
-  readonly from?: Checkpoint | undefined;
+export interface ReductionOptions extends Pick<CheckOptions, "symmetry" | "induct" | "from"> {
   /** That of the store of a cluster. See `Engine.symmetry`. */
   readonly labellingLimit?: number | undefined;
 }

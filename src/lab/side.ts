@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import { unlessThrown } from "../base/unless-thrown.js";
+import { traceStateOf } from "../check/outcome/trace.js";
 import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Trace, TraceState } from "../engine/result.js";
@@ -90,13 +91,8 @@ export class Side {
     return { variables: this.engine.variables, states };
   }
 
-  describe(from: State | undefined, { state, branch }: PathState<State>): TraceState {
-    const { engine } = this;
-    return {
-      step: from && engine.describeStep(from, branch),
-      values: engine.values(state),
-      shows: engine.shows(state),
-    };
+  describe(from: State | undefined, reached: PathState<State>): TraceState {
+    return traceStateOf(this.engine, reached, from && { state: from, branch: 0 });
   }
 
   #anyState(other: Side, values: readonly Datum[]): PathState<State> | undefined {

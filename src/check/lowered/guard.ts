@@ -1,6 +1,6 @@
 import { claimKinds, FALSE, FAULT } from "../../engine/abi/abi.js";
 import type { Engine } from "../../engine/engine.js";
-import type { Truth } from "../../engine/transition-system.js";
+import { type Fault, type Truth, visitBranches } from "../../engine/transition-system.js";
 import { OrbitSystem } from "../../search/orbit-system.js";
 import { type Expansion, MAX_SAMPLED_BRANCHES, type SearchListener } from "../../search/packed/search-listener.js";
 import { stepTo } from "../../search/path.js";
@@ -55,14 +55,12 @@ export class LoweredGuard<S> implements SearchListener {
     if (number < 0) throw difference("the initial states");
     const state = this.#search.state(number);
     const evaluate = (): Truth => {
-      let [branches, found]: [number, Truth] = [0, true];
-      this.#engine.system.successors(state, {
-        step: () => branches++ < branch,
-        fault: (fault, failed) => {
-          if (branches === branch && failed === transition) found = fault;
-          return false;
-        },
-      });
+      let found: Truth = true;
+      const onFault = (fault: Fault, at: number, failed: number): boolean => {
+        if (at === branch && failed === transition) found = fault;
+        return false;
+      };
+      visitBranches(this.#engine.system, state, (_, at) => at < branch, onFault);
       return found;
     };
     this.#confirm(FAULT, evaluate, state);

@@ -4,8 +4,8 @@ import type { Outline } from "../../engine/outline.js";
 import type { ReductionUsed } from "../../engine/reduction.js";
 import type { TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
-import type { Checkpoint } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
+import type { CheckOptions } from "../options.js";
 import { selectClaims } from "../select-claims.js";
 import { RealTraces } from "./real-traces.js";
 
@@ -14,15 +14,11 @@ import { RealTraces } from "./real-traces.js";
  * Only its traces are replayed on the original.
  */
 
-export interface ReduceOptions {
-  readonly reduce?: boolean | undefined;
-  readonly claims?: readonly string[] | undefined;
-  readonly induct?: object | undefined;
+export interface ReduceOptions extends Pick<CheckOptions, "reduce" | "claims" | "induct" | "from"> {
   /** A result of `Language.partialOrders`, to search in place of that of `Language.reduce`. */
   readonly reduced?: Outline | undefined;
   /** See `Language.reduce`. */
   readonly hasOldResets?: boolean | undefined;
-  readonly from?: Checkpoint | undefined;
 }
 
 /** Returns the model to search. `used` is undefined if neither the options nor the model request a reduction. */
