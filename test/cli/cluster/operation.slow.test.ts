@@ -72,7 +72,7 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
     const first = site.check("grid.steps", "--progress");
     await first.says(/No worker is running .* everystep worker --cluster redis:\/\/127.0.0.1:\d+ --store store\n/);
     const worker = site.worker(LONG_LEASE);
-    await first.says(/^20 states, (.* a second, )?queue 10, depth 4, 1 worker, /m);
+    await first.says(/^20 states, depth 4, 1 worker, /m);
     await site.at(5, () => first.signal("SIGINT"));
     expect(await resultOf(first, 3)).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" } });
     expect(first.stderr).toContain("The workers go on, and the same command attaches again.");
