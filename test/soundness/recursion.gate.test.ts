@@ -29,7 +29,9 @@ describe("the call graph", () => {
 
   it("lists the members of a component, and what it reaches", () => {
     const model = modelOf(`spec S ${VIA_G}  def g(m) = let k = h(m): f(k)  def h(i) = i  invariant I: f(1) == 0`);
-    const { members, reached } = present(callGraphOf(model).components[0]);
+    const { componentOf, belowRecursion } = callGraphOf(model);
+    const { members } = present([...componentOf.values()][0]);
+    const reached = model.definitions.flatMap(({ body }, index) => (belowRecursion.has(body) ? index : []));
     const names = (indices: readonly number[]) => indices.map((index) => model.definitions[index]?.name).join("");
     expect([names(members), names(reached)]).toEqual(["fg", "fgh"]);
   });

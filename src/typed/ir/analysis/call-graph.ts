@@ -20,12 +20,9 @@ export function isCall(expr: Expr): expr is Call {
 export interface Component {
   /** Indices into `Model.definitions`. */
   readonly members: readonly number[];
-  /** The members, and all definitions that they call directly or indirectly. */
-  readonly reached: readonly number[];
 }
 
 export interface CallGraph {
-  readonly components: readonly Component[];
   /** By index of the definition. Only recursive definitions have an entry. */
   readonly componentOf: ReadonlyMap<number, Component>;
   /** The expressions that may be evaluated while a recursive call is in progress. */
@@ -49,15 +46,13 @@ function buildCallGraph(definitions: readonly Definition[]): CallGraph {
     eachExpr(body, (expr) => isCall(expr) && called.add(expr.definition));
     return called;
   });
-  const components = cyclicComponents([...definitions.keys()], (index) => callees[index] ?? []).map((members) => {
-    const reached = closureOf(members, (index) => callees[index]);
-    return { members, reached: [...reached] };
-  });
+  const cycles = cyclicComponents([...definitions.keys()], (index) => callees[index] ?? []);
   const belowRecursion = new Set<Expr>();
-  for (const { body } of at(new Set(components.flatMap(({ reached }) => reached))))
+  for (const { body } of at(closureOf(cycles.flat(), (index) => callees[index])))
     eachExpr(body, (expr) => belowRecursion.add(expr));
+  const components = cycles.map((members): Component => ({ members }));
   const componentOf = new Map(components.flatMap((each) => each.members.map((member) => [member, each] as const)));
-  return { components, componentOf, belowRecursion };
+  return { componentOf, belowRecursion };
 }
 
 /** Returns the parameters, and all names that are bound inside the body. */
