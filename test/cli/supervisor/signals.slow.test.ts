@@ -39,7 +39,7 @@ async function shows(stderr: () => string, wanted: string): Promise<void> {
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** A part of the progress line of a search. The line about initial states, which a slow start shows, lacks it. */
-const SEARCHING = ", queue ";
+const SEARCHING = ", depth ";
 
 /** Writes a line to standard error whenever the check of a model begins. */
 const SHOW_BEGINNINGS = `process.on("worker", (worker) =>
