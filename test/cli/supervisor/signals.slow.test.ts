@@ -70,8 +70,7 @@ describe("the first signal", () => {
     child.kill(signal);
     const [status] = await once(child, "close");
     expect(status).toBe(3);
-    expect(stdout()).toMatch(/\nIncomplete: interrupted, with [\d,]+ states found but not explored\.\n[\d,]+ states, /);
-    expect(stdout()).toMatch(/ so far, in \d/);
+    expect(stdout()).toMatch(/\nIncomplete: interrupted after [\d.]+ m?s, at [\d,]+ states and depth \d+\.\n/);
   });
 
   it.each([
@@ -324,10 +323,12 @@ describe("a limit of time", () => {
     const slow = `${long}model m { holds Low }\n`;
     const cwd = folderWith({ "a.steps": light, "b.steps": stuck, "c.steps": slow, "d.steps": stuck, "e.steps": light });
     const { status, stdout } = everystep(["test", ".", "--time", "2s"], { cwd, env: stuckAfter("begun", 3, 5) });
-    const failed = String.raw`.*\n {4}not decided within 2 s\n {4}still searching for a deadlock and a violation of \w+\n`;
-    expect(stdout).toMatch(
-      new RegExp(`✗ b\\.steps m${failed}✗ c\\.steps m${failed}✗ d\\.steps m${failed}✓ e\\.steps one`),
-    );
+    const failed = (name: string, sought: string) =>
+      String.raw`✗ ${name}\.steps m.*\n {4}not decided within 2 s\n {4}still searching for ${sought}\n`;
+    const both = "a deadlock and a violation of I";
+    // The spec in the middle has `done when true`.
+    const all = [failed("b", both), failed("c", "a violation of Low"), failed("d", both)];
+    expect(stdout).toMatch(new RegExp(`${all.join("")}✓ e\\.steps one`));
     expect(stdout).toContain("\n4 passed, 3 failed\n");
     expect(status).toBe(1);
   });
@@ -341,7 +342,7 @@ describe("a limit of time", () => {
     const cwd = folderWith({ "M.tla": `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\n${units}\n====` });
     const env = stuckAfter("begun", 1);
     const { status, stdout, stderr } = everystep(["check", "M.tla", "--time", "4s"], { cwd, env });
-    const said = [stdout.includes("while listing the initial states"), (stdout + stderr).includes("simulate")];
+    const said = [stdout.includes("while listing the initial states"), (stdout + stderr).includes("--hunt")];
     expect([status, ...said]).toEqual([3, isAmongInitial, !isAmongInitial]);
   });
 
