@@ -66,6 +66,7 @@ const FLUSH = "flush ";
 const UNDECIDED = "undecided until you stop, or close a loop by returning to an earlier state";
 
 const temporalEngines = new WeakMap<Outline, Engine<unknown>>();
+const doubtsByStart = new WeakMap<Outline, Map<string, { readonly doubt: string | undefined }>>();
 
 export async function standingOf({ spec, walk, last }: StandingRequest): Promise<Standing> {
   const stepper = await stepperOf(spec);
@@ -108,10 +109,15 @@ function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk, last?: Last
 
 /** A walk can also begin in a counterexample to induction. */
 function doubtAboutStart(model: Outline, { start }: Walk): string | undefined {
+  const known = cached(doubtsByStart, model, () => new Map());
+  return cached(known, JSON.stringify(start.values), (json) => ({ doubt: searchStart(model, json) })).doubt;
+}
+
+function searchStart(model: Outline, json: string): string | undefined {
   const engine = engineOf(model);
   let doubt: string | undefined = "does not begin";
   visitBranches(engine.system, undefined, (state, branch) => {
-    if (isSameDatum(engine.values(state), start.values)) doubt = undefined;
+    if (JSON.stringify(engine.values(state)) === json) doubt = undefined;
     else if (branch >= MAX_COMPARED_STARTS) doubt = "is not known to begin";
     else return true;
     return false;

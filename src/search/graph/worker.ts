@@ -147,7 +147,7 @@ export class EdgeBuffer implements StepSource {
     this.#counts.fill(0);
   }
 
-  /** Appends the steps of `count` states of a block, and the truths of the first `predicates` predicates. */
+  /** Appends the steps of `count` states of a block, and the truths of its predicates. */
   add(block: GraphBlock, count: number): void {
     const [states = 0, before = 0] = this.#counts;
     const ends = block.ends(count);
