@@ -41,11 +41,11 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
 
   it("says whether the result is the expected one", async () => {
     const page = await open();
-    await expectText(page, ".verdict.expected").toBe("Fails: Alone. As expected.Try to break itNeither process looks.");
+    await expectText(page, ".verdict.expected").toBe("Fails: Alone. As expected.Neither process looks.");
     await page.getByLabel("Model").selectOption("wide");
     await expectText(page, ".verdict.warn").toMatch(/^Holds.* Unexpected!.*expects Alone to fail.*too wide\.$/);
     await page.getByLabel("Model").selectOption("hopeful");
-    await expectText(page, ".verdict.bad .headline").toBe("Fails: Alone. Unexpected!Try to break it");
+    await expectText(page, ".verdict.bad .headline").toBe("Fails: Alone. Unexpected!");
     const later = await opened.open(
       linkTo(race.replace("{ fails Alone }", "{ fails Alone  holds Ends }\nproperty Ends: eventually false")),
     );

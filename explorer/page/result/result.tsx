@@ -130,8 +130,6 @@ function Done({ session, spec, report }: DoneProps) {
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
   const maxOpenNotes = isCalm.value ? 0 : MAX_OPEN_NOTES;
   const offers = listOffers(report, labOf(spec) !== undefined);
-  // In the calm view of a failure, the button would take a line from a diagram.
-  const isGameOffered = status === "holds" || activeTab.value === "Scene" || (status === "fails" && !isCalm.value);
   return (
     <>
       <div class={`verdict ${tone}`} role="status">
@@ -142,7 +140,7 @@ function Done({ session, spec, report }: DoneProps) {
           <Meaning status={status} outcomes={outcomes} shown={session.shown.value?.outcome} />
           {remark && <span class="remark">{remark}</span>}
           {tone === "good" && <ProofLink session={session} text="Why is it true?" />}
-          {hasScene.value && isGameOffered && <StartButton session={session} />}
+          {hasScene.value && (status === "holds" || activeTab.value === "Scene") && <StartButton session={session} />}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
         {report.rungs.map((line) => (

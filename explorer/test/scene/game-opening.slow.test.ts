@@ -10,7 +10,6 @@ import {
   expectVerdict,
   openBrowser,
   poll,
-  showTab,
   visit,
 } from "../open-browser.js";
 import { allLinks } from "../verdicts/links.js";
@@ -162,14 +161,6 @@ describe.skipIf(chromium === undefined)("a link to a game", () => {
   ])("shows the result of a spec with %s", async (_, text, result) => {
     const page = await opened.open(linkToGame(text), PROJECTOR);
     await expectText(page, ".result").toMatch(result);
-  });
-
-  it("is offered beside the diagram of a failure", async () => {
-    const page = await opened.open("#examples/cap.steps?model=waits", PROJECTOR);
-    await button(page, "Editor and tabs").click();
-    await showTab(page, "Space-time");
-    await button(page, "Try to break it").click();
-    await expectText(page, ".goal").toContain("Available");
   });
 
   it("to a run never shows an empty spec", async () => {
