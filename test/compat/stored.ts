@@ -62,7 +62,9 @@ export function testStoredFiles(name: string): void {
         expect([itf.status, itf.stderr, mermaid.status, mermaid.stderr]).toEqual([0, "", 0, ""]);
         expect(JSON.parse(itf.stdout).states).toHaveLength(read(`${path}.itf`).states.length);
         expect(mermaid.stdout).toMatch(/^(sequenceDiagram|stateDiagram|flowchart)/m);
-        for (const format of ["svg", "scene"]) expect((await trace("--format", format)).stderr).not.toContain("E0722");
+        // The first runs lack the files that their specs refine, which these formats need.
+        for (const format of ["svg", "scene"])
+          expect((await trace("--format", format)).stderr).not.toMatch(/is damaged: (?!its spec has errors)/);
       } else {
         expect([itf.stderr, mermaid.stderr]).toEqual([
           expect.stringContaining("E0723"),

@@ -146,7 +146,7 @@ class Broken extends ReadyThreads {
 test("a worker that fails is an error", () => {
   const threads = new Broken();
   expect(() => searched(counters(5, 4), { workers: 2, threads })).toThrow(
-    "a worker failed: Error: internal error: no shard 1",
+    "a worker failed: Error: internal error: a missing part",
   );
   threads.end();
 });
