@@ -36,7 +36,8 @@ import { runErrors } from "../../support/run-errors.js";
  *   `«…»`, that field has a text for each, separated by `‖`.
  *
  * - A row that begins with `1 ` has exactly one error.
- * - A spec that begins with `spec S` has no prelude. The comment `// --warn atomicity` turns that warning on.
+ * - A spec that begins with `spec S`, or has the comment `// no prelude`, has no prelude.
+ * - The comment `// --warn atomicity` turns that warning on.
  * - The comment `// --run NAME` asks for that run.
  * - The spec is `main.steps`. A line `// file NAME` begins another file.
  *
@@ -74,7 +75,7 @@ const FILES: Readonly<Record<string, string>> = {
 function specOf(row: string): string {
   const step = "\nvar ran: bool = false\nreachable Ran: ran\naction Step {\nwhen not ran\nran := true\n$1\n}";
   const text = row.replace(/(?:^| {2})> (.*)/, step).replace(/(?:^| {2})\? /, "\ninvariant I: ");
-  return `${row.startsWith("spec S ") ? "" : PRELUDE}${text.replaceAll("↵", "\n")}\n`;
+  return `${/^spec S |\/\/ no prelude/.test(row) ? "" : PRELUDE}${text.replaceAll("↵", "\n")}\n`;
 }
 
 /** Returns the mistakes in the runs, or else the reasons why they do not fit. */

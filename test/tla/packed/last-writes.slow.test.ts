@@ -41,7 +41,10 @@ async function run(parts: Parts, options: CheckOptions = {}, { off = "", force =
 /** Returns what the postcondition prints, which must be the same in all engines. */
 async function registersOf(parts: Parts, options: CheckOptions = {}): Promise<string> {
   const { seen } = await run(parts, { ...options, engine: "reference" });
-  const [hosted, lowered] = [await run(parts, options), await run(parts, options, { force: "lowering" })];
+  // By default, the clock decides whether a search moves to lowered code.
+  const hosted = await run(parts, options, { off: "lowering" });
+  const lowered = await run(parts, options, { force: "lowering" });
+  expect((await run(parts, options)).seen, textOf(parts)).toEqual(seen);
   expect(hosted, textOf(parts)).toEqual({ engine: { name: "generated" }, seen });
   expect(lowered.seen, textOf(parts)).toEqual(seen);
   if (seen.faults.length === 0) expect(lowered.engine, textOf(parts)).toEqual({ name: "generated", isLowered: true });
