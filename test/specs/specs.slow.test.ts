@@ -11,8 +11,11 @@ describe.each(files)("%s", (file) => {
   });
 });
 
-/** test/project/corpus.slow.test.ts checks the models of specs/. */
-const models = modelsOf(specsIn("examples"));
+/**
+ * test/project/corpus.slow.test.ts checks the models of specs/. Beyond its violation, the bakery on x86 has no end, so
+ * large-specs.slow.test.ts there tests it with the command.
+ */
+const models = modelsOf(specsIn("examples")).filter(({ name }) => name !== "x86");
 
 it.each(models)("$file: model $name comes out as it says", async ({ file, name }) => {
   const { outcomes } = await runModel(file, name);

@@ -16,6 +16,7 @@ const defaults = { ...stepLogSizes };
 afterEach(() => {
   Object.assign(stepLogSizes, defaults);
   vi.restoreAllMocks();
+  vi.unstubAllEnvs();
 });
 
 const FIXED = Array.from({ length: 33 }, (_, index) => `f${index}`);
@@ -38,6 +39,8 @@ const WHEELS = `VARIABLES ${FIXED}, c, last
 
 /** Returns the result, and how many states the graph has expanded itself. */
 async function run(config: string, bytes: number) {
+  // Only the evaluator records its steps.
+  vi.stubEnv("EVERYSTEP_OFF", "lowering");
   stepLogSizes.worker = bytes;
   const expand = vi.spyOn(GraphBlock.prototype, "expand");
   const model = modelOf(WHEELS, "", { config: { name: "M.cfg", text: `SPECIFICATION Fair ${config}` } });
