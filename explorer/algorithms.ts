@@ -47,7 +47,9 @@ export const ALGORITHMS: readonly Algorithm[] = [
     spec: "examples/dijkstra.steps",
     failing: "hasty",
     correct: "See the correct algorithm",
-    corrections: [{ model: "starves", text: "See the bakery, which serves every process", link: "examples/bakery.steps" }],
+    corrections: [
+      { model: "starves", text: "See the bakery, which serves every process", link: "examples/bakery.steps" },
+    ],
     library: { spec: "specs/dijkstra.steps", failing: "specs/broken/dijkstra_no_question.steps" },
     proof: "specs/proofs/dijkstra_invariant.steps?proof&every=N",
     page: "manual/algorithms/dijkstra.html",
