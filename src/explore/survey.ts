@@ -14,7 +14,7 @@ import { walkFrom } from "../search/walk/take-steps.js";
 import { engineOf } from "./engine-of.js";
 import { createStepper, type StepperStep } from "./stepper.js";
 
-const [WALKS, MAX_STEPS, MAX_BRANCHES, MAX_UNITS] = [4, 40, 1000, 100_000];
+const [WALKS, MAX_STEPS, MAX_BRANCHES, MAX_UNITS, MAX_TEXT] = [4, 40, 1000, 100_000, 20_000];
 const surveys = new WeakMap<Outline, readonly SpaceTimeDiagram[]>();
 
 /** Returns the diagrams of a few walks, always the same. They have the messages and actors that a short trace lacks. */
@@ -23,8 +23,8 @@ export function surveyOf(model: Outline): readonly SpaceTimeDiagram[] {
     const [stepper, policy] = [createStepper(model), uniform(new Random(1))];
     let branches = 0;
     const stepsAfter = ({ state }: Pick<StepperStep, "state">): readonly StepperStep[] => {
-      const isCheap = state !== undefined && branches <= MAX_BRANCHES && isSmall(state.values, model);
-      const all = isCheap ? stepper.steps(state) : [];
+      const isCheap = state !== undefined && branches <= MAX_BRANCHES && JSON.stringify(state.values).length < MAX_TEXT;
+      const all = isCheap && isSmall(state.values, model) ? stepper.steps(state) : [];
       branches += all.length;
       return all.filter((each) => each.state !== undefined && each.changes.length > 0);
     };

@@ -219,6 +219,20 @@ describe("a scene does not wait for states that the check has not expanded", () 
     expect((await castOf(compile(text))).cards).toEqual(["P(1)", "P(2)"]);
   });
 
+  it("with messages that carry all that their sender knows", async () => {
+    const text = `---- MODULE Gossip ----
+EXTENDS Naturals, Sequences
+VARIABLES know, msgs
+P == {"a", "b"}
+Init == know = [p \\in P |-> <<>>] /\\ msgs = {}
+Send(p, q) == p # q /\\ msgs = {} /\\ msgs' = {[from |-> p, to |-> q, view |-> know]} /\\ UNCHANGED know
+Learn(p) == \\E m \\in msgs : m.to = p /\\ msgs' = {} /\\ know' = [know EXCEPT ![p] = Append(@, m.view)]
+Next == \\E p \\in P : Learn(p) \\/ \\E q \\in P : Send(p, q)
+Ignorant == \\A p \\in P : know[p] = <<>>
+====`;
+    expect((await castOf(tla(text, "INIT Init NEXT Next INVARIANT Ignorant"))).cards).toHaveLength(2);
+  });
+
   it("with a wide choice in TLA+", async () => {
     const text = `---- MODULE Wide ----
 EXTENDS Naturals
